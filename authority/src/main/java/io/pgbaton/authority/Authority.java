@@ -1,13 +1,13 @@
 package io.pgbaton.authority;
 
-import io.pgbaton.credentials.CredentialsProblem;
+import io.pgbaton.credentials.CredentialsException;
 import io.pgbaton.credentials.HeartbeatKeys;
 import io.pgbaton.credentials.Identity;
 import io.pgbaton.credentials.PemFile;
 import io.pgbaton.credentials.PrivateFile;
 import io.pgbaton.credentials.access.AccessRole;
 import io.pgbaton.credentials.renewal.CertificateHosts;
-import io.pgbaton.credentials.renewal.FreshKeys;
+import io.pgbaton.credentials.renewal.KeyPairs;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
@@ -35,88 +35,88 @@ import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 
 /// The fleet's CA. Issues and revokes X.509 certificates (RFC 5280) with the key in an [AuthorityFolder].
-public final class Authority {
+public final class CertificateAuthority {
 
-    private static final Duration OWN_LIFE = Duration.ofDays(3650);
+    private static final Duration CA_VALIDITY = Duration.ofDays(3650);
     /// Certificates are backdated to tolerate clock skew.
-    private static final Duration BEFORE = Duration.ofHours(1);
+    private static final Duration BACKDATING = Duration.ofHours(1);
     private static final SecureRandom RANDOM = new SecureRandom();
     /// Kafka identifies clients by common name only, so users must not have the name of a component.
-    private static final Set<String> NOBODYS_NAMES =
+    private static final Set<String> RESERVED_NAMES =
             Set.of("agent", "server", "failover", "monitor", "notifier", "tokens");
 
-    private final AuthorityFolder folder;
+    private final CaDirectory directory;
     private final SigningAuthority signing;
     private final InstantSource clock;
 
-    private Authority(AuthorityFolder folder, SigningAuthority signing, InstantSource clock) {
-        this.folder = folder;
+    private CertificateAuthority(CaDirectory directory, SigningAuthority signing, InstantSource clock) {
+        this.directory = directory;
         this.signing = signing;
         this.clock = clock;
     }
 
     /// Opens the CA. Throws a [CredentialsProblem] if it does not exist, if its keys are readable by other users,
     /// or if its revocation list is missing.
-    public static Authority open(AuthorityFolder folder, InstantSource clock) {
-        if (!Files.exists(folder.key())) {
-            throw new CredentialsProblem(
-                    Files.exists(folder.certificates())
-                            ? "the CA key is missing: restore " + folder.key() + ". If the key is lost,"
+    public static CertificateAuthority open(CaDirectory directory, InstantSource clock) {
+        if (!Files.exists(directory.key())) {
+            throw new CredentialsException(
+                    Files.exists(directory.certificates())
+                            ? "the CA key is missing: restore " + directory.key() + ". If the key is lost,"
                                     + " run `pgbaton security rotate authority prepare` to create a new CA"
-                            : "no CA found in " + folder.path()
+                            : "no CA found in " + directory.path()
                                     + ": run this command on the CA host, or run `pgbaton security init` to create a CA");
         }
-        folder.problem().ifPresent(problem -> {
-            throw new CredentialsProblem(problem);
+        directory.problem().ifPresent(problem -> {
+            throw new CredentialsException(problem);
         });
-        X509Certificate first = PemFile.certificates(folder.certificates()).getFirst();
-        var _ = folder.revocations();
-        return SigningAuthority.find(List.of(first), folder.key())
-                .map(signing -> new Authority(folder, signing, clock))
-                .orElseThrow(() -> new CredentialsProblem(
-                        folder.key() + " is not the key of the first CA certificate in " + folder.certificates()
+        X509Certificate first = PemFile.certificates(directory.certificates()).getFirst();
+        var _ = directory.revocations();
+        return SigningAuthority.find(List.of(first), directory.key())
+                .map(signing -> new CertificateAuthority(directory, signing, clock))
+                .orElseThrow(() -> new CredentialsException(
+                        directory.key() + " is not the key of the first CA certificate in " + directory.certificates()
                                 + ": run `pgbaton security rotate authority use` to complete the interrupted rotation"));
     }
 
     /// Creates a CA for the fleet `name` in a directory that has none.
-    public static Authority create(AuthorityFolder folder, String name, InstantSource clock) {
+    public static CertificateAuthority create(CaDirectory directory, String name, InstantSource clock) {
         if (!Identity.NAME.matcher(name).matches()) {
-            throw new CredentialsProblem(
+            throw new CredentialsException(
                     "invalid fleet name \"" + name + "\": use only A-Z, a-z, 0-9, ., _ and -");
         }
         // a key without a revocation list is left over from an interrupted creation
-        if (Files.exists(folder.key()) && Files.exists(folder.revoked())) {
-            throw new CredentialsProblem(folder.path() + " already contains a CA");
+        if (Files.exists(directory.key()) && Files.exists(directory.revoked())) {
+            throw new CredentialsException(directory.path() + " already contains a CA");
         }
         try {
-            PrivateFile.createFolder(folder.path());
-            PrivateFile.createFolder(folder.issued());
+            PrivateFile.createDirectory(directory.path());
+            PrivateFile.createDirectory(directory.issued());
             PrivateFile.write(
-                    folder.heartbeatKeys(), HeartbeatKeys.create().written().getBytes(StandardCharsets.US_ASCII));
-            KeyPair pair = FreshKeys.forTls();
-            PemFile.write(folder.certificates(), PemFile.written(selfSigned(name, pair, clock.instant())));
-            PrivateFile.write(folder.key(), FreshKeys.written(pair.getPrivate()));
-            RevocationLists.write(folder, List::of, clock.instant());
-            return open(folder, clock);
+                    directory.heartbeatKeys(), HeartbeatKeys.create().format().getBytes(StandardCharsets.US_ASCII));
+            KeyPair pair = KeyPairs.forTls();
+            PemFile.write(directory.certificates(), PemFile.encode(selfSigned(name, pair, clock.instant())));
+            PrivateFile.write(directory.key(), KeyPairs.toPem(pair.getPrivate()));
+            RevocationLists.write(directory, List::of, clock.instant());
+            return open(directory, clock);
         } catch (IOException | GeneralSecurityException e) {
-            throw new CredentialsProblem("failed to write the CA files: " + e.getMessage());
+            throw new CredentialsException("failed to write the CA files: " + e.getMessage());
         }
     }
 
     /// Creates the next CA, which components trust but which does not issue certificates yet. This works even if
     /// the current CA key is lost. Calling it again completes an interrupted attempt.
-    public static void createNext(AuthorityFolder folder, InstantSource clock) {
-        X509Certificate present = PemFile.certificates(folder.certificates()).getFirst();
+    public static void createNext(CaDirectory directory, InstantSource clock) {
+        X509Certificate current = PemFile.certificates(directory.certificates()).getFirst();
         try {
-            if (!Files.exists(folder.nextKey())) {
-                KeyPair pair = FreshKeys.forTls();
-                X509Certificate next = selfSigned(fleetOf(present), pair, clock.instant());
-                PemFile.write(folder.certificates(), PemFile.written(present) + PemFile.written(next));
-                PrivateFile.write(folder.nextKey(), FreshKeys.written(pair.getPrivate()));
+            if (!Files.exists(directory.nextKey())) {
+                KeyPair pair = KeyPairs.forTls();
+                X509Certificate next = selfSigned(fleetOf(current), pair, clock.instant());
+                PemFile.write(directory.certificates(), PemFile.encode(current) + PemFile.encode(next));
+                PrivateFile.write(directory.nextKey(), KeyPairs.toPem(pair.getPrivate()));
             }
-            RevocationLists.write(folder, List::of, clock.instant());
+            RevocationLists.write(directory, List::of, clock.instant());
         } catch (IOException | GeneralSecurityException e) {
-            throw new CredentialsProblem("failed to create the new CA; repeat this step: " + e);
+            throw new CredentialsException("failed to create the new CA; repeat this step: " + e);
         }
     }
 
@@ -125,7 +125,7 @@ public final class Authority {
     private static X509Certificate selfSigned(String name, KeyPair pair, Instant now) throws GeneralSecurityException {
         X500Principal self = new X500Principal(
                 "CN=pgbaton " + name + " " + serial().toString(16).substring(0, 8));
-        X509v3CertificateBuilder builder = builder(self, self, pair.getPublic(), now, OWN_LIFE);
+        X509v3CertificateBuilder builder = builder(self, self, pair.getPublic(), now, CA_VALIDITY);
         try {
             builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(0));
             builder.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign));
@@ -139,8 +139,8 @@ public final class Authority {
         return SigningAuthority.sign(builder, pair.getPrivate());
     }
 
-    public AuthorityFolder folder() {
-        return folder;
+    public CaDirectory directory() {
+        return directory;
     }
 
     public InstantSource clock() {
@@ -162,19 +162,19 @@ public final class Authority {
 
     /// Issues a certificate for `identity` and `key`. `hosts` are the host names and IP addresses of its TLS
     /// servers.
-    public X509Certificate issue(Identity identity, PublicKey key, List<String> hosts, Duration life) {
+    public X509Certificate issue(Identity identity, PublicKey key, List<String> hosts, Duration validity) {
         if (identity instanceof Identity.Person person) {
-            requireOwnName(person);
+            requireUnreservedName(person);
         }
         GeneralName[] names = new GeneralName[hosts.size() + 1];
         names[0] = new GeneralName(GeneralName.uniformResourceIdentifier, identity.uri());
-        for (int each = 0; each < hosts.size(); each++) {
-            String host = CertificateHosts.canonical(hosts.get(each));
+        for (int index = 0; index < hosts.size(); index++) {
+            String host = CertificateHosts.canonical(hosts.get(index));
             if (!CertificateHosts.isHost(host)) {
-                throw new CredentialsProblem(
+                throw new CredentialsException(
                         "\"" + host + "\" is not a valid host name or IP address; wildcards are not allowed");
             }
-            names[each + 1] = new GeneralName(
+            names[index + 1] = new GeneralName(
                     CertificateHosts.isAddress(host) ? GeneralName.iPAddress : GeneralName.dNSName, host);
         }
         X509v3CertificateBuilder builder = builder(
@@ -182,7 +182,7 @@ public final class Authority {
                 new X500Principal("CN=" + identity.commonName()),
                 key,
                 clock.instant(),
-                life);
+                validity);
         try {
             builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(false));
             builder.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature));
@@ -194,26 +194,26 @@ public final class Authority {
                     false,
                     identifiers.createAuthorityKeyIdentifier(certificate().getPublicKey()));
             X509Certificate issued = signing.sign(builder);
-            new KnownHosts(folder.hosts()).add(identity, hosts);
+            new KnownHosts(directory.hosts()).add(identity, hosts);
             String serial = IssuedCertificates.hex(issued.getSerialNumber());
-            PemFile.write(folder.issued().resolve(serial + ".crt"), PemFile.written(issued));
+            PemFile.write(directory.issued().resolve(serial + ".crt"), PemFile.encode(issued));
             return issued;
         } catch (IOException | GeneralSecurityException e) {
-            throw new CredentialsProblem("failed to issue a certificate for " + identity.uri() + ": " + e.getMessage());
+            throw new CredentialsException("failed to issue a certificate for " + identity.uri() + ": " + e.getMessage());
         }
     }
 
-    private static void requireOwnName(Identity.Person person) {
+    private static void requireUnreservedName(Identity.Person person) {
         String name = person.name();
-        boolean everything = person.role().equals(AccessRole.ADMIN.word())
+        boolean fullAdmin = person.role().equals(AccessRole.ADMIN.word())
                 && person.clusters().equals("*");
-        if (NOBODYS_NAMES.contains(name)
+        if (RESERVED_NAMES.contains(name)
                 // if a backslash is lost from the broker's principal mapping rule, it maps these prefixes to a
                 // component
                 || name.startsWith("agent")
                 || name.startsWith("server")
-                || (name.equals("admin") && !everything)) {
-            throw new CredentialsProblem("the user name \"" + name
+                || (name.equals("admin") && !fullAdmin)) {
+            throw new CredentialsException("the user name \"" + name
                     + "\" is reserved: Kafka uses it for a pgbaton component or a superuser");
         }
     }
@@ -227,18 +227,18 @@ public final class Authority {
     /// Like [#revoke(List)], but evaluates `serials` under the revocation lock, so that it cannot miss a
     /// certificate that is being renewed.
     public void revoke(Supplier<List<BigInteger>> serials) {
-        RevocationLists.write(folder, serials, clock.instant());
+        RevocationLists.write(directory, serials, clock.instant());
     }
 
     /// Runs `work` while no revocation can take place. Renewals use this. `work` itself must not revoke.
-    public static <T> T whileNobodyRevokes(AuthorityFolder folder, Supplier<T> work) {
-        return RevocationLists.whileNobodyRevokes(folder, work);
+    public static <T> T withRevocationLock(CaDirectory directory, Supplier<T> work) {
+        return RevocationLists.withLock(directory, work);
     }
 
     private static X509v3CertificateBuilder builder(
-            X500Principal issuer, X500Principal subject, PublicKey key, Instant now, Duration life) {
+            X500Principal issuer, X500Principal subject, PublicKey key, Instant now, Duration validity) {
         return new JcaX509v3CertificateBuilder(
-                issuer, serial(), Date.from(now.minus(BEFORE)), Date.from(now.plus(life)), subject, key);
+                issuer, serial(), Date.from(now.minus(BACKDATING)), Date.from(now.plus(validity)), subject, key);
     }
 
     /// Returns a random serial number, which avoids a stored counter. RFC 5280 allows 20 bytes.

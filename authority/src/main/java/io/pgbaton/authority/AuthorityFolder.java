@@ -1,6 +1,6 @@
 package io.pgbaton.authority;
 
-import io.pgbaton.credentials.CredentialsProblem;
+import io.pgbaton.credentials.CredentialsException;
 import io.pgbaton.credentials.PemFile;
 import io.pgbaton.credentials.PrivateFile;
 import java.nio.file.Path;
@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 /// The CA's files. Anyone with [#key] can impersonate any component, so it belongs only on the host that issues
 /// certificates and can be kept offline when not in use.
-public record AuthorityFolder(Path path) {
+public record CaDirectory(Path path) {
 
     /// All trusted CA certificates. The issuing CA comes first; others are present during a rotation.
     public Path certificates() {
@@ -64,7 +64,7 @@ public record AuthorityFolder(Path path) {
     public List<X509CRL> revocations() {
         List<X509CRL> lists = PemFile.revocations(revoked());
         if (lists.isEmpty()) {
-            throw new CredentialsProblem(revoked()
+            throw new CredentialsException(revoked()
                     + " (the certificate revocation list) is missing: copy the file of the same name from the credentials"
                     + " directory of any component");
         }

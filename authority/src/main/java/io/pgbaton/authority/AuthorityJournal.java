@@ -3,7 +3,7 @@ package io.pgbaton.authority;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.json.JsonCodec;
-import io.pgbaton.credentials.CredentialsProblem;
+import io.pgbaton.credentials.CredentialsException;
 import io.pgbaton.credentials.PrivateFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -17,7 +17,7 @@ import java.util.Map;
 
 /// A journal of CA operations. Both the CLI, which has no Kafka access, and the failover service append to it. The
 /// failover service publishes the entries as events.
-public record AuthorityJournal(AuthorityFolder folder, InstantSource clock) {
+public record CaJournal(CaDirectory folder, InstantSource clock) {
 
     /// `kind` is the name of an [EventKind]. `data` holds the facts of `details` by key, and never a secret.
     public record Entry(Instant at, String kind, ClusterId cluster, String details, Map<String, String> data) {}
@@ -31,23 +31,23 @@ public record AuthorityJournal(AuthorityFolder folder, InstantSource clock) {
         try {
             PrivateFile.appendLines(folder.journal(), line);
         } catch (IOException e) {
-            throw new CredentialsProblem(
+            throw new CredentialsException(
                     "the operation succeeded, but could not be recorded in " + folder.journal() + ": " + e.getMessage());
         }
     }
 
     /// Reads the complete lines starting at `offset`, which is 0 or the end of an earlier page.
-    public Page from(long place) throws IOException {
+    public Page from(long offset) throws IOException {
         byte[] all = Files.exists(folder.journal()) ? Files.readAllBytes(folder.journal()) : new byte[0];
         List<Entry> entries = new ArrayList<>();
-        int begin = (int) Math.min(place, all.length);
-        for (int at = begin; at < all.length; at++) {
-            if (all[at] == '\n') {
-                byte[] line = Arrays.copyOfRange(all, begin, at);
+        int begin = (int) Math.min(offset, all.length);
+        for (int index = begin; index < all.length; index++) {
+            if (all[index] == '\n') {
+                byte[] line = Arrays.copyOfRange(all, begin, index);
                 if (JsonCodec.read(line, Entry.class) instanceof JsonCodec.Known<Entry>(Entry entry)) {
                     entries.add(entry);
                 }
-                begin = at + 1;
+                begin = index + 1;
             }
         }
         return new Page(entries, begin);

@@ -1,6 +1,6 @@
 package io.pgbaton.authority;
 
-import io.pgbaton.credentials.CredentialsProblem;
+import io.pgbaton.credentials.CredentialsException;
 import io.pgbaton.credentials.Identity;
 import io.pgbaton.credentials.PemFile;
 import java.io.IOException;
@@ -20,11 +20,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The copies of issued certificates in [AuthorityFolder#issued].
-public record IssuedCertificates(AuthorityFolder folder) {
+public record IssuedCertificates(CaDirectory folder) {
 
     /// How long expired certificates are kept. They can still be used for readmission
     /// ([io.pgbaton.authority.join.Readmission]) after a fleet was shut down for a year.
-    private static final Duration KEPT = Duration.ofDays(400);
+    private static final Duration RETENTION = Duration.ofDays(400);
 
     public List<X509Certificate> all() {
         try (Stream<Path> files = Files.list(folder.issued())) {
@@ -33,7 +33,7 @@ public record IssuedCertificates(AuthorityFolder folder) {
                     .sorted(Comparator.comparing(X509Certificate::getNotBefore))
                     .toList();
         } catch (IOException e) {
-            throw new CredentialsProblem("failed to read " + folder.issued() + ": " + e.getMessage());
+            throw new CredentialsException("failed to read " + folder.issued() + ": " + e.getMessage());
         }
     }
 
@@ -41,7 +41,7 @@ public record IssuedCertificates(AuthorityFolder folder) {
     /// had.
     public Map<String, X509Certificate> newest() {
         Map<String, X509Certificate> newest = new TreeMap<>();
-        all().forEach(one -> Identity.of(one).ifPresent(identity -> newest.put(identity.uri(), one)));
+        all().forEach(certificate -> Identity.of(certificate).ifPresent(identity -> newest.put(identity.uri(), certificate)));
         return newest;
     }
 
@@ -54,9 +54,9 @@ public record IssuedCertificates(AuthorityFolder folder) {
     }
 
     /// Returns the certificates of `identity` that are neither expired nor revoked.
-    public List<X509Certificate> inForce(Identity identity, Instant now) {
+    public List<X509Certificate> valid(Identity identity, Instant now) {
         return notRevoked(identity).stream()
-                .filter(one -> now.isBefore(one.getNotAfter().toInstant()))
+                .filter(certificate -> now.isBefore(certificate.getNotAfter().toInstant()))
                 .toList();
     }
 
@@ -65,8 +65,8 @@ public record IssuedCertificates(AuthorityFolder folder) {
     public List<X509Certificate> notRevoked(Identity identity) {
         Set<BigInteger> revoked = revoked();
         return all().stream()
-                .filter(one -> !revoked.contains(one.getSerialNumber()))
-                .filter(one -> Identity.of(one).filter(identity::equals).isPresent())
+                .filter(certificate -> !revoked.contains(certificate.getSerialNumber()))
+                .filter(certificate -> Identity.of(certificate).filter(identity::equals).isPresent())
                 .toList();
     }
 
@@ -76,16 +76,16 @@ public record IssuedCertificates(AuthorityFolder folder) {
 
     /// Deletes certificates that expired long ago. Node certificates are kept until they are revoked, because their
     /// heartbeat keys never expire and can be revoked only by serial number.
-    public void forgetEnded(Instant now) {
+    public void deleteExpired(Instant now) {
         Set<BigInteger> revoked = revoked();
-        for (X509Certificate one : all()) {
-            boolean stillHeard =
-                    Identity.of(one).orElse(null) instanceof Identity.Node && !revoked.contains(one.getSerialNumber());
-            if (!stillHeard && now.isAfter(one.getNotAfter().toInstant().plus(KEPT))) {
+        for (X509Certificate certificate : all()) {
+            boolean heartbeatKeysValid =
+                    Identity.of(certificate).orElse(null) instanceof Identity.Node && !revoked.contains(certificate.getSerialNumber());
+            if (!heartbeatKeysValid && now.isAfter(certificate.getNotAfter().toInstant().plus(RETENTION))) {
                 try {
-                    Files.deleteIfExists(folder.issued().resolve(hex(one.getSerialNumber()) + ".crt"));
+                    Files.deleteIfExists(folder.issued().resolve(hex(certificate.getSerialNumber()) + ".crt"));
                 } catch (IOException e) {
-                    throw new CredentialsProblem("failed to clean up " + folder.issued() + ": " + e.getMessage());
+                    throw new CredentialsException("failed to clean up " + folder.issued() + ": " + e.getMessage());
                 }
             }
         }

@@ -29,7 +29,7 @@ public record KnownHosts(Path file) {
     }
 
     /// Returns the owner of `host` if it belongs to an identity other than `identity`.
-    public Optional<String> takenBy(String host, Identity identity) throws IOException {
+    public Optional<String> otherOwner(String host, Identity identity) throws IOException {
         List<String> owners = CertificateHosts.LOCAL.contains(host)
                 ? List.of()
                 : lines().stream()
@@ -44,7 +44,7 @@ public record KnownHosts(Path file) {
     }
 
     /// Whether a service of this kind has been issued a certificate for `host`.
-    public boolean isOf(String host, Identity.Kind kind) throws IOException {
+    public boolean belongsToService(String host, Identity.Kind kind) throws IOException {
         String canonical = CertificateHosts.canonical(host);
         return lines().stream()
                 .map(line -> line.split(" ", 2))

@@ -9,23 +9,23 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /// Revokes certificates and login tokens, and records the user `by` in the journal.
-public record Revocation(Authority authority, SecurityFolder fleet, String by) {
+public record Revocation(CertificateAuthority authority, SecurityDirectory fleet, String by) {
 
     /// `description` follows "revoked" in the journal message. `data` contains `identity` or `person`.
-    public void run(List<BigInteger> serials, ClusterId cluster, String what, Map<String, String> about) {
-        run(() -> serials, cluster, what, about);
+    public void run(List<BigInteger> serials, ClusterId cluster, String description, Map<String, String> data) {
+        run(() -> serials, cluster, description, data);
     }
 
     /// Evaluates `serials` under the revocation lock.
-    public void run(Supplier<List<BigInteger>> serials, ClusterId cluster, String what, Map<String, String> about) {
+    public void run(Supplier<List<BigInteger>> serials, ClusterId cluster, String description, Map<String, String> data) {
         authority.revoke(serials);
-        Map<String, String> facts = new HashMap<>(about);
+        Map<String, String> facts = new HashMap<>(data);
         facts.put("principal", by);
         try {
-            new AuthorityJournal(authority.folder(), authority.clock())
-                    .add(EventKind.CREDENTIALS_REVOKED, cluster, by + " revoked " + what, facts);
+            new CaJournal(authority.directory(), authority.clock())
+                    .add(EventKind.CREDENTIALS_REVOKED, cluster, by + " revoked " + description, facts);
         } finally {
-            fleet.tellParts();
+            fleet.refreshComponents();
         }
     }
 }

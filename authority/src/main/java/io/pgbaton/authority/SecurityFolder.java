@@ -1,7 +1,7 @@
 package io.pgbaton.authority;
 
-import io.pgbaton.credentials.CredentialsFolder;
-import io.pgbaton.credentials.CredentialsProblem;
+import io.pgbaton.credentials.CredentialsDirectory;
+import io.pgbaton.credentials.CredentialsException;
 import io.pgbaton.credentials.Identity;
 import io.pgbaton.credentials.PemFile;
 import java.io.IOException;
@@ -13,19 +13,19 @@ import java.util.stream.Stream;
 
 /// The directory that `pgbaton security init` creates: the CA, and a credentials directory for each component.
 /// Credentials for other hosts are copied there; the rest are used in place.
-public record SecurityFolder(Path path) {
+public record SecurityDirectory(Path path) {
 
     /// Makes the path absolute, because it is written to configuration files.
-    public SecurityFolder {
+    public SecurityDirectory {
         path = path.toAbsolutePath();
     }
 
-    public AuthorityFolder authority() {
-        return new AuthorityFolder(path.resolve("authority"));
+    public CaDirectory authority() {
+        return new CaDirectory(path.resolve("authority"));
     }
 
-    public CredentialsFolder part(Identity identity) {
-        return new CredentialsFolder(path.resolve(
+    public CredentialsDirectory component(Identity identity) {
+        return new CredentialsDirectory(path.resolve(
                 switch (identity) {
                     case Identity.Node node -> "node-" + node.cluster() + "-" + node.node();
                     case Identity.Service service -> service.kind().word() + "-" + service.name();
@@ -40,30 +40,30 @@ public record SecurityFolder(Path path) {
     }
 
     /// Returns the credentials directories inside this one, or this directory if it is one itself.
-    public List<CredentialsFolder> parts() {
-        if (Files.exists(new CredentialsFolder(path).certificate())) {
-            return List.of(new CredentialsFolder(path));
+    public List<CredentialsDirectory> components() {
+        if (Files.exists(new CredentialsDirectory(path).certificate())) {
+            return List.of(new CredentialsDirectory(path));
         }
-        try (Stream<Path> folders = Files.list(path)) {
-            return folders.map(CredentialsFolder::new)
-                    .filter(part -> Files.exists(part.certificate()))
+        try (Stream<Path> directories = Files.list(path)) {
+            return directories.map(CredentialsDirectory::new)
+                    .filter(component -> Files.exists(component.certificate()))
                     .sorted((one, other) -> one.path().compareTo(other.path()))
                     .toList();
         } catch (IOException e) {
-            throw new CredentialsProblem(
+            throw new CredentialsException(
                     "failed to read " + path + ": run `pgbaton security init` to create it, or specify its location with --folder");
         }
     }
 
     /// Returns the identity that owns a credentials directory.
-    public static Optional<Identity> identityOf(CredentialsFolder part) {
-        return Identity.of(PemFile.certificates(part.certificate()).getFirst());
+    public static Optional<Identity> identityOf(CredentialsDirectory component) {
+        return Identity.of(PemFile.certificates(component.certificate()).getFirst());
     }
 
     /// Updates the trust material of local components immediately. Remote components fetch it within minutes.
-    public void tellParts() {
-        for (CredentialsFolder part : parts()) {
-            identityOf(part).ifPresent(identity -> NewCredentials.refresh(authority(), identity, part));
+    public void refreshComponents() {
+        for (CredentialsDirectory component : components()) {
+            identityOf(component).ifPresent(identity -> CredentialsWriter.refresh(authority(), identity, component));
         }
     }
 }

@@ -22,19 +22,19 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 /// A CA certificate and its private key.
 record SigningAuthority(X509Certificate certificate, PrivateKey key) {
 
-    private static final String SIGNS = "SHA256withECDSA";
+    private static final String SIGNATURE_ALGORITHM = "SHA256withECDSA";
 
     /// Returns the CAs whose keys are available: normally one, and two during a rotation.
-    static List<SigningAuthority> all(AuthorityFolder folder) {
-        List<X509Certificate> trusted = PemFile.certificates(folder.certificates());
-        return Stream.of(folder.key(), folder.nextKey(), folder.formerKey())
-                .filter(SigningAuthority::isThere)
+    static List<SigningAuthority> all(CaDirectory directory) {
+        List<X509Certificate> trusted = PemFile.certificates(directory.certificates());
+        return Stream.of(directory.key(), directory.nextKey(), directory.formerKey())
+                .filter(SigningAuthority::isPresent)
                 .flatMap(key -> find(trusted, key).stream())
                 .toList();
     }
 
     /// An empty file marks a lost key.
-    private static boolean isThere(Path key) {
+    private static boolean isPresent(Path key) {
         try {
             return Files.exists(key) && Files.size(key) > 0;
         } catch (IOException e) {
@@ -46,9 +46,9 @@ record SigningAuthority(X509Certificate certificate, PrivateKey key) {
     static Optional<SigningAuthority> find(List<X509Certificate> trusted, Path file) {
         PrivateKey key = PemFile.key(file);
         return trusted.stream()
-                .filter(one -> new Credentials.KeyPairOf(List.of(one), key).isPair())
+                .filter(candidate -> new Credentials.CertifiedKey(List.of(candidate), key).keyMatches())
                 .findFirst()
-                .map(one -> new SigningAuthority(one, key));
+                .map(candidate -> new SigningAuthority(candidate, key));
     }
 
     X509Certificate sign(X509v3CertificateBuilder builder) throws GeneralSecurityException {
@@ -58,7 +58,7 @@ record SigningAuthority(X509Certificate certificate, PrivateKey key) {
     static X509Certificate sign(X509v3CertificateBuilder builder, PrivateKey key) throws GeneralSecurityException {
         try {
             return new JcaX509CertificateConverter()
-                    .getCertificate(builder.build(new JcaContentSignerBuilder(SIGNS).build(key)));
+                    .getCertificate(builder.build(new JcaContentSignerBuilder(SIGNATURE_ALGORITHM).build(key)));
         } catch (OperatorCreationException e) {
             throw new GeneralSecurityException("signing failed: " + e.getMessage(), e);
         }
@@ -66,7 +66,7 @@ record SigningAuthority(X509Certificate certificate, PrivateKey key) {
 
     X509CRL sign(X509v2CRLBuilder builder) throws GeneralSecurityException {
         try {
-            return new JcaX509CRLConverter().getCRL(builder.build(new JcaContentSignerBuilder(SIGNS).build(key)));
+            return new JcaX509CRLConverter().getCRL(builder.build(new JcaContentSignerBuilder(SIGNATURE_ALGORITHM).build(key)));
         } catch (OperatorCreationException e) {
             throw new GeneralSecurityException("signing failed: " + e.getMessage(), e);
         }

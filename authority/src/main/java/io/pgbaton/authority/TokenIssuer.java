@@ -2,12 +2,12 @@ package io.pgbaton.authority;
 
 import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.credentials.Credentials;
-import io.pgbaton.credentials.CredentialsProblem;
+import io.pgbaton.credentials.CredentialsException;
 import io.pgbaton.credentials.Identity;
 import io.pgbaton.credentials.PemFile;
 import io.pgbaton.credentials.PrivateFile;
 import io.pgbaton.credentials.access.Grant;
-import io.pgbaton.credentials.renewal.FreshKeys;
+import io.pgbaton.credentials.renewal.KeyPairs;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
@@ -32,16 +32,16 @@ import org.jose4j.lang.JoseException;
 public final class TokenIssuer {
 
     /// For longer periods, use a certificate.
-    public static final Duration LONGEST = Duration.ofDays(365);
+    public static final Duration MAX_VALIDITY = Duration.ofDays(365);
 
-    private static final Duration KEY_LIFE = LONGEST.plusDays(90);
+    private static final Duration KEY_VALIDITY = MAX_VALIDITY.plusDays(90);
 
-    private final Authority authority;
-    private final AuthorityFolder folder;
+    private final CertificateAuthority authority;
+    private final CaDirectory directory;
 
-    public TokenIssuer(Authority authority) {
+    public TokenIssuer(CertificateAuthority authority) {
         this.authority = authority;
-        this.folder = authority.folder();
+        this.directory = authority.directory();
     }
 
     /// `text` is the token and `serial` is its `jti`.
@@ -56,26 +56,26 @@ public final class TokenIssuer {
     /// The stored record of a token, without the token itself.
     public record Holder(String serial, String person, String role, String clusters, Instant until) {}
 
-    public IssuedToken issue(String person, Grant grant, Duration life) {
-        return issue(IssuedCertificates.hex(Authority.serial()), person, grant, life);
+    public IssuedToken issue(String person, Grant grant, Duration validity) {
+        return issue(IssuedCertificates.hex(CertificateAuthority.serial()), person, grant, validity);
     }
 
     /// Issues a token to a user who authenticated with the certificate whose serial number is `certificate`. The
     /// token has the same serial number, so revoking the certificate also revokes the token.
-    public IssuedToken exchange(String certificate, String person, Grant grant, Duration life) {
-        return issue(certificate, person, grant, life);
+    public IssuedToken exchange(String certificate, String person, Grant grant, Duration validity) {
+        return issue(certificate, person, grant, validity);
     }
 
-    private IssuedToken issue(String serial, String person, Grant grant, Duration life) {
+    private IssuedToken issue(String serial, String person, Grant grant, Duration validity) {
         if (!Identity.NAME.matcher(person).matches()) {
-            throw new CredentialsProblem(
+            throw new CredentialsException(
                     "invalid user name \"" + person + "\": use only A-Z, a-z, 0-9, ., _, @ and -");
         }
-        if (life.isNegative() || life.isZero() || life.compareTo(LONGEST) > 0) {
-            throw new CredentialsProblem("the validity of a token must be between 1 second and " + LONGEST.toDays() + " days");
+        if (validity.isNegative() || validity.isZero() || validity.compareTo(MAX_VALIDITY) > 0) {
+            throw new CredentialsException("the validity of a token must be between 1 second and " + MAX_VALIDITY.toDays() + " days");
         }
         Instant now = authority.clock().instant().truncatedTo(ChronoUnit.SECONDS);
-        Instant until = now.plus(life);
+        Instant until = now.plus(validity);
         JwtClaims claims = new JwtClaims();
         claims.setIssuer(authority.fleet());
         claims.setSubject(person);
@@ -84,7 +84,7 @@ public final class TokenIssuer {
         claims.setExpirationTime(NumericDate.fromSeconds(until.getEpochSecond()));
         claims.setStringClaim("role", grant.role().word());
         claims.setStringClaim("clusters", grant.clusters());
-        Credentials.KeyPairOf signing = keyFor(until);
+        Credentials.CertifiedKey signing = keyFor(until);
         JsonWebSignature token = new JsonWebSignature();
         token.setAlgorithmHeaderValue(AlgorithmIdentifiers.ECDSA_USING_P256_CURVE_AND_SHA256);
         token.setCertificateChainHeaderValue(signing.certificate());
@@ -92,38 +92,38 @@ public final class TokenIssuer {
         token.setPayload(claims.toJson());
         try {
             String text = token.getCompactSerialization();
-            PrivateFile.createFolder(folder.tokens());
+            PrivateFile.createDirectory(directory.tokens());
             PrivateFile.write(
-                    folder.tokens().resolve(serial),
+                    directory.tokens().resolve(serial),
                     JsonCodec.write(new Holder(serial, person, grant.role().word(), grant.clusters(), until)));
             return new IssuedToken(text, serial, until);
         } catch (JoseException | IOException e) {
-            throw new CredentialsProblem("failed to create a token: " + e.getMessage());
+            throw new CredentialsException("failed to create a token: " + e.getMessage());
         }
     }
 
     /// Returns the current key if the current CA issued it and it is valid through `until`. Otherwise creates a new
     /// key.
-    private Credentials.KeyPairOf keyFor(Instant until) {
-        if (Files.exists(folder.tokenKey()) && Files.exists(folder.tokenCertificate())) {
-            Credentials.KeyPairOf present = present();
-            X509Certificate certificate = present.certificate();
-            boolean own = certificate
+    private Credentials.CertifiedKey keyFor(Instant until) {
+        if (Files.exists(directory.tokenKey()) && Files.exists(directory.tokenCertificate())) {
+            Credentials.CertifiedKey currentKey = currentKey();
+            X509Certificate certificate = currentKey.certificate();
+            boolean fromCurrentCa = certificate
                     .getIssuerX500Principal()
                     .equals(authority.certificate().getSubjectX500Principal());
-            if (own
-                    && present.isPair()
+            if (fromCurrentCa
+                    && currentKey.keyMatches()
                     && !until.isAfter(certificate.getNotAfter().toInstant())) {
-                return present;
+                return currentKey;
             }
         }
         var _ = replaceKey();
-        return present();
+        return currentKey();
     }
 
-    private Credentials.KeyPairOf present() {
-        return new Credentials.KeyPairOf(
-                PemFile.certificates(folder.tokenCertificate()), PemFile.key(folder.tokenKey()));
+    private Credentials.CertifiedKey currentKey() {
+        return new Credentials.CertifiedKey(
+                PemFile.certificates(directory.tokenCertificate()), PemFile.key(directory.tokenKey()));
     }
 
     /// Returns the identity that signs tokens.
@@ -134,32 +134,32 @@ public final class TokenIssuer {
     /// Creates a new signing key and returns its certificate's serial number. Existing tokens remain valid until
     /// the certificate of their key is revoked.
     public BigInteger replaceKey() {
-        KeyPair pair = FreshKeys.forTls();
-        X509Certificate certificate = authority.issue(identity(), pair.getPublic(), List.of(), KEY_LIFE);
+        KeyPair pair = KeyPairs.forTls();
+        X509Certificate certificate = authority.issue(identity(), pair.getPublic(), List.of(), KEY_VALIDITY);
         try {
-            PrivateFile.write(folder.tokenKey(), FreshKeys.written(pair.getPrivate()));
-            PemFile.write(folder.tokenCertificate(), PemFile.written(certificate));
+            PrivateFile.write(directory.tokenKey(), KeyPairs.toPem(pair.getPrivate()));
+            PemFile.write(directory.tokenCertificate(), PemFile.encode(certificate));
             return certificate.getSerialNumber();
         } catch (IOException e) {
-            throw new CredentialsProblem("failed to write the token signing key: " + e.getMessage());
+            throw new CredentialsException("failed to write the token signing key: " + e.getMessage());
         }
     }
 
     /// Returns the valid tokens, ordered by expiry.
     public List<Holder> holders() {
-        if (!Files.isDirectory(folder.tokens())) {
+        if (!Files.isDirectory(directory.tokens())) {
             return List.of();
         }
         Instant now = authority.clock().instant();
-        Set<BigInteger> revoked = new IssuedCertificates(folder).revoked();
-        try (Stream<Path> files = Files.list(folder.tokens())) {
+        Set<BigInteger> revoked = new IssuedCertificates(directory).revoked();
+        try (Stream<Path> files = Files.list(directory.tokens())) {
             return files.flatMap(TokenIssuer::read)
                     .filter(holder -> !revoked.contains(new BigInteger(holder.serial(), 16)))
                     .filter(holder -> now.isBefore(holder.until()))
                     .sorted(Comparator.comparing(Holder::until))
                     .toList();
         } catch (IOException e) {
-            throw new CredentialsProblem("failed to read " + folder.tokens() + ": " + e.getMessage());
+            throw new CredentialsException("failed to read " + directory.tokens() + ": " + e.getMessage());
         }
     }
 

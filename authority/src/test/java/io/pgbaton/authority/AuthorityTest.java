@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.credentials.Credentials;
-import io.pgbaton.credentials.CredentialsFolder;
-import io.pgbaton.credentials.CredentialsProblem;
+import io.pgbaton.credentials.CredentialsDirectory;
+import io.pgbaton.credentials.CredentialsException;
 import io.pgbaton.credentials.Identity;
 import io.pgbaton.credentials.LiveCredentials;
 import io.pgbaton.credentials.PemFile;
-import io.pgbaton.credentials.renewal.FreshKeys;
+import io.pgbaton.credentials.renewal.KeyPairs;
 import io.pgbaton.credentials.renewal.SigningRequest;
 import java.math.BigInteger;
 import java.nio.file.Files;
@@ -36,22 +36,22 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests the CA, and verifies its files with OpenSSL.
-class AuthorityTest {
+class CertificateAuthorityTest {
 
     @TempDir
     private Path temporary;
 
-    private NewFleet fleet;
+    private TestCa fleet;
 
     @BeforeEach
     void create() throws Exception {
-        fleet = new NewFleet(temporary.resolve("fleet"));
+        fleet = new TestCa(temporary.resolve("fleet"));
     }
 
     @Test
     void opensslVerifiesIssuedCertificates() throws Exception {
-        CredentialsFolder node = fleet.part(NewFleet.node(1));
-        CredentialsFolder service = fleet.part(NewFleet.FAILOVER);
+        CredentialsDirectory node = fleet.credentialsFor(TestCa.node(1));
+        CredentialsDirectory service = fleet.credentialsFor(TestCa.FAILOVER);
 
         for (Path certificate : List.of(node.certificate(), service.certificate(), service.decisionCertificate())) {
             OpenSsl verified = OpenSsl.run(
@@ -63,16 +63,16 @@ class AuthorityTest {
                     "-CAfile",
                     node.authorities(),
                     certificate);
-            assertThat(verified.end()).as(verified.said()).isZero();
+            assertThat(verified.exitCode()).as(verified.output()).isZero();
         }
         assertThat(OpenSsl.run("x509", "-in", node.certificate(), "-noout", "-subject", "-ext", "subjectAltName")
-                        .said())
+                        .output())
                 .contains("CN = agent.orders.1", "URI:pgbaton://prod/node/orders/1", "DNS:localhost", "127.0.0.1");
     }
 
     @Test
     void opensslRejectsRevokedCertificate() throws Exception {
-        CredentialsFolder node = fleet.part(NewFleet.node(1));
+        CredentialsDirectory node = fleet.credentialsFor(TestCa.node(1));
         X509Certificate certificate = PemFile.certificates(node.certificate()).getFirst();
         fleet.authority().revoke(List.of(certificate.getSerialNumber()));
 
@@ -80,18 +80,18 @@ class AuthorityTest {
                 "verify",
                 "-crl_check",
                 "-CRLfile",
-                fleet.folder.authority().revoked(),
+                fleet.directory.authority().revoked(),
                 "-CAfile",
                 node.authorities(),
                 node.certificate());
 
-        assertThat(verified.end()).isNotZero();
-        assertThat(verified.said()).contains("certificate revoked");
+        assertThat(verified.exitCode()).isNotZero();
+        assertThat(verified.output()).contains("certificate revoked");
     }
 
     @Test
     void revocationListIsValidOnHostWithSlowClock() throws Exception {
-        CredentialsFolder node = fleet.part(NewFleet.node(1));
+        CredentialsDirectory node = fleet.credentialsFor(TestCa.node(1));
         long behind = Instant.now().minus(Duration.ofMinutes(30)).getEpochSecond();
 
         OpenSsl verified = OpenSsl.run(
@@ -105,30 +105,30 @@ class AuthorityTest {
                 node.authorities(),
                 node.certificate());
 
-        assertThat(verified.end()).as(verified.said()).isZero();
+        assertThat(verified.exitCode()).as(verified.output()).isZero();
     }
 
     @Test
     void opensslParsesSigningRequestsForBothKeyTypes() throws Exception {
-        for (KeyPair pair : List.of(FreshKeys.forTls(), FreshKeys.forDecisions())) {
+        for (KeyPair pair : List.of(KeyPairs.forTls(), KeyPairs.forDecisions())) {
             Path request = Files.write(
                     temporary.resolve("request"),
                     SigningRequest.of(pair, List.of("db1.example.org", "10.0.0.1", "2001:db8:0:0:0:0:0:1")));
 
             OpenSsl read = OpenSsl.run("req", "-inform", "DER", "-in", request, "-verify", "-noout", "-text");
 
-            assertThat(read.end()).as(read.said()).isZero();
-            assertThat(read.said())
+            assertThat(read.exitCode()).as(read.output()).isZero();
+            assertThat(read.output())
                     .contains("verify OK", "DNS:db1.example.org", "IP Address:10.0.0.1", "IP Address:2001:DB8");
         }
     }
 
     @Test
     void keyFilesAreReadableOnlyByOwner() throws Exception {
-        fleet.part(NewFleet.FAILOVER);
-        fleet.part(new Identity.Server("prod", "kafka-1"));
+        fleet.credentialsFor(TestCa.FAILOVER);
+        fleet.credentialsFor(new Identity.Server("prod", "kafka-1"));
 
-        try (Stream<Path> files = Files.walk(fleet.folder.path())) {
+        try (Stream<Path> files = Files.walk(fleet.directory.path())) {
             assertThat(files.filter(file -> file.toString().matches(".*(\\.key|\\.keys|keystore\\.pem)")))
                     .hasSizeGreaterThan(5)
                     .allSatisfy(file -> assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
@@ -139,7 +139,7 @@ class AuthorityTest {
 
     @Test
     void brokerGetsCombinedKeyStore() throws Exception {
-        CredentialsFolder broker = fleet.part(new Identity.Server("prod", "kafka-1"));
+        CredentialsDirectory broker = fleet.credentialsFor(new Identity.Server("prod", "kafka-1"));
 
         assertThat(Files.readString(broker.keyStore())).contains("BEGIN PRIVATE KEY", "BEGIN CERTIFICATE");
         assertThat(Files.exists(broker.heartbeatKeys())).isFalse();
@@ -147,9 +147,9 @@ class AuthorityTest {
 
     @Test
     void completesInterruptedKeyReplacementOnStartup() throws Exception {
-        CredentialsFolder node = fleet.part(NewFleet.node(1));
-        CredentialsFolder newer = new NewCredentials(fleet.authority(), Duration.ofDays(1))
-                .write(NewFleet.node(1), List.of(), temporary.resolve("newer"));
+        CredentialsDirectory node = fleet.credentialsFor(TestCa.node(1));
+        CredentialsDirectory newer = new CredentialsWriter(fleet.authority(), Duration.ofDays(1))
+                .write(TestCa.node(1), List.of(), temporary.resolve("newer"));
         // the new key has been moved into place, but its certificate has not
         Files.copy(newer.certificate(), node.path().resolve("tls-new.crt"));
         Files.delete(node.key());
@@ -162,30 +162,30 @@ class AuthorityTest {
 
     @Test
     void keepsRevocationsWhenListIsLost() throws Exception {
-        CredentialsFolder own = fleet.part(NewFleet.FAILOVER);
+        CredentialsDirectory directory = fleet.credentialsFor(TestCa.FAILOVER);
         X509Certificate stolen =
-                PemFile.certificates(fleet.part(NewFleet.node(2)).certificate()).getFirst();
+                PemFile.certificates(fleet.credentialsFor(TestCa.node(2)).certificate()).getFirst();
         fleet.authority().revoke(List.of(stolen.getSerialNumber()));
-        fleet.folder.tellParts();
-        LiveCredentials live = new LiveCredentials(own);
+        fleet.directory.refreshComponents();
+        LiveCredentials live = new LiveCredentials(directory);
 
-        Files.writeString(own.revoked(), "");
+        Files.writeString(directory.revoked(), "");
         Credentials before = live.current();
-        Instant patience = Instant.now().plusSeconds(10);
-        while (isSame(before, live.current()) && Instant.now().isBefore(patience)) {
+        Instant deadline = Instant.now().plusSeconds(10);
+        while (isSame(before, live.current()) && Instant.now().isBefore(deadline)) {
             Thread.onSpinWait();
         }
         assertThat(isSame(before, live.current())).isFalse();
         assertThat(live.current().trusted().isRevoked(stolen)).isTrue();
 
         // a corrupt list must not prevent startup, or a primary could lose its lease
-        Files.writeString(own.revoked(), "-----BEGIN X509 CRL-----\nhalf of one");
-        assertThat(new LiveCredentials(own).current().identity()).isEqualTo(NewFleet.FAILOVER);
+        Files.writeString(directory.revoked(), "-----BEGIN X509 CRL-----\nhalf of one");
+        assertThat(new LiveCredentials(directory).current().identity()).isEqualTo(TestCa.FAILOVER);
 
         // the CA refuses to run without its list, which would undo all revocations
-        Files.delete(fleet.folder.authority().revoked());
+        Files.delete(fleet.directory.authority().revoked());
         assertThatThrownBy(fleet::authority)
-                .isInstanceOf(CredentialsProblem.class)
+                .isInstanceOf(CredentialsException.class)
                 .hasMessageContaining("revoked.crl (the certificate revocation list) is missing: copy the file");
     }
 
@@ -199,8 +199,8 @@ class AuthorityTest {
     void rejectsReservedUserNames(String name) {
         Identity.Person person = new Identity.Person("prod", name, "viewer", "*");
 
-        assertThatThrownBy(() -> fleet.part(person))
-                .isInstanceOf(CredentialsProblem.class)
+        assertThatThrownBy(() -> fleet.credentialsFor(person))
+                .isInstanceOf(CredentialsException.class)
                 .hasMessageContaining("is reserved");
     }
 
@@ -212,8 +212,8 @@ class AuthorityTest {
 
     @Test
     void rejectsWildcardHosts() {
-        assertThatThrownBy(() -> new NewCredentials(fleet.authority(), Duration.ofDays(1))
-                        .write(NewFleet.node(1), List.of("*.example.org"), temporary.resolve("wild")))
+        assertThatThrownBy(() -> new CredentialsWriter(fleet.authority(), Duration.ofDays(1))
+                        .write(TestCa.node(1), List.of("*.example.org"), temporary.resolve("wild")))
                 .hasMessageContaining("is not a valid host name or IP address");
     }
 
@@ -221,54 +221,54 @@ class AuthorityTest {
     void keepsAllConcurrentRevocations() throws Exception {
         List<BigInteger> stolen =
                 IntStream.range(4_000, 4_024).mapToObj(BigInteger::valueOf).toList();
-        List<Callable<Boolean>> crowd = stolen.stream()
+        List<Callable<Boolean>> revocations = stolen.stream()
                 .map(serial -> (Callable<Boolean>) () -> {
                     fleet.authority().revoke(List.of(serial));
                     return true;
                 })
                 .toList();
         try (ExecutorService operators = Executors.newFixedThreadPool(4)) {
-            assertThat(operators.invokeAll(crowd)).extracting(Future::resultNow).containsOnly(true);
+            assertThat(operators.invokeAll(revocations)).extracting(Future::resultNow).containsOnly(true);
         }
-        assertThat(new IssuedCertificates(fleet.folder.authority()).revoked()).containsAll(stolen);
+        assertThat(new IssuedCertificates(fleet.directory.authority()).revoked()).containsAll(stolen);
     }
 
     @Test
     void partialJournalLineDoesNotCorruptOtherEntries() throws Exception {
-        AuthorityJournal journal = new AuthorityJournal(fleet.folder.authority(), fleet);
-        journal.add(EventKind.KEY_ROTATED, NewFleet.ORDERS, "first", Map.of());
-        Files.writeString(fleet.folder.authority().journal(), "{\"at\":\"2026-", StandardOpenOption.APPEND);
+        CaJournal journal = new CaJournal(fleet.directory.authority(), fleet);
+        journal.add(EventKind.KEY_ROTATED, TestCa.ORDERS, "first", Map.of());
+        Files.writeString(fleet.directory.authority().journal(), "{\"at\":\"2026-", StandardOpenOption.APPEND);
 
-        journal.add(EventKind.KEY_ROTATED, NewFleet.ORDERS, "last", Map.of());
+        journal.add(EventKind.KEY_ROTATED, TestCa.ORDERS, "last", Map.of());
 
         assertThat(journal.from(0).entries())
-                .extracting(AuthorityJournal.Entry::details)
+                .extracting(CaJournal.Entry::details)
                 .containsExactly("first", "last");
     }
 
     @Test
     void deletesLongExpiredCertificates() {
-        fleet.part(new Identity.Service("prod", Identity.Kind.MONITOR, "s1"));
-        IssuedCertificates issued = new IssuedCertificates(fleet.folder.authority());
+        fleet.credentialsFor(new Identity.Service("prod", Identity.Kind.MONITOR, "s1"));
+        IssuedCertificates issued = new IssuedCertificates(fleet.directory.authority());
 
-        issued.forgetEnded(Instant.now().plus(Duration.ofDays(489)));
+        issued.deleteExpired(Instant.now().plus(Duration.ofDays(489)));
         assertThat(issued.all()).hasSize(1);
-        issued.forgetEnded(Instant.now().plus(Duration.ofDays(491)));
+        issued.deleteExpired(Instant.now().plus(Duration.ofDays(491)));
         assertThat(issued.all()).isEmpty();
     }
 
     /// Otherwise its heartbeat keys would stay valid forever, with no record of the serial number to revoke.
     @Test
     void keepsNodeCertificateUntilRevoked() {
-        fleet.part(NewFleet.node(1));
-        IssuedCertificates issued = new IssuedCertificates(fleet.folder.authority());
+        fleet.credentialsFor(TestCa.node(1));
+        IssuedCertificates issued = new IssuedCertificates(fleet.directory.authority());
         Instant yearsLater = Instant.now().plus(Duration.ofDays(2000));
 
-        issued.forgetEnded(yearsLater);
-        assertThat(issued.notRevoked(NewFleet.node(1))).hasSize(1);
+        issued.deleteExpired(yearsLater);
+        assertThat(issued.notRevoked(TestCa.node(1))).hasSize(1);
 
         fleet.authority().revoke(List.of(issued.all().getFirst().getSerialNumber()));
-        issued.forgetEnded(yearsLater);
+        issued.deleteExpired(yearsLater);
         assertThat(issued.all()).isEmpty();
     }
 }

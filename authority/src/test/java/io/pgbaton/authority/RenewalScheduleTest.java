@@ -23,24 +23,24 @@ class RenewalScheduleTest {
 
     @Test
     void renewsAfterTwoThirdsOfValidityAndWarnsInLastNinth() throws Exception {
-        Credentials own = Credentials.read(new NewFleet(temporary).part(NewFleet.node(1)));
-        X509Certificate certificate = own.tls().certificate();
-        Instant made = Instant.now();
+        Credentials credentials = Credentials.read(new TestCa(temporary).credentialsFor(TestCa.node(1)));
+        X509Certificate certificate = credentials.tls().certificate();
+        Instant issuedAt = Instant.now();
 
-        assertThat(RenewalSchedule.isDue(certificate, own.trusted(), made.plus(Duration.ofDays(59))))
+        assertThat(RenewalSchedule.isDue(certificate, credentials.trusted(), issuedAt.plus(Duration.ofDays(59))))
                 .isFalse();
-        assertThat(RenewalSchedule.isDue(certificate, own.trusted(), made.plus(Duration.ofDays(61))))
+        assertThat(RenewalSchedule.isDue(certificate, credentials.trusted(), issuedAt.plus(Duration.ofDays(61))))
                 .isTrue();
-        assertThat(RenewalSchedule.warning(own, made.plus(Duration.ofDays(79)))).isEmpty();
-        assertThat(RenewalSchedule.warning(own, made.plus(Duration.ofDays(81))))
+        assertThat(RenewalSchedule.warning(credentials, issuedAt.plus(Duration.ofDays(79)))).isEmpty();
+        assertThat(RenewalSchedule.warning(credentials, issuedAt.plus(Duration.ofDays(81))))
                 .get()
                 .asString()
                 .contains("pgbaton://prod/node/orders/1 expires at");
-        assertThat(RenewalSchedule.warning(own, made.plus(Duration.ofDays(91))))
+        assertThat(RenewalSchedule.warning(credentials, issuedAt.plus(Duration.ofDays(91))))
                 .get()
                 .asString()
                 .contains("Kafka rejects this component. Enroll it again");
-        assertThat(RenewalSchedule.warning(own, Instant.EPOCH))
+        assertThat(RenewalSchedule.warning(credentials, Instant.EPOCH))
                 .get()
                 .asString()
                 .startsWith("This host's time is 1970-01-01T00:00:00Z, but the certificate");
@@ -48,11 +48,11 @@ class RenewalScheduleTest {
 
     @Test
     void renewsImmediatelyWhenIssuingCaChanges() throws Exception {
-        X509Certificate certificate = Credentials.read(new NewFleet(temporary.resolve("one")).part(NewFleet.node(1)))
+        X509Certificate certificate = Credentials.read(new TestCa(temporary.resolve("one")).credentialsFor(TestCa.node(1)))
                 .tls()
                 .certificate();
         X509Certificate other =
-                new NewFleet(temporary.resolve("two")).authority().certificate();
+                new TestCa(temporary.resolve("two")).authority().certificate();
 
         assertThat(RenewalSchedule.isDue(certificate, new TrustedAuthorities(List.of(other), List.of()), Instant.now()))
                 .isTrue();
@@ -61,20 +61,20 @@ class RenewalScheduleTest {
     @Test
     void backsOffAfterFailuresUpToPollInterval() {
         RenewalSchedule schedule = new RenewalSchedule(NOW, 0);
-        assertThat(schedule.pause(NOW)).isEqualTo(RenewalSchedule.LOOK_EVERY);
-        assertThat(schedule.pause(NOW.plus(RenewalSchedule.LOOK_EVERY))).isZero();
+        assertThat(schedule.delay(NOW)).isEqualTo(RenewalSchedule.POLL_INTERVAL);
+        assertThat(schedule.delay(NOW.plus(RenewalSchedule.POLL_INTERVAL))).isZero();
 
         schedule = schedule.after(false, NOW);
-        assertThat(schedule.pause(NOW)).isEqualTo(Duration.ofSeconds(10));
+        assertThat(schedule.delay(NOW)).isEqualTo(Duration.ofSeconds(10));
         schedule = schedule.after(false, NOW);
-        assertThat(schedule.pause(NOW)).isEqualTo(Duration.ofSeconds(20));
+        assertThat(schedule.delay(NOW)).isEqualTo(Duration.ofSeconds(20));
         for (int failure = 0; failure < 100; failure++) {
             schedule = schedule.after(false, NOW);
         }
-        assertThat(schedule.pause(NOW)).isEqualTo(RenewalSchedule.LOOK_EVERY);
-        assertThat(schedule.after(true, NOW).pause(NOW)).isEqualTo(RenewalSchedule.LOOK_EVERY);
-        assertThat(schedule.pause(NOW.minus(Duration.ofDays(365))))
+        assertThat(schedule.delay(NOW)).isEqualTo(RenewalSchedule.POLL_INTERVAL);
+        assertThat(schedule.after(true, NOW).delay(NOW)).isEqualTo(RenewalSchedule.POLL_INTERVAL);
+        assertThat(schedule.delay(NOW.minus(Duration.ofDays(365))))
                 .as("a clock that was set back")
-                .isEqualTo(RenewalSchedule.LOOK_EVERY);
+                .isEqualTo(RenewalSchedule.POLL_INTERVAL);
     }
 }

@@ -26,7 +26,7 @@ class TokenIssuerTest {
 
     @Test
     void tokenCarriesItsSigningCertificate() throws Exception {
-        NewFleet fleet = new NewFleet(temporary);
+        TestCa fleet = new TestCa(temporary);
         TokenIssuer issuer = new TokenIssuer(fleet.authority());
 
         TokenIssuer.IssuedToken token =
@@ -35,7 +35,7 @@ class TokenIssuerTest {
         JsonWebSignature signed = (JsonWebSignature) JsonWebSignature.fromCompactSerialization(token.text());
         X509Certificate signer = signed.getLeafCertificateHeaderValue();
         assertThat(new TrustedAuthorities(
-                                PemFile.certificates(fleet.folder.authority().certificates()), List.of())
+                                PemFile.certificates(fleet.directory.authority().certificates()), List.of())
                         .problem(signer, fleet.instant(), Duration.ZERO))
                 .isEmpty();
         assertThat(Identity.of(signer)).contains(new Identity.Server("prod", "tokens"));
@@ -55,7 +55,7 @@ class TokenIssuerTest {
 
     @Test
     void exchangedTokenHasCertificateSerialNumber() throws Exception {
-        TokenIssuer issuer = new TokenIssuer(new NewFleet(temporary).authority());
+        TokenIssuer issuer = new TokenIssuer(new TestCa(temporary).authority());
         Grant grant = new Grant(AccessRole.VIEWER, "orders");
         assertThat(issuer.exchange("4f2a", "alice", grant, Duration.ofHours(1)).serial())
                 .isEqualTo("4f2a");
@@ -65,7 +65,7 @@ class TokenIssuerTest {
 
     @Test
     void rejectsValidityAboveOneYear() throws Exception {
-        TokenIssuer issuer = new TokenIssuer(new NewFleet(temporary).authority());
+        TokenIssuer issuer = new TokenIssuer(new TestCa(temporary).authority());
 
         assertThatThrownBy(() -> issuer.issue("alice", Grant.everywhere(AccessRole.VIEWER), Duration.ofDays(366)))
                 .hasMessageContaining("365 days");

@@ -75,43 +75,43 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
 /// Builds the tree of commands. Each command is an object (`cluster`) followed by a verb (`show`).
-final class Grammar {
+final class CommandTree {
 
     private final Session session;
     private final Predicate<String> wanted;
     private final CommandLine root;
 
-    private Grammar(GlobalOptions options, Session session, Predicate<String> wanted) {
+    private CommandTree(GlobalOptions options, Session session, Predicate<String> wanted) {
         this.session = session;
         this.wanted = wanted;
         this.root = new CommandLine(options);
     }
 
     /// Returns the complete tree with help text, for `--help`, shell completion and usage errors.
-    static CommandLine whole(GlobalOptions options, Session session) {
-        return Help.dress(new Grammar(options, session, name -> true).objects());
+    static CommandLine full(GlobalOptions options, Session session) {
+        return Help.decorate(new CommandTree(options, session, name -> true).objects());
     }
 
     /// Returns only the objects and verbs that occur in `words`, without help text. Building the options of every
     /// verb would dominate startup time.
-    static CommandLine named(Set<String> words, GlobalOptions options, Session session) {
-        return new Grammar(options, session, words::contains).objects();
+    static CommandLine matching(Set<String> words, GlobalOptions options, Session session) {
+        return new CommandTree(options, session, words::contains).objects();
     }
 
     /// A verb. `aliases` must match the aliases that its command class declares.
-    private record Entry(String name, Function<Session, Verb> maker, List<String> also, boolean hidden) {
+    private record Entry(String name, Function<Session, Verb> factory, List<String> aliases, boolean hidden) {
 
-        Entry(String name, Function<Session, Verb> maker, String... also) {
-            this(name, maker, List.of(also), false);
+        Entry(String name, Function<Session, Verb> factory, String... aliases) {
+            this(name, factory, List.of(aliases), false);
         }
 
         /// Creates a hidden entry for another object's verb that repmgr also accepts here.
-        static Entry alias(String name, Function<Session, Verb> maker) {
-            return new Entry(name, maker, List.of(), true);
+        static Entry alias(String name, Function<Session, Verb> factory) {
+            return new Entry(name, factory, List.of(), true);
         }
 
-        boolean isAny(Predicate<String> wanted) {
-            return wanted.test(name) || also.stream().anyMatch(wanted);
+        boolean matches(Predicate<String> wanted) {
+            return wanted.test(name) || aliases.stream().anyMatch(wanted);
         }
     }
 
@@ -143,9 +143,9 @@ final class Grammar {
         object(
                 "completion",
                 "Generate a shell completion script",
-                new Entry("bash", mine -> new BashCompletionCommand(mine, () -> whole(new GlobalOptions(), mine))),
-                new Entry("zsh", mine -> new ZshCompletionCommand(mine, () -> whole(new GlobalOptions(), mine))),
-                new Entry("fish", mine -> new FishCompletionCommand(mine, () -> whole(new GlobalOptions(), mine))));
+                new Entry("bash", commandSession -> new BashCompletionCommand(commandSession, () -> full(new GlobalOptions(), commandSession))),
+                new Entry("zsh", commandSession -> new ZshCompletionCommand(commandSession, () -> full(new GlobalOptions(), commandSession))),
+                new Entry("fish", commandSession -> new FishCompletionCommand(commandSession, () -> full(new GlobalOptions(), commandSession))));
         object(
                 "daemon",
                 "Control the agent on this host (status, pause and unpause are aliases for the service commands)",
@@ -230,7 +230,7 @@ final class Grammar {
         return root.setCaseInsensitiveEnumValuesAllowed(true);
     }
 
-    private static String shown(Entry... verbs) {
+    private static String visibleNames(Entry... verbs) {
         return Arrays.stream(verbs)
                 .filter(verb -> !verb.hidden())
                 .map(Entry::name)
@@ -246,13 +246,13 @@ final class Grammar {
             return;
         }
         CommandLine object = new CommandLine(CommandSpec.create());
-        object.getCommandSpec().usageMessage().description(description + ": " + shown(verbs));
+        object.getCommandSpec().usageMessage().description(description + ": " + visibleNames(verbs));
         // Add the object to the root first: a subcommand inherits options only from the parents it already has.
         root.addSubcommand(
                 names.getFirst(), object, names.subList(1, names.size()).toArray(String[]::new));
         for (Entry verb : verbs) {
-            if (verb.isAny(wanted)) {
-                CommandLine line = new CommandLine(verb.maker().apply(session));
+            if (verb.matches(wanted)) {
+                CommandLine line = new CommandLine(verb.factory().apply(session));
                 line.getCommandSpec().usageMessage().hidden(verb.hidden());
                 object.addSubcommand(verb.name(), line);
             }

@@ -18,7 +18,7 @@ final class Help {
 
     private Help() {}
 
-    static CommandLine dress(CommandLine root) {
+    static CommandLine decorate(CommandLine root) {
         layOut(root.getCommandSpec());
         root.getCommandSpec()
                 .usageMessage()
@@ -30,28 +30,28 @@ final class Help {
                         "  pgbaton cluster event --cluster orders            Show recent events",
                         "  pgbaton standby switchover --cluster orders       Switch over to the best standby",
                         "  pgbaton standby switchover --help                 Show help for one command");
-        endings(root.getCommandSpec(), Set.of(ExitCode.values()));
-        root.getSubcommands().values().forEach(Help::dressObject);
+        listExitCodes(root.getCommandSpec(), Set.of(ExitCode.values()));
+        root.getSubcommands().values().forEach(Help::decorateObject);
         return root;
     }
 
-    private static void dressObject(CommandLine object) {
+    private static void decorateObject(CommandLine object) {
         layOut(object.getCommandSpec());
         if (object.getCommand() instanceof Verb verb) {
-            endings(object, verb);
+            listExitCodes(object, verb);
         }
         for (CommandLine line : object.getSubcommands().values()) {
             layOut(line.getCommandSpec());
             if (line.getCommand() instanceof Verb verb) {
-                endings(line, verb);
+                listExitCodes(line, verb);
             }
         }
     }
 
-    private static void endings(CommandLine line, Verb verb) {
+    private static void listExitCodes(CommandLine line, Verb verb) {
         Set<ExitCode> codes = new LinkedHashSet<>(COMMON);
-        codes.addAll(verb.endings());
-        endings(line.getCommandSpec(), codes);
+        codes.addAll(verb.exitCodes());
+        listExitCodes(line.getCommandSpec(), codes);
     }
 
     private static void layOut(CommandSpec command) {
@@ -64,12 +64,12 @@ final class Help {
                 .commandListHeading("%nCommands:%n");
     }
 
-    private static void endings(CommandSpec command, Set<ExitCode> codes) {
+    private static void listExitCodes(CommandSpec command, Set<ExitCode> codes) {
         Map<String, String> list = new LinkedHashMap<>();
         codes.stream()
                 .sorted()
                 .forEach(code -> list.merge(
-                        String.valueOf(code.code()), code.meaning(), (first, second) -> first + "; " + second));
+                        String.valueOf(code.code()), code.description(), (first, second) -> first + "; " + second));
         command.usageMessage().exitCodeListHeading("%nExit status:%n").exitCodeList(list);
     }
 }

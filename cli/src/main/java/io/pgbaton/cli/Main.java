@@ -9,7 +9,7 @@ import io.pgbaton.cli.session.ProcessEnvironment;
 import io.pgbaton.cli.session.Session;
 import io.pgbaton.cli.session.Verb;
 import io.pgbaton.cli.session.Version;
-import io.pgbaton.credentials.CredentialsProblem;
+import io.pgbaton.credentials.CredentialsException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
@@ -43,23 +43,23 @@ public final class Main {
                 new PrintWriter(System.err, true, StandardCharsets.UTF_8),
                 terminal,
                 new Times(ZoneId.systemDefault()));
-        ExitCode end = new Main(new ProcessEnvironment(System.getenv(), Path.of(""), screen)).run(arguments);
+        ExitCode exitCode = new Main(new ProcessEnvironment(System.getenv(), Path.of(""), screen)).run(arguments);
         screen.out().flush();
         screen.err().flush();
-        System.exit(end.code());
+        System.exit(exitCode.code());
     }
 
     ExitCode run(String... arguments) {
         GlobalOptions options = new GlobalOptions();
         Session session = new Session(options, process);
         try {
-            return carryOut(parse(options, session, RepmgrHabits.hostOrHelp(arguments)), options, session);
+            return execute(parse(options, session, RepmgrCompatibility.hostOrHelp(arguments)), options, session);
         } catch (ParameterException e) {
             String help = e.getCommandLine().getCommandSpec().qualifiedName() + " --help";
-            return fail(ExitCode.BAD_CONFIG, wrongWords(e) + " (see " + help + ")");
+            return fail(ExitCode.BAD_CONFIG, usageError(e) + " (see " + help + ")");
         } catch (CommandFailed e) {
             return fail(e.exitCode(), e.line());
-        } catch (CredentialsProblem e) {
+        } catch (CredentialsException e) {
             return fail(ExitCode.BAD_CONFIG, String.valueOf(e.getMessage()));
         } catch (RuntimeException e) {
             // An incomplete record from another version, or a bug. Still report it on one line.
@@ -72,20 +72,20 @@ public final class Main {
     private ParseResult parse(GlobalOptions options, Session session, String... arguments) {
         try {
             Set<String> words = new HashSet<>(Arrays.asList(arguments));
-            ParseResult parsed = last(Grammar.named(words, options, session).parseArgs(arguments));
-            if (isToRun(parsed, options)) {
+            ParseResult parsed = last(CommandTree.matching(words, options, session).parseArgs(arguments));
+            if (isRunnable(parsed, options)) {
                 return parsed;
             }
         } catch (ParameterException _) {
             // Reported below, where the full tree can suggest alternatives.
         }
-        CommandLine whole = Grammar.whole(options, session);
-        whole.setColorScheme(
-                CommandLine.Help.defaultColorScheme(screen().terminal().coloured() ? Ansi.ON : Ansi.OFF));
+        CommandLine fullTree = CommandTree.full(options, session);
+        fullTree.setColorScheme(
+                CommandLine.Help.defaultColorScheme(screen().terminal().colored() ? Ansi.ON : Ansi.OFF));
         try {
-            return last(whole.parseArgs(arguments));
+            return last(fullTree.parseArgs(arguments));
         } catch (ParameterException e) {
-            List<String> verbFirst = RepmgrHabits.verbFirst(whole, arguments);
+            List<String> verbFirst = RepmgrCompatibility.verbFirst(fullTree, arguments);
             if (verbFirst.equals(Arrays.asList(arguments))) {
                 throw e;
             }
@@ -101,13 +101,13 @@ public final class Main {
         return last;
     }
 
-    private static boolean isToRun(ParseResult parsed, GlobalOptions options) {
+    private static boolean isRunnable(ParseResult parsed, GlobalOptions options) {
         return parsed.isVersionHelpRequested()
                 || ((options.isVersionNumber() || options.isDumpConfig()) && !parsed.isUsageHelpRequested())
                 || (parsed.commandSpec().userObject() instanceof Verb && !parsed.isUsageHelpRequested());
     }
 
-    private ExitCode carryOut(ParseResult parsed, GlobalOptions options, Session session) {
+    private ExitCode execute(ParseResult parsed, GlobalOptions options, Session session) {
         CommandLine command = parsed.commandSpec().commandLine();
         if (parsed.isUsageHelpRequested()) {
             command.usage(screen().out());
@@ -118,7 +118,7 @@ public final class Main {
             return ExitCode.SUCCESS;
         }
         if (command.getCommand() instanceof Verb verb) {
-            options.remark(session);
+            options.warnIfIgnored(session);
             return verb.call();
         }
         if (options.isVersionNumber()) {
@@ -133,18 +133,18 @@ public final class Main {
         return ExitCode.BAD_CONFIG;
     }
 
-    private static String wrongWords(ParameterException e) {
+    private static String usageError(ParameterException e) {
         if (e instanceof UnmatchedArgumentException unmatched
                 && !unmatched.getUnmatched().isEmpty()) {
-            String wrong = unmatched.getUnmatched().getFirst();
-            String word = "unknown command or option \"" + wrong + "\"";
-            Optional<String> instead = RepmgrHabits.instead(e.getCommandLine(), wrong);
-            if (instead.isPresent()) {
-                return word + ": " + instead.get();
+            String argument = unmatched.getUnmatched().getFirst();
+            String message = "unknown command or option \"" + argument + "\"";
+            Optional<String> hint = RepmgrCompatibility.hintFor(e.getCommandLine(), argument);
+            if (hint.isPresent()) {
+                return message + ": " + hint.get();
             }
             return unmatched.getSuggestions().isEmpty()
-                    ? word
-                    : word + ", did you mean " + unmatched.getSuggestions().getFirst() + "?";
+                    ? message
+                    : message + ", did you mean " + unmatched.getSuggestions().getFirst() + "?";
         }
         String line = String.valueOf(e.getMessage()).lines().findFirst().orElse("invalid option");
         String plain = line.startsWith("Error: ") ? line.substring("Error: ".length()) : line;

@@ -23,18 +23,18 @@ public final class ManPages {
     public static void main(String[] arguments) throws IOException {
         Path directory = Files.createDirectories(Path.of(arguments[0]));
         for (Map.Entry<String, String> page :
-                ManPage.of(grammar(), "pgbaton " + arguments[1]).entrySet()) {
+                ManPage.of(commandTree(), "pgbaton " + arguments[1]).entrySet()) {
             Files.writeString(directory.resolve(page.getKey()), page.getValue());
         }
     }
 
     /// Returns the full command tree, for inspection only.
-    static CommandLine grammar() {
-        PrintWriter nowhere = new PrintWriter(Writer.nullWriter());
+    static CommandLine commandTree() {
+        PrintWriter discard = new PrintWriter(Writer.nullWriter());
         ProcessEnvironment.Screen screen =
-                new ProcessEnvironment.Screen(nowhere, nowhere, Terminal.plain(), new Times(ZoneOffset.UTC));
+                new ProcessEnvironment.Screen(discard, discard, Terminal.plain(), new Times(ZoneOffset.UTC));
         GlobalOptions options = new GlobalOptions();
         Session session = new Session(options, new ProcessEnvironment(Map.of(), Path.of(""), screen));
-        return Grammar.whole(options, session);
+        return CommandTree.full(options, session);
     }
 }

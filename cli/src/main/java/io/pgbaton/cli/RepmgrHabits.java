@@ -7,7 +7,7 @@ import java.util.Optional;
 import picocli.CommandLine;
 
 /// Accepts repmgr's argument order, and gives hints for repmgr options that pgbaton does not support.
-final class RepmgrHabits {
+final class RepmgrCompatibility {
 
     private static final String AGENT_CONF = "in the node's agent.conf, set ";
     private static final String NO_SERVER = "this command does not connect to PostgreSQL; omit the option";
@@ -15,7 +15,7 @@ final class RepmgrHabits {
     private static final String BY_AGENT = "the agent updates these settings automatically";
     private static final String NO_SSH = "this option is internal to repmgr's SSH checks; use pgbaton cluster matrix to test connectivity";
 
-    private static final Map<String, String> INSTEAD = Map.ofEntries(
+    private static final Map<String, String> HINTS = Map.ofEntries(
             Map.entry("-F", NO_FORCE),
             Map.entry("--force", NO_FORCE),
             Map.entry("-S", NO_SERVER),
@@ -41,13 +41,13 @@ final class RepmgrHabits {
             Map.entry("service start", "use pgbaton daemon start"),
             Map.entry("service stop", "use pgbaton daemon stop"));
 
-    private RepmgrHabits() {}
+    private RepmgrCompatibility() {}
 
     /// Returns a hint for `word`, a verb or option (with or without a value) that `command` does not support.
-    static Optional<String> instead(CommandLine command, String word) {
+    static Optional<String> hintFor(CommandLine command, String word) {
         String option = word.startsWith("--") ? word.replaceFirst("=.*", "") : word;
-        return Optional.ofNullable(INSTEAD.get(option))
-                .or(() -> Optional.ofNullable(INSTEAD.get(command.getCommandName() + " " + word)));
+        return Optional.ofNullable(HINTS.get(option))
+                .or(() -> Optional.ofNullable(HINTS.get(command.getCommandName() + " " + word)));
     }
 
     /// Treats a trailing `-h` as `--help`. Anywhere else it names a host, as in repmgr.

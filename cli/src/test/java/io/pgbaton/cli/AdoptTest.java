@@ -37,32 +37,32 @@ class AdoptTest {
     @TempDir
     Path directory;
 
-    private RecordedSurvey recorded = new RecordedSurvey(Path.of(""));
+    private StubAgentInstallation agent = new StubAgentInstallation(Path.of(""));
     private Path conf = Path.of("");
 
     @BeforeEach
     void install() throws IOException {
-        recorded = RecordedSurvey.installed(directory);
-        conf = recorded.agentConf();
+        agent = StubAgentInstallation.installed(directory);
+        conf = agent.agentConf();
     }
 
-    private void finds(Survey.Daemon daemon, Finding... findings) throws IOException {
-        recorded.finds(daemon, findings);
+    private void stubSurvey(Survey.Daemon daemon, Finding... findings) throws IOException {
+        agent.stubSurvey(daemon, findings);
     }
 
     private Run adopt(String... options) {
-        return recorded.adopt(options);
+        return agent.adopt(options);
     }
 
     private Run prepare(String... options) {
-        List<String> words = new ArrayList<>(List.of("--cluster", "orders", "--bus", "kafka:9092", "--insecure"));
-        words.addAll(List.of(options));
-        return adopt(words.toArray(String[]::new));
+        List<String> arguments = new ArrayList<>(List.of("--cluster", "orders", "--bus", "kafka:9092", "--insecure"));
+        arguments.addAll(List.of(options));
+        return adopt(arguments.toArray(String[]::new));
     }
 
     @Test
     void writesAgentConfAndPrintsNextSteps() throws IOException {
-        finds(RecordedSurvey.RUNS, FINE);
+        stubSurvey(StubAgentInstallation.RUNNING, FINE);
         Run run = prepare();
 
         assertThat(run.code()).as(run.err()).isEqualTo(ExitCode.SUCCESS);
@@ -80,7 +80,7 @@ class AdoptTest {
 
     @Test
     void requiresCredentialsOrInsecureForReachableAgent() throws IOException {
-        finds(RecordedSurvey.RUNS, FINE);
+        stubSurvey(StubAgentInstallation.RUNNING, FINE);
         Run run = adopt("--cluster", "orders", "--bus", "kafka:9092");
 
         assertThat(run.code()).isEqualTo(ExitCode.BAD_CONFIG);
@@ -94,7 +94,7 @@ class AdoptTest {
 
     @Test
     void includesKafkaCredentialsFromSeparateFile() throws IOException {
-        finds(RecordedSurvey.RUNS, FINE);
+        stubSurvey(StubAgentInstallation.RUNNING, FINE);
         prepare("--bus-conf", "/etc/pgbaton/kafka.conf");
         assertThat(Files.readString(conf)).contains("include='/etc/pgbaton/kafka.conf'\n");
         assertThat(prepare().out()).contains("is up to date");
@@ -102,7 +102,7 @@ class AdoptTest {
 
     @Test
     void reportsBlockersWithFixAndWritesNothing() throws IOException {
-        finds(RecordedSurvey.RUNS, MUST, FINE);
+        stubSurvey(StubAgentInstallation.RUNNING, MUST, FINE);
         Run run = prepare("--terse");
 
         assertThat(run.code()).isEqualTo(ExitCode.ISSUES_FOUND);
@@ -115,18 +115,18 @@ class AdoptTest {
 
     @Test
     void dryRunNeedsNoClusterOrKafkaAndWritesNothing() throws IOException {
-        finds(RecordedSurvey.RUNS, FINE);
+        stubSurvey(StubAgentInstallation.RUNNING, FINE);
 
         assertThat(adopt("--dry-run").code()).isEqualTo(ExitCode.SUCCESS);
         assertThat(adopt("--dry-run").out()).contains("cluster='NAME'", "dry run: nothing was changed");
-        finds(RecordedSurvey.RUNS, MUST);
+        stubSurvey(StubAgentInstallation.RUNNING, MUST);
         assertThat(adopt("--dry-run").code()).isEqualTo(ExitCode.ISSUES_FOUND);
         assertThat(conf).doesNotExist();
     }
 
     @Test
     void writesSecretWithoutPrintingIt() throws IOException {
-        finds(RecordedSurvey.RUNS, FINE);
+        stubSurvey(StubAgentInstallation.RUNNING, FINE);
         Path secret = Files.writeString(directory.resolve("secret"), "0123456789abcdef0123\n");
         Run run = prepare("--secret-file", secret.toString());
 
@@ -137,7 +137,7 @@ class AdoptTest {
 
     @Test
     void isIdempotentAndOverwritesOnlyWithForce() throws IOException {
-        finds(RecordedSurvey.RUNS, FINE);
+        stubSurvey(StubAgentInstallation.RUNNING, FINE);
         prepare();
 
         assertThat(adopt().out()).contains("is up to date");
@@ -149,7 +149,7 @@ class AdoptTest {
 
     @Test
     void leavesNoFileIfAgentRejectsIt() throws IOException {
-        finds(RecordedSurvey.RUNS, FINE);
+        stubSurvey(StubAgentInstallation.RUNNING, FINE);
         Files.writeString(directory.resolve("home/bin/refusal"), "pgbaton-agent: bus: host:port\n");
         Run run = prepare();
 
@@ -161,7 +161,7 @@ class AdoptTest {
 
     @Test
     void undoRemovesOnlyFilesThatAdoptCreated() throws IOException {
-        finds(RecordedSurvey.RUNS, FINE);
+        stubSurvey(StubAgentInstallation.RUNNING, FINE);
         prepare("--http-listen", "127.0.0.1:1");
 
         assertThat(adopt("--undo", "--dry-run").out()).contains("would be removed");
@@ -176,7 +176,7 @@ class AdoptTest {
 
     @Test
     void undoRemovesStandbySignalFromPrimary() throws IOException {
-        finds(RecordedSurvey.RUNS, FINE);
+        stubSurvey(StubAgentInstallation.RUNNING, FINE);
         prepare("--http-listen", "127.0.0.1:1");
         Path signal = Files.createFile(directory.resolve("standby.signal"));
 
@@ -186,7 +186,7 @@ class AdoptTest {
 
     @Test
     void finishIsRefusedWhileRepmgrdRuns() throws IOException {
-        finds(RecordedSurvey.RUNS, FINE);
+        stubSurvey(StubAgentInstallation.RUNNING, FINE);
         Run run = adopt("--finish", "--cluster", "orders");
 
         assertThat(run.code()).isEqualTo(ExitCode.ISSUES_FOUND);
@@ -195,10 +195,10 @@ class AdoptTest {
 
     @Test
     void finishListsNodesThatHaveNotJoined() throws IOException {
-        finds(RecordedSurvey.STOPPED, FINE);
+        stubSurvey(StubAgentInstallation.STOPPED, FINE);
         ClusterView.Reign reign = new ClusterView.Reign(new Term(1), new NodeId(1), null, null);
-        ClusterView view = new ClusterView(Fleet.ORDERS, 3, reign, new Phase.Steady(), List.of());
-        try (RecordedService failover = new RecordedService().answering("/api/v1/clusters/orders/view", view)) {
+        ClusterView view = new ClusterView(ClusterFixtures.ORDERS, 3, reign, new Phase.Steady(), List.of());
+        try (StubService failover = new StubService().returning("/api/v1/clusters/orders/view", view)) {
             Run run = adopt("--finish", "--cluster", "orders", "--wait", "0", "--failover-url", failover.url());
 
             assertThat(run.code()).isEqualTo(ExitCode.ISSUES_FOUND);

@@ -2,11 +2,11 @@ package io.pgbaton.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.authority.AuthorityFolder;
+import io.pgbaton.authority.CaDirectory;
 import io.pgbaton.authority.join.CredentialsIssuer;
 import io.pgbaton.cli.outcome.ExitCode;
 import io.pgbaton.cli.output.Terminal;
-import io.pgbaton.credentials.CredentialsFolder;
+import io.pgbaton.credentials.CredentialsDirectory;
 import io.pgbaton.credentials.PemFile;
 import io.pgbaton.credentials.renewal.CertificateHosts;
 import java.io.IOException;
@@ -28,15 +28,15 @@ class AdoptedCredentialsTest {
 
     private int port;
 
-    private Run security(String... words) {
+    private Run security(String... arguments) {
         return Run.in(
-                Map.of("PGBATON_SECURITY", fleet().toString()),
+                Map.of("PGBATON_SECURITY", caDirectory().toString()),
                 directory,
                 Terminal.plain(),
-                Stream.concat(Stream.of("security"), Stream.of(words)).toArray(String[]::new));
+                Stream.concat(Stream.of("security"), Stream.of(arguments)).toArray(String[]::new));
     }
 
-    private Path fleet() {
+    private Path caDirectory() {
         return directory.resolve("security");
     }
 
@@ -48,23 +48,23 @@ class AdoptedCredentialsTest {
         security("init", "--fleet", "prod", "--services", "s1", "--issuer", "https://localhost:" + port);
     }
 
-    private EnrolmentService service() throws IOException {
-        return EnrolmentService.start(
-                new CredentialsFolder(fleet().resolve("failover-s1")),
-                new CredentialsIssuer(new AuthorityFolder(fleet().resolve("authority")), InstantSource.system()),
+    private StubEnrollmentService service() throws IOException {
+        return StubEnrollmentService.start(
+                new CredentialsDirectory(caDirectory().resolve("failover-s1")),
+                new CredentialsIssuer(new CaDirectory(caDirectory().resolve("authority")), InstantSource.system()),
                 port);
     }
 
     @Test
     void joinCreatesCredentialsAndUndoRemovesThem() throws IOException {
-        RecordedSurvey node = RecordedSurvey.installed(directory);
-        node.finds(RecordedSurvey.RUNS);
+        StubAgentInstallation node = StubAgentInstallation.installed(directory);
+        node.stubSurvey(StubAgentInstallation.RUNNING);
         String token = security("join", "orders", "1").out().strip();
         Path credentials = directory.resolve("credentials");
         String[] options = {
             "--cluster", "orders", "--bus", "kafka:9093", "--http-listen", "127.0.0.1:1", "--join", token
         };
-        try (EnrolmentService _ = service()) {
+        try (StubEnrollmentService _ = service()) {
             assertThat(node.adopt("--dry-run", "--join", token).out()).contains("credentials='" + credentials + "'");
             assertThat(credentials).doesNotExist();
 
@@ -86,8 +86,8 @@ class AdoptedCredentialsTest {
 
     @Test
     void usesAndKeepsExistingCredentials() throws IOException {
-        RecordedSurvey node = RecordedSurvey.installed(directory);
-        node.finds(RecordedSurvey.RUNS);
+        StubAgentInstallation node = StubAgentInstallation.installed(directory);
+        node.stubSurvey(StubAgentInstallation.RUNNING);
         Path credentials = directory.resolve("credentials");
         security("issue", "node/orders/1", "--hosts", "db1", "--output", credentials.toString());
 

@@ -13,8 +13,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// Tests that repmgr's command aliases behave like the commands they stand for.
 class AliasesTest {
 
-    private final RecordedService failover = new RecordedService();
-    private final RecordedService monitor = new RecordedService();
+    private final StubService failover = new StubService();
+    private final StubService monitor = new StubService();
 
     @AfterEach
     void stop() {
@@ -33,14 +33,14 @@ class AliasesTest {
         "standby status --node-id 2 --csv, node status --node-id 2 --csv",
     })
     void aliasPrintsSameOutput(String alias, String command) {
-        monitor.answering("/api/v1/clusters/orders", Fleet.healthyOrders());
-        monitor.answering("/api/v1/events", List.of(Fleet.event("standby_promote", null, true, "promoted")));
-        failover.answering("/api/v1/clusters/orders/view", Fleet.view(1, 7));
+        monitor.returning("/api/v1/clusters/orders", ClusterFixtures.healthyOrders());
+        monitor.returning("/api/v1/events", List.of(ClusterFixtures.event("standby_promote", null, true, "promoted")));
+        failover.returning("/api/v1/clusters/orders/view", ClusterFixtures.view(1, 7));
 
-        Run said = run(alias);
+        Run result = run(alias);
 
-        assertThat(said.out()).isNotEmpty();
-        assertThat(said).isEqualTo(run(command));
+        assertThat(result.out()).isNotEmpty();
+        assertThat(result).isEqualTo(run(command));
     }
 
     @ParameterizedTest
@@ -50,11 +50,11 @@ class AliasesTest {
         "daemon pause, pause",
         "daemon unpause, resume",
     })
-    void aliasSubmitsSameRequest(String alias, String wish) {
-        failover.answering("/api/v1/clusters/orders/view", Fleet.view(1, 7));
-        failover.ask(State.DONE, alias.split(" "));
+    void aliasSubmitsSameRequest(String alias, String requestType) {
+        failover.returning("/api/v1/clusters/orders/view", ClusterFixtures.view(1, 7));
+        failover.runRequest(State.DONE, alias.split(" "));
 
-        assertThat(failover.asked().getLast()).contains("\"wish\":{\"type\":\"" + wish + "\"");
+        assertThat(failover.requests().getLast()).contains("\"wish\":{\"type\":\"" + requestType + "\"");
     }
 
     @Test
@@ -65,8 +65,8 @@ class AliasesTest {
     }
 
     private Run run(String command) {
-        List<String> words = new ArrayList<>(List.of(command.split(" ")));
-        words.addAll(List.of("--cluster", "orders", "--monitor-url", monitor.url(), "--failover-url", failover.url()));
-        return Run.of(words.toArray(String[]::new));
+        List<String> arguments = new ArrayList<>(List.of(command.split(" ")));
+        arguments.addAll(List.of("--cluster", "orders", "--monitor-url", monitor.url(), "--failover-url", failover.url()));
+        return Run.of(arguments.toArray(String[]::new));
     }
 }

@@ -27,8 +27,8 @@ class AuditCommandsTest {
     private static AuditEntry after(AuditEntry before, String action) {
         ClusterEvent event = new ClusterEvent(
                 "event-" + action,
-                Fleet.NOON,
-                Fleet.ORDERS,
+                ClusterFixtures.NOON,
+                ClusterFixtures.ORDERS,
                 new ClusterEvent.Subject(EventKind.ACCESS_GRANTED.wireName(), null, Term.NONE, null),
                 new ClusterEvent.Outcome(
                         true,
@@ -45,27 +45,27 @@ class AuditCommandsTest {
         }
     }
 
-    private static Run verify(List<List<AuditEntry>> answers, String... more) {
-        try (RecordedService monitor = new RecordedService()) {
-            answers.forEach(answer -> monitor.answering(PATH, answer));
-            String[] words = new String[4 + more.length];
-            System.arraycopy(new String[] {"audit", "verify", "--monitor-url", monitor.url()}, 0, words, 0, 4);
-            System.arraycopy(more, 0, words, 4, more.length);
-            return Run.of(words);
+    private static Run verify(List<List<AuditEntry>> responses, String... more) {
+        try (StubService monitor = new StubService()) {
+            responses.forEach(response -> monitor.returning(PATH, response));
+            String[] arguments = new String[4 + more.length];
+            System.arraycopy(new String[] {"audit", "verify", "--monitor-url", monitor.url()}, 0, arguments, 0, 4);
+            System.arraycopy(more, 0, arguments, 4, more.length);
+            return Run.of(arguments);
         }
     }
 
     @Test
     void showListsEntries() {
-        try (RecordedService monitor = new RecordedService().answering(PATH, List.of(second, first))) {
-            Run shown = Run.of("audit", "show", "--monitor-url", monitor.url());
-            assertThat(shown.out())
+        try (StubService monitor = new StubService().returning(PATH, List.of(second, first))) {
+            Run result = Run.of("audit", "show", "--monitor-url", monitor.url());
+            assertThat(result.out())
                     .contains("| alice | 10.0.0.7 | orders  | access_granted | alice requested pause")
                     .contains("switchover");
             assertThat(Run.of("audit", "show", "--json", "--monitor-url", monitor.url())
                             .code())
                     .isEqualTo(ExitCode.SUCCESS);
-            assertThat(monitor.asked()).first().isEqualTo("GET /api/v1/audit?limit=20");
+            assertThat(monitor.requests()).first().isEqualTo("GET /api/v1/audit?limit=20");
         }
     }
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Tests the commands that control automatic failover.
 class AutomationTest {
 
-    private final RecordedService failover = new RecordedService();
+    private final StubService failover = new StubService();
 
     @AfterEach
     void stop() {
@@ -37,27 +37,27 @@ class AutomationTest {
         "service, pause, '{\"type\":\"pause\",\"reason\":\"maintenance\"}', "
                 + "automatic failover of orders is paused until you run pgbaton service unpause",
     })
-    void submitsRequestAndPrintsResult(String object, String verb, String wish, String end) {
-        Run run = failover.ask(State.DONE, object, verb);
+    void submitsRequestAndPrintsResult(String object, String verb, String requestJson, String message) {
+        Run run = failover.runRequest(State.DONE, object, verb);
 
-        assertThat(failover.asked().getFirst()).endsWith("\"wish\":" + wish + "}");
-        assertThat(run.out()).endsWith(": " + end + "\n");
+        assertThat(failover.requests().getFirst()).endsWith("\"wish\":" + requestJson + "}");
+        assertThat(run.out()).endsWith(": " + message + "\n");
         assertThat(run.code()).isEqualTo(ExitCode.SUCCESS);
     }
 
     @ParameterizedTest
     @CsvSource({"cluster, acknowledge", "cluster, accept-loss", "service, pause", "service, unpause"})
     void acceptsClusterAsArgument(String object, String verb) {
-        assertThat(failover.ask(State.DONE, object, verb, "orders").code()).isEqualTo(ExitCode.SUCCESS);
-        assertThat(failover.ask(State.DONE, object, verb, "billing").err())
+        assertThat(failover.runRequest(State.DONE, object, verb, "orders").code()).isEqualTo(ExitCode.SUCCESS);
+        assertThat(failover.runRequest(State.DONE, object, verb, "billing").err())
                 .contains("billing and --cluster orders conflict");
     }
 
     @Test
     void pauseSendsExpiryAndReason() {
-        Run run = failover.ask(State.DONE, "service", "pause", "--for", "2h", "--reason", "new switch");
+        Run run = failover.runRequest(State.DONE, "service", "pause", "--for", "2h", "--reason", "new switch");
 
-        assertThat(failover.asked().getFirst())
+        assertThat(failover.requests().getFirst())
                 .contains("\"reason\":\"new switch\"")
                 .contains("\"until\":\"");
         assertThat(run.out()).contains("is paused until 2");
@@ -66,22 +66,22 @@ class AutomationTest {
     @ParameterizedTest
     @ValueSource(strings = {"0h", "2 hours", "h", "-1d", ""})
     void pauseRejectsInvalidDuration(String length) {
-        Run run = failover.ask(State.DONE, "service", "pause", "--for", length);
+        Run run = failover.runRequest(State.DONE, "service", "pause", "--for", length);
 
         assertThat(run.err()).contains("--for").contains("such as 2h");
         assertThat(run.code()).isEqualTo(ExitCode.BAD_CONFIG);
-        assertThat(failover.asked()).isEmpty();
+        assertThat(failover.requests()).isEmpty();
     }
 
     @Test
     void setsAndRemovesLabels() {
-        Run run = failover.ask(State.DONE, "cluster", "label", "orders", "tier=1", "team=payments", "--remove", "env");
+        Run run = failover.runRequest(State.DONE, "cluster", "label", "orders", "tier=1", "team=payments", "--remove", "env");
 
-        assertThat(failover.asked().getFirst())
+        assertThat(failover.requests().getFirst())
                 .endsWith("\"wish\":{\"type\":\"label-cluster\",\"labels\":{\"team\":\"payments\",\"tier\":\"1\"},"
                         + "\"removed\":[\"env\"]}}");
         assertThat(run.out()).endsWith(": the labels of orders were updated\n");
-        assertThat(failover.ask(State.DONE, "cluster", "label", "tier=2").code())
+        assertThat(failover.runRequest(State.DONE, "cluster", "label", "tier=2").code())
                 .isEqualTo(ExitCode.SUCCESS);
     }
 
@@ -92,19 +92,19 @@ class AutomationTest {
         "tier=, such as team=payments",
         "location=dc1, must not be cluster"
     })
-    void rejectsInvalidLabel(String word, String line) {
-        Run run = failover.ask(State.DONE, "cluster", "label", word);
+    void rejectsInvalidLabel(String argument, String message) {
+        Run run = failover.runRequest(State.DONE, "cluster", "label", argument);
 
-        assertThat(run.err()).contains(line).hasLineCount(1);
+        assertThat(run.err()).contains(message).hasLineCount(1);
         assertThat(run.code()).isEqualTo(ExitCode.BAD_CONFIG);
-        assertThat(failover.asked()).isEmpty();
+        assertThat(failover.requests()).isEmpty();
     }
 
     @Test
     void refusedRequestExitsWith1() {
-        Run run = failover.ask(State.REFUSED, "cluster", "accept-loss", "--to-node-id", "3");
+        Run run = failover.runRequest(State.REFUSED, "cluster", "accept-loss", "--to-node-id", "3");
 
-        assertThat(failover.asked().getFirst()).contains("{\"type\":\"accept-loss\",\"to\":3}");
+        assertThat(failover.requests().getFirst()).contains("{\"type\":\"accept-loss\",\"to\":3}");
         assertThat(run.err()).isEqualTo("pgbaton: acceptance of data loss in orders: some reason\n");
         assertThat(run.code()).isEqualTo(ExitCode.BAD_CONFIG);
     }
@@ -112,15 +112,15 @@ class AutomationTest {
     @Test
     void statusShowsPauseOwnerAndExpiry() {
         ClusterPolicy.Pause pause =
-                new ClusterPolicy.Pause("alice", "new switch", Fleet.NOON, Instant.parse("2026-11-23T13:00:00Z"));
+                new ClusterPolicy.Pause("alice", "new switch", ClusterFixtures.NOON, Instant.parse("2026-11-23T13:00:00Z"));
         ClusterPolicy policy = new ClusterPolicy(
                 pause,
                 new ClusterPolicy.Synchronous(1, List.of(new NodeId(2))),
-                new ClusterPolicy.LastFailover(Fleet.NOON, new Term(7), true));
-        failover.answering(
+                new ClusterPolicy.LastFailover(ClusterFixtures.NOON, new Term(7), true));
+        failover.returning(
                 "/api/v1/clusters/orders/view",
                 new ClusterView(
-                        Fleet.ORDERS,
+                        ClusterFixtures.ORDERS,
                         41,
                         new ClusterView.Reign(new Term(7), new NodeId(1), null, null),
                         new Phase.Steady(),
@@ -142,8 +142,8 @@ class AutomationTest {
 
     @Test
     void statusWarnsOfUnsafeTopicsAndStillSucceeds() {
-        failover.answering("/api/v1/clusters/orders/view", ClusterView.empty(Fleet.ORDERS))
-                .answering("/api/v1/ownership", Map.of("warnings", List.of("Unsafe Kafka topic pgbaton.views")));
+        failover.returning("/api/v1/clusters/orders/view", ClusterView.empty(ClusterFixtures.ORDERS))
+                .returning("/api/v1/ownership", Map.of("warnings", List.of("Unsafe Kafka topic pgbaton.views")));
 
         Run run = Run.of("service", "status", "--cluster", "orders", "--failover-url", failover.url());
 
@@ -153,7 +153,7 @@ class AutomationTest {
 
     @Test
     void statusOfAnUnknownClusterStillReportsKafkaProblems() {
-        failover.answering("/api/v1/ownership", Map.of("problems", List.of("1 cluster has no view")));
+        failover.returning("/api/v1/ownership", Map.of("problems", List.of("1 cluster has no view")));
 
         Run run = Run.of("service", "status", "--cluster", "orders", "--failover-url", failover.url());
 
@@ -163,8 +163,8 @@ class AutomationTest {
 
     @Test
     void statusReportsKafkaProblems() {
-        failover.answering("/api/v1/clusters/orders/view", ClusterView.empty(Fleet.ORDERS))
-                .answering(
+        failover.returning("/api/v1/clusters/orders/view", ClusterView.empty(ClusterFixtures.ORDERS))
+                .returning(
                         "/api/v1/ownership",
                         Map.of("deciding", List.of(), "problems", List.of("topic pgbaton.heartbeats is missing")));
 

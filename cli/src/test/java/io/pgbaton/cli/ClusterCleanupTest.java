@@ -11,39 +11,39 @@ class ClusterCleanupTest {
 
     private static final String CLEANUP = "/api/v1/history/cleanup";
 
-    private final RecordedService monitor = new RecordedService();
+    private final StubService monitor = new StubService();
 
     @AfterEach
     void stop() {
         monitor.close();
     }
 
-    private Run cleanup(String... words) {
-        String[] all = new String[words.length + 5];
+    private Run cleanup(String... arguments) {
+        String[] all = new String[arguments.length + 5];
         System.arraycopy(new String[] {"cluster", "cleanup", "orders", "--monitor-url", monitor.url()}, 0, all, 0, 5);
-        System.arraycopy(words, 0, all, 5, words.length);
+        System.arraycopy(arguments, 0, all, 5, arguments.length);
         return Run.of(all);
     }
 
     @Test
     void repeatsUntilCompleteAndPrintsTotal() {
-        monitor.answering(CLEANUP, new HistoryCleanup.Done(20_000, false), new HistoryCleanup.Done(17, true));
+        monitor.returning(CLEANUP, new HistoryCleanup.Done(20_000, false), new HistoryCleanup.Done(17, true));
 
         Run run = cleanup("-k", "7", "--node-id", "3");
 
-        assertThat(monitor.asked().getFirst()).contains("\"cluster\":\"orders\",\"node\":3,\"keepDays\":7");
-        assertThat(monitor.asked().getLast()).contains("\"deletedBefore\":20000");
+        assertThat(monitor.requests().getFirst()).contains("\"cluster\":\"orders\",\"node\":3,\"keepDays\":7");
+        assertThat(monitor.requests().getLast()).contains("\"deletedBefore\":20000");
         assertThat(run.out()).isEqualTo("done: 20017 samples of orders deleted\n");
         assertThat(run.code()).isEqualTo(ExitCode.SUCCESS);
     }
 
     @Test
     void dryRunOnlyCountsSamples() {
-        monitor.answering(CLEANUP, new HistoryCleanup.Done(17, true));
+        monitor.returning(CLEANUP, new HistoryCleanup.Done(17, true));
 
         Run run = cleanup("--dry-run");
 
-        assertThat(monitor.asked().getFirst()).contains("\"dryRun\":true");
+        assertThat(monitor.requests().getFirst()).contains("\"dryRun\":true");
         assertThat(run.out()).isEqualTo("17 samples of orders would be deleted\ndry run: nothing was changed\n");
         assertThat(cleanup("--dry-run", "--json").out()).contains("\"samples\" : 17");
     }

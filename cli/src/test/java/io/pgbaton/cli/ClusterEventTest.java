@@ -16,14 +16,14 @@ import org.junit.jupiter.api.Test;
 class ClusterEventTest {
 
     private static final List<ClusterEvent> EVENTS = List.of(
-            Fleet.event("failover_promote", new NodeId(2), true, "orders-2 took over, 0 bytes behind"),
-            Fleet.event("failover_refused", null, false, "no standby has promised"));
+            ClusterFixtures.event("failover_promote", new NodeId(2), true, "orders-2 took over, 0 bytes behind"),
+            ClusterFixtures.event("failover_refused", null, false, "no standby has promised"));
 
-    private final RecordedService monitor = new RecordedService();
+    private final StubService monitor = new StubService();
 
     @BeforeEach
     void record() {
-        monitor.answering("/api/v1/clusters/orders", Fleet.healthyOrders()).answering("/api/v1/events", EVENTS);
+        monitor.returning("/api/v1/clusters/orders", ClusterFixtures.healthyOrders()).returning("/api/v1/events", EVENTS);
     }
 
     @AfterEach
@@ -49,16 +49,16 @@ class ClusterEventTest {
                  orders  |         |          | failover_refused | f  | 2026-11-23 12:00:00+01:00 | no standby has promised
                 """);
         assertThat(run.code()).isEqualTo(ExitCode.SUCCESS);
-        assertThat(monitor.asked()).contains("GET /api/v1/events?cluster=orders&limit=20");
+        assertThat(monitor.requests()).contains("GET /api/v1/events?cluster=orders&limit=20");
     }
 
     /// A response may come from another version or from an attacker.
     @Test
     void escapesTerminalControlCharacters() {
-        monitor.answering(
+        monitor.returning(
                 "/api/v1/events",
                 List.of(
-                        Fleet.event("server_up", null, true, "\u001b]0;mine\u0007\u001b[2K\r\n orders | 9 | well"),
+                        ClusterFixtures.event("server_up", null, true, "\u001b]0;mine\u0007\u001b[2K\r\n orders | 9 | well"),
                         Map.of("cluster", "cr\u001bm", "id", "x\u001by")));
         events();
 
@@ -95,7 +95,7 @@ class ClusterEventTest {
         events("--event", "repmgrd_failover_promote", "--node-name", "orders-2", "--limit", "5");
         events("--all", "--node-id", "3", "--event", "something_new");
 
-        assertThat(monitor.asked())
+        assertThat(monitor.requests())
                 .contains(
                         "GET /api/v1/events?cluster=orders&node=2&event=failover_promote&limit=5",
                         "GET /api/v1/events?cluster=orders&node=3&event=something_new&limit=10000");
@@ -103,11 +103,11 @@ class ClusterEventTest {
 
     @Test
     void nodeNameRestrictsQueryToItsCluster() {
-        monitor.answering("/api/v1/clusters", List.of(Fleet.healthyOrders()));
+        monitor.returning("/api/v1/clusters", List.of(ClusterFixtures.healthyOrders()));
 
         Run.of("cluster", "event", "--monitor-url", monitor.url(), "--node-name", "orders-2");
 
-        assertThat(monitor.asked()).contains("GET /api/v1/events?cluster=orders&node=2&limit=20");
+        assertThat(monitor.requests()).contains("GET /api/v1/events?cluster=orders&node=2&limit=20");
     }
 
     @Test

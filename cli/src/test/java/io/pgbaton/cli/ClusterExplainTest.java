@@ -22,7 +22,7 @@ class ClusterExplainTest {
             new Explanation.Weighed(new NodeId(2), "orders-2", Lsn.parse("0/5000060"), true, "it has the most WAL"),
             new Explanation.Weighed(new NodeId(3), "orders-3", null, false, "it did not respond"));
 
-    private final RecordedService failover = new RecordedService();
+    private final StubService failover = new StubService();
 
     @AfterEach
     void stop() {
@@ -37,7 +37,7 @@ class ClusterExplainTest {
 
     private static Explanation explanation(String summary, int secondsLater) {
         return new Explanation(
-                Fleet.NOON.plusSeconds(secondsLater),
+                ClusterFixtures.NOON.plusSeconds(secondsLater),
                 new Explanation.Decided(
                         Explanation.Kind.FAILOVER,
                         Reason.PRIMARY_RELEASED,
@@ -56,7 +56,7 @@ class ClusterExplainTest {
 
     @Test
     void explainsLastDecisionWithEvidenceAndCandidates() {
-        failover.answering(
+        failover.returning(
                 "/api/v1/clusters/orders/explanations",
                 List.of(explanation("the first", 0), explanation("orders-2 took over", 60)));
 
@@ -85,35 +85,35 @@ class ClusterExplainTest {
                 Reason.PROMOTED,
                 new Explanation.Change(new Term(8), new NodeId(1), new NodeId(2), null),
                 "orders-2 took over");
-        failover.answering(
+        failover.returning(
                 "/api/v1/clusters/orders/explanations",
-                List.of(new Explanation(Fleet.NOON, decided, List.of(), List.of(), Map.of())));
+                List.of(new Explanation(ClusterFixtures.NOON, decided, List.of(), List.of(), Map.of())));
 
         assertThat(run("cluster", "explain").out()).contains("missing      unknown", "took         unknown");
     }
 
     @Test
     void reportsNothingToExplain() {
-        failover.answering("/api/v1/clusters/orders/explanations", List.of());
+        failover.returning("/api/v1/clusters/orders/explanations", List.of());
 
         assertThat(run("cluster", "explain").out()).startsWith("Nothing to explain: orders");
     }
 
     @Test
     void whatIfDefaultsToPrimary() {
-        failover.answering(
+        failover.returning(
                 "/api/v1/clusters/orders/view",
                 new ClusterView(
-                        Fleet.ORDERS,
+                        ClusterFixtures.ORDERS,
                         41,
                         new ClusterView.Reign(new Term(7), new NodeId(1), null, null),
                         new Phase.Steady(),
                         List.of()));
-        failover.answering("/api/v1/clusters/orders/what-if", whatIf(List.of()));
+        failover.returning("/api/v1/clusters/orders/what-if", whatIf(List.of()));
 
         Run run = run("cluster", "what-if");
 
-        assertThat(failover.asked()).contains("GET /api/v1/clusters/orders/what-if?node=1");
+        assertThat(failover.requests()).contains("GET /api/v1/clusters/orders/what-if?node=1");
         assertThat(run.out())
                 .startsWith("orders-2 would take over\n")
                 .contains("4096 bytes")
@@ -132,15 +132,15 @@ class ClusterExplainTest {
 
     @Test
     void whatIfReportsBlockersAsIssues() {
-        failover.answering(
+        failover.returning(
                 "/api/v1/clusters/orders/view",
                 new ClusterView(
-                        Fleet.ORDERS,
+                        ClusterFixtures.ORDERS,
                         41,
                         new ClusterView.Reign(new Term(7), new NodeId(1), null, null),
                         new Phase.Steady(),
                         List.of()));
-        failover.answering("/api/v1/clusters/orders/what-if", whatIf(List.of("automatic failover is paused")));
+        failover.returning("/api/v1/clusters/orders/what-if", whatIf(List.of("automatic failover is paused")));
 
         Run run = run("cluster", "what-if");
 
@@ -150,7 +150,7 @@ class ClusterExplainTest {
 
     private static WhatIf whatIf(List<String> blockers) {
         return new WhatIf(
-                Fleet.ORDERS,
+                ClusterFixtures.ORDERS,
                 new NodeId(1),
                 new WhatIf.Outcome(true, new NodeId(2), Reason.FURTHEST_LSN, 4096L, "orders-2 would take over"),
                 CANDIDATES,

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 class ClusterHistoryTest {
 
-    private final RecordedService monitor = new RecordedService();
+    private final StubService monitor = new StubService();
     private final Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
 
     @AfterEach
@@ -24,10 +24,10 @@ class ClusterHistoryTest {
     }
 
     private Run history(List<HistorySample> samples, String... options) {
-        monitor.answering("/api/v1/history", samples).answering("/api/v1/clusters/orders", Fleet.healthyOrders());
-        List<String> words = new ArrayList<>(List.of("cluster", "history", "orders", "--monitor-url", monitor.url()));
-        words.addAll(List.of(options));
-        return Run.of(words.toArray(String[]::new));
+        monitor.returning("/api/v1/history", samples).returning("/api/v1/clusters/orders", ClusterFixtures.healthyOrders());
+        List<String> arguments = new ArrayList<>(List.of("cluster", "history", "orders", "--monitor-url", monitor.url()));
+        arguments.addAll(List.of(options));
+        return Run.of(arguments.toArray(String[]::new));
     }
 
     private HistorySample sample(int secondsAgo, int standby, long received, long replayed) {
@@ -48,7 +48,7 @@ class ClusterHistoryTest {
                 .startsWith(" orders-3 | 16 MB   | 0 bytes ")
                 .doesNotContain("█");
         assertThat(run.code()).isEqualTo(ExitCode.SUCCESS);
-        assertThat(monitor.asked().getFirst()).contains("cluster=orders&from=").doesNotContain("node=");
+        assertThat(monitor.requests().getFirst()).contains("cluster=orders&from=").doesNotContain("node=");
     }
 
     @Test
@@ -70,8 +70,8 @@ class ClusterHistoryTest {
         history(List.of(), "--node-id", "2", "--last", "2h");
 
         Instant from = Instant.parse(
-                monitor.asked().getFirst().replaceFirst(".*&from=", "").replaceFirst("&.*", ""));
-        assertThat(monitor.asked().getFirst()).contains("&node=2&");
+                monitor.requests().getFirst().replaceFirst(".*&from=", "").replaceFirst("&.*", ""));
+        assertThat(monitor.requests().getFirst()).contains("&node=2&");
         assertThat(from).isBetween(now.minusSeconds(7_201), now.minusSeconds(7_100));
     }
 

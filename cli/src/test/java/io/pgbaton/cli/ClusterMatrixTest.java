@@ -23,12 +23,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Tests `cluster matrix` and `cluster crosscheck` against stub agents over HTTP.
 class ClusterMatrixTest {
 
-    private static final String NOWHERE = "http://127.0.0.1:1";
+    private static final String UNREACHABLE = "http://127.0.0.1:1";
     private static final String REACH = "/api/v1/reach";
 
-    private final RecordedService failover = new RecordedService();
-    private final RecordedService first = new RecordedService();
-    private final RecordedService second = new RecordedService();
+    private final StubService failover = new StubService();
+    private final StubService first = new StubService();
+    private final StubService second = new StubService();
 
     @AfterEach
     void stop() {
@@ -38,10 +38,10 @@ class ClusterMatrixTest {
     }
 
     private Run run(String verb, String... options) {
-        List<String> words = new ArrayList<>(List.of(
+        List<String> arguments = new ArrayList<>(List.of(
                 "cluster", verb, "orders", "--failover-url", failover.url(), "--monitor-url", "http://127.0.0.1:1"));
-        words.addAll(Arrays.asList(options));
-        return Run.of(words.toArray(String[]::new));
+        arguments.addAll(Arrays.asList(options));
+        return Run.of(arguments.toArray(String[]::new));
     }
 
     /// Stubs a view with nodes 1, 2, ... whose agents have these URLs.
@@ -49,21 +49,21 @@ class ClusterMatrixTest {
         List<ClusterView.Member> members = IntStream.rangeClosed(1, urls.length)
                 .mapToObj(id -> new ClusterView.Member(
                         new NodeId(id),
-                        Fleet.profile("orders", id, urls[id - 1]),
+                        ClusterFixtures.profile("orders", id, urls[id - 1]),
                         true,
                         id == 1 ? null : new NodeId(1)))
                 .toList()
                 .reversed();
         ClusterView.Reign reign = new ClusterView.Reign(new Term(7), new NodeId(1), null, null);
-        failover.answering(
-                "/api/v1/clusters/orders/view", new ClusterView(Fleet.ORDERS, 41, reign, new Phase.Steady(), members));
+        failover.returning(
+                "/api/v1/clusters/orders/view", new ClusterView(ClusterFixtures.ORDERS, 41, reign, new Phase.Steady(), members));
     }
 
     private static Reach reach(int from, Reach.Target... targets) {
-        return new Reach(Fleet.ORDERS, new NodeId(from), List.of(targets));
+        return new Reach(ClusterFixtures.ORDERS, new NodeId(from), List.of(targets));
     }
 
-    private static Reach.Target well(int node) {
+    private static Reach.Target reachable(int node) {
         return new Reach.Target(new NodeId(node), Reach.Way.OPEN, Reach.Way.OPEN);
     }
 
@@ -77,8 +77,8 @@ class ClusterMatrixTest {
     void succeedsWhenAllNodesAreReachable(String verb) {
         members(first.url(), second.url());
         Reach.Target witness = new Reach.Target(new NodeId(2), null, Reach.Way.OPEN);
-        first.answering(REACH, reach(1, well(1), witness));
-        second.answering(REACH, reach(2, well(1), witness));
+        first.returning(REACH, reach(1, reachable(1), witness));
+        second.returning(REACH, reach(2, reachable(1), witness));
 
         Run run = run(verb);
 
@@ -93,11 +93,11 @@ class ClusterMatrixTest {
 
     @Test
     void reportsUnreachableServerAndAgentWithReasons() {
-        members(first.url(), second.url(), NOWHERE);
+        members(first.url(), second.url(), UNREACHABLE);
         Reach.Target third = new Reach.Target(
                 new NodeId(3), Reach.Way.OPEN, Reach.Way.blocked("http://10.0.0.3:8008: timed out"));
-        first.answering(REACH, reach(1, well(1), withoutServer(2), third));
-        second.answering(REACH, reach(2, well(1), well(2), well(3)));
+        first.returning(REACH, reach(1, reachable(1), withoutServer(2), third));
+        second.returning(REACH, reach(2, reachable(1), reachable(2), reachable(3)));
 
         Run run = run("matrix");
 
@@ -120,8 +120,8 @@ class ClusterMatrixTest {
 
     @Test
     void csvMatchesRepmgrFormatAndUnknownIsAnIssue() {
-        members(first.url(), NOWHERE);
-        first.answering(REACH, reach(1, well(1), well(2)));
+        members(first.url(), UNREACHABLE);
+        first.returning(REACH, reach(1, reachable(1), reachable(2)));
 
         Run run = run("matrix", "--csv");
 
@@ -132,8 +132,8 @@ class ClusterMatrixTest {
     @Test
     void jsonIncludesReasons() {
         members(first.url(), second.url());
-        first.answering(REACH, reach(1, well(1), withoutServer(2)));
-        second.answering(REACH, reach(2, well(1), well(2)));
+        first.returning(REACH, reach(1, reachable(1), withoutServer(2)));
+        second.returning(REACH, reach(2, reachable(1), reachable(2)));
 
         Run run = run("matrix", "--json");
 
@@ -146,21 +146,21 @@ class ClusterMatrixTest {
 
     @Test
     void crosscheckQueriesUnreachableAgentThroughAnother() {
-        members(first.url(), NOWHERE);
+        members(first.url(), UNREACHABLE);
         // Both requests use the same path. The second response is for node 2.
-        first.answering(REACH, reach(1, well(1), well(2)), reach(2, well(1), withoutServer(2)));
+        first.returning(REACH, reach(1, reachable(1), reachable(2)), reach(2, reachable(1), withoutServer(2)));
 
         Run run = run("crosscheck", "--csv");
 
         assertThat(run.out()).isEqualTo("1,1,0\n1,2,0\n2,1,0\n2,2,-1\n");
-        assertThat(first.asked()).containsExactly("GET /api/v1/reach", "GET /api/v1/reach?of=2");
+        assertThat(first.requests()).containsExactly("GET /api/v1/reach", "GET /api/v1/reach?of=2");
         assertThat(run.code()).isEqualTo(ExitCode.ISSUES_FOUND);
     }
 
     @Test
     void ignoresResponseFromWrongNode() {
         members(first.url(), first.url());
-        first.answering(REACH, reach(1, well(1), well(2)));
+        first.returning(REACH, reach(1, reachable(1), reachable(2)));
 
         Run run = run("matrix");
 
@@ -172,8 +172,8 @@ class ClusterMatrixTest {
     @Test
     void reportsUnknownIfAgentViewLacksNode() {
         members(first.url(), second.url());
-        first.answering(REACH, reach(1, well(1)));
-        second.answering(REACH, reach(2, well(1), well(2)));
+        first.returning(REACH, reach(1, reachable(1)));
+        second.returning(REACH, reach(2, reachable(1), reachable(2)));
 
         assertThat(run("matrix").out())
                 .contains(" orders-1 | 1  | * | ?\n")
@@ -184,20 +184,20 @@ class ClusterMatrixTest {
     void fallsBackToMonitorForMemberList() {
         NodeStatus one = new NodeStatus(
                 new NodeId(1),
-                Fleet.profile("orders", 1, first.url()),
+                ClusterFixtures.profile("orders", 1, first.url()),
                 Role.PRIMARY,
                 "* running",
-                Fleet.standby(1, "* running", 0L, 0L).reported());
-        ClusterStatus orders = Fleet.healthyOrders();
-        try (RecordedService monitor = new RecordedService()) {
-            monitor.answering(
+                ClusterFixtures.standby(1, "* running", 0L, 0L).reported());
+        ClusterStatus orders = ClusterFixtures.healthyOrders();
+        try (StubService monitor = new StubService()) {
+            monitor.returning(
                     "/api/v1/clusters/orders",
                     new ClusterStatus(
                             orders.cluster(), orders.health(), orders.standing(), orders.primary(), List.of(one)));
-            first.answering(REACH, reach(1, well(1)));
+            first.returning(REACH, reach(1, reachable(1)));
 
             Run run = Run.of(
-                    "cluster", "matrix", "orders", "--csv", "--failover-url", NOWHERE, "--monitor-url", monitor.url());
+                    "cluster", "matrix", "orders", "--csv", "--failover-url", UNREACHABLE, "--monitor-url", monitor.url());
 
             assertThat(run.out()).isEqualTo("1,1,0\n");
             assertThat(run.code()).isEqualTo(ExitCode.SUCCESS);
@@ -207,12 +207,12 @@ class ClusterMatrixTest {
     @ParameterizedTest
     @ValueSource(strings = {"matrix", "crosscheck"})
     void failsIfClusterCannotBeResolved(String verb) {
-        Run nowhere = Run.of("cluster", verb, "orders", "--failover-url", NOWHERE, "--monitor-url", NOWHERE);
-        assertThat(nowhere.code()).isEqualTo(ExitCode.CONNECTION);
+        Run unreachable = Run.of("cluster", verb, "orders", "--failover-url", UNREACHABLE, "--monitor-url", UNREACHABLE);
+        assertThat(unreachable.code()).isEqualTo(ExitCode.CONNECTION);
 
         assertThat(Run.of("cluster", verb).code()).isEqualTo(ExitCode.BAD_CONFIG);
 
-        failover.refusing("/api/v1/clusters/orders/view", 404, "unknown cluster orders");
+        failover.failing("/api/v1/clusters/orders/view", 404, "unknown cluster orders");
         Run unknown = run(verb);
         assertThat(unknown.err()).isEqualTo("pgbaton: unknown cluster orders\n");
         assertThat(unknown.code()).isEqualTo(ExitCode.BAD_CONFIG);

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ClusterShowTest {
 
-    private final RecordedService monitor = new RecordedService();
+    private final StubService monitor = new StubService();
 
     @AfterEach
     void stop() {
@@ -33,7 +33,7 @@ class ClusterShowTest {
 
     @Test
     void printsNodeTableForHealthyCluster() {
-        monitor.answering("/api/v1/clusters/orders", Fleet.healthyOrders());
+        monitor.returning("/api/v1/clusters/orders", ClusterFixtures.healthyOrders());
 
         Run run = show("orders");
 
@@ -50,7 +50,7 @@ class ClusterShowTest {
 
     @Test
     void listsIssuesAndExitsWith25() {
-        monitor.answering("/api/v1/clusters/orders", Fleet.ordersWithALostStandby());
+        monitor.returning("/api/v1/clusters/orders", ClusterFixtures.ordersWithALostStandby());
 
         Run run = show("orders", "--compact");
 
@@ -69,7 +69,7 @@ class ClusterShowTest {
 
     @Test
     void printsSecurityWarningsToStderr() {
-        monitor.answering("/api/v1/clusters/orders", Fleet.healthyOrders())
+        monitor.returning("/api/v1/clusters/orders", ClusterFixtures.healthyOrders())
                 .warning("Kafka at k1:9092 does not use TLS")
                 .warning("this service listens on 0.0.0.0 without TLS");
 
@@ -85,7 +85,7 @@ class ClusterShowTest {
 
     @Test
     void terseKeepsTheExitCodeAndHidesTheIssues() {
-        monitor.answering("/api/v1/clusters/orders", Fleet.ordersWithALostStandby());
+        monitor.returning("/api/v1/clusters/orders", ClusterFixtures.ordersWithALostStandby());
 
         Run run = show("orders", "--terse");
 
@@ -95,7 +95,7 @@ class ClusterShowTest {
 
     @Test
     void showsAllClustersAndPrefixesIssues() {
-        monitor.answering("/api/v1/clusters", List.of(Fleet.billing(), Fleet.healthyOrders()));
+        monitor.returning("/api/v1/clusters", List.of(ClusterFixtures.billing(), ClusterFixtures.healthyOrders()));
 
         Run run = show("--compact");
 
@@ -114,7 +114,7 @@ class ClusterShowTest {
 
     @Test
     void csvOfOneClusterMatchesRepmgrFormat() {
-        monitor.answering("/api/v1/clusters/orders", Fleet.ordersWithALostStandby());
+        monitor.returning("/api/v1/clusters/orders", ClusterFixtures.ordersWithALostStandby());
 
         Run run = show("orders", "--csv");
 
@@ -128,7 +128,7 @@ class ClusterShowTest {
 
     @Test
     void csvOfFleetStartsWithClusterName() {
-        monitor.answering("/api/v1/clusters", List.of(Fleet.billing(), Fleet.healthyOrders()));
+        monitor.returning("/api/v1/clusters", List.of(ClusterFixtures.billing(), ClusterFixtures.healthyOrders()));
 
         assertThat(show("--csv").out()).isEqualTo("""
                 billing,1,-1,-1
@@ -140,42 +140,42 @@ class ClusterShowTest {
 
     @Test
     void jsonRoundTrips() {
-        monitor.answering("/api/v1/clusters/orders", Fleet.ordersWithALostStandby());
+        monitor.returning("/api/v1/clusters/orders", ClusterFixtures.ordersWithALostStandby());
 
         Run run = show("orders", "--json");
 
         assertThat(JsonCodec.read(run.out().getBytes(StandardCharsets.UTF_8), ClusterStatus.class))
-                .isEqualTo(new JsonCodec.Known<>(Fleet.ordersWithALostStandby()));
+                .isEqualTo(new JsonCodec.Known<>(ClusterFixtures.ordersWithALostStandby()));
         assertThat(run.out()).contains("\"asOf\" : \"2026-11-23T11:00:00.123456Z\"");
     }
 
     @Test
     void jsonOfTheFleetIsAList() {
-        monitor.answering("/api/v1/clusters", List.of(Fleet.billing(), Fleet.healthyOrders()));
+        monitor.returning("/api/v1/clusters", List.of(ClusterFixtures.billing(), ClusterFixtures.healthyOrders()));
 
         assertThat(JsonCodec.read(show("--json").out().getBytes(StandardCharsets.UTF_8), ClusterStatus[].class))
                 .isInstanceOfSatisfying(
                         JsonCodec.Known.class,
                         known -> assertThat((Object[]) known.value())
-                                .containsExactly(Fleet.billing(), Fleet.healthyOrders()));
+                                .containsExactly(ClusterFixtures.billing(), ClusterFixtures.healthyOrders()));
     }
 
     @Test
     void defaultsToConfiguredClusterUnlessAllIsSet(@TempDir Path directory) throws Exception {
         Files.writeString(directory.resolve("agent.conf"), "node_id=2\ncluster='orders' # ours\n");
-        monitor.answering("/api/v1/clusters/orders", Fleet.healthyOrders());
-        monitor.answering("/api/v1/clusters", List.of());
+        monitor.returning("/api/v1/clusters/orders", ClusterFixtures.healthyOrders());
+        monitor.returning("/api/v1/clusters", List.of());
         Map<String, String> environment = Map.of("PGBATON_MONITOR_URL", monitor.url());
 
         Run.in(environment, directory, Terminal.plain(), "cluster", "show");
         Run.in(environment, directory, Terminal.plain(), "cluster", "show", "--all");
 
-        assertThat(monitor.asked()).containsExactly("GET /api/v1/clusters/orders", "GET /api/v1/clusters?limit=1000");
+        assertThat(monitor.requests()).containsExactly("GET /api/v1/clusters/orders", "GET /api/v1/clusters?limit=1000");
     }
 
     @Test
     void colorsAndTruncatesOnTerminal() {
-        monitor.answering("/api/v1/clusters/orders", Fleet.healthyOrders());
+        monitor.returning("/api/v1/clusters/orders", ClusterFixtures.healthyOrders());
         Map<String, String> environment = Map.of("TERM", "xterm", "PGBATON_MONITOR_URL", monitor.url());
 
         Run run = Run.in(
@@ -188,7 +188,7 @@ class ClusterShowTest {
 
     @Test
     void noColorDisablesColors() {
-        monitor.answering("/api/v1/clusters/orders", Fleet.healthyOrders());
+        monitor.returning("/api/v1/clusters/orders", ClusterFixtures.healthyOrders());
         Map<String, String> environment =
                 Map.of("TERM", "xterm", "NO_COLOR", "1", "PGBATON_MONITOR_URL", monitor.url());
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 class ClusterTopologyTest {
 
-    private final RecordedService monitor = new RecordedService();
+    private final StubService monitor = new StubService();
 
     @AfterEach
     void stop() {
@@ -25,16 +25,16 @@ class ClusterTopologyTest {
     }
 
     private Run topology(ClusterStatus status, String... options) {
-        monitor.answering("/api/v1/clusters/orders", status);
-        List<String> words = new ArrayList<>(List.of("cluster", "topology", "orders", "--monitor-url", monitor.url()));
-        words.addAll(List.of(options));
-        return Run.of(words.toArray(String[]::new));
+        monitor.returning("/api/v1/clusters/orders", status);
+        List<String> arguments = new ArrayList<>(List.of("cluster", "topology", "orders", "--monitor-url", monitor.url()));
+        arguments.addAll(List.of(options));
+        return Run.of(arguments.toArray(String[]::new));
     }
 
     private static NodeStatus streaming(int node, int from) {
         return new NodeStatus(
                 new NodeId(node),
-                Fleet.profile("orders", node),
+                ClusterFixtures.profile("orders", node),
                 Role.STANDBY,
                 "  running",
                 new NodeStatus.Reported(
@@ -53,7 +53,7 @@ class ClusterTopologyTest {
 
     @Test
     void nestsStandbysBelowTheirUpstream() {
-        Run run = topology(with(Fleet.healthyOrders(), streaming(4, 2), streaming(5, 4)));
+        Run run = topology(with(ClusterFixtures.healthyOrders(), streaming(4, 2), streaming(5, 4)));
 
         assertThat(run.out()).isEqualTo("""
                 orders  ok, term 7
@@ -68,7 +68,7 @@ class ClusterTopologyTest {
 
     @Test
     void showsReplicationCycleAsSeparateRootAndExitsWith25() {
-        Run run = topology(with(Fleet.ordersWithALostStandby(), streaming(4, 5), streaming(5, 4)));
+        Run run = topology(with(ClusterFixtures.ordersWithALostStandby(), streaming(4, 5), streaming(5, 4)));
 
         assertThat(run.out()).isEqualTo("""
                 orders  degraded, term 7
@@ -83,7 +83,7 @@ class ClusterTopologyTest {
 
     @Test
     void jsonContainsSameTree() {
-        Run run = topology(with(Fleet.healthyOrders(), streaming(4, 2)), "--json");
+        Run run = topology(with(ClusterFixtures.healthyOrders(), streaming(4, 2)), "--json");
 
         assertThat(run.out())
                 .contains("\"cluster\" : \"orders\"")

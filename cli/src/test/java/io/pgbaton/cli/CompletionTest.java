@@ -13,16 +13,16 @@ import org.junit.jupiter.api.io.TempDir;
 class CompletionTest {
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void bashCompletesObjectsVerbsAndOptions() throws IOException, InterruptedException {
         Run run = Run.of("completion", "bash");
         assertThat(run.code()).isEqualTo(ExitCode.SUCCESS);
-        Path script = Files.writeString(folder.resolve("pgbaton"), run.out());
-        assertThat(completed(script, "pgbaton clu")).contains("cluster");
-        assertThat(completed(script, "pgbaton node ch")).contains("check");
-        assertThat(completed(script, "pgbaton node check --replication")).contains("--replication-lag");
+        Path script = Files.writeString(directory.resolve("pgbaton"), run.out());
+        assertThat(completions(script, "pgbaton clu")).contains("cluster");
+        assertThat(completions(script, "pgbaton node ch")).contains("check");
+        assertThat(completions(script, "pgbaton node check --replication")).contains("--replication-lag");
     }
 
     @Test
@@ -41,11 +41,11 @@ class CompletionTest {
     }
 
     /// Returns the completions that bash offers with the cursor at the end of `line`.
-    private static String completed(Path script, String line) throws IOException, InterruptedException {
-        String ask = ". '" + script + "'; COMP_LINE='" + line + "'; COMP_POINT=${#COMP_LINE}; COMP_WORDS=(" + line
+    private static String completions(Path script, String line) throws IOException, InterruptedException {
+        String command = ". '" + script + "'; COMP_LINE='" + line + "'; COMP_POINT=${#COMP_LINE}; COMP_WORDS=(" + line
                 + "); COMP_CWORD=$((${#COMP_WORDS[@]} - 1)); f=$(complete -p pgbaton | sed 's/.*-F \\([^ ]*\\).*/\\1/');"
                 + " $f; printf '%s\\n' \"${COMPREPLY[@]}\"";
-        Process bash = new ProcessBuilder("bash", "-c", ask).start();
+        Process bash = new ProcessBuilder("bash", "-c", command).start();
         String out = new String(bash.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         bash.waitFor();
         return out;

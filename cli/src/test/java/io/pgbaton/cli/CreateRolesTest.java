@@ -18,10 +18,10 @@ class CreateRolesTest {
     @TempDir
     private Path directory;
 
-    private Run register(String conf, String... words) throws IOException {
+    private Run register(String conf, String... arguments) throws IOException {
         Path file = Files.writeString(directory.resolve("agent.conf"), conf);
         List<String> all = new ArrayList<>(List.of("primary", "register", "-f", file.toString()));
-        all.addAll(List.of(words));
+        all.addAll(List.of(arguments));
         return Run.of(all.toArray(String[]::new));
     }
 

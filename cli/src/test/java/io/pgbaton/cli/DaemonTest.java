@@ -15,9 +15,9 @@ import org.junit.jupiter.api.io.TempDir;
 /// Tests `daemon start` and `daemon stop` with stub commands. The cluster tests start a real agent.
 class DaemonTest {
 
-    private static final String NOBODY = "127.0.0.1:1";
+    private static final String UNUSED_ADDRESS = "127.0.0.1:1";
 
-    private final RecordedService agent = new RecordedService();
+    private final StubService agent = new StubService();
 
     @TempDir
     private Path directory;
@@ -27,22 +27,22 @@ class DaemonTest {
         agent.close();
     }
 
-    private Run daemon(String listen, String start, String stop, String... words) throws IOException {
+    private Run daemon(String listen, String start, String stop, String... arguments) throws IOException {
         Path conf = Files.writeString(
                 directory.resolve("agent.conf"),
                 "cluster = orders\nnode_id = 2\nhttp_listen = '%s'\nagent_service_start_command = '%s'\nagent_service_stop_command = '%s'\n"
                         .formatted(listen, start, stop));
-        return Run.of(Stream.concat(Stream.of("daemon", "-f", conf.toString()), Stream.of(words))
+        return Run.of(Stream.concat(Stream.of("daemon", "-f", conf.toString()), Stream.of(arguments))
                 .toArray(String[]::new));
     }
 
-    private String listening() {
+    private String agentAddress() {
         return agent.url().substring("http://".length());
     }
 
     @Test
     void dryRunPrintsCommand() throws IOException {
-        Run run = daemon(NOBODY, "touch ''" + directory.resolve("ran") + "''", "", "start", "--dry-run");
+        Run run = daemon(UNUSED_ADDRESS, "touch ''" + directory.resolve("ran") + "''", "", "start", "--dry-run");
 
         assertThat(run.out())
                 .isEqualTo("would run: touch '" + directory.resolve("ran") + "'\ndry run: nothing was changed\n");
@@ -52,13 +52,13 @@ class DaemonTest {
 
     @Test
     void defaultsToSystemdUnit() throws IOException {
-        assertThat(daemon(NOBODY, "", "", "start", "--dry-run").out())
+        assertThat(daemon(UNUSED_ADDRESS, "", "", "start", "--dry-run").out())
                 .startsWith("would run: systemctl start pgbaton-agent\n");
     }
 
     @Test
     void startFailsIfAgentIsRunning() throws IOException {
-        Run run = daemon(listening(), "touch " + directory.resolve("ran"), "", "start");
+        Run run = daemon(agentAddress(), "touch " + directory.resolve("ran"), "", "start");
 
         assertThat(run.err())
                 .isEqualTo(
@@ -69,10 +69,10 @@ class DaemonTest {
 
     @Test
     void stopFailsIfAgentIsNotRunning() throws IOException {
-        Run run = daemon(NOBODY, "", "touch " + directory.resolve("ran"), "stop");
+        Run run = daemon(UNUSED_ADDRESS, "", "touch " + directory.resolve("ran"), "stop");
 
         assertThat(run.err())
-                .isEqualTo("pgbaton: the agent of node 2 on this host is not running: no response from http://" + NOBODY
+                .isEqualTo("pgbaton: the agent of node 2 on this host is not running: no response from http://" + UNUSED_ADDRESS
                         + "\n");
         assertThat(run.code()).isEqualTo(ExitCode.AGENT_SERVICE);
         assertThat(directory.resolve("ran")).doesNotExist();
@@ -80,10 +80,10 @@ class DaemonTest {
 
     @Test
     void stopOnPrimaryRequiresForce() throws IOException {
-        agent.answering("/liveness", Map.of()).answering("/primary", Map.of());
+        agent.returning("/liveness", Map.of()).returning("/primary", Map.of());
 
-        Run refused = daemon(listening(), "", "true", "stop", "--dry-run");
-        Run forced = daemon(listening(), "", "true", "stop", "--dry-run", "--force");
+        Run refused = daemon(agentAddress(), "", "true", "stop", "--dry-run");
+        Run forced = daemon(agentAddress(), "", "true", "stop", "--dry-run", "--force");
 
         assertThat(refused.err())
                 .contains("manages the primary", "pgbaton standby switchover", "--force")
@@ -94,7 +94,7 @@ class DaemonTest {
 
     @Test
     void reportsLastOutputLineOfFailedCommand() throws IOException {
-        Run run = daemon(NOBODY, "echo no; echo Unit not found. >&2; exit 5", "", "start");
+        Run run = daemon(UNUSED_ADDRESS, "echo no; echo Unit not found. >&2; exit 5", "", "start");
 
         assertThat(run.err())
                 .isEqualTo("pgbaton: \"echo no; echo Unit not found. >&2; exit 5\" exited with status 5: Unit not found.\n");
@@ -103,13 +103,13 @@ class DaemonTest {
 
     @Test
     void startTimesOutIfAgentNeverResponds() throws IOException {
-        Run run = daemon(NOBODY, "true", "", "start", "--wait", "1");
+        Run run = daemon(UNUSED_ADDRESS, "true", "", "start", "--wait", "1");
 
         assertThat(run.err())
-                .contains("did not respond at http://" + NOBODY + " within 1 s")
+                .contains("did not respond at http://" + UNUSED_ADDRESS + " within 1 s")
                 .hasLineCount(1);
         assertThat(run.code()).isEqualTo(ExitCode.AGENT_SERVICE);
-        assertThat(daemon(NOBODY, "true", "", "start", "--no-wait").code()).isEqualTo(ExitCode.SUCCESS);
+        assertThat(daemon(UNUSED_ADDRESS, "true", "", "start", "--no-wait").code()).isEqualTo(ExitCode.SUCCESS);
     }
 
     @Test
@@ -121,7 +121,7 @@ class DaemonTest {
 
     @Test
     void printsResultAsJson() throws IOException {
-        assertThat(daemon(NOBODY, "true", "", "start", "--dry-run", "--json").out())
+        assertThat(daemon(UNUSED_ADDRESS, "true", "", "start", "--dry-run", "--json").out())
                 .contains("\"agent\" : \"stopped\"", "\"command\" : \"true\"", "\"dryRun\" : true");
     }
 }

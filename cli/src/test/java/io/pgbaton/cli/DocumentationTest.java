@@ -40,7 +40,7 @@ class DocumentationTest {
     }
 
     static Stream<String> everyCommand() {
-        return ManPages.grammar().getSubcommands().values().stream()
+        return ManPages.commandTree().getSubcommands().values().stream()
                 .flatMap(object -> object.getSubcommands().isEmpty()
                         ? Stream.of(object)
                         : object.getSubcommands().values().stream())

@@ -5,7 +5,7 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import io.pgbaton.authority.join.CredentialsIssuer;
 import io.pgbaton.contracts.json.JsonCodec;
-import io.pgbaton.credentials.CredentialsFolder;
+import io.pgbaton.credentials.CredentialsDirectory;
 import io.pgbaton.credentials.LiveCredentials;
 import io.pgbaton.credentials.renewal.JoinRequest;
 import io.pgbaton.credentials.renewal.RenewalRequest;
@@ -15,12 +15,12 @@ import java.net.InetSocketAddress;
 import java.util.Map;
 
 /// Serves the failover service's enrollment endpoints over TLS.
-record EnrolmentService(HttpsServer server, CredentialsIssuer issuer) implements AutoCloseable {
+record StubEnrollmentService(HttpsServer server, CredentialsIssuer issuer) implements AutoCloseable {
 
-    static EnrolmentService start(CredentialsFolder own, CredentialsIssuer issuer, int port) throws IOException {
+    static StubEnrollmentService start(CredentialsDirectory credentials, CredentialsIssuer issuer, int port) throws IOException {
         HttpsServer server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
-        server.setHttpsConfigurator(new HttpsConfigurator(new LiveCredentials(own).context()));
-        EnrolmentService service = new EnrolmentService(server, issuer);
+        server.setHttpsConfigurator(new HttpsConfigurator(new LiveCredentials(credentials).context()));
+        StubEnrollmentService service = new StubEnrollmentService(server, issuer);
         server.createContext(
                 "/api/v1/credentials/trust",
                 http -> service.answer(http, new CredentialsIssuer.Issued(issuer.trusted())));
@@ -40,10 +40,10 @@ record EnrolmentService(HttpsServer server, CredentialsIssuer issuer) implements
         throw new IOException("invalid " + type.getSimpleName());
     }
 
-    private void answer(HttpExchange http, CredentialsIssuer.Answer answer) throws IOException {
+    private void answer(HttpExchange http, CredentialsIssuer.Result answer) throws IOException {
         byte[] json = switch (answer) {
             case CredentialsIssuer.Issued(var credentials) -> JsonCodec.write(credentials);
-            case CredentialsIssuer.Refused(String why) -> JsonCodec.write(Map.of("error", why));
+            case CredentialsIssuer.Refused(String reason) -> JsonCodec.write(Map.of("error", reason));
         };
         http.sendResponseHeaders(answer instanceof CredentialsIssuer.Issued ? 200 : 403, json.length);
         http.getResponseBody().write(json);

@@ -21,12 +21,12 @@ import org.jspecify.annotations.Nullable;
 
 /// Test data. The cluster `orders` has a primary and two standbys, the last of which is either healthy or
 /// unreachable.
-final class Fleet {
+final class ClusterFixtures {
 
     static final Instant NOON = Instant.parse("2026-11-23T11:00:00.123456Z");
     static final ClusterId ORDERS = new ClusterId("orders");
 
-    private Fleet() {}
+    private ClusterFixtures() {}
 
     static ClusterStatus healthyOrders() {
         return orders(ClusterStatus.Health.OK, List.of(), standby(3, "  running", 16_777_216L, 2500L));

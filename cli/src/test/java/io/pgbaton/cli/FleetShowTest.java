@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class FleetShowTest {
 
-    private final RecordedService monitor = new RecordedService();
+    private final StubService monitor = new StubService();
 
     @AfterEach
     void stop() {
@@ -18,14 +18,14 @@ class FleetShowTest {
     }
 
     private Run show(String... options) {
-        monitor.answering("/api/v1/clusters", List.of(Fleet.healthyOrders(), Fleet.billing()));
-        return asked(options);
+        monitor.returning("/api/v1/clusters", List.of(ClusterFixtures.healthyOrders(), ClusterFixtures.billing()));
+        return run(options);
     }
 
-    private Run asked(String... options) {
-        List<String> words = new ArrayList<>(List.of("fleet", "show", "--monitor-url", monitor.url()));
-        words.addAll(List.of(options));
-        return Run.of(words.toArray(String[]::new));
+    private Run run(String... options) {
+        List<String> arguments = new ArrayList<>(List.of("fleet", "show", "--monitor-url", monitor.url()));
+        arguments.addAll(List.of(options));
+        return Run.of(arguments.toArray(String[]::new));
     }
 
     @Test
@@ -54,9 +54,9 @@ class FleetShowTest {
 
     @Test
     void emptyFleetIsHealthy() {
-        monitor.answering("/api/v1/clusters", List.of());
+        monitor.returning("/api/v1/clusters", List.of());
 
-        Run run = asked();
+        Run run = run();
 
         assertThat(run.out()).endsWith("0 clusters, 0 healthy, 0 unhealthy\n");
         assertThat(run.code()).isEqualTo(ExitCode.SUCCESS);

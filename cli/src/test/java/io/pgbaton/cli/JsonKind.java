@@ -17,8 +17,8 @@ import java.util.Optional;
 
 /// The kinds of `--json` output and the commands that print them. Each has a schema in `docs/json`.
 enum JsonKind {
-    AUDIT_SHOW(listOf(named("security.AuditShowCommand$ParsedEntry")), "Audit log entries, newest first", "audit show"),
-    AUDIT_VERIFY(one(named("security.AuditVerifyCommand$Verified")), "Result of verifying the audit log", "audit verify"),
+    AUDIT_SHOW(listOf(typeNamed("security.AuditShowCommand$ParsedEntry")), "Audit log entries, newest first", "audit show"),
+    AUDIT_VERIFY(one(typeNamed("security.AuditVerifyCommand$Verified")), "Result of verifying the audit log", "audit verify"),
     CLUSTER_SHOW(one(ClusterStatus.class), "Status of a cluster and its nodes", "cluster show"),
     FLEET_SHOW(listOf(ClusterStatus.class), "Status of several clusters and their nodes", "fleet show", "cluster show"),
     CLUSTER_TOPOLOGY(one(Topology.class), "Replication topology", "cluster topology"),
@@ -27,24 +27,24 @@ enum JsonKind {
     CLUSTER_HISTORY(listOf(HistorySample.class), "Replication lag samples", "cluster history"),
     CLUSTER_WHAT_IF(one(WhatIf.class), "Predicted outcome of a node failure", "cluster what-if"),
     CLUSTER_MATRIX(
-            listOf(named("cluster.ConnectivityResult")), "Connectivity between nodes", "cluster matrix", "cluster crosscheck"),
-    CLUSTER_CLEANUP(one(named("cluster.ClusterCleanupCommand$Cleaned")), "Number of deleted samples", "cluster cleanup"),
+            listOf(typeNamed("cluster.ConnectivityResult")), "Connectivity between nodes", "cluster matrix", "cluster crosscheck"),
+    CLUSTER_CLEANUP(one(typeNamed("cluster.ClusterCleanupCommand$Cleaned")), "Number of deleted samples", "cluster cleanup"),
     NODE_STATUS(one(NodeStatus.class), "Status of a node", "node status"),
-    NODE_CHECK_ONE(one(named("node.NodeCheckCommand$Line")), "Result of a single node check", "node check"),
-    NODE_CHECK(listOf(named("node.NodeCheckCommand$Line")), "Results of all node checks", "node check"),
+    NODE_CHECK_ONE(one(typeNamed("node.NodeCheckCommand$Line")), "Result of a single node check", "node check"),
+    NODE_CHECK(listOf(typeNamed("node.NodeCheckCommand$Line")), "Results of all node checks", "node check"),
     SERVICE_STATUS(listOf(ClusterView.class), "Current cluster views", "service status", "daemon status"),
-    DAEMON(one(named("daemon.DaemonOptions$Result")), "Result of starting or stopping the agent", "daemon start", "daemon stop"),
-    ADOPT_UNDO(one(named("adopt.UndoAdoption$Undone")), "Result of reverting a migration", "adopt --undo"),
-    ADOPT_FINISH(one(named("adopt.FinishAdoption$Finished")), "Members of the migrated cluster", "adopt --finish"),
-    ADOPT(one(named("adopt.PrepareAdoption$Prepared")), "Migration checks and the generated agent.conf", "adopt"),
-    CREATE_ROLES(one(named("member.RoleOptions$Created")), "Created roles and their SQL", "primary register --create-roles"),
+    DAEMON(one(typeNamed("daemon.DaemonOptions$Result")), "Result of starting or stopping the agent", "daemon start", "daemon stop"),
+    ADOPT_UNDO(one(typeNamed("adopt.UndoAdoption$Undone")), "Result of reverting a migration", "adopt --undo"),
+    ADOPT_FINISH(one(typeNamed("adopt.FinishAdoption$Finished")), "Members of the migrated cluster", "adopt --finish"),
+    ADOPT(one(typeNamed("adopt.PrepareAdoption$Prepared")), "Migration checks and the generated agent.conf", "adopt"),
+    CREATE_ROLES(one(typeNamed("member.RoleOptions$Created")), "Created roles and their SQL", "primary register --create-roles"),
     SECURITY_STATUS(
-            one(named("security.SecurityStatusCommand$SecurityStatus")), "Certificates, tokens and key rotations", "security status"),
-    SECURITY_KAFKA(one(named("security.SecurityKafkaCommand$KafkaSetup")), "Required Kafka settings and ACLs", "security kafka"),
-    SECURITY_JOIN(one(named("security.SecurityJoinCommand$CreatedJoinToken")), "Join token", "security join"),
-    TOKEN_CREATE(one(named("security.TokenCreateCommand$Created")), "Access token", "token create"),
+            one(typeNamed("security.SecurityStatusCommand$SecurityStatus")), "Certificates, tokens and key rotations", "security status"),
+    SECURITY_KAFKA(one(typeNamed("security.SecurityKafkaCommand$KafkaSetup")), "Required Kafka settings and ACLs", "security kafka"),
+    SECURITY_JOIN(one(typeNamed("security.SecurityJoinCommand$CreatedJoinToken")), "Join token", "security join"),
+    TOKEN_CREATE(one(typeNamed("security.TokenCreateCommand$Created")), "Access token", "token create"),
     SECURITY_CHANGE(
-            one(named("security.ChangeReport$Result")),
+            one(typeNamed("security.ChangeReport$Result")),
             "Changes to certificates and keys, and the next steps",
             "security init",
             "security issue",
@@ -82,14 +82,14 @@ enum JsonKind {
     private final String title;
     private final String commands;
 
-    JsonKind(Printed printed, String title, String... commands) {
+    JsonKind(Shape printed, String title, String... commands) {
         this.type = printed.type();
         this.list = printed.list();
         this.title = title;
         this.commands = String.join(",", commands);
     }
 
-    private record Printed(Class<?> type, boolean list) {}
+    private record Shape(Class<?> type, boolean list) {}
 
     /// Returns the record type, or the element type of a list.
     Class<?> type() {
@@ -113,24 +113,24 @@ enum JsonKind {
     }
 
     /// Returns the kind that a command line prints. Some commands print either one record or a list.
-    static Optional<JsonKind> of(List<String> words, boolean list) {
+    static Optional<JsonKind> of(List<String> arguments, boolean list) {
         return Arrays.stream(values())
                 .filter(kind -> kind.list == list)
                 .filter(kind ->
-                        kind.commands().stream().anyMatch(command -> words.containsAll(List.of(command.split(" ")))))
+                        kind.commands().stream().anyMatch(command -> arguments.containsAll(List.of(command.split(" ")))))
                 .findFirst();
     }
 
-    private static Printed one(Class<?> type) {
-        return new Printed(type, false);
+    private static Shape one(Class<?> type) {
+        return new Shape(type, false);
     }
 
-    private static Printed listOf(Class<?> type) {
-        return new Printed(type, true);
+    private static Shape listOf(Class<?> type) {
+        return new Shape(type, true);
     }
 
     /// Loads a record that is not public.
-    private static Class<?> named(String name) {
+    private static Class<?> typeNamed(String name) {
         try {
             return Class.forName("io.pgbaton.cli." + name);
         } catch (ClassNotFoundException e) {

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 /// Generates the schemas in `docs/json` from the output records, and validates command output against them.
 final class JsonSchemas {
 
-    static final Path FOLDER = Path.of("..", "docs", "json");
+    static final Path DIRECTORY = Path.of("..", "docs", "json");
 
     private static final ObjectMapper MAPPER = JsonCodec.mapper();
     private static final SchemaGenerator GENERATOR = generator();
@@ -57,19 +57,19 @@ final class JsonSchemas {
     }
 
     /// Fails if `output` violates the command's schema or has a property that the schema does not declare.
-    static void check(List<String> words, String output) {
+    static void check(List<String> arguments, String output) {
         JsonNode json = read(output);
-        JsonKind kind = JsonKind.of(words, json.isArray())
-                .orElseThrow(() -> new AssertionError(String.join(" ", words) + " has no schema: " + output));
+        JsonKind kind = JsonKind.of(arguments, json.isArray())
+                .orElseThrow(() -> new AssertionError(String.join(" ", arguments) + " has no schema: " + output));
         assertThat(STRICT.computeIfAbsent(kind, JsonSchemas::strict).validate(json))
-                .as(String.join(" ", words) + " against " + kind.fileName() + ": " + output)
+                .as(String.join(" ", arguments) + " against " + kind.fileName() + ": " + output)
                 .isEmpty();
     }
 
     private static JsonSchema strict(JsonKind kind) {
         try {
-            JsonNode schema = read(Files.readString(FOLDER.resolve(kind.fileName())));
-            close(schema);
+            JsonNode schema = read(Files.readString(DIRECTORY.resolve(kind.fileName())));
+            forbidUnknownProperties(schema);
             return JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012)
                     .getSchema(schema);
         } catch (IOException e) {
@@ -78,11 +78,11 @@ final class JsonSchemas {
     }
 
     /// Published schemas allow unknown properties. Tests forbid them, to detect an outdated schema.
-    private static void close(JsonNode node) {
+    private static void forbidUnknownProperties(JsonNode node) {
         if (node instanceof ObjectNode object && object.has("properties") && !object.has("additionalProperties")) {
             object.put("unevaluatedProperties", false);
         }
-        node.forEach(JsonSchemas::close);
+        node.forEach(JsonSchemas::forbidUnknownProperties);
     }
 
     private static SchemaGenerator generator() {
@@ -94,14 +94,14 @@ final class JsonSchemas {
                         Option.EXTRA_OPEN_API_FORMAT_VALUES,
                         Option.MAP_VALUES_AS_ADDITIONAL_PROPERTIES);
         builder.forFields().withRequiredCheck(JsonSchemas::isAlwaysWritten);
-        builder.forTypesInGeneral().withCustomDefinitionProvider(JsonSchemas::asItsValue);
+        builder.forTypesInGeneral().withCustomDefinitionProvider(JsonSchemas::jsonValueDefinition);
         return new SchemaGenerator(builder.build());
     }
 
     /// Mirrors [JsonCodec], which omits nulls, and omits empty values if the record is annotated accordingly.
     private static boolean isAlwaysWritten(FieldScope field) {
         // Match the annotation by name, because the CLI does not depend on its library.
-        boolean emptyIsLeftOut = Arrays.stream(
+        boolean omitsEmpty = Arrays.stream(
                         field.getRawMember().getDeclaringClass().getAnnotations())
                 .anyMatch(annotation -> annotation.toString().contains("NON_EMPTY"));
         Class<?> type = field.getRawMember().getType();
@@ -110,11 +110,11 @@ final class JsonSchemas {
                 || Collection.class.isAssignableFrom(type)
                 || Map.class.isAssignableFrom(type);
         return !field.getRawMember().getAnnotatedType().isAnnotationPresent(Nullable.class)
-                && !(emptyIsLeftOut && mayBeEmpty);
+                && !(omitsEmpty && mayBeEmpty);
     }
 
     /// Describes a `@JsonValue` type by its value: `NodeId` as a number, and `Lsn` as a string.
-    private static @Nullable CustomDefinition asItsValue(ResolvedType type, SchemaGenerationContext context) {
+    private static @Nullable CustomDefinition jsonValueDefinition(ResolvedType type, SchemaGenerationContext context) {
         AnnotatedMember value = MAPPER.getSerializationConfig()
                 .introspect(MAPPER.constructType(type.getErasedType()))
                 .findJsonValueAccessor();

@@ -26,7 +26,7 @@ class JsonSchemasTest {
     @ParameterizedTest
     @EnumSource
     void schemaMatchesRecord(JsonKind kind) throws IOException {
-        Path file = JsonSchemas.FOLDER.resolve(kind.fileName());
+        Path file = JsonSchemas.DIRECTORY.resolve(kind.fileName());
         String schema = JsonSchemas.of(kind);
         if (Boolean.getBoolean("pgbaton.docs.write")) {
             Files.createDirectories(file.getParent());
@@ -37,7 +37,7 @@ class JsonSchemasTest {
 
     @Test
     void indexListsEverySchema() throws IOException {
-        Path index = JsonSchemas.FOLDER.resolve("README.md");
+        Path index = JsonSchemas.DIRECTORY.resolve("README.md");
         String page = Files.readString(index);
         String table = "| File | Content | Commands |\n| --- | --- | --- |\n"
                 + Arrays.stream(JsonKind.values())
@@ -50,29 +50,29 @@ class JsonSchemasTest {
                                                 .map(command -> "`" + command + "`")
                                                 .collect(Collectors.joining(", "))))
                         .collect(Collectors.joining());
-        String whole = page.substring(0, page.indexOf(BEGIN) + BEGIN.length()) + "\n" + table + "\n"
+        String expected = page.substring(0, page.indexOf(BEGIN) + BEGIN.length()) + "\n" + table + "\n"
                 + page.substring(page.indexOf(END));
         if (Boolean.getBoolean("pgbaton.docs.write")) {
-            Files.writeString(index, whole);
+            Files.writeString(index, expected);
         }
-        assertThat(Files.readString(index)).isEqualTo(whole);
+        assertThat(Files.readString(index)).isEqualTo(expected);
     }
 
     /// Guards against a validation that accepts everything.
     @Test
     void validationDetectsSchemaViolations() {
-        List<String> words = List.of("cluster", "cleanup", "--json");
-        JsonSchemas.check(words, "{\"samples\":1,\"dryRun\":false}");
+        List<String> arguments = List.of("cluster", "cleanup", "--json");
+        JsonSchemas.check(arguments, "{\"samples\":1,\"dryRun\":false}");
 
-        assertThatThrownBy(() -> JsonSchemas.check(words, "{\"samples\":1,\"dryRun\":false,\"more\":1}"))
+        assertThatThrownBy(() -> JsonSchemas.check(arguments, "{\"samples\":1,\"dryRun\":false,\"more\":1}"))
                 .hasMessageContaining("more");
-        assertThatThrownBy(() -> JsonSchemas.check(words, "{\"samples\":\"1\",\"dryRun\":false}"))
+        assertThatThrownBy(() -> JsonSchemas.check(arguments, "{\"samples\":\"1\",\"dryRun\":false}"))
                 .hasMessageContaining("samples");
-        assertThatThrownBy(() -> JsonSchemas.check(words, "{\"samples\":1}")).hasMessageContaining("dryRun");
+        assertThatThrownBy(() -> JsonSchemas.check(arguments, "{\"samples\":1}")).hasMessageContaining("dryRun");
     }
 
     static Stream<String> commandsWithJson() {
-        return ManPages.grammar().getSubcommands().values().stream()
+        return ManPages.commandTree().getSubcommands().values().stream()
                 .flatMap(object -> object.getSubcommands().isEmpty()
                         ? Stream.of(object)
                         : object.getSubcommands().values().stream())
@@ -86,9 +86,9 @@ class JsonSchemasTest {
     @ParameterizedTest
     @MethodSource("commandsWithJson")
     void everyCommandWithJsonHasASchema(String command) {
-        List<String> words = List.of(command.split(" "));
+        List<String> arguments = List.of(command.split(" "));
 
-        assertThat(Stream.of(true, false).flatMap(list -> JsonKind.of(words, list).stream()))
+        assertThat(Stream.of(true, false).flatMap(list -> JsonKind.of(arguments, list).stream()))
                 .as("a schema for " + command)
                 .isNotEmpty();
     }

@@ -29,7 +29,7 @@ class LauncherTest {
 
     private Path home = Path.of("");
 
-    private record Ended(int code, String out, String err, long pid) {}
+    private record Result(int code, String out, String err, long pid) {}
 
     @BeforeEach
     void install() throws IOException {
@@ -50,17 +50,17 @@ class LauncherTest {
 
     @Test
     void execsJavaWithArguments() throws Exception {
-        Ended ended = run(Map.of("JAVA_HOME", java("25.0.1")), "pgbaton", "cluster", "show", "a b");
+        Result result = run(Map.of("JAVA_HOME", java("25.0.1")), "pgbaton", "cluster", "show", "a b");
 
-        assertThat(ended.out().lines()).startsWith("pid " + ended.pid()).endsWith("cluster", "show", "a b");
-        assertThat(ended.code()).isZero();
+        assertThat(result.out().lines()).startsWith("pid " + result.pid()).endsWith("cluster", "show", "a b");
+        assertThat(result.code()).isZero();
     }
 
     @Test
     void sortsClassPathAndLimitsHeap() throws Exception {
-        Ended ended = run(Map.of("JAVA_HOME", java("25")), "pgbaton");
+        Result result = run(Map.of("JAVA_HOME", java("25")), "pgbaton");
 
-        assertThat(ended.out().lines())
+        assertThat(result.out().lines())
                 .contains("-Xmx64m", "-XX:+UseSerialGC", home + "/lib/cli/a.jar:" + home + "/lib/cli/b.jar");
     }
 
@@ -82,10 +82,10 @@ class LauncherTest {
         Files.createDirectories(elsewhere.resolve("bin"));
         Path here = executable(directory.resolve("here"), "#!/bin/sh\ncd '" + home + "' && bin/pgbaton-agent --help\n");
 
-        Ended ended = start(Map.of("JAVA_HOME", java("25"), "CDPATH", elsewhere.toString()), here);
+        Result result = start(Map.of("JAVA_HOME", java("25"), "CDPATH", elsewhere.toString()), here);
 
-        assertThat(ended.out().lines()).endsWith("io.pgbaton.agent.Main", "--help");
-        assertThat(ended.err()).isEmpty();
+        assertThat(result.out().lines()).endsWith("io.pgbaton.agent.Main", "--help");
+        assertThat(result.err()).isEmpty();
     }
 
     @Test
@@ -140,7 +140,7 @@ class LauncherTest {
         executable(Path.of(java, "bin", "java"), "#!/bin/sh\necho cache >\"$PGBATON_AOT_OUTPUT\"\necho started in\n");
         Map<String, String> environment = Map.of("JAVA_HOME", java, "PATH", tools + ":" + System.getenv("PATH"));
 
-        Ended trained = run(environment, "pgbaton-aot", "failover");
+        Result trained = run(environment, "pgbaton-aot", "failover");
 
         assertThat(trained.out().lines()).singleElement().asString().contains("created lib/failover/failover.aot");
         assertThat(trained.err()).isEmpty();
@@ -149,9 +149,9 @@ class LauncherTest {
 
     @Test
     void limitsAgentMemory() throws Exception {
-        Ended ended = run(Map.of("JAVA_HOME", java("25")), "pgbaton-agent", "-f", "x.conf");
+        Result result = run(Map.of("JAVA_HOME", java("25")), "pgbaton-agent", "-f", "x.conf");
 
-        assertThat(ended.out().lines())
+        assertThat(result.out().lines())
                 .contains("-Xms14m", "-Xmx48m", "-Xss512k", "-XX:MaxMetaspaceSize=96m", "-XX:TieredStopAtLevel=1")
                 .contains("-XX:-CreateCoredumpOnCrash")
                 .endsWith("io.pgbaton.agent.Main", "-f", "x.conf");
@@ -159,49 +159,49 @@ class LauncherTest {
 
     @Test
     void userOptionsOverrideDefaultsAndCollector() throws Exception {
-        Ended ended = run(
+        Result result = run(
                 Map.of("JAVA_HOME", java("25"), "PGBATON_JAVA_OPTS", "-Xmx1g -XX:+UseG1GC"), "pgbaton", "--version");
 
-        assertThat(ended.out().lines()).containsSubsequence("-Xmx64m", "-Xmx1g").doesNotContain("-XX:+UseSerialGC");
+        assertThat(result.out().lines()).containsSubsequence("-Xmx64m", "-Xmx1g").doesNotContain("-XX:+UseSerialGC");
     }
 
     @Test
     void omitsMinHeapFreeRatioIfUserSetsMaximum() throws Exception {
         String java = java("25");
 
-        Ended usual = run(Map.of("JAVA_HOME", java, "PGBATON_JAVA_OPTS", "-Xmx1g"), "pgbaton");
-        Ended own = run(Map.of("JAVA_HOME", java, "PGBATON_JAVA_OPTS", "-Xmx1g -XX:MaxHeapFreeRatio=50"), "pgbaton");
+        Result defaults = run(Map.of("JAVA_HOME", java, "PGBATON_JAVA_OPTS", "-Xmx1g"), "pgbaton");
+        Result custom = run(Map.of("JAVA_HOME", java, "PGBATON_JAVA_OPTS", "-Xmx1g -XX:MaxHeapFreeRatio=50"), "pgbaton");
 
-        assertThat(usual.out().lines()).contains("-XX:+UseG1GC", "-XX:MinHeapFreeRatio=70");
-        assertThat(own.out().lines()).contains("-XX:+UseG1GC").doesNotContain("-XX:MinHeapFreeRatio=70");
+        assertThat(defaults.out().lines()).contains("-XX:+UseG1GC", "-XX:MinHeapFreeRatio=70");
+        assertThat(custom.out().lines()).contains("-XX:+UseG1GC").doesNotContain("-XX:MinHeapFreeRatio=70");
     }
 
     @Test
     void usesAotCacheIfPresent() throws Exception {
         Path cache = Files.createFile(home.resolve("lib/cli/cli.aot"));
 
-        Ended ended = run(Map.of("JAVA_HOME", java("25")), "pgbaton");
+        Result result = run(Map.of("JAVA_HOME", java("25")), "pgbaton");
 
-        assertThat(ended.out().lines()).contains("-XX:AOTCache=" + cache);
+        assertThat(result.out().lines()).contains("-XX:AOTCache=" + cache);
     }
 
     @Test
     void prefersJavaOnPathOverOutdatedJavaHome() throws Exception {
         String onPath = java("26-ea");
 
-        Ended ended =
+        Result result =
                 run(Map.of("JAVA_HOME", java("21.0.2"), "PATH", onPath + "/bin:" + System.getenv("PATH")), "pgbaton");
 
-        assertThat(ended.out()).contains("java " + onPath + "/bin/java");
+        assertThat(result.out()).contains("java " + onPath + "/bin/java");
     }
 
     @Test
     void passesConfigurationFileToService() throws Exception {
         Path file = Files.createFile(directory.resolve("my failover.properties"));
 
-        Ended ended = run(Map.of("JAVA_HOME", java("25")), "pgbaton-failover", "-f", file.toString());
+        Result result = run(Map.of("JAVA_HOME", java("25")), "pgbaton-failover", "-f", file.toString());
 
-        assertThat(ended.out().lines())
+        assertThat(result.out().lines())
                 .contains(
                         "-Dquarkus.config.locations=file:"
                                 + file.toRealPath().toString().replace(" ", "%20"),
@@ -232,7 +232,7 @@ class LauncherTest {
                         "pgbaton-monitor",
                         "-f",
                         SOURCES.resolve("conf/monitor.properties").toString()))
-                .extracting(Ended::code, Ended::err)
+                .extracting(Result::code, Result::err)
                 .containsExactly(
                         1, "pgbaton-monitor: " + home + "/lib/monitor is empty: this installation is incomplete\n");
     }
@@ -257,11 +257,11 @@ class LauncherTest {
         assumeTrue(!built.isEmpty(), "the distribution is not built");
         Path link = Files.createSymbolicLink(directory.resolve("linked"), built.getFirst());
 
-        Ended ended = start(Map.of("JAVA_HOME", System.getProperty("java.home")), link, "--version");
+        Result result = start(Map.of("JAVA_HOME", System.getProperty("java.home")), link, "--version");
 
-        assertThat(ended.out()).startsWith("pgbaton ").hasLineCount(1);
-        assertThat(ended.err()).isEmpty();
-        assertThat(ended.code()).isZero();
+        assertThat(result.out()).startsWith("pgbaton ").hasLineCount(1);
+        assertThat(result.err()).isEmpty();
+        assertThat(result.code()).isZero();
     }
 
     private static List<Path> built() throws IOException {
@@ -291,11 +291,11 @@ class LauncherTest {
         return java.toString();
     }
 
-    private Ended run(Map<String, String> environment, String program, String... arguments) throws Exception {
+    private Result run(Map<String, String> environment, String program, String... arguments) throws Exception {
         return start(environment, home.resolve("bin").resolve(program), arguments);
     }
 
-    private Ended start(Map<String, String> environment, Path program, String... arguments) throws Exception {
+    private Result start(Map<String, String> environment, Path program, String... arguments) throws Exception {
         Path out = directory.resolve("out");
         Path err = directory.resolve("err");
         ProcessBuilder builder = new ProcessBuilder(Stream.concat(Stream.of(program.toString()), Stream.of(arguments))
@@ -304,7 +304,7 @@ class LauncherTest {
         Process process =
                 builder.redirectOutput(out.toFile()).redirectError(err.toFile()).start();
         assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
-        return new Ended(process.exitValue(), Files.readString(out), Files.readString(err), process.pid());
+        return new Result(process.exitValue(), Files.readString(out), Files.readString(err), process.pid());
     }
 
     private static void copy(Path from, Path to) throws IOException {

@@ -2,12 +2,12 @@ package io.pgbaton.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.authority.Authority;
-import io.pgbaton.authority.AuthorityFolder;
-import io.pgbaton.authority.NewCredentials;
+import io.pgbaton.authority.CertificateAuthority;
+import io.pgbaton.authority.CaDirectory;
+import io.pgbaton.authority.CredentialsWriter;
 import io.pgbaton.cli.outcome.ExitCode;
 import io.pgbaton.cli.output.Terminal;
-import io.pgbaton.credentials.CredentialsFolder;
+import io.pgbaton.credentials.CredentialsDirectory;
 import io.pgbaton.credentials.Identity;
 import io.pgbaton.credentials.LiveCredentials;
 import io.pgbaton.credentials.PemFile;
@@ -29,12 +29,12 @@ class LoginTest {
     @TempDir
     Path home;
 
-    private Run run(RecordedService service, Map<String, String> environment, String... more) {
+    private Run run(StubService service, Map<String, String> environment, String... more) {
         Map<String, String> all = new HashMap<>(environment);
         all.put("HOME", home.toString());
-        List<String> words = new ArrayList<>(List.of("cluster", "show", "--monitor-url", service.url()));
-        words.addAll(List.of(more));
-        return Run.in(all, home, Terminal.plain(), words.toArray(String[]::new));
+        List<String> arguments = new ArrayList<>(List.of("cluster", "show", "--monitor-url", service.url()));
+        arguments.addAll(List.of(more));
+        return Run.in(all, home, Terminal.plain(), arguments.toArray(String[]::new));
     }
 
     private Path token(String name, String content) throws IOException {
@@ -46,7 +46,7 @@ class LoginTest {
 
     @Test
     void usesTokenSourcesInOrderOfPrecedence() throws IOException {
-        try (RecordedService service = new RecordedService().answering("/api/v1/clusters", List.of())) {
+        try (StubService service = new StubService().returning("/api/v1/clusters", List.of())) {
             run(service, Map.of());
             token(".config/pgbaton/token", "own\n");
             run(service, Map.of());
@@ -59,7 +59,7 @@ class LoginTest {
                     "--token-file",
                     home.resolve("other").toString());
 
-            assertThat(service.logins())
+            assertThat(service.authorizationHeaders())
                     .containsExactly("", "Bearer own", "Bearer ring", "Bearer file", "Bearer env", "Bearer file");
         }
     }
@@ -67,8 +67,8 @@ class LoginTest {
     @Test
     void loginLinkContainsCodeInsteadOfToken() {
         Map<String, String> environment = Map.of("PGBATON_TOKEN", "secret", "HOME", home.toString());
-        try (RecordedService service =
-                new RecordedService().answering("/api/v1/session/link", Map.of("code", "4f2a", "seconds", 600))) {
+        try (StubService service =
+                new StubService().returning("/api/v1/session/link", Map.of("code", "4f2a", "seconds", 600))) {
             String[] link = {"token", "link", "--monitor-url", service.url()};
             assertThat(Run.in(environment, home, Terminal.plain(), link).out())
                     .isEqualTo(service.url() + "/login#code=4f2a\n");
@@ -84,7 +84,7 @@ class LoginTest {
                                     service.url())
                             .out())
                     .isEqualTo("https://page/login#code=4f2a\n");
-            assertThat(service.logins()).containsOnly("Bearer secret");
+            assertThat(service.authorizationHeaders()).containsOnly("Bearer secret");
         }
     }
 
@@ -92,19 +92,19 @@ class LoginTest {
     void rejectsWorldReadableTokenFile() throws IOException {
         Path file = token("t", "x");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
-        try (RecordedService service = new RecordedService()) {
+        try (StubService service = new StubService()) {
             assertThat(run(service, Map.of(), "--token-file", file.toString()).err())
                     .contains("is accessible to other users: run chmod 0600 " + file);
-            assertThat(service.asked()).isEmpty();
+            assertThat(service.requests()).isEmpty();
         }
     }
 
     @Test
     void reportsAuthenticationErrorsOnOneLine() {
-        try (RecordedService service = new RecordedService()
-                .refusing("/api/v1/clusters", 401, "The token of alice is revoked")
-                .refusing("/api/v1/clusters", 401, "The token of alice is revoked")
-                .refusing("/api/v1/clusters", 403, "alice is viewer of orders")) {
+        try (StubService service = new StubService()
+                .failing("/api/v1/clusters", 401, "The token of alice is revoked")
+                .failing("/api/v1/clusters", 401, "The token of alice is revoked")
+                .failing("/api/v1/clusters", 403, "alice is viewer of orders")) {
             assertThat(run(service, Map.of()).err())
                     .startsWith("pgbaton: the monitor service requires authentication: provide a token with --token-file")
                     .hasLineCount(1);
@@ -117,33 +117,33 @@ class LoginTest {
 
     @Test
     void verifiesServerAndPresentsClientCertificate() throws IOException {
-        Authority authority =
-                Authority.create(new AuthorityFolder(home.resolve("authority")), "prod", InstantSource.system());
-        NewCredentials made = new NewCredentials(authority, NewCredentials.USUAL_LIFE);
-        CredentialsFolder monitor = made.write(
+        CertificateAuthority authority =
+                CertificateAuthority.create(new CaDirectory(home.resolve("authority")), "prod", InstantSource.system());
+        CredentialsWriter issuer = new CredentialsWriter(authority, CredentialsWriter.DEFAULT_VALIDITY);
+        CredentialsDirectory monitor = issuer.write(
                 new Identity.Service("prod", Identity.Kind.MONITOR, "s1"),
                 List.of("127.0.0.1"),
                 home.resolve("monitor"));
-        CredentialsFolder alice =
-                made.write(new Identity.Person("prod", "alice", "viewer", "*"), List.of(), home.resolve("alice"));
-        try (RecordedService service = RecordedService.secure(new LiveCredentials(monitor).context())
-                .answering("/api/v1/clusters", List.of())) {
+        CredentialsDirectory alice =
+                issuer.write(new Identity.Person("prod", "alice", "viewer", "*"), List.of(), home.resolve("alice"));
+        try (StubService service = StubService.secure(new LiveCredentials(monitor).context())
+                .returning("/api/v1/clusters", List.of())) {
             assertThat(run(service, Map.of("PGBATON_TOKEN", "secret")).err())
                     .contains("its certificate is not trusted; check that --credentials belongs to this fleet");
-            Run shown = run(service, Map.of(), "--credentials", alice.path().toString());
-            assertThat(shown.err()).isEmpty();
+            Run result = run(service, Map.of(), "--credentials", alice.path().toString());
+            assertThat(result.err()).isEmpty();
             Files.createDirectories(home.resolve(".config/pgbaton"));
             Files.copy(alice.authorities(), home.resolve(".config/pgbaton/fleet.crt"));
             assertThat(run(service, Map.of("PGBATON_TOKEN", "secret")).err()).isEmpty();
 
             assertThat(service.certificates()).containsExactly("CN=alice", "");
-            assertThat(service.logins()).containsExactly("", "Bearer secret");
+            assertThat(service.authorizationHeaders()).containsExactly("", "Bearer secret");
 
             authority.revoke(List.of(
                     PemFile.certificates(monitor.certificate()).getFirst().getSerialNumber()));
-            Files.copy(authority.folder().revoked(), home.resolve(".config/pgbaton/revoked.crl"));
+            Files.copy(authority.directory().revoked(), home.resolve(".config/pgbaton/revoked.crl"));
             assertThat(run(service, Map.of("PGBATON_TOKEN", "secret")).err()).contains(" is revoked");
-            assertThat(service.logins()).hasSize(2);
+            assertThat(service.authorizationHeaders()).hasSize(2);
         }
     }
 }

@@ -22,17 +22,17 @@ class ManPagesTest {
     private static final Pattern OPTION = Pattern.compile("(?<![\\w-])--?[a-zA-Z?][a-z-]*");
     private static final Pattern MACRO = Pattern.compile("\\.(TH|SH|PP|TP|nf|fi|nh|ad)( .*)?");
 
-    private final Map<String, String> pages = ManPage.of(ManPages.grammar(), "pgbaton 1.0");
+    private final Map<String, String> pages = ManPage.of(ManPages.commandTree(), "pgbaton 1.0");
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void everyCommandHasPageWithAllOptions() {
-        CommandLine grammar = ManPages.grammar();
+        CommandLine root = ManPages.commandTree();
 
         assertThat(pages).hasSizeGreaterThan(40);
-        assertThat(Stream.concat(Stream.of(grammar), below(grammar))).allSatisfy(command -> {
+        assertThat(Stream.concat(Stream.of(root), descendants(root))).allSatisfy(command -> {
             String page = pages.getOrDefault(command.getCommandSpec().qualifiedName("-") + ".1", "");
             assertThat(page).as(command.getCommandSpec().qualifiedName()).isNotEmpty();
             assertThat(OPTION.matcher(command.getUsageMessage()).results().map(MatchResult::group))
@@ -42,10 +42,10 @@ class ManPagesTest {
         });
     }
 
-    private static Stream<CommandLine> below(CommandLine command) {
+    private static Stream<CommandLine> descendants(CommandLine command) {
         return command.getSubcommands().values().stream()
                 .filter(one -> !one.getCommandSpec().usageMessage().hidden())
-                .flatMap(one -> Stream.concat(Stream.of(one), below(one)));
+                .flatMap(one -> Stream.concat(Stream.of(one), descendants(one)));
     }
 
     @Test
@@ -74,14 +74,14 @@ class ManPagesTest {
     void groffReportsNoWarnings() throws IOException, InterruptedException {
         assumeTrue(Files.isExecutable(Path.of("/usr/bin/groff")), "groff is not installed");
         for (Map.Entry<String, String> page : pages.entrySet()) {
-            Path file = Files.writeString(folder.resolve(page.getKey()), page.getValue());
+            Path file = Files.writeString(directory.resolve(page.getKey()), page.getValue());
             Process groff = new ProcessBuilder("groff", "-man", "-ww", "-z", "-Tutf8", file.toString())
                     .redirectErrorStream(true)
                     .start();
-            String said = new String(groff.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            String warnings = new String(groff.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
             assertThat(groff.waitFor()).as(page.getKey()).isZero();
-            assertThat(said).as(page.getKey()).isEmpty();
+            assertThat(warnings).as(page.getKey()).isEmpty();
         }
     }
 }

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// Tests the requests, output and exit codes of the repmgr-compatible node commands.
 class MemberCommandsTest {
 
-    private final RecordedService failover = new RecordedService();
+    private final StubService failover = new StubService();
 
     @AfterEach
     void stop() {
@@ -33,12 +33,12 @@ class MemberCommandsTest {
             node service --action=restart --node-id 3          | {"type":"serve-node","node":3,"action":"RESTART"} | restart of node 3
             standby switchover --cancel                        | {"type":"cancel-switchover"}                      | the scheduled switchover of orders was canceled
             """)
-    void submitsRequestAndPrintsResult(String command, String wish, String end) {
-        failover.answering("/api/v1/clusters/orders/view", Fleet.view(1, 7));
-        Run run = failover.ask(State.DONE, command.split(" "));
+    void submitsRequestAndPrintsResult(String command, String requestJson, String message) {
+        failover.returning("/api/v1/clusters/orders/view", ClusterFixtures.view(1, 7));
+        Run run = failover.runRequest(State.DONE, command.split(" "));
 
-        assertThat(failover.asked().getLast()).endsWith("\"wish\":" + wish + "}");
-        assertThat(run.out()).endsWith(": " + end + "\n");
+        assertThat(failover.requests().getLast()).endsWith("\"wish\":" + requestJson + "}");
+        assertThat(run.out()).endsWith(": " + message + "\n");
         assertThat(run.code()).isEqualTo(ExitCode.SUCCESS);
     }
 
@@ -53,8 +53,8 @@ class MemberCommandsTest {
             standby switchover --cancel               | REFUSED | SWITCHOVER_FAIL
             """)
     void failureHasOwnExitCodeAndOneLine(String command, State state, ExitCode code) {
-        failover.answering("/api/v1/clusters/orders/view", Fleet.view(1, 7));
-        Run run = failover.ask(state, command.split(" "));
+        failover.returning("/api/v1/clusters/orders/view", ClusterFixtures.view(1, 7));
+        Run run = failover.runRequest(state, command.split(" "));
 
         assertThat(run.err()).startsWith("pgbaton: ").hasLineCount(1).contains("some reason");
         assertThat(run.code()).isEqualTo(code);
@@ -62,11 +62,11 @@ class MemberCommandsTest {
 
     @Test
     void selectsNodeByName() {
-        failover.answering("/api/v1/clusters/orders/view", Fleet.view(1, 7));
+        failover.returning("/api/v1/clusters/orders/view", ClusterFixtures.view(1, 7));
 
-        Run run = failover.ask(State.DONE, "standby", "unregister", "--node-name", "orders-2");
+        Run run = failover.runRequest(State.DONE, "standby", "unregister", "--node-name", "orders-2");
 
-        assertThat(failover.asked().getLast()).endsWith("{\"type\":\"unregister-node\",\"node\":2,\"force\":false}}");
+        assertThat(failover.requests().getLast()).endsWith("{\"type\":\"unregister-node\",\"node\":2,\"force\":false}}");
         assertThat(run.code()).isEqualTo(ExitCode.SUCCESS);
     }
 
@@ -77,40 +77,40 @@ class MemberCommandsTest {
             witness unregister --node-id 2                      | node 2 (orders-2) is not a witness: use pgbaton standby unregister
             standby follow --node-id 0                          | --node-id 0 is out of range: must be at least 1
             """)
-    void rejectsInvalidNode(String command, String line) {
-        failover.answering("/api/v1/clusters/orders/view", Fleet.view(1, 7));
+    void rejectsInvalidNode(String command, String message) {
+        failover.returning("/api/v1/clusters/orders/view", ClusterFixtures.view(1, 7));
 
-        Run run = failover.ask(State.DONE, command.split(" "));
+        Run run = failover.runRequest(State.DONE, command.split(" "));
 
-        assertThat(run.err()).isEqualTo("pgbaton: " + line + "\n");
+        assertThat(run.err()).isEqualTo("pgbaton: " + message + "\n");
         assertThat(run.code()).isEqualTo(ExitCode.BAD_CONFIG);
     }
 
     @Test
     void dryRunSetsFlagInRequest() {
-        failover.answering("/api/v1/clusters/orders/view", Fleet.view(1, 7));
-        Run run = failover.ask(State.DONE, "standby", "unregister", "--node-id", "3", "--dry-run");
+        failover.returning("/api/v1/clusters/orders/view", ClusterFixtures.view(1, 7));
+        Run run = failover.runRequest(State.DONE, "standby", "unregister", "--node-id", "3", "--dry-run");
 
-        assertThat(failover.asked().getLast()).contains("\"dryRun\":true");
+        assertThat(failover.requests().getLast()).contains("\"dryRun\":true");
         assertThat(run.out()).endsWith("dry run: nothing was changed\n");
     }
 
     @Test
     void checkpointAndStopPrintOneJsonRecord() {
-        Run run = failover.ask(
+        Run run = failover.runRequest(
                 State.DONE, "node", "service", "--action=stop", "--checkpoint", "--node-id", "3", "--json");
 
-        assertThat(failover.asked()).hasSize(2);
+        assertThat(failover.requests()).hasSize(2);
         assertThat(run.out()).containsOnlyOnce("\"state\"");
     }
 
     @Test
     void checkpointPrecedesRestart() {
-        failover.ask(State.DONE, "node", "service", "--action=restart", "--checkpoint", "--node-id", "3");
+        failover.runRequest(State.DONE, "node", "service", "--action=restart", "--checkpoint", "--node-id", "3");
 
-        assertThat(failover.asked()).hasSize(2);
-        assertThat(failover.asked().getFirst()).contains("\"action\":\"CHECKPOINT\"");
-        assertThat(failover.asked().getLast()).contains("\"action\":\"RESTART\"");
+        assertThat(failover.requests()).hasSize(2);
+        assertThat(failover.requests().getFirst()).contains("\"action\":\"CHECKPOINT\"");
+        assertThat(failover.requests().getLast()).contains("\"action\":\"RESTART\"");
     }
 
     @ParameterizedTest
@@ -119,22 +119,22 @@ class MemberCommandsTest {
             node service --action=promote --node-id 3       | use pgbaton standby switchover
             standby switchover --at noon                    | --at noon: expected a time such as 03:00
             """)
-    void rejectsInvalidOptionsWithoutSubmitting(String command, String line) {
-        failover.answering("/api/v1/clusters/orders/view", Fleet.view(1, 7));
-        Run run = failover.ask(State.DONE, command.split(" "));
+    void rejectsInvalidOptionsWithoutSubmitting(String command, String message) {
+        failover.returning("/api/v1/clusters/orders/view", ClusterFixtures.view(1, 7));
+        Run run = failover.runRequest(State.DONE, command.split(" "));
 
-        assertThat(run.err()).contains(line);
+        assertThat(run.err()).contains(message);
         assertThat(run.code()).isEqualTo(ExitCode.BAD_CONFIG);
-        assertThat(failover.asked()).noneMatch(asked -> asked.startsWith("POST"));
+        assertThat(failover.requests()).noneMatch(asked -> asked.startsWith("POST"));
     }
 
     @Test
     void schedulesSwitchover() {
-        failover.answering("/api/v1/clusters/orders/view", Fleet.view(1, 7));
-        Run run = failover.ask(
+        failover.returning("/api/v1/clusters/orders/view", ClusterFixtures.view(1, 7));
+        Run run = failover.runRequest(
                 State.DONE, "standby", "switchover", "--to", "2", "--at", "2126-11-27T03:00:00Z", "--force");
 
-        assertThat(failover.asked().getLast())
+        assertThat(failover.requests().getLast())
                 .endsWith("{\"type\":\"switchover\",\"to\":2,\"force\":true,\"at\":\"2126-11-27T03:00:00Z\"}}");
         assertThat(run.out()).contains("switchover of orders scheduled for 2126-11-27");
         assertThat(run.code()).isEqualTo(ExitCode.SUCCESS);

@@ -24,29 +24,29 @@ import org.junit.jupiter.api.io.TempDir;
 
 class NodeCheckTest {
 
-    private final RecordedService agent = new RecordedService();
+    private final StubService agent = new StubService();
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @AfterEach
     void stop() {
         agent.close();
     }
 
-    private Run check(ClusterStatus cluster, String... words) {
-        try (RecordedService monitor = new RecordedService()) {
-            monitor.answering("/api/v1/clusters/orders", cluster);
+    private Run check(ClusterStatus cluster, String... arguments) {
+        try (StubService monitor = new StubService()) {
+            monitor.returning("/api/v1/clusters/orders", cluster);
             return Run.of(Stream.concat(
                             Stream.of("node", "check", "--cluster", "orders", "--monitor-url", monitor.url()),
-                            Stream.of(words))
+                            Stream.of(arguments))
                     .toArray(String[]::new));
         }
     }
 
     @Test
     void printsOneLinePerCheck() {
-        agent.answering("/api/v1/node", said(Map.of("repmgr_slot_4", 0L), List.of(), 3L));
+        agent.returning("/api/v1/node", agentReport(Map.of("repmgr_slot_4", 0L), List.of(), 3L));
         Run run = check(orders(standby(Role.STANDBY, 0L, 0L, 1)), "--node-id", "3");
         assertThat(run.out()).isEqualTo("""
                 Node "orders-3":
@@ -65,10 +65,10 @@ class NodeCheckTest {
 
     @Test
     void singleCheckUsesNagiosExitCodes() {
-        ClusterStatus late = orders(standby(Role.STANDBY, 5_000L, 301_500L, 1));
-        assertThat(check(late, "--node-id", "3", "--replication-lag").out())
+        ClusterStatus lagging = orders(standby(Role.STANDBY, 5_000L, 301_500L, 1));
+        assertThat(check(lagging, "--node-id", "3", "--replication-lag").out())
                 .isEqualTo("WARNING (301 seconds, 5000 bytes, warning threshold: 300)\n");
-        Run nagios = check(late, "--node-id", "3", "--replication-lag", "--nagios");
+        Run nagios = check(lagging, "--node-id", "3", "--replication-lag", "--nagios");
         assertThat(nagios.out())
                 .isEqualTo("REPMGR_REPLICATION_LAG WARNING: 301 seconds, 5000 bytes, warning threshold: 300"
                         + " | lag=301;300;600\n");
@@ -85,16 +85,16 @@ class NodeCheckTest {
     @Test
     void stoppedReplayIsCriticalImmediately() {
         String issue = "orders-3: Replay has stopped: max_connections is 100 here, but 120 on the primary.";
-        ClusterStatus low =
-                Fleet.orders(ClusterStatus.Health.DEGRADED, List.of(issue), standby(Role.STANDBY, 200L, 1_000L, 1));
-        assertThat(check(low, "--node-id", "3", "--replication-lag").out()).isEqualTo("CRITICAL (" + issue + ")\n");
-        assertThat(check(low, "--node-id", "2", "--replication-lag").out()).startsWith("OK (");
+        ClusterStatus stalled =
+                ClusterFixtures.orders(ClusterStatus.Health.DEGRADED, List.of(issue), standby(Role.STANDBY, 200L, 1_000L, 1));
+        assertThat(check(stalled, "--node-id", "3", "--replication-lag").out()).isEqualTo("CRITICAL (" + issue + ")\n");
+        assertThat(check(stalled, "--node-id", "2", "--replication-lag").out()).startsWith("OK (");
     }
 
     @Test
     void readsThresholdsFromConfigurationFile() throws IOException {
         Path conf = Files.writeString(
-                folder.resolve("agent.conf"),
+                directory.resolve("agent.conf"),
                 "cluster=orders\nnode_id=3\nreplication_lag_warning=10\nreplication_lag_critical = 20 # s\n");
         Run run = check(
                 orders(standby(Role.STANDBY, 5_000L, 20_000L, 1)),
@@ -128,7 +128,7 @@ class NodeCheckTest {
         NodeStatus third = standby(Role.STANDBY, 0L, 0L, 1);
         assertThat(check(orders(third), "--node-id", "2", "--slots").out())
                 .isEqualTo("UNKNOWN (no data from the node's agent)\n");
-        agent.answering("/api/v1/node", said(Map.of("repmgr_slot_4", 0L, "old", 9L), List.of("old"), 128L));
+        agent.returning("/api/v1/node", agentReport(Map.of("repmgr_slot_4", 0L, "old", 9L), List.of("old"), 128L));
         assertThat(check(orders(third), "--node-id", "3", "--slots", "--nagios").out())
                 .isEqualTo("REPMGR_INACTIVE_SLOTS CRITICAL: 1 of 2 physical replication slots is inactive: old"
                         + " | slots=2;1\n");
@@ -138,21 +138,21 @@ class NodeCheckTest {
 
     @Test
     void reportsMissingSlot() {
-        NodeStatus primary = Fleet.healthyOrders().nodes().getFirst();
-        agent.answering("/api/v1/node", said(Map.of("repmgr_slot_2", 0L), List.of(), 0L));
-        NodeStatus near = new NodeStatus(
+        NodeStatus primary = ClusterFixtures.healthyOrders().nodes().getFirst();
+        agent.returning("/api/v1/node", agentReport(Map.of("repmgr_slot_2", 0L), List.of(), 0L));
+        NodeStatus withAgent = new NodeStatus(
                 primary.node(),
-                Fleet.profile("orders", 1, agent.url()),
+                ClusterFixtures.profile("orders", 1, agent.url()),
                 primary.role(),
                 primary.status(),
                 primary.reported());
-        ClusterStatus healthy = Fleet.healthyOrders();
+        ClusterStatus healthy = ClusterFixtures.healthyOrders();
         ClusterStatus cluster = new ClusterStatus(
                 healthy.cluster(),
                 healthy.health(),
                 healthy.standing(),
                 healthy.primary(),
-                List.of(near, healthy.nodes().get(1), healthy.nodes().get(2)));
+                List.of(withAgent, healthy.nodes().get(1), healthy.nodes().get(2)));
         assertThat(check(cluster, "--node-id", "1", "--missing-slots").out())
                 .isEqualTo("CRITICAL (1 physical replication slot is missing: repmgr_slot_3)\n");
         assertThat(check(cluster, "--node-id", "1", "--lease").out()).isEqualTo("OK (held)\n");
@@ -160,39 +160,39 @@ class NodeCheckTest {
 
     @Test
     void printsCsvAndJson() {
-        Run csv = check(Fleet.ordersWithALostStandby(), "--node-id", "3", "--csv");
+        Run csv = check(ClusterFixtures.ordersWithALostStandby(), "--node-id", "3", "--csv");
         assertThat(csv.out()).contains("\"Server role\",\"OK\",\"node is standby\"\n");
         assertThat(csv.out()).contains("\"Agent\",\"CRITICAL\",\"last heartbeat 340 ms ago\"\n");
         assertThat(csv.code()).isEqualTo(ExitCode.ISSUES_FOUND);
-        Run json = check(Fleet.healthyOrders(), "--node-id", "3", "--upstream", "--json");
+        Run json = check(ClusterFixtures.healthyOrders(), "--node-id", "3", "--upstream", "--json");
         assertThat(json.out()).contains("\"check\"").contains("UPSTREAM").contains("\"status\"");
     }
 
     @Test
     void rejectsConflictingOptions() {
-        assertThat(check(Fleet.healthyOrders(), "--node-id", "3", "--nagios").err())
+        assertThat(check(ClusterFixtures.healthyOrders(), "--node-id", "3", "--nagios").err())
                 .startsWith("pgbaton: --nagios requires a single check: --role, ");
-        assertThat(check(Fleet.healthyOrders(), "--node-id", "3", "--role", "--csv")
+        assertThat(check(ClusterFixtures.healthyOrders(), "--node-id", "3", "--role", "--csv")
                         .err())
                 .startsWith("pgbaton: --csv cannot be used with a single check");
-        assertThat(check(Fleet.healthyOrders(), "--node-id", "3", "--role", "--slots")
+        assertThat(check(ClusterFixtures.healthyOrders(), "--node-id", "3", "--role", "--slots")
                         .code())
                 .isEqualTo(ExitCode.BAD_CONFIG);
     }
 
     private static ClusterStatus orders(NodeStatus third) {
-        return Fleet.orders(ClusterStatus.Health.OK, List.of(), third);
+        return ClusterFixtures.orders(ClusterStatus.Health.OK, List.of(), third);
     }
 
     /// Returns node 3, whose agent is the stub.
     private NodeStatus standby(Role runsAs, Long lagBytes, @Nullable Long lagMillis, @Nullable Integer upstream) {
-        NodeStatus well = Fleet.standby(3, "  running", lagBytes, lagMillis);
-        NodeStatus.Position position = well.reported().position();
+        NodeStatus healthy = ClusterFixtures.standby(3, "  running", lagBytes, lagMillis);
+        NodeStatus.Position position = healthy.reported().position();
         return new NodeStatus(
-                well.node(),
-                Fleet.profile("orders", 3, agent.url()),
+                healthy.node(),
+                ClusterFixtures.profile("orders", 3, agent.url()),
                 Role.STANDBY,
-                well.status(),
+                healthy.status(),
                 new NodeStatus.Reported(
                         340,
                         ServerState.RUNNING,
@@ -206,9 +206,9 @@ class NodeCheckTest {
                                 upstream == null ? null : new NodeId(upstream))));
     }
 
-    private static AgentClient.Node said(Map<String, Long> slots, List<String> idle, @Nullable Long archiveReady) {
+    private static AgentClient.Node agentReport(Map<String, Long> slots, List<String> idle, @Nullable Long archiveReady) {
         Heartbeat heartbeat = new Heartbeat(
-                Fleet.ORDERS,
+                ClusterFixtures.ORDERS,
                 new NodeId(3),
                 new Heartbeat.Beat("boot", 1, 500),
                 new Heartbeat.Standing(new Term(7), new Term(7), Term.NONE, 41),

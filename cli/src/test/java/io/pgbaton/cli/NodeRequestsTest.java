@@ -11,15 +11,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// Tests `primary register`, `standby clone` and `node rejoin`, which differ only in request type and exit code.
 class NodeRequestsTest {
 
-    private final RecordedService failover = new RecordedService();
+    private final StubService failover = new StubService();
 
     @AfterEach
     void stop() {
         failover.close();
     }
 
-    private Run ask(String object, String verb, State state) {
-        return failover.ask(state, object, verb, "--node-id", "3");
+    private Run submit(String object, String verb, State state) {
+        return failover.runRequest(state, object, verb, "--node-id", "3");
     }
 
     @ParameterizedTest
@@ -28,18 +28,18 @@ class NodeRequestsTest {
         "standby, clone, clone-standby, node 3 is a standby of orders",
         "node, rejoin, rejoin-node, node 3 is a standby of orders",
     })
-    void submitsRequestAndPrintsResult(String object, String verb, String wish, String end) {
-        Run run = ask(object, verb, State.DONE);
+    void submitsRequestAndPrintsResult(String object, String verb, String requestType, String message) {
+        Run run = submit(object, verb, State.DONE);
 
-        assertThat(failover.asked().getFirst()).endsWith("\"wish\":{\"type\":\"" + wish + "\",\"node\":3}}");
-        assertThat(run.out()).endsWith(": " + end + "\n");
+        assertThat(failover.requests().getFirst()).endsWith("\"wish\":{\"type\":\"" + requestType + "\",\"node\":3}}");
+        assertThat(run.out()).endsWith(": " + message + "\n");
         assertThat(run.code()).isEqualTo(ExitCode.SUCCESS);
     }
 
     @ParameterizedTest
     @CsvSource({"primary, register, PROMOTION_FAIL", "standby, clone, BAD_BASEBACKUP", "node, rejoin, REJOIN_FAIL"})
     void failureUsesRepmgrExitCode(String object, String verb, ExitCode code) {
-        Run run = ask(object, verb, State.FAILED);
+        Run run = submit(object, verb, State.FAILED);
 
         assertThat(run.err()).contains(" failed: some reason\n");
         assertThat(run.code()).isEqualTo(code);
@@ -48,7 +48,7 @@ class NodeRequestsTest {
     @ParameterizedTest
     @CsvSource({"primary, register, PROMOTION_FAIL", "standby, clone, BAD_CONFIG", "node, rejoin, BAD_CONFIG"})
     void refusalPrintsReason(String object, String verb, ExitCode code) {
-        Run run = ask(object, verb, State.REFUSED);
+        Run run = submit(object, verb, State.REFUSED);
 
         assertThat(run.err()).startsWith("pgbaton: ").endsWith(": some reason\n");
         assertThat(run.code()).isEqualTo(code);

@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Test;
 
 class NodeStatusTest {
 
-    private final RecordedService monitor = new RecordedService();
-    private final RecordedService agent = new RecordedService();
+    private final StubService monitor = new StubService();
+    private final StubService agent = new StubService();
 
     @AfterEach
     void stop() {
@@ -31,7 +31,7 @@ class NodeStatusTest {
     }
 
     private Run status(ClusterStatus cluster, String... node) {
-        monitor.answering("/api/v1/clusters/orders", cluster);
+        monitor.returning("/api/v1/clusters/orders", cluster);
         String[] all = new String[node.length + 6];
         System.arraycopy(
                 new String[] {"node", "status", "--cluster", "orders", "--monitor-url", monitor.url()}, 0, all, 0, 6);
@@ -41,12 +41,12 @@ class NodeStatusTest {
 
     @Test
     void combinesMonitorAndAgentData() {
-        NodeStatus well = Fleet.standby(3, "  running", 16_777_216L, 2500L);
-        NodeStatus near = new NodeStatus(
-                well.node(), Fleet.profile("orders", 3, agent.url()), well.role(), well.status(), well.reported());
-        agent.answering("/api/v1/node", new AgentClient.Node(heartbeat(), 12));
+        NodeStatus healthy = ClusterFixtures.standby(3, "  running", 16_777_216L, 2500L);
+        NodeStatus withAgent = new NodeStatus(
+                healthy.node(), ClusterFixtures.profile("orders", 3, agent.url()), healthy.role(), healthy.status(), healthy.reported());
+        agent.returning("/api/v1/node", new AgentClient.Node(heartbeat(), 12));
 
-        Run run = status(Fleet.orders(ClusterStatus.Health.OK, List.of(), near), "--node-name", "orders-3");
+        Run run = status(ClusterFixtures.orders(ClusterStatus.Health.OK, List.of(), withAgent), "--node-name", "orders-3");
 
         assertThat(run.out()).isEqualTo("""
                 Node "orders-3":
@@ -69,7 +69,7 @@ class NodeStatusTest {
 
     @Test
     void unreachableAgentIsNotAnError() {
-        Run run = status(Fleet.healthyOrders(), "--node-id", "1");
+        Run run = status(ClusterFixtures.healthyOrders(), "--node-id", "1");
 
         assertThat(run.out())
                 .contains("\tLast written LSN: 0/5000060\n")
@@ -80,7 +80,7 @@ class NodeStatusTest {
 
     @Test
     void csvMatchesRepmgrFormat() {
-        Run run = status(Fleet.healthyOrders(), "--node-id", "2", "--csv");
+        Run run = status(ClusterFixtures.healthyOrders(), "--node-id", "2", "--csv");
 
         assertThat(run.out()).startsWith("""
                 "Node name","orders-2"
@@ -92,15 +92,15 @@ class NodeStatusTest {
 
     @Test
     void jsonRoundTrips() {
-        Run run = status(Fleet.healthyOrders(), "--node-id", "2", "--json");
+        Run run = status(ClusterFixtures.healthyOrders(), "--node-id", "2", "--json");
 
         assertThat(JsonCodec.read(run.out().getBytes(StandardCharsets.UTF_8), NodeStatus.class))
-                .isEqualTo(new JsonCodec.Known<>(Fleet.healthyOrders().nodes().get(1)));
+                .isEqualTo(new JsonCodec.Known<>(ClusterFixtures.healthyOrders().nodes().get(1)));
     }
 
     @Test
     void nodeWithIssueExitsWith25() {
-        Run run = status(Fleet.ordersWithALostStandby(), "--node-id", "3");
+        Run run = status(ClusterFixtures.ordersWithALostStandby(), "--node-id", "3");
 
         assertThat(run.out()).endsWith("""
 
@@ -112,7 +112,7 @@ class NodeStatusTest {
 
     @Test
     void rejectsUnknownNodeWithHint() {
-        Run run = status(Fleet.healthyOrders(), "--node-name", "orders-9");
+        Run run = status(ClusterFixtures.healthyOrders(), "--node-name", "orders-9");
 
         assertThat(run.err())
                 .isEqualTo("pgbaton: cluster orders has no node \"orders-9\": "
@@ -122,7 +122,7 @@ class NodeStatusTest {
 
     private static Heartbeat heartbeat() {
         return new Heartbeat(
-                Fleet.ORDERS,
+                ClusterFixtures.ORDERS,
                 new NodeId(3),
                 new Heartbeat.Beat("b", 7, 500),
                 new Heartbeat.Standing(new Term(7), new Term(7), Term.NONE, 41),

@@ -41,26 +41,26 @@ class NotifyTest {
                             "millis",
                             12)));
 
-    private final RecordedService notifier = new RecordedService();
+    private final StubService notifier = new StubService();
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @AfterEach
     void stop() {
         notifier.close();
     }
 
-    private Run run(String... words) {
+    private Run run(String... arguments) {
         List<String> all = new ArrayList<>(List.of("notify"));
-        all.addAll(List.of(words));
+        all.addAll(List.of(arguments));
         all.addAll(List.of("--notifier-url", notifier.url()));
         return Run.of(all.toArray(String[]::new));
     }
 
     @Test
     void logShowsDeliveriesAndFailureReason() {
-        notifier.answering("/api/v1/deliveries", List.of(MESSAGE));
+        notifier.returning("/api/v1/deliveries", List.of(MESSAGE));
 
         Run run = run("log", "--event", "failover_promote");
 
@@ -68,20 +68,20 @@ class NotifyTest {
                 .contains(
                         "dlv_1 | orders  | failover_promote | webhook:hook | dead  | 1        | 2026-11-23 13:00:00+01:00")
                 .contains("failed after 9 attempts");
-        assertThat(notifier.asked()).containsExactly("GET /api/v1/deliveries?limit=20&event=failover_promote");
+        assertThat(notifier.requests()).containsExactly("GET /api/v1/deliveries?limit=20&event=failover_promote");
         assertThat(run("log", "--json").out()).contains("\"incident\" : \"inc_1\"");
         run("log", "--cluster", "orders");
-        assertThat(notifier.asked()).last().asString().endsWith("&event=&cluster=orders");
+        assertThat(notifier.requests()).last().asString().endsWith("&event=&cluster=orders");
     }
 
     @Test
     void checkValidatesFileThroughNotifier() throws IOException {
-        Path file = Files.writeString(folder.resolve("s.yaml"), "subscriptions: []");
-        notifier.answering("/api/v1/subscriptions/check", Map.of("subscriptions", 0, "receivers", 0));
+        Path file = Files.writeString(directory.resolve("s.yaml"), "subscriptions: []");
+        notifier.returning("/api/v1/subscriptions/check", Map.of("subscriptions", 0, "receivers", 0));
         assertThat(run("check", file.toString()).out()).isEqualTo(file + " is valid: 0 subscriptions, 0 receivers\n");
         notifier.close();
-        try (RecordedService strict = new RecordedService()) {
-            strict.refusing("/api/v1/subscriptions/check", 400, "subscriptions.to: at least one is needed");
+        try (StubService strict = new StubService()) {
+            strict.failing("/api/v1/subscriptions/check", 400, "subscriptions.to: at least one is needed");
 
             Run run = Run.of("notify", "check", file.toString(), "--notifier-url", strict.url());
 
@@ -92,7 +92,7 @@ class NotifyTest {
 
     @Test
     void testPrintsReceiverResponse() {
-        notifier.answering(
+        notifier.returning(
                 "/api/v1/targets/test",
                 Map.of("target", "webhook:hook", "result", "delivered", "reply", "HTTP 204", "millis", 12),
                 Map.of("target", "webhook:hook", "result", "refused", "reply", "HTTP 404", "millis", 3));
@@ -105,7 +105,7 @@ class NotifyTest {
 
     @Test
     void previewPrintsHeadersAndBody() {
-        notifier.answering(
+        notifier.returning(
                 "/api/v1/targets/preview",
                 Map.of(
                         "head",
@@ -116,23 +116,23 @@ class NotifyTest {
         assertThat(run("preview", "dba@example.com", "--event", "failover_promote")
                         .out())
                 .isEqualTo("Subject: [orders] FAILOVER\nTo: dba@example.com\n\nn2 is primary\n");
-        assertThat(notifier.asked())
+        assertThat(notifier.requests())
                 .containsExactly("GET /api/v1/targets/preview?target=dba%40example.com&event=failover_promote");
     }
 
     @Test
     void replayRequiresSelection() {
-        notifier.answering("/api/v1/deliveries/replay", Map.of("replayed", 1));
+        notifier.returning("/api/v1/deliveries/replay", Map.of("replayed", 1));
 
         assertThat(run("replay").err()).contains("no messages selected");
         assertThat(run("replay", "dlv_1").out()).isEqualTo("1 message queued for redelivery\n");
-        assertThat(notifier.asked())
+        assertThat(notifier.requests())
                 .containsExactly("POST /api/v1/deliveries/replay {\"id\":\"dlv_1\",\"delivered\":false}");
     }
 
     @Test
     void silenceSendsExpiryAndReason() {
-        notifier.answering(
+        notifier.returning(
                 "/api/v1/silences",
                 Map.of(
                         "id",
@@ -149,20 +149,20 @@ class NotifyTest {
         Run run = run("silence", "orders", "--for", "2h", "--reason", "new disks");
 
         assertThat(run.out()).startsWith("silenced orders until ").contains("--end s1");
-        assertThat(notifier.asked().getFirst()).contains("\"clusters\":\"orders\"", "\"reason\":\"new disks\"");
+        assertThat(notifier.requests().getFirst()).contains("\"clusters\":\"orders\"", "\"reason\":\"new disks\"");
         assertThat(run("silence", "--for", "2h").err()).contains("no clusters specified");
     }
 
     @Test
     void rejectsEndCombinedWithDuration() {
         assertThat(run("silence", "--end", "s1", "--for", "2h").err()).contains("--end s1 cannot be combined with options that create a silence");
-        assertThat(notifier.asked()).isEmpty();
+        assertThat(notifier.requests()).isEmpty();
     }
 
     @Test
     void listsAndAcknowledgesIncident() {
-        notifier.answering("/api/v1/incidents/inc_1/acknowledge", Map.of("acknowledged", "inc_1"))
-                .answering(
+        notifier.returning("/api/v1/incidents/inc_1/acknowledge", Map.of("acknowledged", "inc_1"))
+                .returning(
                         "/api/v1/incidents",
                         List.of(Map.of(
                                 "id",
@@ -189,28 +189,28 @@ class NotifyTest {
     @Test
     void logAppliesFiltersAndFollowsPages() {
         notifier.paging("/api/v1/deliveries", List.of(MESSAGE), "/api/v1/deliveries?before=here")
-                .answering("/api/v1/deliveries", List.of(MESSAGE));
+                .returning("/api/v1/deliveries", List.of(MESSAGE));
 
         Run run = run("log", "--state", "dead", "--target", "webhook:hook", "--since", "2h", "--limit", "2000");
 
         assertThat(run.out().lines()).filteredOn(line -> line.contains("dlv_1")).hasSize(2);
-        assertThat(notifier.asked().getFirst())
+        assertThat(notifier.requests().getFirst())
                 .startsWith("GET /api/v1/deliveries?limit=1000&event=&state=dead&target=webhook%3Ahook&since=");
-        assertThat(notifier.asked()).last().isEqualTo("GET /api/v1/deliveries?before=here");
+        assertThat(notifier.requests()).last().isEqualTo("GET /api/v1/deliveries?before=here");
     }
 
     @Test
     void resolvesIncident() {
-        notifier.answering("/api/v1/incidents/inc_1/resolve", Map.of("resolved", "inc_1"));
+        notifier.returning("/api/v1/incidents/inc_1/resolve", Map.of("resolved", "inc_1"));
 
         assertThat(run("incidents", "--resolve", "inc_1").out()).contains("incident inc_1 resolved by ");
-        assertThat(notifier.asked()).singleElement().asString().startsWith("POST /api/v1/incidents/inc_1/resolve");
+        assertThat(notifier.requests()).singleElement().asString().startsWith("POST /api/v1/incidents/inc_1/resolve");
     }
 
     @Test
     void listsChangesAndRemovesSubscriptions() throws IOException {
-        Path file = Files.writeString(folder.resolve("team.yaml"), "to:\n  topic: orders\n");
-        notifier.answering(
+        Path file = Files.writeString(directory.resolve("team.yaml"), "to:\n  topic: orders\n");
+        notifier.returning(
                         "/api/v1/subscriptions",
                         Map.of(
                                 "edition",
@@ -229,7 +229,7 @@ class NotifyTest {
                                                 Map.of("name", "team"))),
                                 "complaints",
                                 List.of()))
-                .answering(
+                .returning(
                         "/api/v1/subscriptions/team",
                         Map.of("edition", 18, "subscriptions", List.of("team"), "dryRun", false));
 
@@ -241,9 +241,9 @@ class NotifyTest {
                 .isEqualTo("subscribed: team (edition 18)\n");
         assertThat(run("unsubscribe", "team").out()).isEqualTo("team was removed (edition 18)\n");
         assertThat(run("subscribe", file.toString()).err()).contains("specify either --as NAME for one subscription, or --all");
-        assertThat(notifier.asked())
-                .anyMatch(asked -> asked.startsWith("PUT /api/v1/subscriptions/team?dryRun=false&by=")
-                        && asked.endsWith("{\"yaml\":\"to:\\n  topic: orders\\n\"}"))
-                .anyMatch(asked -> asked.startsWith("DELETE /api/v1/subscriptions/team?"));
+        assertThat(notifier.requests())
+                .anyMatch(request -> request.startsWith("PUT /api/v1/subscriptions/team?dryRun=false&by=")
+                        && request.endsWith("{\"yaml\":\"to:\\n  topic: orders\\n\"}"))
+                .anyMatch(request -> request.startsWith("DELETE /api/v1/subscriptions/team?"));
     }
 }

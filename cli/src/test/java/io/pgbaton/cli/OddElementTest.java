@@ -12,20 +12,20 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /// Tests that one unreadable record in a response does not hide the others.
-class OddElementTest {
+class UnreadableRecordTest {
 
-    private static final Map<String, Object> ODD = Map.of("cluster", "crm", "health", "OK");
+    private static final Map<String, Object> UNREADABLE = Map.of("cluster", "crm", "health", "OK");
 
-    private final RecordedService service = new RecordedService();
+    private final StubService service = new StubService();
 
     @BeforeEach
     void record() {
-        service.answering("/api/v1/clusters", List.of(Fleet.healthyOrders(), ODD, Fleet.billing()))
-                .answering("/api/v1/clusters/orders", Fleet.healthyOrders())
-                .answering("/api/v1/clusters/billing", Fleet.billing())
-                .answering("/api/v1/clusters/crm", ODD)
-                .answering("/api/v1/clusters/orders/view", Fleet.view(1, 7))
-                .answering("/api/v1/clusters/billing/view", ClusterView.empty(new ClusterId("billing")));
+        service.returning("/api/v1/clusters", List.of(ClusterFixtures.healthyOrders(), UNREADABLE, ClusterFixtures.billing()))
+                .returning("/api/v1/clusters/orders", ClusterFixtures.healthyOrders())
+                .returning("/api/v1/clusters/billing", ClusterFixtures.billing())
+                .returning("/api/v1/clusters/crm", UNREADABLE)
+                .returning("/api/v1/clusters/orders/view", ClusterFixtures.view(1, 7))
+                .returning("/api/v1/clusters/billing/view", ClusterView.empty(new ClusterId("billing")));
     }
 
     @AfterEach
@@ -33,9 +33,9 @@ class OddElementTest {
         service.close();
     }
 
-    private Run run(String... words) {
+    private Run run(String... arguments) {
         String[] all =
-                List.of(List.of(words), List.of("--monitor-url", service.url(), "--failover-url", service.url()))
+                List.of(List.of(arguments), List.of("--monitor-url", service.url(), "--failover-url", service.url()))
                         .stream()
                         .flatMap(List::stream)
                         .toArray(String[]::new);
@@ -69,36 +69,36 @@ class OddElementTest {
 
     @Test
     void clusterShowListsRemainingClusters() {
-        Run shown = run("cluster", "show", "--all");
+        Run result = run("cluster", "show", "--all");
 
-        assertThat(shown.out()).contains("orders-3", "billing-1");
-        assertThat(shown.err()).startsWith("crm: unreadable");
-        assertThat(shown.code()).isEqualTo(ExitCode.ISSUES_FOUND);
+        assertThat(result.out()).contains("orders-3", "billing-1");
+        assertThat(result.err()).startsWith("crm: unreadable");
+        assertThat(result.code()).isEqualTo(ExitCode.ISSUES_FOUND);
     }
 
     @Test
     void serviceStatusReportsUnreadableStatusOrView() {
         Run unknown = run("service", "status");
-        service.answering("/api/v1/clusters/crm/view", Map.of("cluster", "crm"));
-        Run odd = run("service", "status");
+        service.returning("/api/v1/clusters/crm/view", Map.of("cluster", "crm"));
+        Run unreadable = run("service", "status");
         Run csv = run("service", "status", "--csv");
 
         assertThat(unknown.out()).containsPattern(" crm +\\| \\? ").contains(" orders ", " billing ");
         assertThat(unknown.err()).contains("crm: no stub for /api/v1/clusters/crm/view");
-        assertThat(odd.err()).startsWith("crm: ").contains("an invalid ClusterView");
-        assertThat(odd.code()).isEqualTo(ExitCode.ISSUES_FOUND);
+        assertThat(unreadable.err()).startsWith("crm: ").contains("an invalid ClusterView");
+        assertThat(unreadable.code()).isEqualTo(ExitCode.ISSUES_FOUND);
         assertThat(csv.out()).contains("orders,3,orders-3,", "billing,1,billing-1,");
         assertThat(csv.code()).isEqualTo(ExitCode.ISSUES_FOUND);
     }
 
     @Test
     void clusterEventSkipsUnreadableEventsAndClusters() {
-        service.answering(
+        service.returning(
                 "/api/v1/events",
                 List.of(
-                        Fleet.event("server_up", null, true, "it is up"),
+                        ClusterFixtures.event("server_up", null, true, "it is up"),
                         Map.of("cluster", "crm", "id", "x"),
-                        Fleet.event("server_down", null, false, "it is down")));
+                        ClusterFixtures.event("server_down", null, false, "it is down")));
         Run all = run("cluster", "event");
         Run ofOne = run("cluster", "event", "--cluster", "crm");
 

@@ -44,24 +44,24 @@ class OptionRangesTest {
                 "fleet watch --count 0                     | --count 0 is out of range",
                 "standby switchover --cancel --to n2       | --cancel cannot be used with --to",
             })
-    void rejectsInvalidOptions(String command, String said) {
+    void rejectsInvalidOptions(String command, String message) {
         Run run = Run.in(
                 Map.of("PGBATON_MONITOR_URL", FLEET.url(), "PGBATON_FAILOVER_URL", "http://127.0.0.1:1"),
                 Path.of("/nonexistent"),
                 Terminal.plain(),
                 ("--cluster orders " + command).split(" ", -1));
 
-        assertThat(run.err()).contains(said).hasLineCount(1);
+        assertThat(run.err()).contains(message).hasLineCount(1);
         assertThat(run.code()).isEqualTo(ExitCode.BAD_CONFIG);
         assertThat(run.out()).isEmpty();
     }
 
-    private static final RecordedService FLEET = new RecordedService();
+    private static final StubService FLEET = new StubService();
 
     @BeforeAll
     static void record() {
-        FLEET.answering("/api/v1/clusters/orders", Fleet.healthyOrders())
-                .answering("/api/v1/clusters", List.of(Fleet.healthyOrders()));
+        FLEET.returning("/api/v1/clusters/orders", ClusterFixtures.healthyOrders())
+                .returning("/api/v1/clusters", List.of(ClusterFixtures.healthyOrders()));
     }
 
     @AfterAll

@@ -15,12 +15,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// An installation in `directory` whose stub agent prints a recorded survey instead of querying PostgreSQL.
-record RecordedSurvey(Path directory) {
+record StubAgentInstallation(Path directory) {
 
-    static final Survey.Daemon RUNS = new Survey.Daemon(4711, false);
+    static final Survey.Daemon RUNNING = new Survey.Daemon(4711, false);
     static final Survey.Daemon STOPPED = new Survey.Daemon(null, false);
 
-    static RecordedSurvey installed(Path directory) throws IOException {
+    static StubAgentInstallation installed(Path directory) throws IOException {
         Path bin = Files.createDirectories(directory.resolve("home/bin"));
         Path program = bin.resolve("pgbaton-agent");
         Files.writeString(program, """
@@ -31,7 +31,7 @@ record RecordedSurvey(Path directory) {
                 """);
         Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwxr-xr-x"));
         Files.writeString(directory.resolve("repmgr.conf"), "node_id=1\ndata_directory='" + directory + "'\n");
-        return new RecordedSurvey(directory);
+        return new StubAgentInstallation(directory);
     }
 
     private static Survey.Registered node(int id, Survey.Kind type, Survey.@Nullable Daemon daemon) {
@@ -39,7 +39,7 @@ record RecordedSurvey(Path directory) {
         return new Survey.Registered(new NodeId(id), "n" + id, type, true, null, "10.0.0." + id, found);
     }
 
-    void finds(Survey.Daemon daemon, Finding... findings) throws IOException {
+    void stubSurvey(Survey.Daemon daemon, Finding... findings) throws IOException {
         Survey survey = new Survey(
                 new NodeId(1),
                 List.of(node(1, Survey.Kind.PRIMARY, daemon), node(2, Survey.Kind.STANDBY, STOPPED)),
@@ -57,13 +57,13 @@ record RecordedSurvey(Path directory) {
     }
 
     Run adopt(String... options) {
-        List<String> words =
+        List<String> arguments =
                 new ArrayList<>(List.of("adopt", "--output", agentConf().toString()));
-        words.addAll(List.of(options));
+        arguments.addAll(List.of(options));
         return Run.in(
                 Map.of("PGBATON_HOME", directory.resolve("home").toString()),
                 directory,
                 Terminal.plain(),
-                words.toArray(String[]::new));
+                arguments.toArray(String[]::new));
     }
 }

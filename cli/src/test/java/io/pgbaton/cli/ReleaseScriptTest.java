@@ -24,12 +24,12 @@ class ReleaseScriptTest {
     @TempDir
     private Path directory;
 
-    private record Ended(int status, String output) {}
+    private record Result(int status, String output) {}
 
-    private Ended run(Path folder, String... command) throws IOException, InterruptedException {
+    private Result run(Path workingDirectory, String... command) throws IOException, InterruptedException {
         Path output = directory.resolve("output");
         ProcessBuilder builder = new ProcessBuilder(command)
-                .directory(folder.toFile())
+                .directory(workingDirectory.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile());
         builder.environment().put("GNUPGHOME", directory.resolve("keys").toString());
@@ -37,13 +37,13 @@ class ReleaseScriptTest {
         builder.environment().put("LC_ALL", "C");
         Process process = builder.start();
         assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
-        return new Ended(process.exitValue(), Files.readString(output, StandardCharsets.UTF_8));
+        return new Result(process.exitValue(), Files.readString(output, StandardCharsets.UTF_8));
     }
 
-    private void good(Path folder, String... command) throws IOException, InterruptedException {
-        Ended ended = run(folder, command);
-        assertThat(ended.status())
-                .as(String.join(" ", command) + ": " + ended.output())
+    private void assertSucceeds(Path workingDirectory, String... command) throws IOException, InterruptedException {
+        Result result = run(workingDirectory, command);
+        assertThat(result.status())
+                .as(String.join(" ", command) + ": " + result.output())
                 .isZero();
     }
 
@@ -53,25 +53,25 @@ class ReleaseScriptTest {
                 directory.resolve("keys"),
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         String user = "release@example.org";
-        good(directory, "gpg", "--batch", "--passphrase", "", "--quick-generate-key", user, "ed25519", "sign", "1d");
+        assertSucceeds(directory, "gpg", "--batch", "--passphrase", "", "--quick-generate-key", user, "ed25519", "sign", "1d");
         Path lists = Files.createDirectories(directory.resolve("pgbaton-1.2.3/lib/agent"));
         Files.writeString(lists.resolve("sbom.json"), "{}");
-        good(directory, "tar", "-czf", "built.tar.gz", "pgbaton-1.2.3");
+        assertSucceeds(directory, "tar", "-czf", "built.tar.gz", "pgbaton-1.2.3");
     }
 
     @AfterEach
     void stopGpgAgent() throws IOException, InterruptedException {
-        good(directory, "gpgconf", "--kill", "all");
+        assertSucceeds(directory, "gpgconf", "--kill", "all");
     }
 
     @Test
     void signsReleaseAndDetectsTampering() throws IOException, InterruptedException {
         Path release = directory.resolve("release");
-        String[] make = {
+        String[] releaseCommand = {
             SCRIPT, "release@example.org", directory.resolve("built.tar.gz").toString(), release.toString()
         };
         Files.writeString(directory.resolve("page"), "no key\n");
-        assertThat(run(directory, make).output())
+        assertThat(run(directory, releaseCommand).output())
                 .contains("does not name the key")
                 .hasLineCount(1);
         assertThat(release).doesNotExist();
@@ -80,7 +80,7 @@ class ReleaseScriptTest {
                 .output()
                 .replaceFirst("(?s).*?\nfpr:+([0-9A-F]{40}):.*", "$1");
         Files.writeString(directory.resolve("page"), key.replaceAll("(.{4})", "$1 "));
-        good(directory, make);
+        assertSucceeds(directory, releaseCommand);
 
         try (var files = Files.list(release)) {
             assertThat(files.map(file -> file.getFileName().toString()))
@@ -92,8 +92,8 @@ class ReleaseScriptTest {
                             "SHA256SUMS.asc");
         }
         List<String> check = List.of("sha256sum", "--check", "--ignore-missing", "SHA256SUMS");
-        good(release, "gpg", "--verify", "SHA256SUMS.asc", "SHA256SUMS");
-        good(release, check.toArray(String[]::new));
+        assertSucceeds(release, "gpg", "--verify", "SHA256SUMS.asc", "SHA256SUMS");
+        assertSucceeds(release, check.toArray(String[]::new));
         Files.writeString(release.resolve("pgbaton-1.2.3.tar.gz"), "something else");
         assertThat(run(release, check.toArray(String[]::new)).status()).isNotZero();
         Files.writeString(release.resolve("SHA256SUMS"), "");

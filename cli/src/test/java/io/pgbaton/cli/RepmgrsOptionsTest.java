@@ -16,10 +16,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Tests compatibility with repmgr's command-line options.
-class RepmgrsOptionsTest {
+class RepmgrOptionsTest {
 
-    private final RecordedService monitor = new RecordedService();
-    private final RecordedService failover = new RecordedService();
+    private final StubService monitor = new StubService();
+    private final StubService failover = new StubService();
 
     @TempDir
     private Path directory;
@@ -68,7 +68,7 @@ class RepmgrsOptionsTest {
 
     @Test
     void logLevelControlsVerbosity() {
-        monitor.answering("/api/v1/clusters", List.of());
+        monitor.returning("/api/v1/clusters", List.of());
 
         assertThat(Run.of("cluster", "show", "-L", "DEBUG", "--monitor-url", monitor.url())
                         .err())
@@ -86,7 +86,7 @@ class RepmgrsOptionsTest {
 
     @Test
     void serviceStatusCsvMatchesRepmgrFormat() {
-        monitor.answering("/api/v1/clusters/orders", Fleet.ordersWithALostStandby());
+        monitor.returning("/api/v1/clusters/orders", ClusterFixtures.ordersWithALostStandby());
 
         assertThat(status("--csv").out().lines())
                 .startsWith("1,orders-1,primary,1,1,-1,0,100,0,default", "2,orders-2,standby,1,1,-1,0,100,0,default");
@@ -109,26 +109,26 @@ class RepmgrsOptionsTest {
             standby promote --node-id 2 -F --siblings-follow                                              | promote-standby
             standby follow --node-id 2 -R postgres -b /usr/bin                                            | follow-upstream
             """)
-    void acceptsIgnoredOptionsWithNotice(String command, String wish) {
-        Run run = failover.ask(State.DONE, command.split(" "));
+    void acceptsIgnoredOptionsWithNotice(String command, String requestType) {
+        Run run = failover.runRequest(State.DONE, command.split(" "));
 
-        assertThat(failover.asked().getFirst()).contains("\"wish\":{\"type\":\"" + wish + "\"");
+        assertThat(failover.requests().getFirst()).contains("\"wish\":{\"type\":\"" + requestType + "\"");
         assertThat(run.err()).isNotBlank();
         assertThat(run.code()).isEqualTo(ExitCode.SUCCESS);
-        assertThat(failover.ask(State.DONE, (command + " --quiet").split(" ")).err())
+        assertThat(failover.runRequest(State.DONE, (command + " --quiet").split(" ")).err())
                 .isEmpty();
     }
 
     @Test
     void switchoverAcceptsIgnoredOptions() {
-        failover.answering("/api/v1/clusters/orders/view", Fleet.view(1, 7), Fleet.view(2, 8));
+        failover.returning("/api/v1/clusters/orders/view", ClusterFixtures.view(1, 7), ClusterFixtures.view(2, 8));
 
-        Run run = failover.ask(
+        Run run = failover.runRequest(
                 State.DONE,
                 "standby switchover --siblings-follow --force-rewind --always-promote --repmgrd-no-pause".split(" "));
 
         assertThat(run.err()).contains("options are ignored");
-        assertThat(failover.asked()).anyMatch(question -> question.contains("\"type\":\"switchover\""));
+        assertThat(failover.requests()).anyMatch(request -> request.contains("\"type\":\"switchover\""));
         assertThat(run.code()).isEqualTo(ExitCode.SUCCESS);
     }
 
@@ -140,7 +140,7 @@ class RepmgrsOptionsTest {
 
     @Test
     void acceptsOptionsBeforeVerb() {
-        monitor.answering("/api/v1/clusters/orders", Fleet.healthyOrders());
+        monitor.returning("/api/v1/clusters/orders", ClusterFixtures.healthyOrders());
 
         Run run = Run.of("--monitor-url", monitor.url(), "--csv", "cluster", "show", "orders");
 
@@ -160,16 +160,16 @@ class RepmgrsOptionsTest {
             node control --disable-wal-receiver           | stopped automatically
             service start                                 | pgbaton daemon start
             """)
-    void rejectsUnsupportedOptionWithHint(String command, String instead) {
+    void rejectsUnsupportedOptionWithHint(String command, String hint) {
         Run run = Run.of(command.split(" "));
 
-        assertThat(run.err()).contains("unknown command or option ", instead).hasLineCount(1);
+        assertThat(run.err()).contains("unknown command or option ", hint).hasLineCount(1);
         assertThat(run.code()).isEqualTo(ExitCode.BAD_CONFIG);
     }
 
     @Test
     void waitValueIsOptional() {
-        failover.ask(State.DONE, "service", "unpause");
+        failover.runRequest(State.DONE, "service", "unpause");
 
         Run run = Run.of(
                 "standby", "follow", "-w", "--node-id", "2", "--cluster", "orders", "--failover-url", failover.url());
@@ -180,20 +180,20 @@ class RepmgrsOptionsTest {
 
     @Test
     void registerRejectsUpstreamOption() {
-        Run run = failover.ask(State.DONE, "standby", "register", "--node-id", "3", "--upstream-node-id", "2");
+        Run run = failover.runRequest(State.DONE, "standby", "register", "--node-id", "3", "--upstream-node-id", "2");
 
         assertThat(run.err())
                 .contains("pgbaton standby follow --upstream-node-id 2")
                 .hasLineCount(1);
         assertThat(run.code()).isEqualTo(ExitCode.BAD_CONFIG);
-        assertThat(failover.asked()).isEmpty();
+        assertThat(failover.requests()).isEmpty();
     }
 
-    private Run status(String... words) {
-        failover.answering("/api/v1/clusters/orders/view", Fleet.view(1, 7));
+    private Run status(String... arguments) {
+        failover.returning("/api/v1/clusters/orders/view", ClusterFixtures.view(1, 7));
         List<String> all = new ArrayList<>(List.of("service", "status", "--cluster", "orders"));
         all.addAll(List.of("--monitor-url", monitor.url(), "--failover-url", failover.url()));
-        all.addAll(List.of(words));
+        all.addAll(List.of(arguments));
         return Run.of(all.toArray(String[]::new));
     }
 }

@@ -29,11 +29,11 @@ record Run(ExitCode code, String out, String err) {
                 new Times(ZoneId.of("Europe/Berlin")));
         ExitCode code = new Main(new ProcessEnvironment(environment, directory, screen)).run(arguments);
         screen.out().flush();
-        List<String> words = List.of(arguments);
-        if (words.contains("--json")
-                && !words.contains("--help")
+        List<String> argumentList = List.of(arguments);
+        if (argumentList.contains("--json")
+                && !argumentList.contains("--help")
                 && !out.toString().isBlank()) {
-            JsonSchemas.check(words, out.toString());
+            JsonSchemas.check(argumentList, out.toString());
         }
         return new Run(code, out.toString(), err.toString());
     }

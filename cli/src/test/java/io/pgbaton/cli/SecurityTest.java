@@ -2,10 +2,10 @@ package io.pgbaton.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.authority.Authority;
-import io.pgbaton.authority.AuthorityFolder;
+import io.pgbaton.authority.CertificateAuthority;
+import io.pgbaton.authority.CaDirectory;
 import io.pgbaton.authority.IssuedCertificates;
-import io.pgbaton.authority.NewCredentials;
+import io.pgbaton.authority.CredentialsWriter;
 import io.pgbaton.authority.join.CredentialsIssuer;
 import io.pgbaton.authority.join.JoinTokens;
 import io.pgbaton.cli.outcome.ExitCode;
@@ -13,11 +13,11 @@ import io.pgbaton.cli.output.Terminal;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.credentials.Credentials;
-import io.pgbaton.credentials.CredentialsFolder;
+import io.pgbaton.credentials.CredentialsDirectory;
 import io.pgbaton.credentials.Identity;
 import io.pgbaton.credentials.PemFile;
 import io.pgbaton.credentials.PrivateFile;
-import io.pgbaton.credentials.renewal.FreshKeys;
+import io.pgbaton.credentials.renewal.KeyPairs;
 import io.pgbaton.credentials.renewal.IssuedCredentials;
 import io.pgbaton.credentials.renewal.JoinToken;
 import io.pgbaton.credentials.renewal.RenewalRequest;
@@ -53,30 +53,30 @@ class SecurityTest {
     @TempDir
     private Path temporary;
 
-    private Path fleet;
+    private Path caDirectory;
     private int port;
 
-    private Run run(String... words) {
-        return Run.in(Map.of("PGBATON_SECURITY", fleet.toString()), temporary, Terminal.plain(), words);
+    private Run run(String... arguments) {
+        return Run.in(Map.of("PGBATON_SECURITY", caDirectory.toString()), temporary, Terminal.plain(), arguments);
     }
 
-    private static Run good(Run run) {
+    private static Run assertSucceeds(Run run) {
         assertThat(run.code()).as(run.err()).isEqualTo(ExitCode.SUCCESS);
         return run;
     }
 
-    private static void refused(Run run, String why) {
-        assertThat(run.err()).contains(why).startsWith("pgbaton: ").hasLineCount(1);
+    private static void assertRefused(Run run, String message) {
+        assertThat(run.err()).contains(message).startsWith("pgbaton: ").hasLineCount(1);
         assertThat(run.code()).isEqualTo(ExitCode.BAD_CONFIG);
     }
 
     @BeforeEach
     void init() throws IOException {
-        fleet = temporary.resolve("security");
+        caDirectory = temporary.resolve("security");
         try (ServerSocket free = new ServerSocket(0)) {
             port = free.getLocalPort();
         }
-        good(run(
+        assertSucceeds(run(
                 "security",
                 "init",
                 "--fleet",
@@ -91,8 +91,8 @@ class SecurityTest {
 
     @Test
     void initCreatesOneDirectoryPerComponentOnlyOnce() throws IOException {
-        try (var folders = Files.list(fleet)) {
-            assertThat(folders.map(folder -> folder.getFileName().toString()))
+        try (var directories = Files.list(caDirectory)) {
+            assertThat(directories.map(folder -> folder.getFileName().toString()))
                     .containsExactlyInAnyOrder(
                             "authority",
                             "failover-s1",
@@ -106,62 +106,62 @@ class SecurityTest {
                             "person-admin",
                             "admin.token");
         }
-        refused(run("security", "init", "--fleet", "prod"), "already contains a CA");
+        assertRefused(run("security", "init", "--fleet", "prod"), "already contains a CA");
     }
 
     @Test
     void rerunCompletesInterruptedInit() throws IOException {
         Path other = temporary.resolve("other");
-        Path inTheWay = Files.createFile(Files.createDirectory(other).resolve("kafka-2"));
+        Path obstacle = Files.createFile(Files.createDirectory(other).resolve("kafka-2"));
         String[] init = {
             "security", "init", "--fleet", "test", "--services", "s1", "--kafka", "kafka-2", other.toString()
         };
         assertThat(run(init).code()).isNotEqualTo(ExitCode.SUCCESS);
 
-        Files.delete(inTheWay);
-        refused(
+        Files.delete(obstacle);
+        assertRefused(
                 run("security", "init", "--fleet", "prod", "--services", "s1", other.toString()),
                 "is named test: specify --fleet test");
-        good(run(init));
+        assertSucceeds(run(init));
 
-        assertThat(Credentials.read(new CredentialsFolder(inTheWay)).identity().uri())
+        assertThat(Credentials.read(new CredentialsDirectory(obstacle)).identity().uri())
                 .isEqualTo("pgbaton://test/server/kafka-2");
         assertThat(other.resolve("admin.token")).exists();
-        refused(run(init), "already contains a CA");
+        assertRefused(run(init), "already contains a CA");
     }
 
     @Test
     void initRecreatesIncompleteCa() throws IOException {
         Path other = temporary.resolve("other");
-        Path inTheWay = Files.createFile(Files.createDirectory(other).resolve("failover-s1"));
+        Path obstacle = Files.createFile(Files.createDirectory(other).resolve("failover-s1"));
         String[] init = {"security", "init", "--fleet", "test", "--services", "s1", other.toString()};
         assertThat(run(init).code()).isNotEqualTo(ExitCode.SUCCESS);
-        Files.delete(inTheWay);
+        Files.delete(obstacle);
         // This is the last CA file that is written.
         Files.delete(other.resolve("authority/revoked.crl"));
 
-        good(run(init));
+        assertSucceeds(run(init));
 
-        good(run("security", "status", "--folder", other.toString()));
+        assertSucceeds(run("security", "status", "--folder", other.toString()));
     }
 
     @Test
     void issueDoesNotOverwriteKeysOfAnotherIdentity() throws IOException {
-        String before = Files.readString(fleet.resolve("monitor-s1/tls.crt"));
+        String before = Files.readString(caDirectory.resolve("monitor-s1/tls.crt"));
 
-        refused(run("security", "issue", "server/monitor-s1"), "contains the keys of pgbaton://prod/service/monitor/s1");
-        refused(run("security", "issue", "server/authority"), "contains the CA's key");
-        assertThat(Files.readString(fleet.resolve("monitor-s1/tls.crt"))).isEqualTo(before);
+        assertRefused(run("security", "issue", "server/monitor-s1"), "contains the keys of pgbaton://prod/service/monitor/s1");
+        assertRefused(run("security", "issue", "server/authority"), "contains the CA's key");
+        assertThat(Files.readString(caDirectory.resolve("monitor-s1/tls.crt"))).isEqualTo(before);
 
-        good(run("security", "issue", "person/alice/viewer/orders"));
-        good(run("security", "issue", "person/alice/operator/orders"));
+        assertSucceeds(run("security", "issue", "person/alice/viewer/orders"));
+        assertSucceeds(run("security", "issue", "person/alice/operator/orders"));
     }
 
     @Test
     void dryRunWritesNothing() {
         Path other = temporary.resolve("other");
 
-        Run run = good(run("security", "init", "--fleet", "test", "--dry-run", "--json", other.toString()));
+        Run run = assertSucceeds(run("security", "init", "--fleet", "test", "--dry-run", "--json", other.toString()));
 
         assertThat(run.out()).contains("create the CA of fleet test", "pgbaton security join CLUSTER NODE");
         assertThat(other).doesNotExist();
@@ -171,10 +171,10 @@ class SecurityTest {
     void initValidatesAddressesBeforeWriting() {
         Path other = temporary.resolve("other");
 
-        refused(
+        assertRefused(
                 run("security", "init", "--fleet", "test", "--issuer", "http://s1:8741", other.toString()),
                 "--issuer \"http://s1:8741\" is not a valid enrollment URL: expected https://HOST:8741");
-        refused(
+        assertRefused(
                 run("security", "init", "--fleet", "test", "--services", "s1,me@s2", other.toString()),
                 "--services \"me@s2\" is not a valid host name or IP address");
         assertThat(other).doesNotExist();
@@ -182,7 +182,7 @@ class SecurityTest {
 
     @Test
     void nextStepsUseAbsolutePaths() {
-        assertThat(good(run("security", "init", "--fleet", "test", "--dry-run", "here"))
+        assertThat(assertSucceeds(run("security", "init", "--fleet", "test", "--dry-run", "here"))
                         .out())
                 .contains("pgbaton.security.authority="
                         + Path.of("here/authority").toAbsolutePath());
@@ -191,26 +191,26 @@ class SecurityTest {
     @Test
     void refusesToIssueIfCaSecretsAreWorldReadable() throws IOException {
         for (String secret : List.of("fleet.key", "heartbeat.keys", "token.key")) {
-            Path file = fleet.resolve("authority").resolve(secret);
+            Path file = caDirectory.resolve("authority").resolve(secret);
             Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
 
-            refused(run("security", "issue", "node/orders/7"), "is accessible to other users: run chmod 0600 " + file);
+            assertRefused(run("security", "issue", "node/orders/7"), "is accessible to other users: run chmod 0600 " + file);
             Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
         }
-        assertThat(fleet.resolve("node-orders-7")).doesNotExist();
+        assertThat(caDirectory.resolve("node-orders-7")).doesNotExist();
     }
 
-    private EnrolmentService service() throws IOException {
-        return EnrolmentService.start(
-                new CredentialsFolder(fleet.resolve("failover-s1")),
-                new CredentialsIssuer(new AuthorityFolder(fleet.resolve("authority")), InstantSource.system()),
+    private StubEnrollmentService service() throws IOException {
+        return StubEnrollmentService.start(
+                new CredentialsDirectory(caDirectory.resolve("failover-s1")),
+                new CredentialsIssuer(new CaDirectory(caDirectory.resolve("authority")), InstantSource.system()),
                 port);
     }
 
     private String token(String... more) {
-        List<String> words = new ArrayList<>(List.of("security", "join", "orders", "1"));
-        words.addAll(List.of(more));
-        Run run = good(run(words.toArray(String[]::new)));
+        List<String> arguments = new ArrayList<>(List.of("security", "join", "orders", "1"));
+        arguments.addAll(List.of(more));
+        Run run = assertSucceeds(run(arguments.toArray(String[]::new)));
         assertThat(run.out()).startsWith("pgbaton-join.").hasLineCount(1);
         assertThat(run.err()).contains("node enrol --join");
         return run.out().strip();
@@ -224,14 +224,14 @@ class SecurityTest {
                 "cluster='orders'\nnode_id=1\nconninfo='host=db1.example.org user=pgbaton'\ndata_directory='" + data
                         + "'");
         String token = token();
-        try (EnrolmentService _ = service()) {
-            assertThat(good(run("node", "enrol", "--join", token, "-f", conf.toString(), "--dry-run"))
+        try (StubEnrollmentService _ = service()) {
+            assertThat(assertSucceeds(run("node", "enrol", "--join", token, "-f", conf.toString(), "--dry-run"))
                             .out())
                     .contains("would be done: create credentials for db1.example.org");
-            Run run = good(run("node", "enrol", "--join", token, "-f", conf.toString(), "--postgres"));
+            Run run = assertSucceeds(run("node", "enrol", "--join", token, "-f", conf.toString(), "--postgres"));
 
             Path credentials = temporary.resolve("credentials");
-            assertThat(Credentials.read(new CredentialsFolder(credentials))
+            assertThat(Credentials.read(new CredentialsDirectory(credentials))
                             .identity()
                             .uri())
                     .isEqualTo("pgbaton://prod/node/orders/1");
@@ -240,7 +240,7 @@ class SecurityTest {
                     .contains("     ssl_key_file = '" + credentials + "/tls.key'\n")
                     .contains("     hostssl replication \"pgbaton\" all scram-sha-256 clientcert=verify-ca\n")
                     .doesNotContain(token);
-            refused(
+            assertRefused(
                     run("node", "enrol", "--join", token, "-f", conf.toString()),
                     "enrollment failed: the join token of node 1");
         }
@@ -259,42 +259,42 @@ class SecurityTest {
     void doesNotPrintInvalidJoinToken() {
         Run run = run("node", "enrol", "--join", "pgbaton-join.SECRET", "--output", "x", "--hosts", "db1");
 
-        refused(run, "the join token is invalid");
+        assertRefused(run, "the join token is invalid");
         assertThat(run.err()).doesNotContain("SECRET");
     }
 
     @Test
     void statusListsCredentialsUntilRevoked() {
-        good(run("security", "issue", "node/orders/7", "--hosts", "db7"));
-        good(run("token", "create", "--role", "operator", "--clusters", "orders-*", "--ttl", "8h", "alice"));
+        assertSucceeds(run("security", "issue", "node/orders/7", "--hosts", "db7"));
+        assertSucceeds(run("token", "create", "--role", "operator", "--clusters", "orders-*", "--ttl", "8h", "alice"));
 
-        assertThat(good(run("security", "status")).out())
+        assertThat(assertSucceeds(run("security", "status")).out())
                 .contains("pgbaton://prod/node/orders/7", "alice, operator of orders-*")
                 .doesNotContain("revoked");
-        good(run("security", "status", "--json"));
-        good(run("security", "revoke", "node/orders/7", "--json"));
-        good(run("token", "revoke", "alice"));
-        assertThat(good(run("security", "status")).out()).contains("revoked").doesNotContain("alice");
-        refused(run("security", "revoke", "node/orders/7"), "has no valid certificate");
-        refused(run("token", "revoke", "alice"), "no valid token matches alice");
-        refused(run("security", "revoke", "orders/7"), "is not a valid identity in fleet prod: expected a value such as node/orders/1");
+        assertSucceeds(run("security", "status", "--json"));
+        assertSucceeds(run("security", "revoke", "node/orders/7", "--json"));
+        assertSucceeds(run("token", "revoke", "alice"));
+        assertThat(assertSucceeds(run("security", "status")).out()).contains("revoked").doesNotContain("alice");
+        assertRefused(run("security", "revoke", "node/orders/7"), "has no valid certificate");
+        assertRefused(run("token", "revoke", "alice"), "no valid token matches alice");
+        assertRefused(run("security", "revoke", "orders/7"), "is not a valid identity in fleet prod: expected a value such as node/orders/1");
     }
 
-    private AuthorityFolder authority() {
-        return new AuthorityFolder(fleet.resolve("authority"));
+    private CaDirectory authority() {
+        return new CaDirectory(caDirectory.resolve("authority"));
     }
 
     @Test
     void revokeWithdrawsUnusedJoinToken() {
         String unused = token();
 
-        assertThat(good(run("security", "revoke", "node/orders/1")).out())
+        assertThat(assertSucceeds(run("security", "revoke", "node/orders/1")).out())
                 .contains("withdraw the unused join token of pgbaton://prod/node/orders/1");
 
         JoinToken stolen = JoinToken.parse(unused);
         assertThat(new JoinTokens(authority(), InstantSource.system()).find(stolen.id(), stolen.secret()))
-                .isInstanceOf(JoinTokens.Closed.class);
-        refused(run("security", "revoke", "node/orders/1"), "has no valid certificate");
+                .isInstanceOf(JoinTokens.Invalid.class);
+        assertRefused(run("security", "revoke", "node/orders/1"), "has no valid certificate");
     }
 
     /// An expired certificate is still accepted during the two-week grace period, and `renew --readmit` can renew
@@ -302,18 +302,18 @@ class SecurityTest {
     @Test
     void revokesExpiredCertificate() {
         Identity node = new Identity.Node("prod", new ClusterId("orders"), new NodeId(7));
-        CredentialsFolder stolen = new NewCredentials(
-                        Authority.open(authority(), InstantSource.system()), Duration.ofMinutes(-1))
+        CredentialsDirectory stolen = new CredentialsWriter(
+                        CertificateAuthority.open(authority(), InstantSource.system()), Duration.ofMinutes(-1))
                 .write(node, List.of("db7"), temporary.resolve("stolen"));
 
-        good(run("security", "revoke", "node/orders/7"));
+        assertSucceeds(run("security", "revoke", "node/orders/7"));
 
         assertThat(new IssuedCertificates(authority()).revoked())
                 .contains(PemFile.certificates(stolen.certificate()).getFirst().getSerialNumber());
     }
 
-    private void ended(int node, Duration ago) {
-        new NewCredentials(Authority.open(authority(), InstantSource.system()), ago.negated())
+    private void issueExpired(int node, Duration ago) {
+        new CredentialsWriter(CertificateAuthority.open(authority(), InstantSource.system()), ago.negated())
                 .write(
                         new Identity.Node("prod", new ClusterId("orders"), new NodeId(node)),
                         List.of("db" + node),
@@ -322,157 +322,157 @@ class SecurityTest {
 
     @Test
     void statusListsLongExpiredCertificateWithoutFailing() {
-        ended(7, Duration.ofDays(40));
-        assertThat(good(run("security", "status")).out()).contains("pgbaton://prod/node/orders/7");
+        issueExpired(7, Duration.ofDays(40));
+        assertThat(assertSucceeds(run("security", "status")).out()).contains("pgbaton://prod/node/orders/7");
 
-        ended(8, Duration.ofDays(1));
+        issueExpired(8, Duration.ofDays(1));
         assertThat(run("security", "status").code()).isEqualTo(ExitCode.ISSUES_FOUND);
     }
 
     @Test
     void journalRecordsJoinTokenWithoutSecret() throws IOException {
-        JoinToken made = JoinToken.parse(token());
+        JoinToken created = JoinToken.parse(token());
 
         assertThat(Files.readString(authority().journal()))
                 .contains(" created a join token for node 1 of orders, valid until ")
-                .doesNotContain(made.secret());
+                .doesNotContain(created.secret());
     }
 
     /// Renews a certificate repeatedly until a renewal is refused.
-    private List<BigInteger> renewals(Credentials.KeyPairOf stolen) throws GeneralSecurityException {
+    private List<BigInteger> renewals(Credentials.CertifiedKey stolen) throws GeneralSecurityException {
         CredentialsIssuer issuer = new CredentialsIssuer(authority(), InstantSource.system());
-        List<BigInteger> got = new ArrayList<>();
-        Credentials.KeyPairOf own = stolen;
+        List<BigInteger> serials = new ArrayList<>();
+        Credentials.CertifiedKey current = stolen;
         while (!Thread.currentThread().isInterrupted()) {
-            KeyPair next = FreshKeys.forTls();
+            KeyPair next = KeyPairs.forTls();
             RenewalRequest request =
-                    RenewalRequest.of(own, System.currentTimeMillis(), List.of(SigningRequest.of(next, List.of())));
+                    RenewalRequest.of(current, System.currentTimeMillis(), List.of(SigningRequest.of(next, List.of())));
             if (!(issuer.renew(request) instanceof CredentialsIssuer.Issued(IssuedCredentials issued))) {
                 break;
             }
             X509Certificate certificate = (X509Certificate) CertificateFactory.getInstance("X.509")
                     .generateCertificate(
                             new ByteArrayInputStream(issued.certificates().getFirst()));
-            got.add(certificate.getSerialNumber());
-            own = new Credentials.KeyPairOf(List.of(certificate), next.getPrivate());
+            serials.add(certificate.getSerialNumber());
+            current = new Credentials.CertifiedKey(List.of(certificate), next.getPrivate());
         }
-        return got;
+        return serials;
     }
 
     @Test
     void revocationCoversConcurrentRenewals() throws Exception {
-        good(run("security", "issue", "node/orders/7", "--hosts", "db7"));
-        Credentials.KeyPairOf stolen = Credentials.read(new CredentialsFolder(fleet.resolve("node-orders-7")))
+        assertSucceeds(run("security", "issue", "node/orders/7", "--hosts", "db7"));
+        Credentials.CertifiedKey stolen = Credentials.read(new CredentialsDirectory(caDirectory.resolve("node-orders-7")))
                 .tls();
-        ExecutorService thief = Executors.newSingleThreadExecutor();
+        ExecutorService attacker = Executors.newSingleThreadExecutor();
         try {
-            Future<List<BigInteger>> got = thief.submit(() -> renewals(stolen));
+            Future<List<BigInteger>> serials = attacker.submit(() -> renewals(stolen));
 
-            good(run("security", "revoke", "node/orders/7"));
+            assertSucceeds(run("security", "revoke", "node/orders/7"));
 
-            assertThat(new IssuedCertificates(authority()).revoked()).containsAll(got.get());
+            assertThat(new IssuedCertificates(authority()).revoked()).containsAll(serials.get());
         } finally {
-            thief.shutdownNow();
+            attacker.shutdownNow();
         }
     }
 
     @Test
     void printsOnlyTokenToStdout() {
-        Run run = good(run("token", "create", "--role", "viewer", "bob"));
+        Run run = assertSucceeds(run("token", "create", "--role", "viewer", "bob"));
 
         assertThat(run.out().strip()).matches("[\\w-]+\\.[\\w-]+\\.[\\w-]+");
         assertThat(run.err()).contains("bob has the viewer role on clusters * until");
-        good(run("token", "create", "--role", "viewer", "--dry-run", "--json"));
-        refused(run("token", "create", "--role", "root"), "unknown role \"root\"");
-        refused(run("token", "create", "--role", "viewer", "--clusters", "a b"), "invalid cluster selector");
-        refused(run("token", "create", "--role", "viewer", "--ttl", "400d"), "365 days");
+        assertSucceeds(run("token", "create", "--role", "viewer", "--dry-run", "--json"));
+        assertRefused(run("token", "create", "--role", "root"), "unknown role \"root\"");
+        assertRefused(run("token", "create", "--role", "viewer", "--clusters", "a b"), "invalid cluster selector");
+        assertRefused(run("token", "create", "--role", "viewer", "--ttl", "400d"), "365 days");
     }
 
     @Test
     void enforcesOrderOfRotationSteps() {
-        refused(
+        assertRefused(
                 run("security", "rotate", "authority", "use"),
                 "there is no new CA yet: run `pgbaton security rotate authority prepare`");
-        assertThat(good(run("security", "rotate", "heartbeats")).out()).contains("no rotation is in progress");
-        assertThat(good(run("security", "rotate", "heartbeats", "prepare", "--json"))
+        assertThat(assertSucceeds(run("security", "rotate", "heartbeats")).out()).contains("no rotation is in progress");
+        assertThat(assertSucceeds(run("security", "rotate", "heartbeats", "prepare", "--json"))
                         .out())
                 .contains("the new key is being distributed; next: use");
-        refused(run("security", "rotate", "heartbeats", "use"), "(use --now to skip the wait)");
-        good(run("security", "rotate", "heartbeats", "use", "--now"));
-        good(run("security", "rotate", "decisions", "use"));
+        assertRefused(run("security", "rotate", "heartbeats", "use"), "(use --now to skip the wait)");
+        assertSucceeds(run("security", "rotate", "heartbeats", "use", "--now"));
+        assertSucceeds(run("security", "rotate", "decisions", "use"));
         assertThat(run("security", "status").out())
                 .contains("rotation in progress (decisions)", "rotation in progress (heartbeats): heartbeats are signed with the new key; next: finish");
-        refused(run("security", "rotate", "heartbeats", "jump"), "unknown step \"jump\"");
-        refused(run("security", "rotate", "everything"), "unknown key \"everything\"");
+        assertRefused(run("security", "rotate", "heartbeats", "jump"), "unknown step \"jump\"");
+        assertRefused(run("security", "rotate", "everything"), "unknown key \"everything\"");
     }
 
     @Test
     void rejectsConcurrentRotation() throws IOException {
-        try (FileChannel file = PrivateFile.openLock(fleet.resolve("rotation.lock"));
+        try (FileChannel file = PrivateFile.openLock(caDirectory.resolve("rotation.lock"));
                 FileLock _ = file.lock()) {
-            refused(run("security", "rotate", "heartbeats", "prepare"), "another key rotation command is running");
-            assertThat(good(run("security", "rotate", "heartbeats")).out()).contains("no rotation is in progress");
+            assertRefused(run("security", "rotate", "heartbeats", "prepare"), "another key rotation command is running");
+            assertThat(assertSucceeds(run("security", "rotate", "heartbeats")).out()).contains("no rotation is in progress");
         }
-        good(run("security", "rotate", "heartbeats", "prepare"));
+        assertSucceeds(run("security", "rotate", "heartbeats", "prepare"));
     }
 
     @Test
     void renewsOnlyDueCertificatesUnlessForced() throws IOException {
-        Path certificate = fleet.resolve("kafka-b1/tls.crt");
+        Path certificate = caDirectory.resolve("kafka-b1/tls.crt");
         String before = Files.readString(certificate);
 
-        assertThat(good(run("security", "renew")).out()).contains("no certificates are due for renewal");
+        assertThat(assertSucceeds(run("security", "renew")).out()).contains("no certificates are due for renewal");
         assertThat(Files.readString(certificate)).isEqualTo(before);
-        assertThat(good(run("security", "renew", "kafka-b1", "--now")).out()).contains("Load the new certificate on kafka-b1");
+        assertThat(assertSucceeds(run("security", "renew", "kafka-b1", "--now")).out()).contains("Load the new certificate on kafka-b1");
         assertThat(Files.readString(certificate)).isNotEqualTo(before);
-        assertThat(Files.readString(fleet.resolve("kafka-b1/keystore.pem"))).contains(Files.readString(certificate));
-        refused(run("security", "renew", "kafka-9"), "no credentials named kafka-9 in");
-        assertThat(good(run("security", "renew", "--readmit", "2h")).out())
+        assertThat(Files.readString(caDirectory.resolve("kafka-b1/keystore.pem"))).contains(Files.readString(certificate));
+        assertRefused(run("security", "renew", "kafka-9"), "no credentials named kafka-9 in");
+        assertThat(assertSucceeds(run("security", "renew", "--readmit", "2h")).out())
                 .contains("allow components to renew expired certificates until");
 
-        refused(
+        assertRefused(
                 run(
                         "security",
                         "renew",
                         "--now",
                         "--folder",
-                        fleet.resolve("person-admin").toString()),
+                        caDirectory.resolve("person-admin").toString()),
                 "can be renewed only on the CA host: run `pgbaton security issue 'person/admin/admin/*'");
 
         // A broker host has only its own credentials, so it renews through the failover service.
-        try (EnrolmentService _ = service()) {
+        try (StubEnrollmentService _ = service()) {
             String renewed = Files.readString(certificate);
-            good(run(
+            assertSucceeds(run(
                     "security",
                     "renew",
                     "--now",
                     "--folder",
-                    fleet.resolve("kafka-b1").toString()));
+                    caDirectory.resolve("kafka-b1").toString()));
             assertThat(Files.readString(certificate)).isNotEqualTo(renewed);
         }
     }
 
     @Test
     void printsKafkaSettingsAndAclCommands() throws IOException {
-        assertThat(good(run("security", "kafka", "--bus", "b1:9093")).out())
+        assertThat(assertSucceeds(run("security", "kafka", "--bus", "b1:9093")).out())
                 .contains(
                         "super.users=User:server;User:admin\n",
-                        "--bootstrap-server b1:9093 --command-config " + fleet.resolve("person-admin/kafka.properties"))
+                        "--bootstrap-server b1:9093 --command-config " + caDirectory.resolve("person-admin/kafka.properties"))
                 .doesNotContain("transaction.max.timeout.ms");
-        good(run("security", "kafka", "--json"));
-        assertThat(good(run("security", "kafka", "--notifier-topic", "alerts,pages"))
+        assertSucceeds(run("security", "kafka", "--json"));
+        assertThat(assertSucceeds(run("security", "kafka", "--notifier-topic", "alerts,pages"))
                         .out())
                 .contains("User:notifier --topic alerts --operation Write", "--topic pages --operation Write");
         for (String name : List.of("pgbaton.decisions", "*", "a b")) {
-            refused(run("security", "kafka", "--notifier-topic", name), "is invalid: use only A-Z");
+            assertRefused(run("security", "kafka", "--notifier-topic", name), "is invalid: use only A-Z");
         }
-        assertThat(Files.readString(fleet.resolve("person-admin/kafka.properties")))
+        assertThat(Files.readString(caDirectory.resolve("person-admin/kafka.properties")))
                 .contains("keystore.pem");
-        refused(run("security", "kafka", "--apply"), "--apply requires --bus");
+        assertRefused(run("security", "kafka", "--apply"), "--apply requires --bus");
     }
 
     @Test
     void missingCaSuggestsInit() {
-        refused(run("security", "status", "--folder", "/nonexistent"), "run `pgbaton security init` to create a CA");
+        assertRefused(run("security", "status", "--folder", "/nonexistent"), "run `pgbaton security init` to create a CA");
     }
 }

@@ -16,10 +16,10 @@ import org.junit.jupiter.api.Test;
 
 class StandbyCloneTest {
 
-    private static final RequestStatus UNDER_WAY = status(RequestStatus.State.RUNNING);
+    private static final RequestStatus RUNNING = status(RequestStatus.State.RUNNING);
     private static final long MB = 1 << 20;
 
-    private final RecordedService failover = new RecordedService();
+    private final StubService failover = new StubService();
 
     @AfterEach
     void stop() {
@@ -28,16 +28,16 @@ class StandbyCloneTest {
 
     private static RequestStatus status(RequestStatus.State state) {
         return new RequestStatus(
-                new RequestId("r-1"), Fleet.ORDERS, state, List.of(new RequestStatus.Step(Fleet.NOON, "requested by alice")));
+                new RequestId("r-1"), ClusterFixtures.ORDERS, state, List.of(new RequestStatus.Step(ClusterFixtures.NOON, "requested by alice")));
     }
 
     private static RequestStatus copied(long megabytes) {
-        return UNDER_WAY.with(new Copying(megabytes * MB, 2000 * MB, 100 * MB));
+        return RUNNING.with(new Copying(megabytes * MB, 2000 * MB, 100 * MB));
     }
 
     private Run clone(Terminal terminal) {
-        failover.answering("/api/v1/clusters/orders/requests", UNDER_WAY)
-                .answering(
+        failover.returning("/api/v1/clusters/orders/requests", RUNNING)
+                .returning(
                         "/api/v1/requests/r-1",
                         copied(100),
                         copied(150),
@@ -80,12 +80,12 @@ class StandbyCloneTest {
 
     @Test
     void sendsCloneToolInRequest() {
-        failover.answering("/api/v1/clusters/orders/requests", status(RequestStatus.State.DONE));
+        failover.returning("/api/v1/clusters/orders/requests", status(RequestStatus.State.DONE));
 
         assertThat(clone("--from", "barman").code()).isEqualTo(ExitCode.SUCCESS);
-        assertThat(failover.asked().getLast()).contains("\"tool\":\"BARMAN\"");
+        assertThat(failover.requests().getLast()).contains("\"tool\":\"BARMAN\"");
         assertThat(clone("--without-barman").code()).isEqualTo(ExitCode.SUCCESS);
-        assertThat(failover.asked().getLast()).contains("\"tool\":\"PG_BASEBACKUP\"");
+        assertThat(failover.requests().getLast()).contains("\"tool\":\"PG_BASEBACKUP\"");
     }
 
     @Test
@@ -94,17 +94,17 @@ class StandbyCloneTest {
         Run both = clone("--without-barman", "--from", "pgbackrest");
         assertThat(both.code()).isEqualTo(ExitCode.BAD_CONFIG);
         assertThat(both.err()).contains("--without-barman and --from pgbackrest cannot be used together");
-        assertThat(failover.asked()).isEmpty();
+        assertThat(failover.requests()).isEmpty();
     }
 
     @Test
     void sendsCloneOptionsInRequest() {
-        failover.answering("/api/v1/clusters/orders/requests", status(RequestStatus.State.DONE));
+        failover.returning("/api/v1/clusters/orders/requests", status(RequestStatus.State.DONE));
 
         Run run = clone("--upstream-node-id", "2", "-c", "--verify-backup", "--copy-external-config-files=pgdata");
 
         assertThat(run.code()).isEqualTo(ExitCode.SUCCESS);
-        assertThat(failover.asked().getFirst())
+        assertThat(failover.requests().getFirst())
                 .contains("\"upstream\":2", "\"fastCheckpoint\":true", "\"verify\":true", "\"PGDATA\"");
     }
 
@@ -117,9 +117,9 @@ class StandbyCloneTest {
     }
 
     private Run clone(String... options) {
-        List<String> words = new ArrayList<>(List.of("standby", "clone", "--cluster", "orders", "--node-id", "3"));
-        words.addAll(List.of("--failover-url", failover.url()));
-        words.addAll(List.of(options));
-        return Run.in(Map.of(), Path.of("/nonexistent"), Terminal.plain(), words.toArray(new String[0]));
+        List<String> arguments = new ArrayList<>(List.of("standby", "clone", "--cluster", "orders", "--node-id", "3"));
+        arguments.addAll(List.of("--failover-url", failover.url()));
+        arguments.addAll(List.of(options));
+        return Run.in(Map.of(), Path.of("/nonexistent"), Terminal.plain(), arguments.toArray(new String[0]));
     }
 }

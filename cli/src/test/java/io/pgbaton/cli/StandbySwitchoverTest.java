@@ -24,7 +24,7 @@ class StandbySwitchoverTest {
     private static final String REQUESTS = "/api/v1/clusters/orders/requests";
     private static final String REQUEST = "/api/v1/requests/r-1";
 
-    private final RecordedService failover = new RecordedService();
+    private final StubService failover = new StubService();
 
     @AfterEach
     void stop() {
@@ -41,16 +41,16 @@ class StandbySwitchoverTest {
     private static RequestStatus status(State state, String... steps) {
         List<RequestStatus.Step> done = new ArrayList<>();
         for (String step : steps) {
-            done.add(new RequestStatus.Step(Fleet.NOON.plusMillis(120L * done.size()), step));
+            done.add(new RequestStatus.Step(ClusterFixtures.NOON.plusMillis(120L * done.size()), step));
         }
-        return new RequestStatus(new RequestId("r-1"), Fleet.ORDERS, state, done);
+        return new RequestStatus(new RequestId("r-1"), ClusterFixtures.ORDERS, state, done);
     }
 
     @Test
     void printsEachStepOnceAndThenResult() {
-        failover.answering(VIEW, Fleet.view(1, 7), Fleet.view(2, 8))
-                .answering(REQUESTS, status(State.RUNNING, "asked"))
-                .answering(
+        failover.returning(VIEW, ClusterFixtures.view(1, 7), ClusterFixtures.view(2, 8))
+                .returning(REQUESTS, status(State.RUNNING, "asked"))
+                .returning(
                         REQUEST,
                         status(State.RUNNING, "asked", "orders-1 is stopped"),
                         status(State.DONE, "asked", "orders-1 is stopped", "orders-2 is primary"));
@@ -65,7 +65,7 @@ class StandbySwitchoverTest {
                         "12:00:00.363+01:00  +240 ms  orders-2 is primary");
         assertThat(run.out().lines().toList().get(3)).matches("done in \\d.*: orders-2 is primary of orders, term 8");
         assertThat(run.code()).isEqualTo(ExitCode.SUCCESS);
-        assertThat(failover.asked().get(1))
+        assertThat(failover.requests().get(1))
                 .startsWith("POST " + REQUESTS + " {\"id\":\"")
                 .endsWith("\"dryRun\":false,\"wish\":{\"type\":\"switchover\",\"to\":2}}");
     }
@@ -73,27 +73,27 @@ class StandbySwitchoverTest {
     @Test
     void defaultsToNodeFromConfigurationFile(@TempDir Path directory) throws Exception {
         Path conf = Files.writeString(directory.resolve("agent.conf"), "cluster=orders\nnode_id = 2\n");
-        failover.answering(VIEW, Fleet.view(1, 7)).answering(REQUESTS, status(State.REFUSED, "no"));
+        failover.returning(VIEW, ClusterFixtures.view(1, 7)).returning(REQUESTS, status(State.REFUSED, "no"));
 
         Run.of("standby", "switchover", "-f", conf.toString(), "--failover-url", failover.url());
 
-        assertThat(failover.asked().get(1)).endsWith("\"wish\":{\"type\":\"switchover\",\"to\":2}}");
+        assertThat(failover.requests().get(1)).endsWith("\"wish\":{\"type\":\"switchover\",\"to\":2}}");
     }
 
     @Test
     void serviceChoosesTargetIfNoNodeIsSpecified() {
-        failover.answering(VIEW, Fleet.view(1, 7)).answering(REQUESTS, status(State.REFUSED, "no"));
+        failover.returning(VIEW, ClusterFixtures.view(1, 7)).returning(REQUESTS, status(State.REFUSED, "no"));
 
         Run run = switchover();
 
         assertThat(run.err()).startsWith("switchover of orders from orders-1 to the best standby\n");
-        assertThat(failover.asked().get(1)).endsWith("\"wish\":{\"type\":\"switchover\"}}");
+        assertThat(failover.requests().get(1)).endsWith("\"wish\":{\"type\":\"switchover\"}}");
     }
 
     @Test
     void refusalExitsWith18AndReason() {
-        failover.answering(VIEW, Fleet.view(1, 7))
-                .answering(REQUESTS, status(State.REFUSED, "orders-2 is 3 GB behind"));
+        failover.returning(VIEW, ClusterFixtures.view(1, 7))
+                .returning(REQUESTS, status(State.REFUSED, "orders-2 is 3 GB behind"));
 
         Run run = switchover("--quiet");
 
@@ -104,8 +104,8 @@ class StandbySwitchoverTest {
 
     @Test
     void failureBeforePromotionExitsWith18() {
-        failover.answering(VIEW, Fleet.view(1, 7))
-                .answering(REQUESTS, status(State.FAILED, "orders-1 did not stop within 60 s"));
+        failover.returning(VIEW, ClusterFixtures.view(1, 7))
+                .returning(REQUESTS, status(State.FAILED, "orders-1 did not stop within 60 s"));
 
         Run run = switchover("--quiet");
 
@@ -117,8 +117,8 @@ class StandbySwitchoverTest {
 
     @Test
     void failureAfterPromotionExitsWith22() {
-        failover.answering(VIEW, Fleet.view(1, 7), Fleet.view(2, 8))
-                .answering(REQUESTS, status(State.FAILED, "orders-1 did not rejoin"));
+        failover.returning(VIEW, ClusterFixtures.view(1, 7), ClusterFixtures.view(2, 8))
+                .returning(REQUESTS, status(State.FAILED, "orders-1 did not rejoin"));
 
         Run run = switchover("--quiet");
 
@@ -129,7 +129,7 @@ class StandbySwitchoverTest {
 
     @Test
     void reportsRunningRequestAfterTimeout() {
-        failover.answering(VIEW, Fleet.view(1, 7)).answering(REQUESTS, status(State.RUNNING, "asked"));
+        failover.returning(VIEW, ClusterFixtures.view(1, 7)).returning(REQUESTS, status(State.RUNNING, "asked"));
 
         Run run = switchover("--wait", "0");
 
@@ -141,18 +141,18 @@ class StandbySwitchoverTest {
 
     @Test
     void dryRunPrintsPlan() {
-        failover.answering(VIEW, Fleet.view(1, 7)).answering(REQUESTS, status(State.DONE, "would stop orders-1"));
+        failover.returning(VIEW, ClusterFixtures.view(1, 7)).returning(REQUESTS, status(State.DONE, "would stop orders-1"));
 
         Run run = switchover("--dry-run", "--to", "2");
 
         assertThat(run.out()).endsWith("would stop orders-1\ndry run: nothing was changed\n");
         assertThat(run.code()).isEqualTo(ExitCode.SUCCESS);
-        assertThat(failover.asked().get(1)).contains("\"dryRun\":true");
+        assertThat(failover.requests().get(1)).contains("\"dryRun\":true");
     }
 
     @Test
     void refusedDryRunExitsWith18() {
-        failover.answering(VIEW, Fleet.view(1, 7)).answering(REQUESTS, status(State.REFUSED, "no standby is attached"));
+        failover.returning(VIEW, ClusterFixtures.view(1, 7)).returning(REQUESTS, status(State.REFUSED, "no standby is attached"));
 
         Run run = switchover("--dry-run");
 
@@ -162,7 +162,7 @@ class StandbySwitchoverTest {
 
     @Test
     void unknownTargetListsKnownNodes() {
-        failover.answering(VIEW, Fleet.view(1, 7));
+        failover.returning(VIEW, ClusterFixtures.view(1, 7));
 
         Run run = switchover("--to", "orders-9");
 
@@ -174,7 +174,7 @@ class StandbySwitchoverTest {
     @Test
     void jsonPrintsOnlyRequestStatus() {
         RequestStatus done = status(State.DONE, "asked", "orders-2 is primary");
-        failover.answering(VIEW, Fleet.view(1, 7), Fleet.view(2, 8)).answering(REQUESTS, done);
+        failover.returning(VIEW, ClusterFixtures.view(1, 7), ClusterFixtures.view(2, 8)).returning(REQUESTS, done);
 
         Run run = switchover("--json");
 
@@ -184,11 +184,11 @@ class StandbySwitchoverTest {
 
     @Test
     void keepsWaitingWhileServiceRestarts() {
-        failover.answering(VIEW, Fleet.view(1, 7), Fleet.view(2, 8))
-                .answering(REQUESTS, status(State.RUNNING, "asked"))
-                .refusing(REQUEST, 503, "loading state")
-                .refusing(REQUEST, 404, "no such request")
-                .answering(REQUEST, status(State.DONE, "asked", "orders-2 is primary"));
+        failover.returning(VIEW, ClusterFixtures.view(1, 7), ClusterFixtures.view(2, 8))
+                .returning(REQUESTS, status(State.RUNNING, "asked"))
+                .failing(REQUEST, 503, "loading state")
+                .failing(REQUEST, 404, "no such request")
+                .returning(REQUEST, status(State.DONE, "asked", "orders-2 is primary"));
 
         Run run = switchover();
 
@@ -200,7 +200,7 @@ class StandbySwitchoverTest {
 
     @Test
     void triesSecondAddressIfFirstIsUnreachable() {
-        failover.answering(VIEW, Fleet.view(1, 7)).answering(REQUESTS, status(State.REFUSED, "no"));
+        failover.returning(VIEW, ClusterFixtures.view(1, 7)).returning(REQUESTS, status(State.REFUSED, "no"));
         Map<String, String> environment = Map.of("PGBATON_FAILOVER_URL", "http://127.0.0.1:1, " + failover.url() + "/");
 
         Run run = Run.in(

@@ -18,23 +18,23 @@ import org.junit.jupiter.api.Test;
 
 class WatchTest {
 
-    private final RecordedService monitor = new RecordedService();
+    private final StubService monitor = new StubService();
 
     @AfterEach
     void stop() {
         monitor.close();
     }
 
-    private Run watch(Terminal terminal, String... words) {
-        List<String> all = new ArrayList<>(List.of(words));
+    private Run watch(Terminal terminal, String... arguments) {
+        List<String> all = new ArrayList<>(List.of(arguments));
         all.addAll(List.of("--monitor-url", monitor.url(), "--interval", "1s"));
         return Run.in(Map.of(), Path.of("/nonexistent"), terminal, all.toArray(String[]::new));
     }
 
     @Test
     void showsIssuesAndRecentEvents() {
-        monitor.answering("/api/v1/clusters/orders", Fleet.healthyOrders(), Fleet.ordersWithALostStandby())
-                .answering("/api/v1/events", List.of(Fleet.event("server_up", null, true, "it is up")));
+        monitor.returning("/api/v1/clusters/orders", ClusterFixtures.healthyOrders(), ClusterFixtures.ordersWithALostStandby())
+                .returning("/api/v1/events", List.of(ClusterFixtures.event("server_up", null, true, "it is up")));
 
         Run run = watch(Terminal.plain(), "cluster", "watch", "orders", "--count", "2");
 
@@ -51,7 +51,7 @@ class WatchTest {
 
     @Test
     void redrawsInPlaceOnTerminal() {
-        monitor.answering("/api/v1/clusters", List.of(Fleet.billing(), Fleet.healthyOrders()));
+        monitor.returning("/api/v1/clusters", List.of(ClusterFixtures.billing(), ClusterFixtures.healthyOrders()));
 
         Run run = watch(new Terminal(100, false), "fleet", "watch", "--sick", "--count", "1");
 
@@ -62,7 +62,7 @@ class WatchTest {
 
     @Test
     void redrawsOnTerminalOfUnknownWidth() {
-        monitor.answering("/api/v1/clusters", List.of(Fleet.billing()));
+        monitor.returning("/api/v1/clusters", List.of(ClusterFixtures.billing()));
 
         Run run = watch(Terminal.of("0", Map.of("TERM", "xterm")), "fleet", "watch", "--count", "1");
 
@@ -71,8 +71,8 @@ class WatchTest {
 
     @Test
     void showsLaterErrorsAboveLastFrameButFailsOnFirst() {
-        monitor.answering("/api/v1/clusters", List.of(Fleet.healthyOrders()))
-                .refusing("/api/v1/clusters", 503, "still starting");
+        monitor.returning("/api/v1/clusters", List.of(ClusterFixtures.healthyOrders()))
+                .failing("/api/v1/clusters", 503, "still starting");
 
         Run later = watch(Terminal.plain(), "fleet", "watch", "--count", "3");
         Run first = watch(Terminal.plain(), "fleet", "watch", "--count", "1");
@@ -86,7 +86,7 @@ class WatchTest {
 
     @Test
     void exitsWhenOutputIsClosed() {
-        monitor.answering("/api/v1/clusters", List.of(Fleet.billing()));
+        monitor.returning("/api/v1/clusters", List.of(ClusterFixtures.billing()));
         PrintWriter closed = new PrintWriter(new StringWriter());
         closed.close();
         ProcessEnvironment.Screen screen = new ProcessEnvironment.Screen(

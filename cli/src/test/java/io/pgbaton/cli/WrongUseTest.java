@@ -11,9 +11,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests that every error is one actionable line on stderr.
-class WrongUseTest {
+class UsageErrorTest {
 
-    private final RecordedService service = new RecordedService();
+    private final StubService service = new StubService();
 
     @AfterEach
     void stop() {
@@ -22,7 +22,7 @@ class WrongUseTest {
 
     @Test
     void suggestsCorrectionForMisspelledVerb() {
-        refused(
+        assertRefused(
                 "pgbaton: unknown command or option \"shw\", did you mean show? (see pgbaton cluster --help)\n",
                 "cluster",
                 "shw");
@@ -30,7 +30,7 @@ class WrongUseTest {
 
     @Test
     void suggestsCorrectionForUnknownOption() {
-        refused(
+        assertRefused(
                 "pgbaton: unknown command or option \"--jsno\", did you mean --json? (see pgbaton node status --help)\n",
                 "node",
                 "status",
@@ -39,7 +39,7 @@ class WrongUseTest {
 
     @Test
     void rejectsConflictingFormats() {
-        refused(
+        assertRefused(
                 "pgbaton: --csv, --json are mutually exclusive (specify only one) (see pgbaton cluster show --help)\n",
                 "cluster",
                 "show",
@@ -49,7 +49,7 @@ class WrongUseTest {
 
     @Test
     void rejectsInvalidClusterName() {
-        refused(
+        assertRefused(
                 "pgbaton: invalid cluster name \"Orders!\": use 1 to 63 characters from a-z, 0-9, _ and -, starting with a "
                         + "letter or digit\n",
                 "cluster",
@@ -59,7 +59,7 @@ class WrongUseTest {
 
     @Test
     void reportsMissingConfigurationFile() {
-        refused(
+        assertRefused(
                 "pgbaton: configuration file /nonexistent/agent.conf does not exist: specify another with -f\n",
                 "-f",
                 "/nonexistent/agent.conf",
@@ -71,7 +71,7 @@ class WrongUseTest {
     void reportsInvalidNodeIdWithLineNumber(@TempDir Path directory) throws Exception {
         Path conf = Files.writeString(directory.resolve("agent.conf"), "# ours\ncluster=orders\nnode_id='one'\n");
 
-        refused(
+        assertRefused(
                 "pgbaton: " + conf + ", line 3: node_id \"one\" is invalid: it must be a positive integer\n",
                 "node",
                 "status",
@@ -81,7 +81,7 @@ class WrongUseTest {
 
     @Test
     void requiresCluster() {
-        refused(
+        assertRefused(
                 "pgbaton: no cluster specified: use --cluster NAME, or -f with a node's agent.conf\n",
                 "standby",
                 "switchover");
@@ -89,7 +89,7 @@ class WrongUseTest {
 
     @Test
     void rejectsUrlWithoutScheme() {
-        refused(
+        assertRefused(
                 "pgbaton: --monitor-url \"monitor:8742\" is not a valid URL: use http://host:port or "
                         + "https://host:port\n",
                 "cluster",
@@ -100,9 +100,9 @@ class WrongUseTest {
 
     @Test
     void printsServiceErrorForUnknownCluster() {
-        service.refusing("/api/v1/clusters/nope", 404, "unknown cluster nope");
+        service.failing("/api/v1/clusters/nope", 404, "unknown cluster nope");
 
-        refused(
+        assertRefused(
                 "pgbaton: unknown cluster nope\n",
                 "cluster",
                 "show",
@@ -123,7 +123,7 @@ class WrongUseTest {
 
     @Test
     void unexpectedResponseExitsWith6() {
-        service.answering("/api/v1/clusters", Map.of("hello", "world"));
+        service.returning("/api/v1/clusters", Map.of("hello", "world"));
 
         Run run = Run.of("cluster", "show", "--monitor-url", service.url());
 
@@ -135,7 +135,7 @@ class WrongUseTest {
 
     @Test
     void incompleteRecordExitsWith6() {
-        service.answering("/api/v1/clusters/orders", Map.of("cluster", "orders"));
+        service.returning("/api/v1/clusters/orders", Map.of("cluster", "orders"));
 
         Run run = Run.of("cluster", "show", "orders", "--monitor-url", service.url());
 
@@ -164,7 +164,7 @@ class WrongUseTest {
         assertThat(run.code()).isEqualTo(ExitCode.SUCCESS);
     }
 
-    private static void refused(String line, String... arguments) {
+    private static void assertRefused(String line, String... arguments) {
         Run run = Run.of(arguments);
         assertThat(run.err()).isEqualTo(line);
         assertThat(run.out()).isEmpty();

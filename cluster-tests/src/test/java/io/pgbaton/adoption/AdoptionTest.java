@@ -29,22 +29,22 @@ import org.junit.jupiter.api.TestMethodOrder;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class AdoptionTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     private static RepmgrCluster repmgr;
-    private static Pgbaton pgbaton;
-    private static List<String> started;
+    private static AdoptingInstallation pgbaton;
+    private static List<String> startTimes;
 
     @BeforeAll
-    static void make(KafkaBroker broker) throws IOException {
+    static void createCluster(KafkaBroker broker) throws IOException {
         repmgr = new RepmgrCluster();
-        repmgr.make();
-        pgbaton = new Pgbaton(repmgr, broker);
-        started = repmgr.startTimes(NODES);
+        repmgr.create();
+        pgbaton = new AdoptingInstallation(repmgr, broker);
+        startTimes = repmgr.startTimes(NODES);
     }
 
     @AfterAll
-    static void clear() {
+    static void tearDown() {
         if (pgbaton != null) {
             pgbaton.close();
         }
@@ -56,10 +56,10 @@ class AdoptionTest {
     @Test
     @Order(1)
     void dryRunFindsHealthyClusterAndChangesNothing() throws IOException {
-        Pgbaton.Ended ended = pgbaton.adopt(STANDBY, "--dry-run", "--json");
+        AdoptingInstallation.Result result = pgbaton.adopt(STANDBY, "--dry-run", "--json");
 
-        assertThat(ended.status()).as(ended.output()).isZero();
-        JsonNode survey = new ObjectMapper().readTree(ended.output()).get("survey");
+        assertThat(result.status()).as(result.output()).isZero();
+        JsonNode survey = new ObjectMapper().readTree(result.output()).get("survey");
         assertThat(survey.get("findings"))
                 .extracting(finding -> finding.get("level").asText())
                 .containsOnly("FINE");
@@ -75,11 +75,11 @@ class AdoptionTest {
     @Order(2)
     void reportsBlockersAndWritesNothing() {
         repmgr.query(PRIMARY, "UPDATE repmgr.nodes SET type = 'standby' WHERE node_id = 1 RETURNING 1");
-        Pgbaton.Ended ended = pgbaton.prepare(PRIMARY);
+        AdoptingInstallation.Result result = pgbaton.prepare(PRIMARY);
         repmgr.query(PRIMARY, "UPDATE repmgr.nodes SET type = 'primary' WHERE node_id = 1 RETURNING 1");
 
-        assertThat(ended.status()).isEqualTo(25);
-        assertThat(ended.output())
+        assertThat(result.status()).isEqualTo(25);
+        assertThat(result.output())
                 .contains("must    primary in repmgr.nodes: none")
                 .contains("must    node 1 (n1): registered as standby, running as primary");
         assertThat(pgbaton.agentConf(PRIMARY)).doesNotExist();
@@ -89,7 +89,7 @@ class AdoptionTest {
     @Order(3)
     void writesAgentConfForEachNodeAndUndoesIt() throws IOException {
         for (int node : NODES) {
-            assertThat(pgbaton.prepare(node)).extracting(Pgbaton.Ended::status).isEqualTo(0);
+            assertThat(pgbaton.prepare(node)).extracting(AdoptingInstallation.Result::status).isEqualTo(0);
             assertThat(pgbaton.agentConf(node)).exists();
         }
         assertThat(Files.readString(pgbaton.agentConf(PRIMARY)))
@@ -110,12 +110,12 @@ class AdoptionTest {
     void agentRefusesServerManagedByRepmgrd() throws IOException {
         for (int node : NODES) {
             pgbaton.prepare(node);
-            pgbaton.giveStateDirectory(node);
+            pgbaton.setStateDirectory(node);
         }
-        Pgbaton.Ended ended = pgbaton.tryToStartAgent(PRIMARY);
+        AdoptingInstallation.Result result = pgbaton.tryToStartAgent(PRIMARY);
 
-        assertThat(ended.status()).isEqualTo(1);
-        assertThat(ended.output().strip().lines()).singleElement().asString().contains("repmgrd (pid ", "node 1 (n1)");
+        assertThat(result.status()).isEqualTo(1);
+        assertThat(result.output().strip().lines()).singleElement().asString().contains("repmgrd (pid ", "node 1 (n1)");
         assertThat(repmgr.data(PRIMARY).resolve("standby.signal")).doesNotExist();
     }
 
@@ -127,23 +127,23 @@ class AdoptionTest {
         NODES.forEach(repmgr::stopRepmgrd);
         List<ProcessId> guards = NODES.stream().map(pgbaton::startAgent).toList();
         await("agent heartbeats")
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(pgbaton.pgbaton(
                                 "primary", "register", "--cluster", "orders", "--node-id", "1", "--dry-run"))
-                        .satisfies(ended -> assertThat(ended.output()).contains("which is already writable, as the first primary")));
+                        .satisfies(result -> assertThat(result.output()).contains("which is already writable, as the first primary")));
         assertThat(pgbaton.adopt(PRIMARY, "--undo").output()).contains("the agent of this node is running");
 
         guards.forEach(guard -> Signal.TERM.sendTo(guard.pid()));
         await("the guards to exit")
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .until(() -> guards.stream().noneMatch(ProcessId::isAlive));
         for (int node : NODES) {
-            Pgbaton.Ended undone = pgbaton.adopt(node, "--undo");
+            AdoptingInstallation.Result undone = pgbaton.adopt(node, "--undo");
             assertThat(undone.status()).as(undone.output()).isZero();
         }
         assertThat(repmgr.data(PRIMARY).resolve("standby.signal")).doesNotExist();
         assertThat(repmgr.data(STANDBY).resolve("standby.signal")).exists();
-        assertThat(repmgr.startTimes(NODES)).isEqualTo(started);
+        assertThat(repmgr.startTimes(NODES)).isEqualTo(startTimes);
         assertThat(autoConfs()).isEqualTo(settings);
     }
 
@@ -153,43 +153,43 @@ class AdoptionTest {
         NODES.forEach(repmgr::startRepmgrd);
         repmgr.kill(PRIMARY);
         await("a promotion by repmgrd")
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .ignoreExceptions()
                 .until(() -> repmgr.query(STANDBY, "SELECT pg_is_in_recovery()").equals("f"));
         await("the update of repmgr.nodes")
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .until(() -> repmgr.query(STANDBY, "SELECT type FROM repmgr.nodes WHERE node_id = 2")
                         .equals("primary"));
         repmgr.rejoin(PRIMARY, STANDBY);
 
-        await("the old primary to stream").atMost(PATIENCE).until(() -> streams(STANDBY));
+        await("the old primary to stream").atMost(TIMEOUT).until(() -> hasStreamingStandby(STANDBY));
     }
 
     @Test
     @Order(7)
     void registersClusterWithoutRestartingPostgres() throws IOException {
-        started = repmgr.startTimes(NODES);
+        startTimes = repmgr.startTimes(NODES);
         for (int node : NODES) {
-            Pgbaton.Ended prepared = pgbaton.prepare(node);
+            AdoptingInstallation.Result prepared = pgbaton.prepare(node);
             assertThat(prepared.status()).as(prepared.output()).isZero();
-            pgbaton.giveStateDirectory(node);
+            pgbaton.setStateDirectory(node);
         }
-        Pgbaton.Ended early = pgbaton.adopt(WITNESS, "--finish");
+        AdoptingInstallation.Result early = pgbaton.adopt(WITNESS, "--finish");
         assertThat(early.status()).isEqualTo(25);
         assertThat(early.output()).contains("stop repmgrd on n1");
 
         NODES.forEach(repmgr::stopRepmgrd);
         List.of(STANDBY, PRIMARY, WITNESS).forEach(pgbaton::startAgent);
-        Pgbaton.Ended finished = pgbaton.adopt(WITNESS, "--finish");
+        AdoptingInstallation.Result finished = pgbaton.adopt(WITNESS, "--finish");
 
         assertThat(finished.status()).as(finished.output()).isZero();
         assertThat(finished.output()).contains("node 2 is primary of orders", "orders is managed by pgbaton: 3 members");
         await("a healthy cluster")
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(pgbaton.pgbaton("cluster", "show", "orders"))
-                        .extracting(Pgbaton.Ended::status)
+                        .extracting(AdoptingInstallation.Result::status)
                         .isEqualTo(0));
-        assertThat(repmgr.startTimes(NODES)).isEqualTo(started);
+        assertThat(repmgr.startTimes(NODES)).isEqualTo(startTimes);
     }
 
     @Test
@@ -206,13 +206,13 @@ class AdoptionTest {
         repmgr.kill(STANDBY);
 
         await("a new primary")
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .ignoreExceptions()
                 .until(() -> repmgr.query(PRIMARY, "SELECT pg_is_in_recovery()").equals("f"));
-        await("the old primary to stream").atMost(PATIENCE).until(() -> streams(PRIMARY));
+        await("the old primary to stream").atMost(TIMEOUT).until(() -> hasStreamingStandby(PRIMARY));
     }
 
-    private static boolean streams(int upstream) {
+    private static boolean hasStreamingStandby(int upstream) {
         return repmgr.query(upstream, "SELECT count(*) FROM pg_stat_replication WHERE state = 'streaming'")
                 .equals("1");
     }

@@ -4,7 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.fleet.postgres.PostgresServer;
-import io.pgbaton.fleet.process.BackgroundProgram;
+import io.pgbaton.fleet.process.DaemonCommand;
 import io.pgbaton.fleet.process.ExternalCommand;
 import io.pgbaton.fleet.process.FreePort;
 import io.pgbaton.fleet.process.ProcessId;
@@ -20,11 +20,11 @@ import java.util.List;
 import java.util.Map;
 
 /// An unpacked distribution on the single host of a [RepmgrCluster]. It runs two services and one agent per node.
-final class Pgbaton implements AutoCloseable {
+final class AdoptingInstallation implements AutoCloseable {
 
     private static final Path DISTRIBUTION =
             Path.of("..", "distribution", "target").toAbsolutePath().normalize();
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private final RepmgrCluster repmgr;
     private final KafkaBroker broker;
@@ -34,90 +34,90 @@ final class Pgbaton implements AutoCloseable {
     private final int monitor = FreePort.next();
     private final List<Integer> agents = List.of(FreePort.next(), FreePort.next(), FreePort.next(), FreePort.next());
 
-    Pgbaton(RepmgrCluster repmgr, KafkaBroker broker) throws IOException {
+    AdoptingInstallation(RepmgrCluster repmgr, KafkaBroker broker) throws IOException {
         this.repmgr = repmgr;
         this.broker = broker;
-        this.home = repmgr.folder().resolve("pgbaton");
+        this.home = repmgr.directory().resolve("pgbaton");
         // the servers' OS user may be unable to read the repository
-        ExternalCommand.run(PATIENCE, List.of("cp", "-r", unpacked().toString(), home.toString()));
+        ExternalCommand.run(TIMEOUT, List.of("cp", "-r", unpacked().toString(), home.toString()));
     }
 
-    record Ended(int status, String output) {}
+    record Result(int status, String output) {}
 
     void startServices() throws IOException {
-        String bus = "pgbaton.bus=" + broker.bootstrapServers() + "\npgbaton.http.hosts=services\nquarkus.http.port=";
-        service("failover", bus + failover + "\n");
-        service("monitor", bus + monitor + "\nquarkus.datasource.jdbc.url=" + history.createDatabase("pgbaton") + "\n");
-        awaitAnswer("http://127.0.0.1:" + failover + "/q/health/ready");
-        awaitAnswer("http://127.0.0.1:" + monitor + "/q/health/ready");
+        String common = "pgbaton.bus=" + broker.bootstrapServers() + "\npgbaton.http.hosts=services\nquarkus.http.port=";
+        service("failover", common + failover + "\n");
+        service("monitor", common + monitor + "\nquarkus.datasource.jdbc.url=" + history.createDatabase("pgbaton") + "\n");
+        awaitOk("http://127.0.0.1:" + failover + "/q/health/ready");
+        awaitOk("http://127.0.0.1:" + monitor + "/q/health/ready");
     }
 
     private void service(String name, String properties) throws IOException {
-        Path file = repmgr.folder().resolve(name + ".properties");
+        Path file = repmgr.directory().resolve(name + ".properties");
         Files.writeString(file, properties);
         run(name, List.of(program("pgbaton-" + name), "-f", file.toString()));
     }
 
     Path agentConf(int node) {
-        return repmgr.folder().resolve("agent" + node + ".conf");
+        return repmgr.directory().resolve("agent" + node + ".conf");
     }
 
-    Ended adopt(int node, String... options) {
-        List<String> words =
+    Result adopt(int node, String... options) {
+        List<String> arguments =
                 new ArrayList<>(List.of("adopt", "-f", repmgr.conf(node).toString()));
-        words.addAll(List.of("--output", agentConf(node).toString()));
-        words.addAll(List.of(options));
-        return pgbaton(words.toArray(String[]::new));
+        arguments.addAll(List.of("--output", agentConf(node).toString()));
+        arguments.addAll(List.of(options));
+        return pgbaton(arguments.toArray(String[]::new));
     }
 
     /// Runs `adopt` as an operator would on the node's host.
-    Ended prepare(int node, String... options) {
-        List<String> words = new ArrayList<>(List.of("--cluster", "orders", "--bus", broker.bootstrapServers()));
-        words.addAll(List.of("--http-listen", "127.0.0.1:" + agents.get(node)));
-        words.addAll(List.of(options));
-        return adopt(node, words.toArray(String[]::new));
+    Result prepare(int node, String... options) {
+        List<String> arguments = new ArrayList<>(List.of("--cluster", "orders", "--bus", broker.bootstrapServers()));
+        arguments.addAll(List.of("--http-listen", "127.0.0.1:" + agents.get(node)));
+        arguments.addAll(List.of(options));
+        return adopt(node, arguments.toArray(String[]::new));
     }
 
-    Ended pgbaton(String... words) {
+    Result pgbaton(String... arguments) {
         List<String> command = new ArrayList<>(environment());
         command.addAll(List.of(program("pgbaton")));
-        command.addAll(List.of(words));
+        command.addAll(List.of(arguments));
         command.addAll(List.of(
                 "--failover-url", "http://127.0.0.1:" + failover, "--monitor-url", "http://127.0.0.1:" + monitor));
-        ExternalCommand.Ended ended =
-                ExternalCommand.tryToRun(PATIENCE, repmgr.user().command(command));
-        return new Ended(ended.status(), ended.output());
+        ExternalCommand.Result result =
+                ExternalCommand.tryToRun(TIMEOUT, repmgr.user().command(command));
+        return new Result(result.status(), result.output());
     }
 
     /// Agents that share a host need separate state directories.
-    void giveStateDirectory(int node) throws IOException {
+    void setStateDirectory(int node) throws IOException {
         Files.writeString(agentConf(node), "state_directory='" + state(node) + "'\n", StandardOpenOption.APPEND);
     }
 
     Path state(int node) {
-        return repmgr.folder().resolve("state" + node);
+        return repmgr.directory().resolve("state" + node);
     }
 
-    Ended tryToStartAgent(int node) {
+    Result tryToStartAgent(int node) {
         List<String> command = new ArrayList<>(environment());
         command.addAll(List.of(program("pgbaton-agent"), "-f", agentConf(node).toString()));
-        ExternalCommand.Ended ended =
-                ExternalCommand.tryToRun(PATIENCE, repmgr.user().command(command));
-        return new Ended(ended.status(), ended.output());
+        ExternalCommand.Result result =
+                ExternalCommand.tryToRun(TIMEOUT, repmgr.user().command(command));
+        return new Result(result.status(), result.output());
     }
 
     ProcessId startAgent(int node) {
         ProcessId guard = run(
                 "agent" + node,
                 List.of(program("pgbaton-agent"), "-f", agentConf(node).toString()));
-        awaitAnswer("http://127.0.0.1:" + agents.get(node) + "/liveness");
+        awaitOk("http://127.0.0.1:" + agents.get(node) + "/liveness");
         return guard;
     }
 
-    private ProcessId run(String name, List<String> words) {
+    private ProcessId run(String name, List<String> arguments) {
         List<String> command = new ArrayList<>(environment());
-        command.addAll(words);
-        return new BackgroundProgram(command, Map.of(), repmgr.folder().resolve(name + ".log")).start(repmgr.user());
+        command.addAll(arguments);
+        return new DaemonCommand(command, Map.of(), repmgr.directory().resolve(name + ".log")).start(repmgr.user());
     }
 
     private static List<String> environment() {
@@ -139,8 +139,8 @@ final class Pgbaton implements AutoCloseable {
         throw new IllegalStateException("no unpacked distribution in " + DISTRIBUTION);
     }
 
-    private static void awaitAnswer(String url) {
-        await(url).atMost(PATIENCE).ignoreExceptions().until(() -> {
+    private static void awaitOk(String url) {
+        await(url).atMost(TIMEOUT).ignoreExceptions().until(() -> {
             HttpURLConnection http = (HttpURLConnection) URI.create(url).toURL().openConnection();
             http.setConnectTimeout(2_000);
             http.setReadTimeout(2_000);

@@ -4,9 +4,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.pgbaton.fleet.postgres.PostgresBinaries;
 import io.pgbaton.fleet.postgres.PostgresProcesses;
-import io.pgbaton.fleet.process.BackgroundProgram;
+import io.pgbaton.fleet.process.DaemonCommand;
 import io.pgbaton.fleet.process.ExternalCommand;
-import io.pgbaton.fleet.process.Folders;
+import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.process.FreePort;
 import io.pgbaton.fleet.process.OsUser;
 import io.pgbaton.fleet.process.ProcessId;
@@ -38,26 +38,26 @@ final class RepmgrCluster implements AutoCloseable {
     static final int WITNESS = 3;
     static final List<Integer> NODES = List.of(PRIMARY, STANDBY, WITNESS);
 
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     private final PostgresBinaries binaries = PostgresBinaries.find();
     private final OsUser user = OsUser.forServers();
     private final Map<Integer, ProcessId> daemons = new HashMap<>();
-    private final Path folder;
+    private final Path directory;
     private final List<Integer> ports =
             IntStream.rangeClosed(0, 3).mapToObj(_ -> FreePort.next()).toList();
 
     RepmgrCluster() throws IOException {
         // the servers' OS user may be unable to read the default temporary directory
-        folder = Files.createTempDirectory(Path.of("/var/tmp"), "pgbaton-adopt-");
-        Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
-        user.own(folder);
+        directory = Files.createTempDirectory(Path.of("/var/tmp"), "pgbaton-adopt-");
+        Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
+        user.own(directory);
         for (int node : NODES) {
             write(conf(node), repmgrConf(node));
         }
     }
 
-    void make() throws IOException {
+    void create() throws IOException {
         initdb(PRIMARY);
         start(PRIMARY);
         createRole(PRIMARY);
@@ -84,8 +84,8 @@ final class RepmgrCluster implements AutoCloseable {
         NODES.forEach(this::startRepmgrd);
     }
 
-    Path folder() {
-        return folder;
+    Path directory() {
+        return directory;
     }
 
     OsUser user() {
@@ -93,31 +93,31 @@ final class RepmgrCluster implements AutoCloseable {
     }
 
     Path conf(int node) {
-        return folder.resolve("repmgr" + node + ".conf");
+        return directory.resolve("repmgr" + node + ".conf");
     }
 
     Path data(int node) {
-        return folder.resolve("n" + node);
+        return directory.resolve("n" + node);
     }
 
     int port(int node) {
         return ports.get(node);
     }
 
-    String repmgr(int node, String... words) {
+    String repmgr(int node, String... arguments) {
         List<String> command = new ArrayList<>(
                 List.of(binaries.program("repmgr"), "-f", conf(node).toString()));
-        command.addAll(List.of(words));
-        return ExternalCommand.run(PATIENCE, user.command(command));
+        command.addAll(List.of(arguments));
+        return ExternalCommand.run(TIMEOUT, user.command(command));
     }
 
     void startRepmgrd(int node) {
-        BackgroundProgram repmgrd = new BackgroundProgram(
+        DaemonCommand repmgrd = new DaemonCommand(
                 List.of(binaries.program("repmgrd"), "-f", conf(node).toString(), "--daemonize=false"),
                 Map.of(),
-                folder.resolve("repmgrd.log"));
+                directory.resolve("repmgrd.log"));
         daemons.put(node, repmgrd.start(user));
-        await("repmgrd to start").atMost(PATIENCE).ignoreExceptions().until(() -> repmgrdRuns(node));
+        await("repmgrd to start").atMost(TIMEOUT).ignoreExceptions().until(() -> repmgrdRuns(node));
     }
 
     boolean repmgrdRuns(int node) {
@@ -127,7 +127,7 @@ final class RepmgrCluster implements AutoCloseable {
 
     void stopRepmgrd(int node) {
         Optional.ofNullable(daemons.remove(node)).ifPresent(daemon -> Signal.TERM.sendTo(daemon.pid()));
-        await("repmgrd to stop").atMost(PATIENCE).until(() -> !repmgrdRuns(node));
+        await("repmgrd to stop").atMost(TIMEOUT).until(() -> !repmgrdRuns(node));
     }
 
     /// Returns the start time of each node's postmaster.
@@ -159,15 +159,15 @@ final class RepmgrCluster implements AutoCloseable {
                 data(node).toString(),
                 "-w",
                 "-l",
-                folder.resolve("n" + node + ".log").toString(),
+                directory.resolve("n" + node + ".log").toString(),
                 "-o",
-                "-p " + port(node) + " -k " + folder);
+                "-p " + port(node) + " -k " + directory);
     }
 
-    private void pgCtl(String... words) {
+    private void pgCtl(String... arguments) {
         List<String> command = new ArrayList<>(List.of(binaries.program("pg_ctl")));
-        command.addAll(List.of(words));
-        ExternalCommand.run(PATIENCE, user.command(command));
+        command.addAll(List.of(arguments));
+        ExternalCommand.run(TIMEOUT, user.command(command));
     }
 
     String query(int node, String sql) {
@@ -184,7 +184,7 @@ final class RepmgrCluster implements AutoCloseable {
 
     private void createRole(int node) {
         ExternalCommand.run(
-                PATIENCE,
+                TIMEOUT,
                 user.command(List.of(
                         binaries.program("createuser"),
                         "-h",
@@ -197,7 +197,7 @@ final class RepmgrCluster implements AutoCloseable {
                         "--replication",
                         "repmgr")));
         ExternalCommand.run(
-                PATIENCE,
+                TIMEOUT,
                 user.command(List.of(
                         binaries.program("createdb"),
                         "-h",
@@ -213,7 +213,7 @@ final class RepmgrCluster implements AutoCloseable {
 
     private void initdb(int node) throws IOException {
         ExternalCommand.run(
-                PATIENCE,
+                TIMEOUT,
                 user.command(List.of(
                         binaries.program("initdb"),
                         "-D",
@@ -232,7 +232,7 @@ final class RepmgrCluster implements AutoCloseable {
                 unix_socket_directories = '%s'
                 wal_log_hints = on
                 wal_keep_size = '128MB'
-                """.formatted(port(node), folder), StandardOpenOption.APPEND);
+                """.formatted(port(node), directory), StandardOpenOption.APPEND);
     }
 
     private String repmgrConf(int node) {
@@ -251,7 +251,7 @@ final class RepmgrCluster implements AutoCloseable {
                 reconnect_interval=1
                 witness_sync_interval=1
                 repmgrd_pid_file='%7$s/repmgrd%1$d.pid'
-                """.formatted(node, port(node), data(node), binaries.folder(), 100 + node, conf(node), folder);
+                """.formatted(node, port(node), data(node), binaries.directory(), 100 + node, conf(node), directory);
     }
 
     private void write(Path file, String text) throws IOException {
@@ -262,7 +262,7 @@ final class RepmgrCluster implements AutoCloseable {
     /// Kills all processes and deletes all files, in any state.
     @Override
     public void close() {
-        await("all processes to exit").atMost(PATIENCE).until(() -> {
+        await("all processes to exit").atMost(TIMEOUT).until(() -> {
             Signal.KILL.sendTo(processes());
             NODES.forEach(this::kill);
             return processes().isEmpty()
@@ -270,7 +270,7 @@ final class RepmgrCluster implements AutoCloseable {
                             .allMatch(node ->
                                     new PostgresProcesses(data(node)).all().isEmpty());
         });
-        Folders.delete(folder);
+        TestDirectories.delete(directory);
     }
 
     /// Returns the processes whose command line contains the directory: repmgrd, guards, agents and services.
@@ -278,7 +278,7 @@ final class RepmgrCluster implements AutoCloseable {
         return ProcessHandle.allProcesses()
                 .filter(process -> process.info()
                         .arguments()
-                        .map(words -> String.join(" ", words).contains(folder.toString()))
+                        .map(arguments -> String.join(" ", arguments).contains(directory.toString()))
                         .orElse(false))
                 .map(ProcessHandle::pid)
                 .filter(pid -> pid != ProcessHandle.current().pid())

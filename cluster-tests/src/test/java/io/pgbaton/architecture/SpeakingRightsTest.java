@@ -9,8 +9,8 @@ import io.pgbaton.contracts.Topic;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.credentials.Identity;
-import io.pgbaton.credentials.record.RecordHead;
-import io.pgbaton.credentials.record.SpeakingRights;
+import io.pgbaton.credentials.record.RecordSummary;
+import io.pgbaton.credentials.record.PublishPermissions;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Set;
@@ -18,11 +18,11 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /// Consumers drop an event whose sender is not permitted to publish it (rule D3).
-class SpeakingRightsTest {
+class AgentPublishPermissionsTest {
 
     private static final Identity NODE = new Identity.Node("prod", new ClusterId("orders"), new NodeId(1));
 
-    private static Set<EventKind> toldByAgents() {
+    private static Set<EventKind> emittedByAgents() {
         Set<String> constants =
                 Arrays.stream(EventKind.values()).map(EventKind::name).collect(Collectors.toSet());
         return new ClassFileImporter()
@@ -35,13 +35,13 @@ class SpeakingRightsTest {
                         .collect(Collectors.toSet());
     }
 
-    private static boolean mayTell(Identity who, EventKind kind) {
-        return SpeakingRights.mayWrite(who, Topic.EVENTS, new RecordHead(kind.wireName(), "orders", "1", false));
+    private static boolean mayPublish(Identity sender, EventKind kind) {
+        return PublishPermissions.mayWrite(sender, Topic.EVENTS, new RecordSummary(kind.wireName(), "orders", "1", false));
     }
 
     @Test
     void agentMayPublishEveryEventItEmits() {
-        assertThat(toldByAgents()).hasSizeGreaterThan(10).allMatch(kind -> mayTell(NODE, kind));
+        assertThat(emittedByAgents()).hasSizeGreaterThan(10).allMatch(kind -> mayPublish(NODE, kind));
     }
 
     @Test
@@ -52,6 +52,6 @@ class SpeakingRightsTest {
                         EventKind.DECISION_EXPLAINED,
                         EventKind.REQUEST_ACCEPTED,
                         EventKind.ACCESS_GRANTED))
-                .noneMatch(kind -> mayTell(NODE, kind));
+                .noneMatch(kind -> mayPublish(NODE, kind));
     }
 }

@@ -17,20 +17,20 @@ import java.util.concurrent.TimeUnit;
 final class ChaosProcess {
 
     private static final Path REPOSITORY = Path.of("..").toAbsolutePath().normalize();
-    private static final long PATIENCE_MINUTES = 20;
+    private static final long TIMEOUT_MINUTES = 20;
 
     private ChaosProcess() {}
 
     /// Returns the outcome of each scenario by name.
-    static Map<String, JsonNode> play(List<String> scenes, String... options) throws IOException, InterruptedException {
+    static Map<String, JsonNode> run(List<String> scenarios, String... options) throws IOException, InterruptedException {
         Path output = Files.createTempFile("chaos", ".json");
         Path errors = Files.createTempFile("chaos", ".err");
-        Process process = new ProcessBuilder(command(scenes, options))
+        Process process = new ProcessBuilder(command(scenarios, options))
                 .redirectOutput(output.toFile())
                 .redirectError(errors.toFile())
                 .start();
         try {
-            assertThat(process.waitFor(PATIENCE_MINUTES, TimeUnit.MINUTES))
+            assertThat(process.waitFor(TIMEOUT_MINUTES, TimeUnit.MINUTES))
                     .as("the scenarios finish in time: " + Files.readString(errors))
                     .isTrue();
         } finally {
@@ -45,7 +45,7 @@ final class ChaosProcess {
         return outcomes;
     }
 
-    private static List<String> command(List<String> scenes, String... options) throws IOException {
+    private static List<String> command(List<String> scenarios, String... options) throws IOException {
         Path target = REPOSITORY.resolve("local-fleet").resolve("target");
         try (var jars = Files.newDirectoryStream(target, "local-fleet-*.jar")) {
             List<String> command = new ArrayList<>(List.of(
@@ -62,7 +62,7 @@ final class ChaosProcess {
                     "--short",
                     "--json",
                     "--only",
-                    String.join(",", scenes)));
+                    String.join(",", scenarios)));
             command.addAll(List.of("--logs", Path.of("target", "chaos-logs").toString()));
             command.addAll(List.of(options));
             return command;

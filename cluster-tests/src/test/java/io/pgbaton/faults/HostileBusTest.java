@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.FieldSource;
 
 /// Runs the short `./bench chaos` scenarios in which unauthorized clients write to a secured fleet's Kafka, and
 /// those in which keys are rotated under load. They share one fleet and need no root privileges.
-class HostileBusTest {
+class UntrustedKafkaTest {
 
     private static final List<String> FORGERIES = List.of("forged-records", "replayed-records");
     private static final List<String> COMPROMISED_HOSTS = List.of("hindered-failover", "lying-node");
@@ -23,35 +23,35 @@ class HostileBusTest {
     private static Map<String, JsonNode> outcomes = Map.of();
 
     @BeforeAll
-    static void playTheScenes() throws IOException, InterruptedException {
-        outcomes = ChaosProcess.play(
+    static void runScenarios() throws IOException, InterruptedException {
+        outcomes = ChaosProcess.run(
                 Stream.of(FORGERIES, COMPROMISED_HOSTS, ROTATIONS).flatMap(List::stream).toList(), "--agent", "lease=10s");
     }
 
     @ParameterizedTest
     @FieldSource("FORGERIES")
-    void forgedAndReplayedRecordsCauseNoFailover(String scene) {
-        assertThat(played(scene).get("handovers").asInt()).isZero();
+    void forgedAndReplayedRecordsCauseNoFailover(String scenario) {
+        assertThat(checkedFigures(scenario).get("handovers").asInt()).isZero();
     }
 
     @ParameterizedTest
     @FieldSource("COMPROMISED_HOSTS")
-    void compromisedHostAffectsOnlyItself(String scene) {
-        assertThat(played(scene).get("handovers").asInt()).isLessThanOrEqualTo(1);
+    void compromisedHostAffectsOnlyItself(String scenario) {
+        assertThat(checkedFigures(scenario).get("handovers").asInt()).isLessThanOrEqualTo(1);
     }
 
     @ParameterizedTest
     @FieldSource("ROTATIONS")
-    void keyRotationDoesNotAffectClients(String scene) {
-        JsonNode figures = played(scene);
+    void keyRotationDoesNotAffectClients(String scenario) {
+        JsonNode figures = checkedFigures(scenario);
         assertThat(figures.get("handovers").asInt()).isZero();
         assertThat(figures.get("lost").asLong()).isZero();
     }
 
     /// Asserts that the scenario met its expectations, and returns the clients' figures.
-    private static JsonNode played(String scene) {
-        assertThat(outcomes).containsKey(scene);
-        JsonNode outcome = Objects.requireNonNull(outcomes.get(scene));
+    private static JsonNode checkedFigures(String scenario) {
+        assertThat(outcomes).containsKey(scenario);
+        JsonNode outcome = Objects.requireNonNull(outcomes.get(scenario));
         assertThat(outcome.get("broken")).as(outcome.toPrettyString()).isEmpty();
         JsonNode figures = outcome.get("figures");
         assertThat(figures.get("conflicts").asLong()).isZero();

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.pgbaton.fleet.hosts.Requirements;
+import io.pgbaton.fleet.hosts.HostRequirements;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -24,11 +24,11 @@ class OutagesTest {
                 "kafka-data-lost,kafka-data-lost-restart,backend-killed-twice,lag-limit-forgotten,power-loss"
             })
     void everyClusterMeetsExpectations(String group) throws IOException, InterruptedException {
-        String missing = Requirements.missing().orElse("");
+        String missing = HostRequirements.missing().orElse("");
         assumeTrue(missing.isEmpty(), missing);
         List<String> scenarios = List.of(group.split(",", -1));
 
-        Map<String, JsonNode> results = ChaosProcess.play(scenarios, "--seed", "2", "--agent", "lease=6s");
+        Map<String, JsonNode> results = ChaosProcess.run(scenarios, "--seed", "2", "--agent", "lease=6s");
 
         assertThat(results.keySet())
                 .containsExactlyInAnyOrderElementsOf(scenarios.stream()

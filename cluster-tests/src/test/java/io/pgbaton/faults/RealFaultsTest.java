@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.pgbaton.fleet.hosts.Requirements;
+import io.pgbaton.fleet.hosts.HostRequirements;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RealFaultsTest {
 
     /// The scenarios that share one fleet, which are all except `agent-killed`.
-    private static final List<String> SCENES = List.of(
+    private static final List<String> SCENARIOS = List.of(
             "postmaster-killed",
             "host-gone",
             "kafka-gone",
@@ -31,36 +31,36 @@ class RealFaultsTest {
     private static final Map<String, JsonNode> OUTCOMES = new HashMap<>();
 
     @BeforeAll
-    static void playTheScenes() throws IOException, InterruptedException {
-        String missing = Requirements.missing().orElse("");
+    static void runScenarios() throws IOException, InterruptedException {
+        String missing = HostRequirements.missing().orElse("");
         assumeTrue(missing.isEmpty(), missing);
-        OUTCOMES.putAll(ChaosProcess.play(SCENES));
+        OUTCOMES.putAll(ChaosProcess.run(SCENARIOS));
         // Rule V2 holds only if the guard restarts the agent within the lease. A busy test machine needs a longer
         // lease; ./bench failover measures the restart time on an idle one.
-        OUTCOMES.putAll(ChaosProcess.play(List.of("agent-killed"), "--agent", "lease=10s"));
+        OUTCOMES.putAll(ChaosProcess.run(List.of("agent-killed"), "--agent", "lease=10s"));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"postmaster-killed", "host-gone", "service-killed-freezing", "decisions-lost", "poison"})
-    void failsOverWithoutSplitBrain(String scene) {
-        JsonNode figures = played(scene);
+    void failsOverWithoutSplitBrain(String scenario) {
+        JsonNode figures = checkedFigures(scenario);
 
         assertThat(figures.get("handovers").asInt()).isEqualTo(1);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"agent-killed", "kafka-gone", "decisions-replayed"})
-    void causesNoFailoverAndLosesNoCommit(String scene) {
-        JsonNode figures = played(scene);
+    void causesNoFailoverAndLosesNoCommit(String scenario) {
+        JsonNode figures = checkedFigures(scenario);
 
         assertThat(figures.get("handovers").asInt()).isZero();
         assertThat(figures.get("lost").asLong()).isZero();
     }
 
     /// Asserts that the scenario met its expectations, and returns the clients' figures.
-    private static JsonNode played(String scene) {
-        assertThat(OUTCOMES).containsKey(scene);
-        JsonNode outcome = Objects.requireNonNull(OUTCOMES.get(scene));
+    private static JsonNode checkedFigures(String scenario) {
+        assertThat(OUTCOMES).containsKey(scenario);
+        JsonNode outcome = Objects.requireNonNull(OUTCOMES.get(scenario));
         assertThat(outcome.get("broken")).as(outcome.toPrettyString()).isEmpty();
         JsonNode figures = outcome.get("figures");
         assertThat(figures.get("conflicts").asLong()).isZero();

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.pgbaton.fleet.hosts.Requirements;
+import io.pgbaton.fleet.hosts.HostRequirements;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -40,56 +40,56 @@ class SwitchoverFaultsTest {
             "switchover-promoting-agent-killed",
             "switchover-promoting-service-killed");
 
-    private static final String BACK_SAID = "exit 18: .*primary.*";
-    private static final String FORWARD_SAID =
+    private static final String ROLLED_BACK_OUTPUT = "exit 18: .*primary.*";
+    private static final String COMPLETED_OUTPUT =
             "exit (0: done in .*: n\\d is primary of orders, .*|22: .* is primary now: .*)";
 
     private static Map<String, JsonNode> outcomes = Map.of();
 
     @BeforeAll
-    static void playTheScenes() throws IOException, InterruptedException {
-        String missing = Requirements.missing().orElse("");
+    static void runScenarios() throws IOException, InterruptedException {
+        String missing = HostRequirements.missing().orElse("");
         assumeTrue(missing.isEmpty(), missing);
         List<String> all =
                 Stream.of(BACK, FORWARD, EITHER).flatMap(List::stream).toList();
-        outcomes = ChaosProcess.play(all);
+        outcomes = ChaosProcess.run(all);
     }
 
     @ParameterizedTest
     @FieldSource("BACK")
-    void primaryStaysAndCliReportsCause(String scene) {
-        JsonNode outcome = played(scene);
+    void primaryStaysAndCliReportsCause(String scenario) {
+        JsonNode outcome = checkedOutcome(scenario);
 
         assertThat(outcome.get("figures").get("handovers").asInt()).isZero();
-        assertThat(said(outcome)).startsWith("exit 18: ").contains("stays primary: the PgBouncer of");
+        assertThat(cliOutput(outcome)).startsWith("exit 18: ").contains("stays primary: the PgBouncer of");
     }
 
     @ParameterizedTest
     @FieldSource("FORWARD")
-    void anotherServerTakesOverAndCliReportsIt(String scene) {
-        JsonNode outcome = played(scene);
+    void anotherServerTakesOverAndCliReportsIt(String scenario) {
+        JsonNode outcome = checkedOutcome(scenario);
 
         assertThat(outcome.get("figures").get("handovers").asInt()).isEqualTo(1);
-        assertThat(said(outcome)).matches(FORWARD_SAID);
+        assertThat(cliOutput(outcome)).matches(COMPLETED_OUTPUT);
     }
 
     @ParameterizedTest
     @FieldSource("EITHER")
-    void cliReportsResultingPrimary(String scene) {
-        JsonNode outcome = played(scene);
+    void cliReportsResultingPrimary(String scenario) {
+        JsonNode outcome = checkedOutcome(scenario);
 
         boolean back = outcome.get("figures").get("handovers").asInt() == 0;
-        assertThat(said(outcome)).matches(back ? BACK_SAID : FORWARD_SAID);
+        assertThat(cliOutput(outcome)).matches(back ? ROLLED_BACK_OUTPUT : COMPLETED_OUTPUT);
     }
 
-    private static String said(JsonNode outcome) {
+    private static String cliOutput(JsonNode outcome) {
         return outcome.get("notes").get(0).asText();
     }
 
     /// Asserts that the scenario ended with one primary and never had two, and returns its outcome.
-    private static JsonNode played(String scene) {
-        assertThat(outcomes).containsKey(scene);
-        JsonNode outcome = Objects.requireNonNull(outcomes.get(scene));
+    private static JsonNode checkedOutcome(String scenario) {
+        assertThat(outcomes).containsKey(scenario);
+        JsonNode outcome = Objects.requireNonNull(outcomes.get(scenario));
         assertThat(outcome.get("broken")).as(outcome.toPrettyString()).isEmpty();
         assertThat(outcome.get("skipped").asText()).isEmpty();
         JsonNode figures = outcome.get("figures");

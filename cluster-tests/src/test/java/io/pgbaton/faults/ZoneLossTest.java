@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.pgbaton.fleet.hosts.Requirements;
+import io.pgbaton.fleet.hosts.HostRequirements;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -16,10 +16,10 @@ class ZoneLossTest {
     /// Kafka needs at least 7 s to fence the lost broker, so a lease of 6 s survives only through the grace period.
     @Test
     void primariesKeepRunningWhenBrokerServiceAndStandbyFailTogether() throws IOException, InterruptedException {
-        String missing = Requirements.missing().orElse("");
+        String missing = HostRequirements.missing().orElse("");
         assumeTrue(missing.isEmpty(), missing);
 
-        Map<String, JsonNode> results = ChaosProcess.play(List.of("zone-killed"), "--agent", "lease=6s");
+        Map<String, JsonNode> results = ChaosProcess.run(List.of("zone-killed"), "--agent", "lease=6s");
 
         assertThat(results).containsOnlyKeys("zone-killed/orders", "zone-killed/billing", "zone-killed/stock");
         assertThat(results.values()).allSatisfy(result -> {

@@ -33,7 +33,7 @@ class LoginMatrixTest {
 
     private static final String SUBSCRIPTION = "{\"to\":{\"topic\":\"ours\"}}";
 
-    private static final List<String> OPERATORS_WISHES = List.of(
+    private static final List<String> OPERATOR_ACTIONS = List.of(
             "'switchover'",
             "'cancel-switchover'",
             "'pause','reason':'new disks'",
@@ -46,7 +46,7 @@ class LoginMatrixTest {
             "'serve-node','node':2,'action':'RELOAD'",
             "'serve-node','node':2,'action':'CHECKPOINT'");
 
-    private static final List<String> ADMINS_WISHES = List.of(
+    private static final List<String> ADMIN_ACTIONS = List.of(
             "'switchover','force':true",
             "'accept-loss'",
             "'promote-standby','to':2",
@@ -72,12 +72,12 @@ class LoginMatrixTest {
                             post("/api/v1/credentials/token", "LCCCCCC"),
                             get("/api/v1/credentials/token", "LAAAAAA")),
                     Stream.of("view", "explanations", "what-if")
-                            .flatMap(what -> Stream.of(
-                                    get("/api/v1/clusters/orders-eu/" + what, "LAAAAAA"),
-                                    get("/api/v1/clusters/billing/" + what, "LHHHAAA"))),
-                    OPERATORS_WISHES.stream().flatMap(wish -> asked(wish, "LRAARAA", "LHHHRAA")),
-                    ADMINS_WISHES.stream().flatMap(wish -> asked(wish, "LRRARRA", "LHHHRRA")),
-                    asked(LABEL, "LRRRRRA", "LHHHRRA"))
+                            .flatMap(resource -> Stream.of(
+                                    get("/api/v1/clusters/orders-eu/" + resource, "LAAAAAA"),
+                                    get("/api/v1/clusters/billing/" + resource, "LHHHAAA"))),
+                    OPERATOR_ACTIONS.stream().flatMap(action -> requestRows(action, "LRAARAA", "LHHHRAA")),
+                    ADMIN_ACTIONS.stream().flatMap(action -> requestRows(action, "LRRARRA", "LHHHRRA")),
+                    requestRows(LABEL, "LRRRRRA", "LHHHRRA"))
             .flatMap(rows -> rows)
             .toList();
 
@@ -129,16 +129,16 @@ class LoginMatrixTest {
     }
 
     /// An operator may request a dry run of any action.
-    private static Stream<Row> asked(String wish, String ofOrders, String ofBilling) {
+    private static Stream<Row> requestRows(String action, String ofOrders, String ofBilling) {
         return Stream.of(
-                request("orders-eu", wish, false, ofOrders),
-                request("billing", wish, false, ofBilling),
-                request("orders-eu", wish, true, "LRAARAA"),
-                request("billing", wish, true, "LHHHRAA"));
+                request("orders-eu", action, false, ofOrders),
+                request("billing", action, false, ofBilling),
+                request("orders-eu", action, true, "LRAARAA"),
+                request("billing", action, true, "LHHHRAA"));
     }
 
-    private static Row request(String cluster, String wish, boolean dryRun, String letters) {
-        String body = "{'dryRun':%s,'wish':{'type':%s}}".formatted(dryRun, wish).replace('\'', '"');
+    private static Row request(String cluster, String action, boolean dryRun, String letters) {
+        String body = "{'dryRun':%s,'wish':{'type':%s}}".formatted(dryRun, action).replace('\'', '"');
         return new Row("POST", "/api/v1/clusters/" + cluster + "/requests", body, letters);
     }
 
@@ -146,61 +146,61 @@ class LoginMatrixTest {
     void start() throws Exception {
         failover = services.failover();
         notifier = services.notifier();
-        Caller viewer = services.person(Proof.TOKEN, AccessRole.VIEWER, true);
+        Caller viewer = services.user(Proof.TOKEN, AccessRole.VIEWER, true);
         await("the notifier's tables")
                 .atMost(Duration.ofMinutes(2))
-                .until(() -> viewer.ask("GET", notifier.resolve("/api/v1/silences"), "")
+                .until(() -> viewer.send("GET", notifier.resolve("/api/v1/silences"), "")
                                 .statusCode()
                         == 200);
     }
 
     @AfterAll
-    void end() {
+    void stop() {
         services.close();
     }
 
     @ParameterizedTest
     @EnumSource
     void eachRoleGetsExactlyItsPermissions(Proof proof) throws Exception {
-        List<Caller> callers = new ArrayList<>(List.of(services.stranger()));
-        for (boolean ofAll : List.of(false, true)) {
+        List<Caller> callers = new ArrayList<>(List.of(services.anonymous()));
+        for (boolean allClusters : List.of(false, true)) {
             for (AccessRole role : List.of(AccessRole.VIEWER, AccessRole.OPERATOR, AccessRole.ADMIN)) {
-                callers.add(services.person(proof, role, ofAll));
+                callers.add(services.user(proof, role, allClusters));
             }
         }
-        holds(FAILOVER, failover, callers, proof);
-        holds(NOTIFIER, notifier, callers, proof);
+        assertMatrix(FAILOVER, failover, callers, proof);
+        assertMatrix(NOTIFIER, notifier, callers, proof);
     }
 
-    private static void holds(List<Row> rows, URI service, List<Caller> callers, Proof proof) {
+    private static void assertMatrix(List<Row> rows, URI service, List<Caller> callers, Proof proof) {
         assertThat(rows).allSatisfy(row -> {
-            List<HttpResponse<String>> answers = answers(row, service, callers);
-            String letters = answers.stream().map(LoginMatrixTest::letter).reduce("", String::concat);
+            List<HttpResponse<String>> responses = responses(row, service, callers);
+            String letters = responses.stream().map(LoginMatrixTest::letter).reduce("", String::concat);
             assertThat(letters)
                     .as(
                             "%s",
-                            answers.stream().map(HttpResponse::body).distinct().toList())
+                            responses.stream().map(HttpResponse::body).distinct().toList())
                     .isEqualTo(row.letters().replace('C', proof == Proof.CERTIFICATE ? 'A' : 'R'));
         });
     }
 
-    private static List<HttpResponse<String>> answers(Row row, URI service, List<Caller> callers)
+    private static List<HttpResponse<String>> responses(Row row, URI service, List<Caller> callers)
             throws IOException, InterruptedException {
-        List<HttpResponse<String>> answers = new ArrayList<>();
+        List<HttpResponse<String>> responses = new ArrayList<>();
         for (Caller caller : callers) {
-            answers.add(caller.ask(row.method(), service.resolve(row.target()), row.body()));
+            responses.add(caller.send(row.method(), service.resolve(row.target()), row.body()));
         }
-        return answers;
+        return responses;
     }
 
     /// A resource can reject a request itself, for example for a missing signature. The caller then passed the
     /// access check.
-    private static String letter(HttpResponse<String> answer) {
-        return switch (answer.statusCode()) {
-            case 401 -> answer.body().contains("Authentication required") ? "L" : "A";
+    private static String letter(HttpResponse<String> response) {
+        return switch (response.statusCode()) {
+            case 401 -> response.body().contains("Authentication required") ? "L" : "A";
             case 403 -> "R";
-            case 404 -> answer.body().matches("(?s).*(is not visible to|No resource at).*") ? "H" : "A";
-            default -> answer.statusCode() < 500 ? "A" : "?";
+            case 404 -> response.body().matches("(?s).*(is not visible to|No resource at).*") ? "H" : "A";
+            default -> response.statusCode() < 500 ? "A" : "?";
         };
     }
 
@@ -208,9 +208,9 @@ class LoginMatrixTest {
     void matrixCoversEveryRouteAndRequestType() {
         assertThat(FAILOVER).map(Row::route).containsAll(Route.allOf("failover-service"));
         assertThat(NOTIFIER).map(Row::route).containsAll(Route.allOf("notifier-service"));
-        assertThat(Stream.of(OPERATORS_WISHES, ADMINS_WISHES, List.of(LABEL))
+        assertThat(Stream.of(OPERATOR_ACTIONS, ADMIN_ACTIONS, List.of(LABEL))
                         .flatMap(List::stream)
-                        .map(wish -> wish.split(",", -1)[0])
+                        .map(action -> action.split(",", -1)[0])
                         .distinct())
                 .hasSameSizeAs(Request.Wish.class.getPermittedSubclasses());
     }

@@ -3,9 +3,9 @@ package io.pgbaton.login;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.pgbaton.authority.Authority;
-import io.pgbaton.authority.AuthorityFolder;
-import io.pgbaton.authority.NewCredentials;
+import io.pgbaton.authority.CertificateAuthority;
+import io.pgbaton.authority.CaDirectory;
+import io.pgbaton.authority.CredentialsWriter;
 import io.pgbaton.authority.TokenIssuer;
 import io.pgbaton.credentials.Identity;
 import io.pgbaton.credentials.LiveCredentials;
@@ -13,11 +13,11 @@ import io.pgbaton.credentials.PemFile;
 import io.pgbaton.credentials.TrustedAuthorities;
 import io.pgbaton.credentials.access.AccessRole;
 import io.pgbaton.credentials.access.Grant;
-import io.pgbaton.fleet.access.LoginProvider;
+import io.pgbaton.fleet.access.StubOidcProvider;
 import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.fleet.kafka.KafkaTopics;
 import io.pgbaton.fleet.postgres.PostgresServer;
-import io.pgbaton.fleet.process.Folders;
+import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.process.FreePort;
 import io.pgbaton.fleet.programs.Installation;
 import java.io.IOException;
@@ -43,8 +43,8 @@ import javax.net.ssl.TrustManager;
 final class SecuredServices implements AutoCloseable {
 
     private static final String FLEET = "test";
-    private static final Duration LIFE = Duration.ofHours(1);
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration VALIDITY = Duration.ofHours(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     /// An authentication method.
     enum Proof {
@@ -56,9 +56,9 @@ final class SecuredServices implements AutoCloseable {
     /// `token` is empty for a caller that is anonymous or presents a certificate.
     record Caller(HttpClient client, Optional<String> token) {
 
-        HttpResponse<String> ask(String method, URI uri, String body) throws IOException, InterruptedException {
+        HttpResponse<String> send(String method, URI uri, String body) throws IOException, InterruptedException {
             HttpRequest.Builder request = HttpRequest.newBuilder(uri)
-                    .timeout(PATIENCE)
+                    .timeout(TIMEOUT)
                     .method(method, HttpRequest.BodyPublishers.ofString(body))
                     .headers("Content-Type", "application/json", "If-Match", "*");
             token.ifPresent(text -> request.header("Authorization", "Bearer " + text));
@@ -66,11 +66,11 @@ final class SecuredServices implements AutoCloseable {
         }
     }
 
-    private final Path folder = Folders.temporary("login");
-    private final AuthorityFolder keys = new AuthorityFolder(folder.resolve("authority"));
-    private final Authority authority = Authority.create(keys, FLEET, InstantSource.system());
-    private final LoginProvider provider = new LoginProvider();
-    private final KafkaBroker broker = KafkaBroker.startIn(folder.resolve("kafka"));
+    private final Path directory = TestDirectories.temporary("login");
+    private final CaDirectory caDirectory = new CaDirectory(directory.resolve("authority"));
+    private final CertificateAuthority ca = CertificateAuthority.create(caDirectory, FLEET, InstantSource.system());
+    private final StubOidcProvider provider = new StubOidcProvider();
+    private final KafkaBroker broker = KafkaBroker.startIn(directory.resolve("kafka"));
     private final PostgresServer database = PostgresServer.running();
     private final List<Process> running = new ArrayList<>();
 
@@ -83,12 +83,12 @@ final class SecuredServices implements AutoCloseable {
         return start(
                 Identity.Kind.FAILOVER,
                 "pgbaton-failover",
-                Map.of("pgbaton.security.authority", folder.resolve("authority").toString()));
+                Map.of("pgbaton.security.authority", directory.resolve("authority").toString()));
     }
 
     /// Starts the notifier and returns its address once it is ready.
     URI notifier() throws IOException, GeneralSecurityException {
-        Path subscriptions = Files.writeString(folder.resolve("subscriptions.yaml"), "subscriptions: []\n");
+        Path subscriptions = Files.writeString(directory.resolve("subscriptions.yaml"), "subscriptions: []\n");
         return start(
                 Identity.Kind.NOTIFIER,
                 "pgbaton-notifier",
@@ -97,10 +97,10 @@ final class SecuredServices implements AutoCloseable {
                         "quarkus.datasource.jdbc.url", database.jdbcUrl()));
     }
 
-    private URI start(Identity.Kind kind, String program, Map<String, String> own)
+    private URI start(Identity.Kind kind, String program, Map<String, String> overrides)
             throws IOException, GeneralSecurityException {
         int port = FreePort.next();
-        Map<String, String> settings = new HashMap<>(own);
+        Map<String, String> settings = new HashMap<>(overrides);
         settings.putAll(provider.settings());
         settings.putAll(Map.of(
                 "pgbaton.bus",
@@ -116,9 +116,9 @@ final class SecuredServices implements AutoCloseable {
                 "quarkus.http.port",
                 Integer.toString(port)));
         Path file = Files.write(
-                folder.resolve(program + ".properties"),
+                directory.resolve(program + ".properties"),
                 settings.entrySet().stream().map(Object::toString).toList());
-        Path log = folder.resolve(program + ".log");
+        Path log = directory.resolve(program + ".log");
         Installation installation = Installation.find();
         ProcessBuilder builder = new ProcessBuilder(installation.program(program), "-f", file.toString())
                 .redirectErrorStream(true)
@@ -126,55 +126,55 @@ final class SecuredServices implements AutoCloseable {
         builder.environment().put("JAVA_HOME", installation.javaHome().toString());
         Process process = builder.start();
         running.add(process);
-        URI home = URI.create("https://localhost:" + port);
-        Caller stranger = stranger();
+        URI baseUri = URI.create("https://localhost:" + port);
+        Caller anonymous = anonymous();
         await(program)
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .ignoreExceptionsInstanceOf(IOException.class)
                 .until(() -> !process.isAlive()
-                        || stranger.ask("GET", home.resolve("/q/health/ready"), "")
+                        || anonymous.send("GET", baseUri.resolve("/q/health/ready"), "")
                                         .statusCode()
                                 == 200);
         assertThat(process.isAlive()).as(Files.readString(log)).isTrue();
-        return home;
+        return baseUri;
     }
 
     private Path credentialsOf(Identity.Kind kind, String name) {
-        return new NewCredentials(authority, LIFE)
-                .write(new Identity.Service(FLEET, kind, "one"), List.of("localhost"), folder.resolve(name))
+        return new CredentialsWriter(ca, VALIDITY)
+                .write(new Identity.Service(FLEET, kind, "one"), List.of("localhost"), directory.resolve(name))
                 .path();
     }
 
-    Caller stranger() throws GeneralSecurityException {
-        TrustedAuthorities fleets = new TrustedAuthorities(PemFile.certificates(keys.certificates()), List.of());
+    Caller anonymous() throws GeneralSecurityException {
+        TrustedAuthorities trusted = new TrustedAuthorities(PemFile.certificates(caDirectory.certificates()), List.of());
         SSLContext tls = SSLContext.getInstance("TLS");
-        tls.init(null, new TrustManager[] {fleets.forTls()}, null);
+        tls.init(null, new TrustManager[] {trusted.forTls()}, null);
         return new Caller(client(tls), Optional.empty());
     }
 
     /// Returns a caller that has `role` for `orders-*` or for all clusters.
-    Caller person(Proof proof, AccessRole role, boolean ofAll) throws IOException, GeneralSecurityException {
-        String name = role.word() + (ofAll ? "-of-all" : "-of-orders");
-        String clusters = ofAll ? "*" : "orders-*";
+    Caller user(Proof proof, AccessRole role, boolean allClusters) throws IOException, GeneralSecurityException {
+        String name = role.word() + (allClusters ? "-of-all" : "-of-orders");
+        String clusters = allClusters ? "*" : "orders-*";
         return switch (proof) {
             case TOKEN ->
-                bearer(new TokenIssuer(authority)
-                        .issue(name, new Grant(role, clusters), LIFE)
+                bearer(new TokenIssuer(ca)
+                        .issue(name, new Grant(role, clusters), VALIDITY)
                         .text());
-            case PROVIDER -> bearer(LoginProvider.token(provider.url(), name, LIFE));
+            case PROVIDER -> bearer(StubOidcProvider.token(provider.url(), name, VALIDITY));
             case CERTIFICATE -> {
-                var his = new NewCredentials(authority, LIFE)
+                var credentials = new CredentialsWriter(ca, VALIDITY)
                         .write(
                                 new Identity.Person(FLEET, name, role.word(), clusters),
                                 List.of(),
-                                folder.resolve(name));
-                yield new Caller(client(new LiveCredentials(his).context()), Optional.empty());
+                                directory.resolve(name));
+                yield new Caller(client(new LiveCredentials(credentials).context()), Optional.empty());
             }
         };
     }
 
     private Caller bearer(String token) throws GeneralSecurityException {
-        return new Caller(stranger().client(), Optional.of(token));
+        return new Caller(anonymous().client(), Optional.of(token));
     }
 
     private static HttpClient client(SSLContext tls) {
@@ -187,6 +187,6 @@ final class SecuredServices implements AutoCloseable {
         database.close();
         broker.close();
         provider.close();
-        Folders.delete(folder);
+        TestDirectories.delete(directory);
     }
 }

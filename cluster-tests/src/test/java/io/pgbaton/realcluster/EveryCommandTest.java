@@ -35,20 +35,20 @@ import org.junit.jupiter.params.provider.ValueSource;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class EveryCommandTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private static Sandbox sandbox;
 
     @BeforeAll
-    static void bringAClusterUp() throws IOException, InterruptedException {
+    static void startCluster() throws IOException, InterruptedException {
         sandbox = Sandbox.up("--clusters", "1", "--standbys", "2");
         for (int node = 1; node <= 3; node++) {
-            Files.writeString(sandbox.agentConf(node), services(node), StandardOpenOption.APPEND);
+            Files.writeString(sandbox.agentConf(node), serviceCommands(node), StandardOpenOption.APPEND);
         }
     }
 
     /// Like a service manager's, the stop command returns when the guard has exited.
-    private static String services(int node) throws IOException {
+    private static String serviceCommands(int node) throws IOException {
         Path guard = sandbox.agentState(node).resolve("guard.pid");
         String stop = "pid=$(sed -n s/^pid=//p " + guard + "); kill $pid; while kill -0 $pid; do sleep 0.1; done";
         return "agent_service_start_command = '" + String.join(" ", sandbox.command("start", "orders/n" + node)) + "'\n"
@@ -56,35 +56,35 @@ class EveryCommandTest {
     }
 
     @AfterAll
-    static void takeItDown() throws IOException, InterruptedException {
+    static void stopCluster() throws IOException, InterruptedException {
         if (sandbox != null) {
             sandbox.close();
         }
     }
 
-    private static Sandbox.Ended pgbaton(String command) throws IOException, InterruptedException {
-        List<String> words = new ArrayList<>(List.of(command.strip().split("\\s+")));
-        if (!words.getFirst().equals("fleet") && !words.contains("-f")) {
-            words.addAll(List.of("--cluster", "orders"));
+    private static Sandbox.Result pgbaton(String command) throws IOException, InterruptedException {
+        List<String> arguments = new ArrayList<>(List.of(command.strip().split("\\s+")));
+        if (!arguments.getFirst().equals("fleet") && !arguments.contains("-f")) {
+            arguments.addAll(List.of("--cluster", "orders"));
         }
-        return sandbox.pgbaton(words.toArray(String[]::new));
+        return sandbox.pgbaton(arguments.toArray(String[]::new));
     }
 
-    private static Sandbox.Ended succeeds(String command) throws IOException, InterruptedException {
-        Sandbox.Ended ended = pgbaton(command);
-        assertThat(ended.status())
-                .as(command + ": " + ended.errors() + ended.output())
+    private static Sandbox.Result succeeds(String command) throws IOException, InterruptedException {
+        Sandbox.Result result = pgbaton(command);
+        assertThat(result.status())
+                .as(command + ": " + result.errors() + result.output())
                 .isZero();
-        return ended;
+        return result;
     }
 
     private static JsonNode view() throws IOException, InterruptedException {
         return succeeds("service status --json").json().get(0);
     }
 
-    private static void awaitAllWell() {
-        await().atMost(PATIENCE).untilAsserted(() -> {
-            Sandbox.Ended shown = pgbaton("cluster show");
+    private static void awaitHealthy() {
+        await().atMost(TIMEOUT).untilAsserted(() -> {
+            Sandbox.Result shown = pgbaton("cluster show");
             assertThat(shown.status()).as(shown.output()).isZero();
             assertThat(shown.output().lines().filter(line -> line.contains("running")))
                     .hasSize(3);
@@ -174,11 +174,11 @@ class EveryCommandTest {
     void rejectsCrossOriginRequest(int service) throws IOException, InterruptedException {
         String switchover = "{\"by\":\"a page\",\"wish\":{\"type\":\"switchover\"}}";
 
-        HttpResponse<String> answer =
+        HttpResponse<String> response =
                 sandbox.post(service, "/api/v1/clusters/orders/requests", "http://page.example", switchover);
 
-        assertThat(answer.statusCode()).isEqualTo(403);
-        assertThat(answer.headers().firstValue("Content-Security-Policy")).isPresent();
+        assertThat(response.statusCode()).isEqualTo(403);
+        assertThat(response.headers().firstValue("Content-Security-Policy")).isPresent();
     }
 
     @ParameterizedTest
@@ -247,9 +247,9 @@ class EveryCommandTest {
         JsonNode before = view();
 
         for (String dryRun : List.of(" --dry-run", "")) {
-            Sandbox.Ended ended = pgbaton(command + dryRun + " --quiet");
-            assertThat(ended.errors()).contains(line).startsWith("pgbaton: ").hasLineCount(1);
-            assertThat(ended.status()).as(ended.errors()).isEqualTo(code);
+            Sandbox.Result result = pgbaton(command + dryRun + " --quiet");
+            assertThat(result.errors()).contains(line).startsWith("pgbaton: ").hasLineCount(1);
+            assertThat(result.status()).as(result.errors()).isEqualTo(code);
         }
 
         assertThat(view().get("version")).isEqualTo(before.get("version"));
@@ -267,18 +267,18 @@ class EveryCommandTest {
     @Order(6)
     void cascadesStandbyAndRefusesToUnregisterItsUpstream() throws IOException, InterruptedException {
         succeeds("standby follow --node-id 3 --upstream-node-id 2");
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() ->
                         assertThat(succeeds("node status --node-id 3").output()).contains("Upstream node: n2"));
 
-        Sandbox.Ended circle = pgbaton("standby follow --node-id 2 --upstream-node-id 3");
-        assertThat(circle.errors()).contains("n3 streams from n2, so this would create a replication cycle");
-        Sandbox.Ended feeding = pgbaton("standby unregister --node-id 2");
-        assertThat(feeding.errors()).contains("n3 streams from n2").hasLineCount(1);
-        assertThat(feeding.status()).isEqualTo(1);
+        Sandbox.Result cycle = pgbaton("standby follow --node-id 2 --upstream-node-id 3");
+        assertThat(cycle.errors()).contains("n3 streams from n2, so this would create a replication cycle");
+        Sandbox.Result upstream = pgbaton("standby unregister --node-id 2");
+        assertThat(upstream.errors()).contains("n3 streams from n2").hasLineCount(1);
+        assertThat(upstream.status()).isEqualTo(1);
 
         succeeds("standby follow --node-id 3");
-        awaitAllWell();
+        awaitHealthy();
     }
 
     @Test
@@ -297,7 +297,7 @@ class EveryCommandTest {
         assertThat(pgbaton("cluster show").status()).isEqualTo(25);
 
         succeeds("node service --action=start --node-id 3");
-        awaitAllWell();
+        awaitHealthy();
     }
 
     @Test
@@ -308,7 +308,7 @@ class EveryCommandTest {
 
         succeeds("standby register --node-id 3 --dry-run");
         succeeds("standby register --node-id 3");
-        awaitAllWell();
+        awaitHealthy();
     }
 
     @Test
@@ -320,29 +320,29 @@ class EveryCommandTest {
 
         assertThat(succeeds("daemon stop" + conf).output()).contains("the agent of node 3 on this host is stopped");
 
-        Sandbox.Ended again = pgbaton("daemon stop" + conf);
+        Sandbox.Result again = pgbaton("daemon stop" + conf);
         assertThat(again.errors())
                 .contains("the agent of node 3 on this host is not running")
                 .hasLineCount(1);
         assertThat(again.status()).isEqualTo(27);
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(
                                 pgbaton("node check --node-id 3 --agent").status())
                         .isEqualTo(2));
-        await().atMost(PATIENCE).untilAsserted(() -> {
-            Sandbox.Ended unheard = pgbaton("standby switchover --to n3 --dry-run");
-            assertThat(unheard.errors()).contains("no recent heartbeat from the agent of n3");
-            assertThat(unheard.status()).isEqualTo(18);
+        await().atMost(TIMEOUT).untilAsserted(() -> {
+            Sandbox.Result silent = pgbaton("standby switchover --to n3 --dry-run");
+            assertThat(silent.errors()).contains("no recent heartbeat from the agent of n3");
+            assertThat(silent.status()).isEqualTo(18);
         });
 
         succeeds("daemon start --wait 60" + conf);
-        awaitAllWell();
+        awaitHealthy();
     }
 
     @Test
     @Order(10)
     void refusesToStopAgentOfPrimary() throws IOException, InterruptedException {
-        Sandbox.Ended refused = pgbaton("daemon stop -f " + sandbox.agentConf(1));
+        Sandbox.Result refused = pgbaton("daemon stop -f " + sandbox.agentConf(1));
 
         assertThat(refused.errors()).contains("manages the primary", "--force").hasLineCount(1);
         assertThat(refused.status()).isEqualTo(1);
@@ -356,7 +356,7 @@ class EveryCommandTest {
         succeeds("standby switchover --cancel");
 
         assertThat(succeeds("standby switchover --to n2").output()).contains("n2 is primary of orders, term 2");
-        awaitAllWell();
+        awaitHealthy();
         assertThat(succeeds("cluster explain").output()).contains("switchover");
     }
 
@@ -379,10 +379,10 @@ class EveryCommandTest {
     @Test
     @Order(13)
     void promotesManuallyAndRejoinsLostPrimary() throws IOException, InterruptedException {
-        awaitAllWell();
+        awaitHealthy();
         succeeds("service pause --reason by-hand");
         sandbox.run("kill", "orders/n2", "--what", "host");
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(
                                 pgbaton("standby promote --node-id 3 --dry-run").status())
                         .isZero());
@@ -391,10 +391,10 @@ class EveryCommandTest {
         assertThat(succeeds("standby promote --node-id 3").output()).contains("node 3 is primary of orders");
 
         succeeds("service unpause");
-        Sandbox.Ended away = pgbaton("node rejoin --node-id 2 --dry-run");
-        assertThat(away.errors()).contains("no recent heartbeat from the agent of n2");
+        Sandbox.Result unavailable = pgbaton("node rejoin --node-id 2 --dry-run");
+        assertThat(unavailable.errors()).contains("no recent heartbeat from the agent of n2");
         succeeds("daemon start --wait 60 -f " + sandbox.agentConf(2));
-        awaitAllWell();
+        awaitHealthy();
         assertThat(succeeds("cluster event --event standby_promote").output()).contains("n3");
     }
 
@@ -402,17 +402,17 @@ class EveryCommandTest {
     @Test
     @Order(14)
     void promotesOnlyAfterLossIsAccepted() throws IOException, InterruptedException, SQLException {
-        awaitAllWell();
+        awaitHealthy();
         for (String standby : List.of("orders/n1", "orders/n2")) {
             sandbox.run("kill", standby, "--what", "host");
         }
-        Lsn written = writeMoreThanAStandbyMayLack(3);
-        await().atMost(PATIENCE).until(() -> told(3).compareTo(written) >= 0);
+        Lsn written = writeMoreThanMaximumLag(3);
+        await().atMost(TIMEOUT).until(() -> reportedLsn(3).compareTo(written) >= 0);
         sandbox.run("kill", "orders/n3", "--what", "host");
         for (String standby : List.of("orders/n1", "orders/n2")) {
             sandbox.run("start", standby);
         }
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(
                                 pgbaton("cluster event --event failover_halted").output())
                         .contains("orders"));
@@ -421,14 +421,14 @@ class EveryCommandTest {
         assertThat(succeeds("cluster accept-loss --dry-run").output()).contains("nothing was changed");
         succeeds("cluster accept-loss");
 
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() ->
                         assertThat(view().get("reign").get("primary").asInt()).isBetween(1, 2));
         sandbox.run("start", "orders/n3");
-        awaitAllWell();
+        awaitHealthy();
     }
 
-    private static Lsn told(int node) throws IOException, InterruptedException {
+    private static Lsn reportedLsn(int node) throws IOException, InterruptedException {
         for (JsonNode found : pgbaton("cluster show --json").json().get("nodes")) {
             if (found.get("node").asInt() == node) {
                 return Lsn.parse(found.at("/reported/position/lsn").asText("0/0"));
@@ -438,7 +438,7 @@ class EveryCommandTest {
     }
 
     /// 20 MB; the limit is 16 MiB.
-    private static Lsn writeMoreThanAStandbyMayLack(int primary) throws SQLException {
+    private static Lsn writeMoreThanMaximumLag(int primary) throws SQLException {
         System.setProperty("org.postgresql.pgpassfile", sandbox.passfile().toString());
         try (Connection connection = DriverManager.getConnection(sandbox.serverUrl(primary) + "?user=pgbaton");
                 Statement statement = connection.createStatement()) {

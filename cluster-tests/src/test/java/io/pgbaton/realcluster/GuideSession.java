@@ -2,12 +2,12 @@ package io.pgbaton.realcluster;
 
 import static org.awaitility.Awaitility.await;
 
-import io.pgbaton.fleet.folder.FleetFolder;
+import io.pgbaton.fleet.folder.FleetDirectory;
 import io.pgbaton.fleet.process.ExternalCommand;
-import io.pgbaton.fleet.process.Folders;
+import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.process.OsUser;
 import io.pgbaton.fleet.process.Signal;
-import io.pgbaton.fleet.run.TakeDown;
+import io.pgbaton.fleet.run.FleetShutdown;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
@@ -19,27 +19,27 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /// An interactive shell in a built checkout that belongs to the servers' OS user. It exits when a command fails.
-final class GuideSession {
+final class TutorialShell {
 
     private static final Path REPOSITORY = Path.of("..").toAbsolutePath().normalize();
-    private static final Duration TO_COPY = Duration.ofMinutes(2);
-    private static final Duration PATIENCE = Duration.ofMinutes(6);
+    private static final Duration COPY_TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(6);
     private static final String DONE = "-- commands finished --";
 
     private final Path checkout;
     private final Path output;
     private final Process shell;
-    private final Writer keyboard;
-    private int typed;
+    private final Writer input;
+    private int submitted;
 
-    private GuideSession(Path checkout, Process shell) {
+    private TutorialShell(Path checkout, Process shell) {
         this.checkout = checkout;
         this.output = outputIn(checkout);
         this.shell = shell;
-        this.keyboard = shell.outputWriter(StandardCharsets.UTF_8);
+        this.input = shell.outputWriter(StandardCharsets.UTF_8);
     }
 
-    static GuideSession start(int port) throws IOException {
+    static TutorialShell start(int port) throws IOException {
         // the servers' OS user may be unable to read the repository
         Path checkout = Files.createTempDirectory(Path.of("/var/tmp"), "pgbaton-guide-");
         Files.setPosixFilePermissions(checkout, PosixFilePermissions.fromString("rwxr-xr-x"));
@@ -52,21 +52,21 @@ final class GuideSession {
                 .redirectOutput(outputIn(checkout).toFile());
         shell.environment().put("PORT", Integer.toString(port));
         shell.environment().put("JAVA_HOME", System.getProperty("java.home"));
-        return new GuideSession(checkout, shell.start());
+        return new TutorialShell(checkout, shell.start());
     }
 
     /// Runs `lines`, waits until they finish or one fails, and returns all output since the start.
-    String type(String lines) throws IOException {
-        typed++;
-        keyboard.write(lines + "\necho '" + DONE + "'\n");
-        keyboard.flush();
-        await().atMost(PATIENCE).until(() -> done() || !shell.isAlive());
+    String execute(String lines) throws IOException {
+        submitted++;
+        input.write(lines + "\necho '" + DONE + "'\n");
+        input.flush();
+        await().atMost(TIMEOUT).until(() -> done() || !shell.isAlive());
         return Files.readString(output);
     }
 
     /// Whether all submitted commands have finished.
     boolean done() throws IOException {
-        return Files.readString(output).lines().filter(DONE::equals).count() == typed;
+        return Files.readString(output).lines().filter(DONE::equals).count() == submitted;
     }
 
     /// Returns the password of the role `pgbaton` on the session's servers.
@@ -79,7 +79,7 @@ final class GuideSession {
         try (Stream<Path> all = Files.list(Path.of("/proc"))) {
             return all.filter(entry ->
                             Character.isDigit(entry.getFileName().toString().charAt(0)))
-                    .filter(this::worksHere)
+                    .filter(this::runsInCheckout)
                     .map(entry -> Long.valueOf(entry.getFileName().toString()))
                     .filter(pid -> pid != shell.pid())
                     .toList();
@@ -89,19 +89,19 @@ final class GuideSession {
     /// Kills all processes and deletes all files, in any state.
     void close() throws IOException {
         shell.destroyForcibly();
-        FleetFolder broker = new FleetFolder(checkout.resolve("try").resolve("kafka"));
+        FleetDirectory broker = new FleetDirectory(checkout.resolve("try").resolve("kafka"));
         if (Files.exists(broker.state())) {
-            TakeDown.of(broker).atOnce();
+            FleetShutdown.of(broker).killAll();
         }
         await().atMost(Duration.ofSeconds(30)).until(() -> {
             Signal.KILL.sendTo(processes());
             return processes().isEmpty();
         });
-        Folders.delete(checkout);
+        TestDirectories.delete(checkout);
         Files.deleteIfExists(output);
     }
 
-    private boolean worksHere(Path process) {
+    private boolean runsInCheckout(Path process) {
         try {
             return Files.readSymbolicLink(process.resolve("cwd")).startsWith(checkout);
         } catch (IOException e) {
@@ -125,13 +125,13 @@ final class GuideSession {
         Files.createFile(Files.createDirectories(checkout.resolve("target")).resolve("built"));
     }
 
-    private static void copyAll(Path folder, String glob, Path to) throws IOException {
-        try (var entries = Files.newDirectoryStream(folder, glob)) {
+    private static void copyAll(Path directory, String glob, Path to) throws IOException {
+        try (var entries = Files.newDirectoryStream(directory, glob)) {
             entries.forEach(entry -> copy(entry, to));
         }
     }
 
     private static void copy(Path from, Path to) {
-        ExternalCommand.run(TO_COPY, List.of("cp", "-rp", from.toString(), to.toString()));
+        ExternalCommand.run(COPY_TIMEOUT, List.of("cp", "-rp", from.toString(), to.toString()));
     }
 }

@@ -8,7 +8,7 @@ import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.fleet.kafka.KafkaTopics;
 import io.pgbaton.fleet.postgres.PostgresServer;
 import io.pgbaton.fleet.process.Deadline;
-import io.pgbaton.fleet.process.Folders;
+import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.programs.Installation;
 import io.pgbaton.fleet.simulated.MonitorProcess;
 import io.pgbaton.fleet.simulated.SimulatedFleet;
@@ -24,15 +24,15 @@ class KilledMonitorsTest {
 
     private static final int CLUSTERS = 200;
     private static final int KILLS = 20;
-    private static final int LONGEST_LIFE_MILLIS = 12_000;
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final int MAX_UPTIME_MILLIS = 12_000;
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     @Test
     void storesEachSampleExactlyOnce(PostgresServer history) {
         Installation installation = Installation.find();
         long seed = System.nanoTime();
         Random random = new Random(seed);
-        try (KafkaBroker broker = KafkaBroker.startIn(Folders.temporary("killed-monitors"))) {
+        try (KafkaBroker broker = KafkaBroker.startIn(TestDirectories.temporary("killed-monitors"))) {
             KafkaTopics.createAll(broker, 12);
             try (MonitorProcess one = monitor(installation, broker, history);
                     MonitorProcess other = monitor(installation, broker, history)) {
@@ -41,7 +41,7 @@ class KilledMonitorsTest {
                 fleet.start();
                 for (int kill = 0; kill < KILLS; kill++) {
                     // sleep for a random time; there is no condition to wait for
-                    Deadline.in(Duration.ofMillis(random.nextInt(LONGEST_LIFE_MILLIS)))
+                    Deadline.in(Duration.ofMillis(random.nextInt(MAX_UPTIME_MILLIS)))
                             .await(() -> false);
                     MonitorProcess victim = List.of(one, other).get(random.nextInt(2));
                     victim.kill();
@@ -50,8 +50,8 @@ class KilledMonitorsTest {
                 fleet.close();
 
                 assertThat(fleet.failed()).isZero();
-                String all = Long.toString(fleet.standbyBeats());
-                await().atMost(PATIENCE)
+                String all = Long.toString(fleet.standbyHeartbeats());
+                await().atMost(TIMEOUT)
                         .untilAsserted(() -> assertThat(history.query("SELECT count(*) FROM repmgr.samples"))
                                 .as("rows, with the seed %d", seed)
                                 .isEqualTo(all));

@@ -3,7 +3,7 @@ package io.pgbaton.realcluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.pgbaton.fleet.process.Folders;
+import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.process.Signal;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,13 +28,13 @@ import org.junit.jupiter.api.TestMethodOrder;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class LeastPrivilegeTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final String PASSWORD = "least-privilege";
 
     private static Sandbox sandbox;
 
     @BeforeAll
-    static void bringAClusterUp() throws IOException, InterruptedException {
+    static void startCluster() throws IOException, InterruptedException {
         sandbox = Sandbox.up("--clusters", "1", "--standbys", "2");
         for (int node = 1; node <= 3; node++) {
             Path conf = sandbox.agentConf(node);
@@ -44,27 +44,27 @@ class LeastPrivilegeTest {
     }
 
     @AfterAll
-    static void takeItDown() throws IOException, InterruptedException {
+    static void stopCluster() throws IOException, InterruptedException {
         if (sandbox != null) {
             sandbox.close();
         }
     }
 
-    private static Sandbox.Ended pgbaton(String... words) throws IOException, InterruptedException {
-        List<String> all = new ArrayList<>(List.of(words));
+    private static Sandbox.Result pgbaton(String... arguments) throws IOException, InterruptedException {
+        List<String> all = new ArrayList<>(List.of(arguments));
         all.addAll(List.of("--cluster", "orders"));
         return sandbox.pgbaton(all.toArray(String[]::new));
     }
 
-    private static Sandbox.Ended succeeds(String... words) throws IOException, InterruptedException {
-        Sandbox.Ended ended = pgbaton(words);
-        assertThat(ended.status()).as(ended.errors() + ended.output()).isZero();
-        return ended;
+    private static Sandbox.Result succeeds(String... arguments) throws IOException, InterruptedException {
+        Sandbox.Result result = pgbaton(arguments);
+        assertThat(result.status()).as(result.errors() + result.output()).isZero();
+        return result;
     }
 
-    private static void awaitAllWell() {
-        await().atMost(PATIENCE).untilAsserted(() -> {
-            Sandbox.Ended shown = pgbaton("cluster", "show");
+    private static void awaitHealthy() {
+        await().atMost(TIMEOUT).untilAsserted(() -> {
+            Sandbox.Result shown = pgbaton("cluster", "show");
             assertThat(shown.status()).as(shown.output() + shown.errors()).isZero();
             assertThat(shown.output().lines().filter(line -> line.contains("running")))
                     .hasSize(3);
@@ -84,7 +84,7 @@ class LeastPrivilegeTest {
     }
 
     private static int primary() throws IOException, InterruptedException {
-        return sandbox.get(sandbox.page("/api/v1/clusters/orders"))
+        return sandbox.get(sandbox.monitorUrl("/api/v1/clusters/orders"))
                 .get("primary")
                 .asInt();
     }
@@ -136,7 +136,7 @@ class LeastPrivilegeTest {
         createRoles();
         execute(1, "pgbaton", "ALTER ROLE baton PASSWORD '" + PASSWORD + "'");
 
-        Sandbox.Ended standby = pgbaton(
+        Sandbox.Result standby = pgbaton(
                 "primary",
                 "register",
                 "--create-roles",
@@ -156,7 +156,7 @@ class LeastPrivilegeTest {
         for (int node = 1; node <= 3; node++) {
             Signal.HUP.sendTo(List.of(guard(node)));
         }
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(
                         () -> assertThat(succeeds("cluster", "show").output().split("user=baton", -1))
                                 .hasSize(4));
@@ -167,14 +167,14 @@ class LeastPrivilegeTest {
             row.next();
             assertThat(row.getBoolean(1)).isFalse();
         }
-        awaitAllWell();
+        awaitHealthy();
     }
 
     @Test
     @Order(3)
     void promotesFollowsReloadsAndCheckpoints() throws IOException, InterruptedException {
         succeeds("standby", "switchover", "--to", "n2");
-        awaitAllWell();
+        awaitHealthy();
         succeeds("node", "service", "--action=checkpoint", "--node-id", "2");
         succeeds("node", "service", "--action=reload", "--node-id", "3");
     }
@@ -198,11 +198,11 @@ class LeastPrivilegeTest {
             Signal.KILL.sendTo(host);
             Signal.KILL.sendTo(senders);
         }
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(primary()).isNotEqualTo(2));
+        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(primary()).isNotEqualTo(2));
 
         start(2);
 
-        awaitAllWell();
+        awaitHealthy();
         assertThat(succeeds("cluster", "event", "--event", "node_rejoin", "--node-id", "2")
                         .output())
                 .contains("rewound: ");
@@ -213,15 +213,15 @@ class LeastPrivilegeTest {
     void clonesStandby() throws IOException, InterruptedException {
         int standby = primary() == 3 ? 1 : 3;
         killHost(standby);
-        Folders.delete(sandbox.dataDirectory(standby));
+        TestDirectories.delete(sandbox.dataDirectory(standby));
         start(standby);
 
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(
                                 pgbaton("standby", "clone", "--node-id", Integer.toString(standby), "--dry-run")
                                         .status())
                         .isZero());
         succeeds("standby", "clone", "--node-id", Integer.toString(standby));
-        awaitAllWell();
+        awaitHealthy();
     }
 }

@@ -20,37 +20,37 @@ import java.util.concurrent.TimeUnit;
 final class Sandbox {
 
     private static final Path REPOSITORY = Path.of("..").toAbsolutePath().normalize();
-    private static final Duration PATIENCE = Duration.ofMinutes(8);
+    private static final Duration TIMEOUT = Duration.ofMinutes(8);
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    private final Path folder;
+    private final Path directory;
     private final int basePort;
     private final HttpClient http = HttpClient.newHttpClient();
 
-    private Sandbox(Path folder, int basePort) {
-        this.folder = folder;
+    private Sandbox(Path directory, int basePort) {
+        this.directory = directory;
         this.basePort = basePort;
     }
 
     /// The exit status and output of a command.
-    record Ended(int status, String output, String errors) {
+    record Result(int status, String output, String errors) {
 
         JsonNode json() throws IOException {
             return JSON.readTree(output);
         }
     }
 
-    static Sandbox up(String... more) throws IOException, InterruptedException {
+    static Sandbox up(String... options) throws IOException, InterruptedException {
         // outside the repository, because the servers' unprivileged OS user must be able to read it
-        Path folder = Files.createTempDirectory(Path.of("/var/tmp"), "pgbaton-e2e-");
-        Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
-        int basePort = FreePort.nextThousand();
-        var sandbox = new Sandbox(folder.resolve("fleet"), basePort);
+        Path directory = Files.createTempDirectory(Path.of("/var/tmp"), "pgbaton-e2e-");
+        Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
+        int basePort = FreePort.nextFleetRange();
+        var sandbox = new Sandbox(directory.resolve("fleet"), basePort);
         // a slow machine takes seconds to restart a killed agent, which must return within its lease
-        List<String> words =
+        List<String> arguments =
                 new ArrayList<>(List.of("up", "--base-port", Integer.toString(basePort), "--agent", "lease=10s"));
-        words.addAll(List.of(more));
-        Ended up = sandbox.run(words.toArray(String[]::new));
+        arguments.addAll(List.of(options));
+        Result up = sandbox.run(arguments.toArray(String[]::new));
         if (up.status() != 0) {
             sandbox.close();
             throw new IllegalStateException("failed to start the sandbox: " + up.errors() + up.output());
@@ -58,21 +58,21 @@ final class Sandbox {
         return sandbox;
     }
 
-    Ended run(String... words) throws IOException, InterruptedException {
-        return run(command(words));
+    Result run(String... arguments) throws IOException, InterruptedException {
+        return run(command(arguments));
     }
 
     /// Runs the program behind `./bench` against this fleet.
-    Ended bench(String... words) throws IOException, InterruptedException {
-        return run(java("io.pgbaton.fleet.bench.Main", words));
+    Result bench(String... arguments) throws IOException, InterruptedException {
+        return run(java("io.pgbaton.fleet.bench.Main", arguments));
     }
 
     /// Returns a sandbox command line for use in a shell.
-    List<String> command(String... words) throws IOException {
-        return java("io.pgbaton.fleet.sandbox.Main", words);
+    List<String> command(String... arguments) throws IOException {
+        return java("io.pgbaton.fleet.sandbox.Main", arguments);
     }
 
-    private List<String> java(String program, String... words) throws IOException {
+    private List<String> java(String program, String... arguments) throws IOException {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx192m",
@@ -80,42 +80,42 @@ final class Sandbox {
                 "-cp",
                 classPath(),
                 program));
-        command.addAll(List.of(words));
-        command.addAll(List.of("--dir", folder.toString()));
+        command.addAll(List.of(arguments));
+        command.addAll(List.of("--dir", directory.toString()));
         return command;
     }
 
     /// Runs the CLI as an operator of this fleet.
-    Ended pgbaton(String... words) throws IOException, InterruptedException {
+    Result pgbaton(String... arguments) throws IOException, InterruptedException {
         List<String> command =
-                new ArrayList<>(List.of(folder.resolve("bin").resolve("pgbaton").toString()));
-        command.addAll(List.of(words));
+                new ArrayList<>(List.of(directory.resolve("bin").resolve("pgbaton").toString()));
+        command.addAll(List.of(arguments));
         return run(command);
     }
 
-    private static Ended run(List<String> command) throws IOException, InterruptedException {
+    private static Result run(List<String> command) throws IOException, InterruptedException {
         Path output = Files.createTempFile("sandbox", ".out");
         Path errors = Files.createTempFile("sandbox", ".err");
         Process process = new ProcessBuilder(command)
                 .redirectOutput(output.toFile())
                 .redirectError(errors.toFile())
                 .start();
-        if (!process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
+        if (!process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
             process.destroyForcibly();
             throw new IllegalStateException(String.join(" ", command) + " timed out: " + Files.readString(errors));
         }
-        return new Ended(process.exitValue(), Files.readString(output), Files.readString(errors));
+        return new Result(process.exitValue(), Files.readString(output), Files.readString(errors));
     }
 
     /// Returns the administrator's token for the services.
     private String token() throws IOException {
-        return Files.readString(folder.resolve("security").resolve("admin.token"))
+        return Files.readString(directory.resolve("security").resolve("admin.token"))
                 .strip();
     }
 
     /// Returns the URL that logs a browser in and redirects it to `path`.
-    String loginTo(String path) throws IOException {
-        return page("/login?to=" + path + "#token=" + token());
+    String loginUrl(String path) throws IOException {
+        return monitorUrl("/login?to=" + path + "#token=" + token());
     }
 
     private HttpRequest.Builder request(String url) throws IOException {
@@ -124,7 +124,7 @@ final class Sandbox {
                 .timeout(Duration.ofSeconds(10));
     }
 
-    String page(String path) {
+    String monitorUrl(String path) {
         return "http://127.0.0.1:" + (basePort + 42) + path;
     }
 
@@ -148,11 +148,11 @@ final class Sandbox {
     }
 
     JsonNode get(String url) throws IOException, InterruptedException {
-        HttpResponse<String> answer = http.send(request(url).build(), HttpResponse.BodyHandlers.ofString());
-        if (answer.statusCode() != 200) {
-            throw new IllegalStateException(url + " returned " + answer.statusCode() + ": " + answer.body());
+        HttpResponse<String> response = http.send(request(url).build(), HttpResponse.BodyHandlers.ofString());
+        if (response.statusCode() != 200) {
+            throw new IllegalStateException(url + " returned " + response.statusCode() + ": " + response.body());
         }
-        return JSON.readTree(answer.body());
+        return JSON.readTree(response.body());
     }
 
     /// Returns the JDBC URL of the history database, for its owner.
@@ -162,11 +162,11 @@ final class Sandbox {
 
     /// Returns the agent.conf of a node in the cluster `orders`.
     Path agentConf(int node) {
-        return folder.resolve("orders").resolve("n" + node).resolve("agent.conf");
+        return directory.resolve("orders").resolve("n" + node).resolve("agent.conf");
     }
 
     Path dataDirectory(int node) {
-        return folder.resolve("orders").resolve("n" + node).resolve("data");
+        return directory.resolve("orders").resolve("n" + node).resolve("data");
     }
 
     int serverPort(int node) {
@@ -180,17 +180,17 @@ final class Sandbox {
 
     /// Returns the state directory of the node's guard and agent.
     Path agentState(int node) {
-        return folder.resolve("orders").resolve("n" + node).resolve("state");
+        return directory.resolve("orders").resolve("n" + node).resolve("state");
     }
 
     Path passfile() {
-        return folder.resolve("passfile");
+        return directory.resolve("passfile");
     }
 
     /// Stops all processes and deletes all files.
     void close() throws IOException, InterruptedException {
         run("down", "--purge");
-        Path parent = folder.getParent();
+        Path parent = directory.getParent();
         if (parent != null) {
             Files.deleteIfExists(parent);
         }

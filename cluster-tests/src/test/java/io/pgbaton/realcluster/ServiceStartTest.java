@@ -18,62 +18,62 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// database.
 class ServiceStartTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     @ParameterizedTest
     @ValueSource(strings = {"failover", "monitor", "notifier"})
     void refusesToListenPubliclyWithoutTlsAndLogin(String service) throws IOException {
-        ExternalCommand.Ended ended = run(service, "subscriptions: []\n", "quarkus.http.host=0.0.0.0");
+        ExternalCommand.Result result = run(service, "subscriptions: []\n", "quarkus.http.host=0.0.0.0");
 
-        assertThat(ended.output())
+        assertThat(result.output())
                 .contains("This service listens on 0.0.0.0 without TLS and authentication", "pgbaton.security.insecure=true")
                 .doesNotContain("Listening on");
-        assertThat(ended.status()).isNotZero();
+        assertThat(result.status()).isNotZero();
     }
 
     @Test
     void escapesControlCharactersOnConsole() throws IOException {
-        assertShown(complain().output());
+        assertEscaped(logUnknownKey().output());
     }
 
     /// The console is disabled, because its filter would also change the line for the file.
     @Test
     void escapesControlCharactersInLogFile() throws IOException {
-        Path log = folder.resolve("notifier.log");
+        Path log = directory.resolve("notifier.log");
 
-        ExternalCommand.Ended ended = complain(
+        ExternalCommand.Result result = logUnknownKey(
                 "quarkus.log.console.enabled=false", "quarkus.log.file.enabled=true", "quarkus.log.file.path=" + log);
 
-        assertThat(log).as(ended.output()).exists();
-        assertShown(Files.readString(log));
+        assertThat(log).as(result.output()).exists();
+        assertEscaped(Files.readString(log));
     }
 
     /// Makes the notifier log an unknown key. All services use the same log filter.
-    private ExternalCommand.Ended complain(String... settings) throws IOException {
+    private ExternalCommand.Result logUnknownKey(String... settings) throws IOException {
         return run("notifier", "subscriptions: []\n\"odd\\0\\e[2J\": 1\n", settings);
     }
 
-    private static void assertShown(String log) {
+    private static void assertEscaped(String log) {
         assertThat(log).contains("odd\\x00").contains("\\x1b[2J").doesNotContain("\u001b[2J");
     }
 
-    private ExternalCommand.Ended run(String service, String subscriptions, String... settings) throws IOException {
-        Path yaml = Files.writeString(folder.resolve("subscriptions.yaml"), subscriptions);
-        String own = service.equals("notifier") ? "pgbaton.notifier.subscriptions=" + yaml : "";
+    private ExternalCommand.Result run(String service, String subscriptions, String... settings) throws IOException {
+        Path yaml = Files.writeString(directory.resolve("subscriptions.yaml"), subscriptions);
+        String extra = service.equals("notifier") ? "pgbaton.notifier.subscriptions=" + yaml : "";
         Path file = Files.writeString(
-                folder.resolve(service + ".properties"), """
+                directory.resolve(service + ".properties"), """
                 pgbaton.bus=127.0.0.1:1
                 quarkus.http.port=0
                 quarkus.datasource.jdbc.url=jdbc:postgresql://127.0.0.1:1/none
                 %s
                 %s
-                """.formatted(own, String.join("\n", settings)));
+                """.formatted(extra, String.join("\n", settings)));
         Installation installation = Installation.find();
         return ExternalCommand.tryToRun(
-                PATIENCE,
+                TIMEOUT,
                 List.of(
                         "env",
                         "JAVA_HOME=" + installation.javaHome(),

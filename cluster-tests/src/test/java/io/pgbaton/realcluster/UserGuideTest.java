@@ -27,25 +27,25 @@ import org.junit.jupiter.api.TestMethodOrder;
 
 /// Runs the commands of docs/getting-started/tutorial.md exactly as they are written.
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-class UserGuideTest {
+class TutorialTest {
 
-    private static final int MOST_LINES = 60;
+    private static final int MAX_LINES = 60;
     private static final Pattern BLOCK = Pattern.compile("(?ms)^```bash\\n(.*?)^```$");
 
     private static List<String> blocks;
     private static int port;
-    private static GuideSession session;
+    private static TutorialShell session;
     private static String printed;
 
     @BeforeAll
-    static void typeTheSession() throws IOException {
+    static void runTutorial() throws IOException {
         blocks = BLOCK.matcher(Files.readString(Path.of("..", "docs", "getting-started", "tutorial.md")))
                 .results()
                 .map(block -> block.group(1))
                 .toList();
-        port = FreePort.nextThousand();
-        session = GuideSession.start(port);
-        printed = session.type(setup());
+        port = FreePort.nextFleetRange();
+        session = TutorialShell.start(port);
+        printed = session.execute(setup());
     }
 
     /// Returns the commands of all blocks except the last, which cleans up.
@@ -54,7 +54,7 @@ class UserGuideTest {
     }
 
     @AfterAll
-    static void clear() throws IOException {
+    static void tearDown() throws IOException {
         if (session != null) {
             session.close();
         }
@@ -64,7 +64,7 @@ class UserGuideTest {
     @Order(1)
     void tutorialIsShort() {
         assertThat(blocks).as("the setup and the cleanup").hasSizeGreaterThan(1);
-        assertThat(setup().lines().count()).isLessThanOrEqualTo(MOST_LINES);
+        assertThat(setup().lines().count()).isLessThanOrEqualTo(MAX_LINES);
     }
 
     @Test
@@ -87,10 +87,10 @@ class UserGuideTest {
     @Order(4)
     void createsWitness() throws IOException {
         JsonNode cluster;
-        try (InputStream answer = URI.create("http://127.0.0.1:" + (port + 2) + "/api/v1/clusters/orders")
+        try (InputStream response = URI.create("http://127.0.0.1:" + (port + 2) + "/api/v1/clusters/orders")
                 .toURL()
                 .openStream()) {
-            cluster = new ObjectMapper().readTree(answer);
+            cluster = new ObjectMapper().readTree(response);
         }
 
         assertThat(cluster.get("primary").asInt()).isEqualTo(2);
@@ -102,7 +102,7 @@ class UserGuideTest {
     @Test
     @Order(5)
     void cleanupLeavesNoProcessOrPort() throws IOException {
-        String all = session.type(blocks.getLast());
+        String all = session.execute(blocks.getLast());
 
         assertThat(session.done()).as(all).isTrue();
         assertThat(session.processes()).isEmpty();

@@ -30,31 +30,31 @@ import org.junit.jupiter.api.TestMethodOrder;
 /// Runs `./sandbox demo` on one fleet and checks the result in the CLI, the history database, the mail, the webhook
 /// and a web UI that stays open throughout. Only `./bench` checks durations.
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-class WholeStoryTest {
+class EndToEndTest {
 
-    private static final double PATIENCE_MILLIS = 60_000;
+    private static final double TIMEOUT_MILLIS = 60_000;
 
     private static Sandbox sandbox;
     private static Playwright playwright;
     private static Browser browser;
     private static Page page;
-    private static JsonNode story;
+    private static JsonNode demo;
 
     @BeforeAll
-    static void bringAFleetUpAndTellTheStory() throws IOException, InterruptedException {
+    static void startFleetAndRunDemo() throws IOException, InterruptedException {
         sandbox = Sandbox.up();
         playwright = Playwright.create(
                 new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
         browser = playwright.chromium().launch(chromium());
         page = browser.newPage(new Browser.NewPageOptions().setViewportSize(1440, 900));
-        page.navigate(sandbox.loginTo("/clusters/orders"));
+        page.navigate(sandbox.loginUrl("/clusters/orders"));
         eventually(page.locator("[data-testid=live]")).hasAttribute("data-state", "live", soon());
         eventually(page.locator("[data-testid=node-orders-1]")).hasAttribute("data-role", "primary");
-        story = sandbox.run("demo", "--json").json();
+        demo = sandbox.run("demo", "--json").json();
     }
 
     @AfterAll
-    static void takeItDown() throws IOException, InterruptedException {
+    static void stopFleet() throws IOException, InterruptedException {
         if (playwright != null) {
             playwright.close();
         }
@@ -66,25 +66,25 @@ class WholeStoryTest {
     @Test
     @Order(1)
     void allDemoChecksPass() {
-        List<String> failed = StreamSupport.stream(story.get("checks").spliterator(), false)
+        List<String> failed = StreamSupport.stream(demo.get("checks").spliterator(), false)
                 .filter(check -> !check.get("holds").asBoolean())
                 // ./bench checks the time limits on an idle machine
                 .filter(check -> !check.get("bound").asText().endsWith(" ms"))
                 .map(JsonNode::toString)
                 .toList();
         assertThat(failed).isEmpty();
-        assertThat(story.get("rows").get("acknowledged").asLong()).isPositive();
-        assertThat(story.get("acts")).hasSize(3);
+        assertThat(demo.get("rows").get("acknowledged").asLong()).isPositive();
+        assertThat(demo.get("acts")).hasSize(3);
     }
 
     @Test
     @Order(2)
     void webUiUpdatesWithoutReload() throws IOException, InterruptedException {
-        String primary = sandbox.get(sandbox.page("/api/v1/clusters/orders"))
+        String primary = sandbox.get(sandbox.monitorUrl("/api/v1/clusters/orders"))
                 .get("primary")
                 .asText();
         // the monitor proxies this request to the failover service
-        assertThat(sandbox.get(sandbox.page("/api/v1/clusters/orders/view"))
+        assertThat(sandbox.get(sandbox.monitorUrl("/api/v1/clusters/orders/view"))
                         .at("/reign/primary")
                         .asText())
                 .isEqualTo(primary);
@@ -105,7 +105,7 @@ class WholeStoryTest {
     @Order(3)
     void fleetPageFitsPhoneScreen() throws IOException {
         try (Page phone = browser.newPage(new Browser.NewPageOptions().setViewportSize(390, 844))) {
-            phone.navigate(sandbox.loginTo("/"));
+            phone.navigate(sandbox.loginUrl("/"));
             eventually(phone.locator("[data-testid=cluster-orders]")).isVisible();
             eventually(phone.locator("[data-testid=cluster-billing]")).isVisible();
             Object width = phone.evaluate("document.documentElement.scrollWidth");
@@ -149,12 +149,12 @@ class WholeStoryTest {
     @Test
     @Order(6)
     void switchoverMovesPrimary() throws IOException, InterruptedException {
-        int primary = sandbox.get(sandbox.page("/api/v1/clusters/orders"))
+        int primary = sandbox.get(sandbox.monitorUrl("/api/v1/clusters/orders"))
                 .get("primary")
                 .asInt();
         int next = primary % 3 + 1;
 
-        Sandbox.Ended switchover = sandbox.run("switchover", "orders", "--to", "n" + next);
+        Sandbox.Result switchover = sandbox.run("switchover", "orders", "--to", "n" + next);
 
         assertThat(switchover.status())
                 .as(switchover.errors() + switchover.output())
@@ -165,7 +165,7 @@ class WholeStoryTest {
     @Test
     @Order(7)
     void webUiPreviewsSwitchoverWithoutRunningIt() throws IOException, InterruptedException {
-        String primary = sandbox.get(sandbox.page("/api/v1/clusters/orders"))
+        String primary = sandbox.get(sandbox.monitorUrl("/api/v1/clusters/orders"))
                 .get("primary")
                 .asText();
 
@@ -181,11 +181,11 @@ class WholeStoryTest {
     @Test
     @Order(7)
     void killedAgentRestartsWithinLeaseWithoutFailover() throws IOException, InterruptedException {
-        long before = startsOfBillingsPrimary();
+        long before = billingPrimaryAgentStarts();
 
         sandbox.run("kill", "billing/n1", "--what", "agent");
 
-        await().atMost(Duration.ofSeconds(60)).until(() -> startsOfBillingsPrimary() > before);
+        await().atMost(Duration.ofSeconds(60)).until(() -> billingPrimaryAgentStarts() > before);
         assertThat(eventsOf("billing", "node_fenced")).isEmpty();
         assertThat(eventsOf("billing", "failover_promote")).isEmpty();
         assertThat(primaryOf("billing")).isEqualTo(1);
@@ -194,10 +194,10 @@ class WholeStoryTest {
     @Test
     @Order(8)
     void whatIfPredictsWithoutChanges() throws IOException, InterruptedException {
-        Sandbox.Ended answer = sandbox.pgbaton("cluster", "what-if", "--cluster", "billing", "--json");
+        Sandbox.Result result = sandbox.pgbaton("cluster", "what-if", "--cluster", "billing", "--json");
 
-        assertThat(answer.status()).as(answer.errors() + answer.output()).isZero();
-        JsonNode outcome = answer.json().get("outcome");
+        assertThat(result.status()).as(result.errors() + result.output()).isZero();
+        JsonNode outcome = result.json().get("outcome");
         assertThat(outcome.get("failsOver").asBoolean()).isTrue();
         assertThat(outcome.get("primary").asInt()).isEqualTo(2);
         assertThat(primaryOf("billing")).isEqualTo(1);
@@ -207,7 +207,7 @@ class WholeStoryTest {
     @Test
     @Order(9)
     void switchoversCauseNoErrorsBehindPgBouncer() throws IOException, InterruptedException {
-        Sandbox.Ended measured = sandbox.bench("switchover", "--rounds", "3", "--json");
+        Sandbox.Result measured = sandbox.bench("switchover", "--rounds", "3", "--json");
 
         assertThat(measured.status()).as(measured.errors()).isZero();
         assertThat(measured.json()).hasSize(2);
@@ -218,20 +218,20 @@ class WholeStoryTest {
         measured.json().forEach(row -> assertThat(row.get("lost").asLong()).isZero());
     }
 
-    private static long startsOfBillingsPrimary() throws IOException, InterruptedException {
+    private static long billingPrimaryAgentStarts() throws IOException, InterruptedException {
         return StreamSupport.stream(eventsOf("billing", "agent_start").spliterator(), false)
                 .filter(event -> event.get("subject").get("node").asInt() == 1)
                 .count();
     }
 
     private static int primaryOf(String cluster) throws IOException, InterruptedException {
-        return sandbox.get(sandbox.page("/api/v1/clusters/" + cluster))
+        return sandbox.get(sandbox.monitorUrl("/api/v1/clusters/" + cluster))
                 .get("primary")
                 .asInt();
     }
 
     private static JsonNode eventsOf(String cluster, String kind) throws IOException, InterruptedException {
-        return sandbox.get(sandbox.page("/api/v1/events?cluster=" + cluster + "&event=" + kind));
+        return sandbox.get(sandbox.monitorUrl("/api/v1/events?cluster=" + cluster + "&event=" + kind));
     }
 
     private static BrowserType.LaunchOptions chromium() {
@@ -252,6 +252,6 @@ class WholeStoryTest {
     }
 
     private static LocatorAssertions.HasAttributeOptions soon() {
-        return new LocatorAssertions.HasAttributeOptions().setTimeout(PATIENCE_MILLIS);
+        return new LocatorAssertions.HasAttributeOptions().setTimeout(TIMEOUT_MILLIS);
     }
 }

@@ -5,9 +5,9 @@ import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.report.NodeProfile;
-import io.pgbaton.simulation.bus.BusLink;
-import io.pgbaton.simulation.bus.Hearing;
-import io.pgbaton.simulation.bus.SimulatedBus;
+import io.pgbaton.simulation.bus.KafkaLink;
+import io.pgbaton.simulation.bus.SignatureFilter;
+import io.pgbaton.simulation.bus.SimulatedKafka;
 import io.pgbaton.simulation.bus.SimulatedTopic;
 import io.pgbaton.simulation.checks.Invariants;
 import io.pgbaton.simulation.faults.Mutation;
@@ -18,11 +18,11 @@ import io.pgbaton.simulation.node.NodeDisk;
 import io.pgbaton.simulation.node.SimulatedAgent;
 import io.pgbaton.simulation.node.SimulatedWitness;
 import io.pgbaton.simulation.server.DataFiles;
-import io.pgbaton.simulation.server.Receiver;
+import io.pgbaton.simulation.server.SimulatedWalReceiver;
 import io.pgbaton.simulation.server.SimulatedPostgres;
 import io.pgbaton.simulation.server.Wal;
 import io.pgbaton.simulation.service.SimulatedService;
-import io.pgbaton.simulation.time.Chance;
+import io.pgbaton.simulation.time.SeededRandom;
 import io.pgbaton.simulation.time.HostClock;
 import io.pgbaton.simulation.time.Program;
 import io.pgbaton.simulation.time.Scheduler;
@@ -33,41 +33,41 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Creates and connects the hosts, Kafka, services and network of a simulated fleet.
-final class Assembly implements AgentEnvironment.Peers, Receiver.Upstreams {
+final class SimulationWorld implements AgentEnvironment.Peers, SimulatedWalReceiver.Upstreams {
 
     static final ClusterId CLUSTER = new ClusterId("orders");
 
     private static final Instant EPOCH = Instant.parse("2026-11-23T04:00:00Z");
     /// Keeps the difference between any two clocks below the drift that the rules allow.
-    private static final long FASTEST = 4_900;
+    private static final long MAX_DRIFT_PPM = 4_900;
 
     final Scheduler scheduler = new Scheduler();
-    final Chance chance;
+    final SeededRandom chance;
     final Network network;
-    final SimulatedBus bus;
+    final SimulatedKafka bus;
     final Mutations mutations;
     final Invariants invariants;
     final Map<NodeId, SimulatedHost> hosts = new LinkedHashMap<>();
     private final SimulationSettings settings;
     private DecisionLog logged = DecisionLog.unread(CLUSTER, new NodeId(Integer.MAX_VALUE));
-    private final Hearing hearing;
+    private final SignatureFilter filter;
     private int loggedTo;
     private int generation;
     final Map<NodeId, SimulatedWitness> witnesses = new LinkedHashMap<>();
-    private final Wal beginning = Wal.initial(1_000_000);
+    private final Wal initialWal = Wal.initial(1_000_000);
 
-    Assembly(SimulationSettings settings) {
+    SimulationWorld(SimulationSettings settings) {
         this.settings = settings;
-        this.chance = new Chance(settings.seed());
+        this.chance = new SeededRandom(settings.seed());
         this.network = new Network(scheduler, chance);
         this.mutations = new Mutations(settings.mutations());
-        this.bus = new SimulatedBus(
+        this.bus = new SimulatedKafka(
                 scheduler,
                 CLUSTER,
-                new SimulatedBus.Ways(!mutations.has(Mutation.NO_FIRST_WINS), mutations.has(Mutation.ANY_SIGNER)));
-        this.hearing = bus.hearing(bus.decisions());
+                new SimulatedKafka.Options(!mutations.has(Mutation.NO_FIRST_WINS), mutations.has(Mutation.ANY_SIGNER)));
+        this.filter = bus.signatureFilter(bus.decisions());
         this.invariants = new Invariants(
-                scheduler, () -> logged().view(), settings.leaseRules().killBefore() * 1_000_000, settings.tells());
+                scheduler, () -> logged().view(), settings.leaseRules().killBefore() * 1_000_000, settings.tracing());
     }
 
     Instant wallClock() {
@@ -75,16 +75,16 @@ final class Assembly implements AgentEnvironment.Peers, Receiver.Upstreams {
     }
 
     private HostClock clock() {
-        return new HostClock(scheduler, chance.millis(1_000, 9_000), chance.between(-FASTEST, FASTEST));
+        return new HostClock(scheduler, chance.millis(1_000, 9_000), chance.between(-MAX_DRIFT_PPM, MAX_DRIFT_PPM));
     }
 
     SimulatedHost host(NodeId node) {
-        String place = place(node);
+        String address = address(node);
         HostClock clock = clock();
         NodeDisk disk = new NodeDisk(profile(node, NodeProfile.Kind.SERVER));
         SimulatedPostgres server = new SimulatedPostgres(
                 node,
-                new DataFiles(beginning),
+                new DataFiles(initialWal),
                 new Program(scheduler, clock, chance),
                 chance,
                 new SimulatedPostgres.Wiring(invariants, this));
@@ -92,15 +92,15 @@ final class Assembly implements AgentEnvironment.Peers, Receiver.Upstreams {
         SimulatedAgent agent = new SimulatedAgent(new AgentEnvironment(
                 new AgentEnvironment.Self(CLUSTER, node, settings.leaseRules()),
                 new AgentEnvironment.Host(
-                        server, disk, new BusLink(scheduler, network, bus, place, agentProgram), place),
+                        server, disk, new KafkaLink(scheduler, network, bus, address, agentProgram), address),
                 new AgentEnvironment.World(network, chance, mutations, this, invariants)));
         SimulatedGuard guard = new SimulatedGuard(
                 new Program(scheduler, clock, chance),
                 disk,
                 server,
-                new SimulatedGuard.AgentRun(agentProgram, agent::start),
+                new SimulatedGuard.AgentProcess(agentProgram, agent::start),
                 mutations);
-        SimulatedHost host = new SimulatedHost(node, place, new SimulatedHost.Parts(server, agent, guard, disk));
+        SimulatedHost host = new SimulatedHost(node, address, new SimulatedHost.Components(server, agent, guard, disk));
         hosts.put(node, host);
         invariants.watch(host);
         return host;
@@ -109,7 +109,7 @@ final class Assembly implements AgentEnvironment.Peers, Receiver.Upstreams {
     SimulatedWitness witness(NodeId node) {
         SimulatedWitness witness = new SimulatedWitness(
                 new AgentEnvironment.Self(CLUSTER, node, settings.leaseRules()),
-                new BusLink(scheduler, network, bus, place(node), new Program(scheduler, clock(), chance)),
+                new KafkaLink(scheduler, network, bus, address(node), new Program(scheduler, clock(), chance)),
                 new NodeDisk(profile(node, NodeProfile.Kind.WITNESS)),
                 mutations);
         witnesses.put(node, witness);
@@ -130,7 +130,7 @@ final class Assembly implements AgentEnvironment.Peers, Receiver.Upstreams {
         program.start();
         return new SimulatedService(
                 name,
-                new BusLink(scheduler, network, bus, name, program),
+                new KafkaLink(scheduler, network, bus, name, program),
                 settings.failoverRules(),
                 mutations,
                 this::wallClock);
@@ -143,13 +143,13 @@ final class Assembly implements AgentEnvironment.Peers, Receiver.Upstreams {
             generation = more.generation();
             logged = logged.markedLost();
         }
-        hearing.of(more).forEach(decision -> logged = logged.read(mutations.asRead(decision, logged.view())));
+        filter.of(more).forEach(decision -> logged = logged.read(mutations.asRead(decision, logged.view())));
         loggedTo = more.next();
         return logged;
     }
 
     @Override
-    public String place(NodeId node) {
+    public String address(NodeId node) {
         return "n" + node;
     }
 
@@ -174,17 +174,17 @@ final class Assembly implements AgentEnvironment.Peers, Receiver.Upstreams {
 
     @Override
     public void carry(NodeId from, NodeId to, Runnable arrive) {
-        network.stream(place(from), place(to), arrive);
+        network.stream(address(from), address(to), arrive);
     }
 
     @Override
     public void flush(SimulatedPostgres upstream) {
         hosts.values().stream()
                 .filter(host -> upstream.node().equals(host.server().receiver().from()))
-                .filter(host -> network.carries(place(upstream.node()), host.place())
-                        && network.carries(host.place(), place(upstream.node())))
+                .filter(host -> network.carries(address(upstream.node()), host.address())
+                        && network.carries(host.address(), address(upstream.node())))
                 .filter(host -> host.server().program().isRunning())
-                .filter(host -> upstream.files().log.contains(host.server().files().log))
-                .forEach(host -> host.server().files().log = upstream.files().log);
+                .filter(host -> upstream.files().wal.contains(host.server().files().wal))
+                .forEach(host -> host.server().files().wal = upstream.files().wal);
     }
 }

@@ -20,12 +20,12 @@ class DrillTest {
     @ParameterizedTest
     @EnumSource
     void passesWithAllRules(Drill drill) {
-        List<String> broken = LongStream.rangeClosed(1, SEEDS)
+        List<String> failures = LongStream.rangeClosed(1, SEEDS)
                 .mapToObj(seed -> new RandomWalk(seed, Optional.of(drill), Set.of(), false).run())
-                .filter(outcome -> !outcome.isWell())
-                .map(outcome -> "seed " + outcome.seed() + ": " + outcome.wrong())
+                .filter(outcome -> !outcome.passed())
+                .map(outcome -> "seed " + outcome.seed() + ": " + outcome.violation())
                 .toList();
-        assertThat(broken).isEmpty();
+        assertThat(failures).isEmpty();
     }
 
     static List<MutationCase> teeth() {

@@ -11,7 +11,7 @@ record MutationSearch(MutationCase mutation) {
     Optional<RandomWalk.Outcome> find() {
         return LongStream.rangeClosed(1, mutation.seeds())
                 .mapToObj(seed -> new RandomWalk(seed, mutation.drill(), mutation.without(), false).run())
-                .filter(outcome -> !outcome.isWell())
+                .filter(outcome -> !outcome.passed())
                 .findFirst();
     }
 }

@@ -6,7 +6,7 @@ import io.pgbaton.simulation.faults.Drill;
 import io.pgbaton.simulation.faults.Fault;
 import io.pgbaton.simulation.faults.Faults;
 import io.pgbaton.simulation.faults.Mutation;
-import io.pgbaton.simulation.time.Chance;
+import io.pgbaton.simulation.time.SeededRandom;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -23,25 +23,25 @@ public final class RandomWalk {
 
     private final long seed;
     private final Set<Mutation> without;
-    private final boolean tells;
+    private final boolean tracing;
     private final Optional<Drill> drill;
 
-    public RandomWalk(long seed, Set<Mutation> without, boolean tells) {
-        this(seed, Optional.empty(), without, tells);
+    public RandomWalk(long seed, Set<Mutation> without, boolean tracing) {
+        this(seed, Optional.empty(), without, tracing);
     }
 
     /// Runs `drill`, if present, instead of random faults.
-    public RandomWalk(long seed, Optional<Drill> drill, Set<Mutation> without, boolean tells) {
+    public RandomWalk(long seed, Optional<Drill> drill, Set<Mutation> without, boolean tracing) {
         this.drill = drill;
         this.seed = seed;
         this.without = Set.copyOf(without);
-        this.tells = tells;
+        this.tracing = tracing;
     }
 
     /// The result of a walk. `violation` is empty if it passed, and `trace` is empty unless tracing was enabled.
     public record Outcome(
             long seed,
-            String wrong,
+            String violation,
             long events,
             Duration simulated,
             long commits,
@@ -50,28 +50,28 @@ public final class RandomWalk {
             long lostCommits,
             long lossyPromotions,
             Map<Fault, Integer> faults,
-            List<String> story) {
-        public boolean isWell() {
-            return wrong.isEmpty();
+            List<String> trace) {
+        public boolean passed() {
+            return violation.isEmpty();
         }
     }
 
     public Outcome run() {
-        Chance shape = new Chance(seed);
+        SeededRandom shape = new SeededRandom(seed);
         SimulatedCluster cluster = SimulatedCluster.of(
-                new SimulationSettings((int) shape.between(1, 3), shape.percent(50) ? 2 : 1, seed, without, tells));
-        Faults faults = new Faults(cluster, some(shape));
+                new SimulationSettings((int) shape.between(1, 3), shape.percent(50) ? 2 : 1, seed, without, tracing));
+        Faults faults = new Faults(cluster, enabledFaults(shape));
         String wrong = "";
         try {
             cluster.begin();
             if (drill.isEmpty() && seed % 3 == 0) {
                 cluster.addWitness();
             }
-            letCommitsWait(cluster);
+            awaitSynchronousSet(cluster);
             if (drill.isPresent()) {
                 drill.get().run(cluster);
             } else {
-                disturb(cluster, faults, shape);
+                injectFaults(cluster, faults, shape);
             }
             faults.end();
             recover(cluster);
@@ -81,20 +81,20 @@ public final class RandomWalk {
         return new Outcome(
                 seed,
                 wrong,
-                cluster.scheduler().done(),
+                cluster.scheduler().executed(),
                 Duration.ofNanos(cluster.scheduler().now()),
                 cluster.invariants().commits(),
                 cluster.invariants().confirmations(),
                 cluster.invariants().promotions(),
                 cluster.invariants().lostCommits(),
                 cluster.invariants().lossyPromotions(),
-                faults.made().isEmpty() ? Map.of() : new EnumMap<>(faults.made()),
-                cluster.invariants().story());
+                faults.injected().isEmpty() ? Map.of() : new EnumMap<>(faults.injected()),
+                cluster.invariants().traceLines());
     }
 
     /// The synchronous set is established after the standbys have streamed for a few seconds.
-    private static void letCommitsWait(SimulatedCluster cluster) {
-        if (cluster.settings().conduct().synchronous().everywhere().mode() != SynchronousRules.Mode.OFF) {
+    private static void awaitSynchronousSet(SimulatedCluster cluster) {
+        if (cluster.settings().options().synchronous().defaultRule().mode() != SynchronousRules.Mode.OFF) {
             cluster.reaches(
                     each -> each.view()
                             .policy()
@@ -107,42 +107,42 @@ public final class RandomWalk {
     }
 
     /// Each walk uses only a few kinds of fault, because too many mask each other.
-    private static Set<Fault> some(Chance shape) {
+    private static Set<Fault> enabledFaults(SeededRandom shape) {
         List<Fault> all = List.of(Fault.values());
-        Set<Fault> some = EnumSet.noneOf(Fault.class);
+        Set<Fault> enabledFaults = EnumSet.noneOf(Fault.class);
         long kinds = shape.percent(20) ? all.size() : shape.between(2, 8);
-        while (some.size() < kinds) {
-            some.add(shape.of(all));
+        while (enabledFaults.size() < kinds) {
+            enabledFaults.add(shape.of(all));
         }
         if (shape.percent(50)) {
-            some.add(Fault.AMBUSH);
+            enabledFaults.add(Fault.AMBUSH);
         }
         // with the log and the state directories both lost, no copy of the view need be left (rule O6)
-        if (some.contains(Fault.STATE_LOST) || some.contains(Fault.STATE_OLDER)) {
-            some.removeAll(shape.percent(50) ? Set.of(Fault.KAFKA_DATA_LOST) : lostState(some));
+        if (enabledFaults.contains(Fault.STATE_LOST) || enabledFaults.contains(Fault.STATE_OLDER)) {
+            enabledFaults.removeAll(shape.percent(50) ? Set.of(Fault.KAFKA_DATA_LOST) : lostState(enabledFaults));
         }
         // not covered: records of the lost log that are replayed into the new one while their signatures are fresh
-        if (some.contains(Fault.KAFKA_DATA_LOST)) {
-            some.remove(Fault.STRANGER_WRITES);
+        if (enabledFaults.contains(Fault.KAFKA_DATA_LOST)) {
+            enabledFaults.remove(Fault.STRANGER_WRITES);
         }
-        return some;
+        return enabledFaults;
     }
 
-    private static Set<Fault> lostState(Set<Fault> some) {
-        return some.contains(Fault.KAFKA_DATA_LOST) ? Set.of(Fault.STATE_LOST, Fault.STATE_OLDER) : Set.of();
+    private static Set<Fault> lostState(Set<Fault> enabledFaults) {
+        return enabledFaults.contains(Fault.KAFKA_DATA_LOST) ? Set.of(Fault.STATE_LOST, Fault.STATE_OLDER) : Set.of();
     }
 
-    private static void disturb(SimulatedCluster cluster, Faults faults, Chance shape) {
-        long calm = shape.percent(50) ? 1_500 : 5_000;
+    private static void injectFaults(SimulatedCluster cluster, Faults faults, SeededRandom shape) {
+        long maxPauseMillis = shape.percent(50) ? 1_500 : 5_000;
         long turns = shape.between(4, 20);
         for (int turn = 0; turn < turns; turn++) {
-            faults.makeOne();
-            cluster.run(Duration.ofNanos(cluster.chance().between(10 * MILLION, calm * MILLION)));
+            faults.injectOne();
+            cluster.run(Duration.ofNanos(cluster.chance().between(10 * MILLION, maxPauseMillis * MILLION)));
         }
     }
 
     private static void recover(SimulatedCluster cluster) {
-        if (!cluster.reaches(each -> each.isWell() || each.isHalted(), RECOVERY)) {
+        if (!cluster.reaches(each -> each.isHealthy() || each.isHalted(), RECOVERY)) {
             throw new Violation(
                     "V4: not healthy " + RECOVERY.toSeconds() + " s after the last fault: " + cluster.condition());
         }

@@ -13,31 +13,31 @@ class RandomWalkTest {
 
     @Test
     void passesFixedSeeds() {
-        assertThat(broken(Seeds.fixed())).isEmpty();
+        assertThat(failures(Seeds.fixed())).isEmpty();
     }
 
     @Test
     void passesRegressionSeeds() {
-        assertThat(broken(Seeds.thatFailedOnce())).isEmpty();
+        assertThat(failures(Seeds.regressions())).isEmpty();
     }
 
     @Test
     void passesFreshSeeds() {
-        assertThat(broken(Seeds.fresh())).isEmpty();
+        assertThat(failures(Seeds.fresh())).isEmpty();
     }
 
     @Test
     void sameSeedProducesSameWalk() {
         Outcome once = new RandomWalk(42, Set.of(), true).run();
         Outcome again = new RandomWalk(42, Set.of(), true).run();
-        assertThat(again.story()).isNotEmpty().isEqualTo(once.story());
+        assertThat(again.trace()).isNotEmpty().isEqualTo(once.trace());
         assertThat(again.events()).isEqualTo(once.events());
     }
 
-    private static List<String> broken(LongStream seeds) {
+    private static List<String> failures(LongStream seeds) {
         return seeds.mapToObj(seed -> new RandomWalk(seed, Set.of(), false).run())
-                .filter(outcome -> !outcome.isWell())
-                .map(outcome -> "seed " + outcome.seed() + ": " + outcome.wrong() + "; replay it with "
+                .filter(outcome -> !outcome.passed())
+                .map(outcome -> "seed " + outcome.seed() + ": " + outcome.violation() + "; replay it with "
                         + Seeds.replay(outcome.seed()))
                 .toList();
     }

@@ -28,9 +28,9 @@ class ScenariosTest {
         return SimulatedCluster.ofOnePrimary().standbys(2).seed(seed).start();
     }
 
-    private static Predicate<SimulatedCluster> anotherIsWritable(NodeId than) {
+    private static Predicate<SimulatedCluster> anotherIsWritable(NodeId old) {
         return cluster -> cluster.hosts().stream()
-                .anyMatch(host -> !host.node().equals(than) && host.server().isWritable());
+                .anyMatch(host -> !host.node().equals(old) && host.server().isWritable());
     }
 
     private static List<NodeId> promoted(SimulatedCluster cluster) {
@@ -53,7 +53,7 @@ class ScenariosTest {
                 .isFalse();
         cluster.run(Duration.ofSeconds(30));
         cluster.heal(old);
-        cluster.runUntil(SimulatedCluster::isWell, SOON);
+        cluster.runUntil(SimulatedCluster::isHealthy, SOON);
 
         assertThat(cluster.host(old).server().inRecovery()).isTrue();
     }
@@ -68,7 +68,7 @@ class ScenariosTest {
         cluster.runUntil(anotherIsWritable(old), LEASE_AND_A_SECOND);
         cluster.host(old).boot();
 
-        cluster.runUntil(SimulatedCluster::isWell, SOON);
+        cluster.runUntil(SimulatedCluster::isHealthy, SOON);
         assertThat(cluster.primary()).isNotEqualTo(old);
     }
 
@@ -80,10 +80,10 @@ class ScenariosTest {
         cluster.run(Duration.ofSeconds(2));
 
         old.server().kill();
-        var written = old.server().files().log;
-        cluster.runUntil(SimulatedCluster::isWell, SOON);
+        var written = old.server().files().wal;
+        cluster.runUntil(SimulatedCluster::isHealthy, SOON);
 
-        assertThat(cluster.host(cluster.primary()).server().files().log.contains(written))
+        assertThat(cluster.host(cluster.primary()).server().files().wal.contains(written))
                 .as("every acknowledged commit is in the new primary's WAL")
                 .isTrue();
     }
@@ -95,11 +95,11 @@ class ScenariosTest {
         NodeId primary = cluster.primary();
         int before = cluster.decisions().size();
 
-        cluster.bus().up(false);
+        cluster.kafka().up(false);
         cluster.run(Duration.ofMinutes(5));
         assertThat(cluster.host(primary).server().isWritable()).isTrue();
-        cluster.bus().up(true);
-        cluster.runUntil(SimulatedCluster::isWell, SOON);
+        cluster.kafka().up(true);
+        cluster.runUntil(SimulatedCluster::isHealthy, SOON);
 
         assertThat(cluster.primary()).isEqualTo(primary);
         assertThat(cluster.decisions().subList(before, cluster.decisions().size()))
@@ -113,18 +113,18 @@ class ScenariosTest {
     void killedAgentDoesNotStopPrimary(long seed) {
         SimulatedCluster cluster = cluster(seed);
         SimulatedHost primary = cluster.host(cluster.primary());
-        int life = primary.server().program().life();
+        int incarnation = primary.server().program().incarnation();
 
         for (int times = 0; times < 5; times++) {
             primary.agent().program().kill();
             cluster.run(Duration.ofSeconds(2));
         }
 
-        cluster.runUntil(SimulatedCluster::isWell, SOON);
+        cluster.runUntil(SimulatedCluster::isHealthy, SOON);
         assertThat(cluster.primary()).isEqualTo(primary.node());
-        assertThat(primary.server().program().life())
+        assertThat(primary.server().program().incarnation())
                 .as("the server was not restarted")
-                .isEqualTo(life);
+                .isEqualTo(incarnation);
     }
 
     @ParameterizedTest
@@ -133,9 +133,9 @@ class ScenariosTest {
         SimulatedCluster cluster = cluster(seed);
         SimulatedHost old = cluster.host(cluster.primary());
 
-        cluster.ask(new Request.Switchover(new NodeId(3)));
+        cluster.submit(new Request.Switchover(new NodeId(3)));
         cluster.runUntil(anotherIsWritable(old.node()), SOON);
-        cluster.runUntil(SimulatedCluster::isWell, SOON);
+        cluster.runUntil(SimulatedCluster::isHealthy, SOON);
 
         assertThat(cluster.primary()).isEqualTo(new NodeId(3));
         assertThat(cluster.view().term()).isEqualTo(new Term(2));
@@ -156,7 +156,7 @@ class ScenariosTest {
         cluster.run(Duration.ofMillis(3_050 + 10 * seed));
         cluster.services().members().stream()
                 .filter(service -> service.owns())
-                .forEach(owner -> owner.wire().program().hostStands(true));
+                .forEach(owner -> owner.link().program().hostSuspended(true));
 
         Duration takeover =
                 SimulationSettings.LEASE.plus(SimulationSettings.LEASE).plusSeconds(4);
@@ -170,13 +170,13 @@ class ScenariosTest {
         NodeId primary = cluster.primary();
         Term term = cluster.view().term();
 
-        twinOf(cluster, new NodeId(2)).speak(cluster.scheduler().now() + SOON.toNanos());
+        duplicateOf(cluster, new NodeId(2)).sendHeartbeats(cluster.scheduler().now() + SOON.toNanos());
         cluster.run(SOON);
         assertThat(cluster.view().member(new NodeId(2)).orElseThrow().electable())
                 .as("the duplicate's reports do not affect n2")
                 .isTrue();
         assertThat(cluster.host(primary).server().isWritable()).isTrue();
-        cluster.runUntil(SimulatedCluster::isWell, Duration.ofSeconds(30));
+        cluster.runUntil(SimulatedCluster::isHealthy, Duration.ofSeconds(30));
 
         assertThat(cluster.primary()).isEqualTo(primary);
         assertThat(cluster.view().term()).isEqualTo(term);
@@ -191,8 +191,8 @@ class ScenariosTest {
         NodeId primary = cluster.primary();
         Term term = cluster.view().term();
 
-        DuplicateAgent.fenced(cluster.scheduler(), cluster.bus(), primary)
-                .speak(cluster.scheduler().now() + SOON.toNanos());
+        DuplicateAgent.fenced(cluster.scheduler(), cluster.kafka(), primary)
+                .sendHeartbeats(cluster.scheduler().now() + SOON.toNanos());
         cluster.run(SOON);
 
         assertThat(cluster.host(primary).server().isWritable()).isTrue();
@@ -212,7 +212,7 @@ class ScenariosTest {
         only.agent().program().kill();
         only.disk().lose(loss, "new");
 
-        cluster.runUntil(each -> each.view().term().equals(new Term(2)) && each.isWell(), Duration.ofSeconds(40));
+        cluster.runUntil(each -> each.view().term().equals(new Term(2)) && each.isHealthy(), Duration.ofSeconds(40));
     }
 
     @ParameterizedTest
@@ -224,11 +224,11 @@ class ScenariosTest {
         cluster.run(Duration.ofSeconds(5));
         cluster.hosts().forEach(SimulatedHost::boot);
 
-        cluster.runUntil(each -> each.view().term().isAbove(new Term(1)) && each.isWell(), Duration.ofSeconds(60));
+        cluster.runUntil(each -> each.view().term().isAbove(new Term(1)) && each.isHealthy(), Duration.ofSeconds(60));
     }
 
-    private static DuplicateAgent twinOf(SimulatedCluster cluster, NodeId node) {
-        return new DuplicateAgent(cluster.scheduler(), cluster.bus(), node, ServerState.RUNNING, Role.PRIMARY);
+    private static DuplicateAgent duplicateOf(SimulatedCluster cluster, NodeId node) {
+        return new DuplicateAgent(cluster.scheduler(), cluster.kafka(), node, ServerState.RUNNING, Role.PRIMARY);
     }
 
     @ParameterizedTest
@@ -246,7 +246,7 @@ class ScenariosTest {
         old.boot();
         away.boot();
 
-        cluster.runUntil(SimulatedCluster::isWell, SOON);
+        cluster.runUntil(SimulatedCluster::isHealthy, SOON);
         assertThat(cluster.primary()).isEqualTo(new NodeId(2));
     }
 }

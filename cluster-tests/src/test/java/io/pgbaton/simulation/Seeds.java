@@ -15,7 +15,7 @@ final class Seeds {
     private Seeds() {}
 
     /// Reads `simulation-seeds.txt`, which has one seed per line. `#` starts a comment.
-    static LongStream thatFailedOnce() {
+    static LongStream regressions() {
         try (InputStream in = Seeds.class.getResourceAsStream("/simulation-seeds.txt")) {
             String text = in == null ? "" : new String(in.readAllBytes(), StandardCharsets.UTF_8);
             return text

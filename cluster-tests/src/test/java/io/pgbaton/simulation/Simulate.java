@@ -34,7 +34,7 @@ public final class Simulate {
     private long from = 1;
     private Optional<Drill> drill = Optional.empty();
     private final Set<Mutation> without = EnumSet.noneOf(Mutation.class);
-    private boolean tells;
+    private boolean tracing;
     private boolean mutations;
 
     private Simulate() {}
@@ -59,7 +59,7 @@ public final class Simulate {
                 case "--from" -> from = Long.parseLong(value(arguments, ++at));
                 case "--drill" -> drill = Optional.of(Drill.valueOf(value(arguments, ++at)));
                 case "--without" -> without.add(Mutation.valueOf(value(arguments, ++at)));
-                case "--tell" -> tells = true;
+                case "--tell" -> tracing = true;
                 case "--mutations" -> mutations = true;
                 case "--help", "-h" -> {
                     System.out.print(USAGE);
@@ -80,19 +80,19 @@ public final class Simulate {
     private int walk() {
         Totals totals = new Totals();
         for (long seed = from; seed < from + seeds; seed++) {
-            RandomWalk.Outcome outcome = new RandomWalk(seed, drill, without, tells).run();
-            outcome.story().forEach(System.out::println);
+            RandomWalk.Outcome outcome = new RandomWalk(seed, drill, without, tracing).run();
+            outcome.trace().forEach(System.out::println);
             totals.add(outcome);
         }
         totals.print();
-        return totals.broken == 0 ? 0 : 1;
+        return totals.failed == 0 ? 0 : 1;
     }
 
     private static final class Totals {
-        private final long began = System.nanoTime();
+        private final long startNanos = System.nanoTime();
         private final Map<Fault, Integer> faults = new EnumMap<>(Fault.class);
         private long walks;
-        private long broken;
+        private long failed;
         private long events;
         private long commits;
         private long confirmations;
@@ -111,15 +111,15 @@ public final class Simulate {
             lossy += outcome.lossyPromotions();
             simulated = simulated.plus(outcome.simulated());
             outcome.faults().forEach((fault, times) -> faults.merge(fault, times, Integer::sum));
-            if (!outcome.isWell()) {
-                broken++;
-                System.out.println("seed " + outcome.seed() + ": " + outcome.wrong());
+            if (!outcome.passed()) {
+                failed++;
+                System.out.println("seed " + outcome.seed() + ": " + outcome.violation());
                 System.out.println("  replay it with " + Seeds.replay(outcome.seed()));
             }
         }
 
         void print() {
-            double seconds = (System.nanoTime() - began) / 1e9;
+            double seconds = (System.nanoTime() - startNanos) / 1e9;
             System.out.printf(
                     Locale.ROOT,
                     "%d seeds in %.1f s: %.1f seeds/s; %d steps: %.0f steps/s; %d s simulated%n",
@@ -135,7 +135,7 @@ public final class Simulate {
                     promotions,
                     commits,
                     confirmations,
-                    broken);
+                    failed);
             System.out.printf(Locale.ROOT, "%d acknowledged commits lost in %d promotions%n", lost, lossy);
             faults.forEach((fault, times) -> System.out.printf(Locale.ROOT, "  %-20s %6d%n", fault, times));
         }
@@ -145,15 +145,15 @@ public final class Simulate {
         int missed = 0;
         for (MutationCase mutation : Stream.concat(MutationCase.ALL.stream(), MutationCase.SLOW.stream())
                 .toList()) {
-            long began = System.nanoTime();
+            long startNanos = System.nanoTime();
             Optional<RandomWalk.Outcome> found = new MutationSearch(mutation).find();
-            double seconds = (System.nanoTime() - began) / 1e9;
+            double seconds = (System.nanoTime() - startNanos) / 1e9;
             missed += found.isEmpty() ? 1 : 0;
             System.out.printf(
                     Locale.ROOT,
                     "%-50s %s (%.1f s)%n",
                     mutation,
-                    found.map(outcome -> "found with seed " + outcome.seed() + ": " + outcome.wrong())
+                    found.map(outcome -> "found with seed " + outcome.seed() + ": " + outcome.violation())
                             .orElse("NOT FOUND within " + mutation.seeds() + " seeds"),
                     seconds);
         }

@@ -1,20 +1,20 @@
 package io.pgbaton.simulation;
 
-import io.pgbaton.agent.lease.Standing;
+import io.pgbaton.agent.lease.NodeState;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.RequestId;
 import io.pgbaton.contracts.request.Request;
-import io.pgbaton.simulation.bus.SimulatedBus;
+import io.pgbaton.simulation.bus.SimulatedKafka;
 import io.pgbaton.simulation.checks.Violation;
 import io.pgbaton.simulation.faults.Mutation;
 import io.pgbaton.simulation.node.SimulatedWitness;
 import io.pgbaton.simulation.server.SimulatedPostgres;
 import io.pgbaton.simulation.service.ConsumerGroup;
 import io.pgbaton.simulation.service.SimulatedService;
-import io.pgbaton.simulation.time.Chance;
+import io.pgbaton.simulation.time.SeededRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -29,21 +29,21 @@ import java.util.stream.IntStream;
 /// invariants are checked after every event.
 public final class SimulatedCluster {
 
-    private static final Duration START = Duration.ofSeconds(60);
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
 
     private final SimulationSettings settings;
-    private final Assembly assembly;
+    private final SimulationWorld world;
     private final ConsumerGroup group;
     private int requests;
 
     private SimulatedCluster(SimulationSettings settings) {
         this.settings = settings;
-        this.assembly = new Assembly(settings);
+        this.world = new SimulationWorld(settings);
         List<SimulatedService> services = new ArrayList<>();
         for (int number = 1; number <= settings.services(); number++) {
-            services.add(assembly.service("s" + number));
+            services.add(world.service("s" + number));
         }
-        this.group = new ConsumerGroup(assembly.scheduler, services);
+        this.group = new ConsumerGroup(world.scheduler, services);
     }
 
     public static Builder ofOnePrimary() {
@@ -55,25 +55,25 @@ public final class SimulatedCluster {
 
         public Builder standbys(int count) {
             return new Builder(new SimulationSettings(
-                    count, settings.services(), settings.seed(), settings.mutations(), settings.tells()));
+                    count, settings.services(), settings.seed(), settings.mutations(), settings.tracing()));
         }
 
         public Builder services(int count) {
             return new Builder(new SimulationSettings(
-                    settings.standbys(), count, settings.seed(), settings.mutations(), settings.tells()));
+                    settings.standbys(), count, settings.seed(), settings.mutations(), settings.tracing()));
         }
 
         public Builder seed(long seed) {
             return new Builder(new SimulationSettings(
-                    settings.standbys(), settings.services(), seed, settings.mutations(), settings.tells()));
+                    settings.standbys(), settings.services(), seed, settings.mutations(), settings.tracing()));
         }
 
         public Builder without(Set<Mutation> rules) {
             return new Builder(new SimulationSettings(
-                    settings.standbys(), settings.services(), settings.seed(), rules, settings.tells()));
+                    settings.standbys(), settings.services(), settings.seed(), rules, settings.tracing()));
         }
 
-        public Builder telling() {
+        public Builder tracing() {
             return new Builder(new SimulationSettings(
                     settings.standbys(), settings.services(), settings.seed(), settings.mutations(), true));
         }
@@ -93,23 +93,23 @@ public final class SimulatedCluster {
     public void begin() {
         IntStream.rangeClosed(1, settings.standbys() + 1)
                 .mapToObj(NodeId::new)
-                .map(assembly::host)
+                .map(world::host)
                 .forEach(SimulatedHost::boot);
         group.start();
-        ask(new Request.RegisterPrimary(new NodeId(1)));
-        runUntil(cluster -> cluster.isWell(), START);
+        submit(new Request.RegisterPrimary(new NodeId(1)));
+        runUntil(cluster -> cluster.isHealthy(), START_TIMEOUT);
     }
 
     /// Starts a witness, and runs until it votes.
     public SimulatedWitness addWitness() {
-        SimulatedWitness witness = assembly.witness(new NodeId(assembly.hosts.size() + assembly.witnesses.size() + 1));
+        SimulatedWitness witness = world.witness(new NodeId(world.hosts.size() + world.witnesses.size() + 1));
         witness.start();
         runUntilAllStreaming();
         return witness;
     }
 
     public List<SimulatedWitness> witnesses() {
-        return List.copyOf(assembly.witnesses.values());
+        return List.copyOf(world.witnesses.values());
     }
 
     public SimulationSettings settings() {
@@ -117,29 +117,29 @@ public final class SimulatedCluster {
     }
 
     public Instant wallClock() {
-        return assembly.wallClock();
+        return world.wallClock();
     }
 
-    public RequestId ask(Request.Wish wish) {
+    public RequestId submit(Request.Wish action) {
         RequestId id = new RequestId("r" + ++requests);
-        assembly.bus
+        world.bus
                 .requests()
                 .append(new Request(
-                        id, Assembly.CLUSTER, new Request.Asked("alice", assembly.wallClock(), false), wish));
+                        id, SimulationWorld.CLUSTER, new Request.Asked("alice", world.wallClock(), false), action));
         return id;
     }
 
     /// Returns the current view according to the decision log.
     public ClusterView view() {
-        return assembly.logged().view();
+        return world.logged().view();
     }
 
     public Collection<SimulatedHost> hosts() {
-        return assembly.hosts.values();
+        return world.hosts.values();
     }
 
     public SimulatedHost host(NodeId node) {
-        return Optional.ofNullable(assembly.hosts.get(node)).orElseThrow();
+        return Optional.ofNullable(world.hosts.get(node)).orElseThrow();
     }
 
     /// Returns the primary of the current view.
@@ -151,65 +151,65 @@ public final class SimulatedCluster {
         return group;
     }
 
-    public SimulatedBus bus() {
-        return assembly.bus;
+    public SimulatedKafka kafka() {
+        return world.bus;
     }
 
-    public Chance chance() {
-        return assembly.chance;
+    public SeededRandom chance() {
+        return world.chance;
     }
 
     public io.pgbaton.simulation.network.Network network() {
-        return assembly.network;
+        return world.network;
     }
 
     public io.pgbaton.simulation.checks.Invariants invariants() {
-        return assembly.invariants;
+        return world.invariants;
     }
 
     public io.pgbaton.simulation.time.Scheduler scheduler() {
-        return assembly.scheduler;
+        return world.scheduler;
     }
 
     /// Cuts the node's host off from all other hosts.
     public void isolate(NodeId node) {
-        tell("cut off n" + node);
-        places().filter(place -> !place.equals(assembly.place(node))).forEach(other -> {
-            assembly.network.cut(assembly.place(node), other);
-            assembly.network.cut(other, assembly.place(node));
+        trace("cut off n" + node);
+        addresses().filter(address -> !address.equals(world.address(node))).forEach(other -> {
+            world.network.cut(world.address(node), other);
+            world.network.cut(other, world.address(node));
         });
     }
 
-    public java.util.stream.Stream<String> places() {
+    public java.util.stream.Stream<String> addresses() {
         return java.util.stream.Stream.concat(
-                java.util.stream.Stream.of(SimulatedBus.PLACE),
+                java.util.stream.Stream.of(SimulatedKafka.ADDRESS),
                 java.util.stream.Stream.concat(
                         java.util.stream.Stream.concat(
-                                        assembly.hosts.keySet().stream(), assembly.witnesses.keySet().stream())
-                                .map(assembly::place),
+                                        world.hosts.keySet().stream(), world.witnesses.keySet().stream())
+                                .map(world::address),
                         group.members().stream().map(SimulatedService::name)));
     }
 
     public void heal(NodeId node) {
-        tell("heal n" + node);
-        assembly.network.heal(assembly.place(node));
+        trace("heal n" + node);
+        world.network.heal(world.address(node));
     }
 
-    public void tell(String what) {
-        assembly.invariants.tell("world", what);
+    public void trace(String message) {
+        world.invariants.trace("world", message);
     }
 
     public void run(Duration time) {
-        long end = assembly.scheduler.now() + time.toNanos();
-        while (assembly.scheduler.step(end)) {
-            assembly.invariants.check();
+        long end = world.scheduler.now() + time.toNanos();
+        while (world.scheduler.step(end)) {
+            world.invariants.check();
         }
     }
 
     /// Runs until `condition` holds, checking every 20 ms, and returns whether it held in time.
     public boolean reaches(Predicate<SimulatedCluster> condition, Duration within) {
-        long end = assembly.scheduler.now() + within.toNanos();
-        while (!condition.test(this) && assembly.scheduler.now() < end) {
+        long end = world.scheduler.now() + within.toNanos();
+        while (!condition.test(this) && world.scheduler.now() < end) {
             run(Duration.ofMillis(20));
         }
         return condition.test(this);
@@ -222,24 +222,24 @@ public final class SimulatedCluster {
     }
 
     public void runUntilAllStreaming() {
-        runUntil(SimulatedCluster::isWell, START);
+        runUntil(SimulatedCluster::isHealthy, START_TIMEOUT);
     }
 
     /// Whether the view's primary is writable, all other nodes stream from it and are electable, and the primary
     /// has acknowledged that.
-    public boolean isWell() {
+    public boolean isHealthy() {
         ClusterView view = view();
-        if (assembly.logged().lost()
+        if (world.logged().lost()
                 || !(view.phase() instanceof Phase.Steady)
                 || view.primary().isEmpty()) {
             return false;
         }
         NodeId primary = view.primary().orElseThrow();
         return host(primary).server().isWritable()
-                && view.members().size() == assembly.hosts.size() + assembly.witnesses.size()
-                && view.members().stream().filter(ClusterView.Member::electable).count() == assembly.hosts.size()
-                && view.votingWitnesses().size() == assembly.witnesses.size()
-                && (assembly.hosts.size() == 1 || !view.policy().leaseTerms().standalone())
+                && view.members().size() == world.hosts.size() + world.witnesses.size()
+                && view.members().stream().filter(ClusterView.Member::electable).count() == world.hosts.size()
+                && view.votingWitnesses().size() == world.witnesses.size()
+                && (world.hosts.size() == 1 || !view.policy().leaseTerms().standalone())
                 && hosts().stream()
                         .filter(host -> !host.node().equals(primary))
                         .allMatch(host -> host.server().receiver().streams()
@@ -249,7 +249,7 @@ public final class SimulatedCluster {
     /// Returns a one-line description of the cluster's state.
     public String condition() {
         ClusterView view = view();
-        StringBuilder said = new StringBuilder("view ")
+        StringBuilder text = new StringBuilder("view ")
                 .append(view.version())
                 .append(" term ")
                 .append(view.term())
@@ -259,12 +259,12 @@ public final class SimulatedCluster {
                 .append(view.phase())
                 .append(' ')
                 .append(view.policy().leaseTerms())
-                .append(assembly.logged().lost() ? " (lost)" : "");
+                .append(world.logged().lost() ? " (lost)" : "");
         view.members().stream()
                 .filter(member -> !member.electable())
-                .forEach(member -> said.append("; n").append(member.node()).append(" not electable"));
-        hosts().forEach(host -> said.append("; ").append(describe(host)));
-        return said.toString();
+                .forEach(member -> text.append("; n").append(member.node()).append(" not electable"));
+        hosts().forEach(host -> text.append("; ").append(describe(host)));
+        return text.toString();
     }
 
     private String describe(SimulatedHost host) {
@@ -272,9 +272,9 @@ public final class SimulatedCluster {
         String state = !server.hasProcesses()
                 ? "down"
                 : !server.isUp() ? "starting" : server.role().toString();
-        Standing standing = host.disk().read();
-        return host.place() + " " + state + " timeline " + server.files().timeline + " at "
-                + server.files().log.end()
+        NodeState standing = host.disk().read();
+        return host.address() + " " + state + " timeline " + server.files().timeline + " at "
+                + server.files().wal.end()
                 + (server.receiver().streams()
                         ? " streams from " + server.receiver().from()
                         : "")
@@ -286,6 +286,6 @@ public final class SimulatedCluster {
     }
 
     public List<Decision> decisions() {
-        return assembly.bus.decisions().from(0, Integer.MAX_VALUE).records();
+        return world.bus.decisions().from(0, Integer.MAX_VALUE).records();
     }
 }

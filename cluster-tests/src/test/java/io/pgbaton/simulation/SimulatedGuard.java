@@ -24,7 +24,7 @@ public final class SimulatedGuard {
     private final Mutations mutations;
 
     public SimulatedGuard(
-            Program program, NodeDisk disk, SimulatedPostgres server, AgentRun agent, Mutations mutations) {
+            Program program, NodeDisk disk, SimulatedPostgres server, AgentProcess agent, Mutations mutations) {
         this.program = program;
         this.disk = disk;
         this.server = server;
@@ -34,18 +34,18 @@ public final class SimulatedGuard {
     }
 
     /// The agent that this guard supervises.
-    public record AgentRun(Program program, Runnable start) {}
+    public record AgentProcess(Program program, Runnable start) {}
 
     public void start() {
         program.start();
-        look();
+        check();
     }
 
     public Program program() {
         return program;
     }
 
-    private void look() {
+    private void check() {
         if (!mutations.has(Mutation.NO_GUARD)) {
             enforce();
         }
@@ -53,7 +53,7 @@ public final class SimulatedGuard {
         if (!agent.isAlive()) {
             program.then(this::restartAgent);
         }
-        program.after(POLL, this::look);
+        program.after(POLL, this::check);
     }
 
     private void restartAgent() {

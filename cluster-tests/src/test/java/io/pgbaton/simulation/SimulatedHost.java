@@ -12,80 +12,80 @@ import java.util.List;
 public final class SimulatedHost {
 
     private final NodeId node;
-    private final String place;
-    private final Parts parts;
+    private final String address;
+    private final Components components;
     private boolean powered = true;
-    private boolean stands;
+    private boolean isSuspended;
 
-    public record Parts(SimulatedPostgres server, SimulatedAgent agent, SimulatedGuard guard, NodeDisk disk) {}
+    public record Components(SimulatedPostgres server, SimulatedAgent agent, SimulatedGuard guard, NodeDisk disk) {}
 
-    public SimulatedHost(NodeId node, String place, Parts parts) {
+    public SimulatedHost(NodeId node, String address, Components components) {
         this.node = node;
-        this.place = place;
-        this.parts = parts;
+        this.address = address;
+        this.components = components;
     }
 
     public NodeId node() {
         return node;
     }
 
-    public String place() {
-        return place;
+    public String address() {
+        return address;
     }
 
     public SimulatedPostgres server() {
-        return parts.server();
+        return components.server();
     }
 
     public SimulatedAgent agent() {
-        return parts.agent();
+        return components.agent();
     }
 
     public SimulatedGuard guard() {
-        return parts.guard();
+        return components.guard();
     }
 
     public NodeDisk disk() {
-        return parts.disk();
+        return components.disk();
     }
 
     public boolean isPowered() {
         return powered;
     }
 
-    public boolean stands() {
-        return stands;
+    public boolean isSuspended() {
+        return isSuspended;
     }
 
     private List<Program> programs() {
         return List.of(
-                parts.server().program(), parts.agent().program(), parts.guard().program());
+                components.server().program(), components.agent().program(), components.guard().program());
     }
 
     /// Starts the guard, which starts the agent, which starts the server.
     public void boot() {
         powered = true;
-        parts.disk().booted++;
-        parts.guard().start();
+        components.disk().bootCount++;
+        components.guard().start();
     }
 
     /// Simulates a power loss, which discards everything in memory.
     public void powerOff() {
         powered = false;
         programs().forEach(Program::kill);
-        parts.server().kill();
+        components.server().kill();
     }
 
     /// Kills the guard and the server with it. The service manager restarts the guard.
     public void killGuard() {
-        parts.guard().program().kill();
-        parts.server().kill();
-        parts.guard().start();
+        components.guard().program().kill();
+        components.server().kill();
+        components.guard().start();
     }
 
     /// Suspends or resumes every process on this host.
-    public void stand(boolean still) {
-        stands = still;
-        programs().forEach(program -> program.hostStands(still));
+    public void setSuspended(boolean suspended) {
+        isSuspended = suspended;
+        programs().forEach(program -> program.hostSuspended(suspended));
     }
 }

@@ -10,7 +10,7 @@ import java.util.Set;
 
 /// The configuration of a simulated cluster. `tracing` records a readable trace of its events.
 public record SimulationSettings(
-        int standbys, int services, long seed, Set<Mutation> mutations, boolean tells, FailoverRules.Conduct conduct) {
+        int standbys, int services, long seed, Set<Mutation> mutations, boolean tracing, FailoverRules.Options options) {
 
     public static final Duration LEASE = Duration.ofSeconds(3);
     public static final Duration HEARTBEAT = Duration.ofMillis(500);
@@ -25,18 +25,18 @@ public record SimulationSettings(
     private static final Duration TAIL_RESCUE = Duration.ofSeconds(2);
 
     /// Most walks have no flapping limit, so that they contain many failovers; every fifth seed has the default one.
-    private static final FailoverRules.Conduct ALWAYS = new FailoverRules.Conduct(Duration.ZERO, false);
+    private static final FailoverRules.Options NO_FLAPPING_LIMIT = new FailoverRules.Options(Duration.ZERO, false);
 
     /// Even seeds restart a crashed primary whose WAL tail cannot be fetched (rule F5a). Half of the seeds use
     /// synchronous replication.
-    public SimulationSettings(int standbys, int services, long seed, Set<Mutation> mutations, boolean tells) {
+    public SimulationSettings(int standbys, int services, long seed, Set<Mutation> mutations, boolean tracing) {
         this(
                 standbys,
                 services,
                 seed,
                 mutations,
-                tells,
-                (seed % 5 == 0 ? FailoverRules.Conduct.DEFAULT : ALWAYS)
+                tracing,
+                (seed % 5 == 0 ? FailoverRules.Options.DEFAULT : NO_FLAPPING_LIMIT)
                         .with(onServerCrash(seed))
                         .with(synchronous(seed)));
     }
@@ -65,7 +65,7 @@ public record SimulationSettings(
                         DRIFT,
                         new FailoverRules.Timeouts(ELECTION, PROMOTION, SWITCHOVER, TAIL_RESCUE),
                         mutations.contains(Mutation.NO_LAG_LIMIT) ? Long.MAX_VALUE : MAXIMUM_LAG,
-                        conduct)
+                        options)
                 .withLeaseGrace(grace());
     }
 

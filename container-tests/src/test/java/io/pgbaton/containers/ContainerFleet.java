@@ -16,9 +16,9 @@ import org.testcontainers.containers.ComposeContainer;
 final class ContainerFleet implements AutoCloseable {
 
     private static final Path REPOSITORY = Path.of("..").toAbsolutePath().normalize();
-    private static final Duration PATIENCE = Duration.ofMinutes(10);
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
     private static final String NAME = "pgbaton-test";
-    private static final String ASK = "/usr/lib/postgresql/bin/psql -U pgbaton postgres -Atqc ";
+    private static final String PSQL = "/usr/lib/postgresql/bin/psql -U pgbaton postgres -Atqc ";
 
     private final ComposeContainer compose;
     private final String project;
@@ -32,22 +32,22 @@ final class ContainerFleet implements AutoCloseable {
                 .strip();
     }
 
-    static boolean engineAnswers() {
-        return ExternalCommand.tryToRun(PATIENCE, List.of("sh", "-c", "docker info"))
+    static boolean isEngineRunning() {
+        return ExternalCommand.tryToRun(TIMEOUT, List.of("sh", "-c", "docker info"))
                         .status()
                 == 0;
     }
 
     /// Skips the tests with a reason if no container engine is running and none can be started.
     static ContainerFleet up() throws IOException {
-        ExternalCommand.Ended prepared = ExternalCommand.tryToRun(PATIENCE, List.of(REPOSITORY + "/docker/prepare.sh"));
+        ExternalCommand.Result prepared = ExternalCommand.tryToRun(TIMEOUT, List.of(REPOSITORY + "/docker/prepare.sh"));
         if (prepared.status() != 0) {
-            String why = "Skipping the container tests: "
+            String reason = "Skipping the container tests: "
                     + prepared.output().lines().reduce((_, last) -> last).orElse("docker/prepare.sh failed");
-            System.out.println(why);
-            return abort(why);
+            System.out.println(reason);
+            return abort(reason);
         }
-        installation().cache();
+        installation().buildAotCaches();
         run("PGBATON_PROGRAMS=built docker compose build");
         // remove the containers of a killed run
         run("docker compose ls -aq --filter name=" + NAME + " | xargs -rI% docker compose -p % down -v");
@@ -81,7 +81,7 @@ final class ContainerFleet implements AutoCloseable {
     }
 
     /// Runs a command that must appear in README.md.
-    String type(String line) throws IOException {
+    String runFromReadme(String line) throws IOException {
         if (!Files.readString(REPOSITORY.resolve("README.md")).contains(line + "\n")) {
             throw new IllegalStateException("README.md does not contain: " + line);
         }
@@ -90,7 +90,7 @@ final class ContainerFleet implements AutoCloseable {
 
     /// Runs a command that must succeed, and returns its output.
     static String run(String line) {
-        return ExternalCommand.run(PATIENCE, List.of("sh", "-c", "cd .. && " + line));
+        return ExternalCommand.run(TIMEOUT, List.of("sh", "-c", "cd .. && " + line));
     }
 
     String container(String service) {
@@ -110,7 +110,7 @@ final class ContainerFleet implements AutoCloseable {
 
     /// Returns the result of a query on `node`, or an empty string if it fails.
     String query(String node, String sql) {
-        ExternalCommand.Ended ended = ExternalCommand.tryToRun(
+        ExternalCommand.Result result = ExternalCommand.tryToRun(
                 Duration.ofSeconds(30),
                 List.of(
                         "docker",
@@ -120,8 +120,8 @@ final class ContainerFleet implements AutoCloseable {
                         container(node),
                         "sh",
                         "-c",
-                        ASK + "\"" + sql + "\""));
-        return ended.status() == 0 ? ended.output().strip() : "";
+                        PSQL + "\"" + sql + "\""));
+        return result.status() == 0 ? result.output().strip() : "";
     }
 
     @Override

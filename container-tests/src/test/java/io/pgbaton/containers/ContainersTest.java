@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.pgbaton.fleet.hosts.Network;
-import io.pgbaton.fleet.hosts.Requirements;
+import io.pgbaton.fleet.hosts.HostRequirements;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -24,15 +24,15 @@ import org.junit.jupiter.api.TestMethodOrder;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ContainersTest {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(4);
+    private static final Duration TIMEOUT = Duration.ofMinutes(4);
     private static final String SHOW = "docker compose exec failover pgbaton cluster show";
 
-    private static boolean engineAnswered;
+    private static boolean engineWasRunning;
     private static ContainerFleet fleet;
 
     @BeforeAll
     static void up() throws IOException {
-        engineAnswered = ContainerFleet.engineAnswers();
+        engineWasRunning = ContainerFleet.isEngineRunning();
         fleet = ContainerFleet.up();
     }
 
@@ -41,7 +41,7 @@ class ContainersTest {
         if (fleet != null) {
             fleet.close();
         }
-        if (!engineAnswered) {
+        if (!engineWasRunning) {
             ContainerFleet.run("docker/engine.sh stop");
         }
     }
@@ -49,21 +49,21 @@ class ContainersTest {
     @Test
     @Order(1)
     void bothClustersAreHealthy() {
-        awaitWhole();
+        awaitHealthy();
         assertThat(fleet.writable()).containsExactly("orders-1");
     }
 
     @Test
     @Order(2)
     void replacesKilledPrimaryAndSendsMail() throws IOException {
-        fleet.type("docker compose kill orders-1");
+        fleet.runFromReadme("docker compose kill orders-1");
 
-        String primary = awaitAnotherThan("orders-1");
-        await().atMost(PATIENCE)
+        String primary = awaitNewPrimary("orders-1");
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(ContainerFleet.run("docker exec " + fleet.container("failover")
                                 + " curl -s http://mail:8025/api/v1/messages"))
                         .contains("[orders] ", primary));
-        fleet.type("docker compose start orders-1");
+        fleet.runFromReadme("docker compose start orders-1");
         awaitFollows("orders-1", primary);
     }
 
@@ -73,7 +73,7 @@ class ContainersTest {
         String old = fleet.writable().getFirst();
         ContainerFleet.run("docker pause " + fleet.container(old));
 
-        String primary = awaitAnotherThan(old);
+        String primary = awaitNewPrimary(old);
         ContainerFleet.run("docker unpause " + fleet.container(old));
         awaitFollows(old, primary);
     }
@@ -84,7 +84,7 @@ class ContainersTest {
         String old = fleet.writable().getFirst();
         ContainerFleet.run("docker network disconnect " + fleet.network() + " " + fleet.container(old));
 
-        String primary = awaitAnotherThan(old);
+        String primary = awaitNewPrimary(old);
         ContainerFleet.run(
                 "docker network connect --alias " + old + " " + fleet.network() + " " + fleet.container(old));
         awaitFollows(old, primary);
@@ -95,7 +95,7 @@ class ContainersTest {
     @Test
     @Order(5)
     void engineDoesNotBlockTrafficBetweenNamespaces() throws IOException {
-        String missing = Requirements.missing().orElse("");
+        String missing = HostRequirements.missing().orElse("");
         assumeTrue(missing.isEmpty(), missing);
         InetAddress right = InetAddress.getByName("10.86.0.2");
         try (Network network = Network.of(Map.of("left", "10.86.0.1", "right", right.getHostAddress()));
@@ -106,8 +106,8 @@ class ContainersTest {
     }
 
     /// Waits until exactly one server accepts writes and it is not `old`, and returns it.
-    private static String awaitAnotherThan(String old) {
-        return await().atMost(PATIENCE)
+    private static String awaitNewPrimary(String old) {
+        return await().atMost(TIMEOUT)
                 .until(fleet::writable, writable -> writable.size() == 1 && !writable.contains(old))
                 .getFirst();
     }
@@ -116,10 +116,10 @@ class ContainersTest {
     private static void awaitFollows(String old, String primary) {
         String table = "since_" + System.nanoTime();
         fleet.query(primary, "CREATE TABLE " + table + " AS SELECT 'written' AS word");
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(fleet.query(old, "SELECT word FROM " + table))
                         .isEqualTo("written"));
-        awaitWhole();
+        awaitHealthy();
         assertThat(fleet.writable()).containsExactly(primary);
         // otherwise the next failover within ten minutes would wait for an operator
         ContainerFleet.run(
@@ -127,11 +127,11 @@ class ContainersTest {
     }
 
     /// `cluster show` fails while there is any finding. Each poll starts a JVM, so the interval is long.
-    private static void awaitWhole() {
-        await().atMost(PATIENCE)
+    private static void awaitHealthy() {
+        await().atMost(TIMEOUT)
                 .pollInterval(Duration.ofSeconds(3))
                 .ignoreExceptions()
-                .untilAsserted(() -> assertThat(fleet.type(SHOW))
+                .untilAsserted(() -> assertThat(fleet.runFromReadme(SHOW))
                         .contains("orders-1", "orders-2", "orders-3", "billing-1", "billing-2")
                         .doesNotContain("WARNING"));
     }

@@ -44,11 +44,11 @@ public record ClusterEvent(
             Comparator.comparing(ClusterEvent::order).reversed();
 
     private static final Pattern ID = Pattern.compile("[A-Za-z0-9._:-]{1,100}");
-    private static final Duration AHEAD = Duration.ofDays(1);
-    private static final int LONGEST_NAME = 100;
-    private static final int LONGEST_DETAILS = 4_000;
-    private static final int LONGEST_FACT = 16_000;
-    private static final int MOST_FACTS = 100;
+    private static final Duration MAX_CLOCK_LEAD = Duration.ofDays(1);
+    private static final int MAX_NAME_LENGTH = 100;
+    private static final int MAX_DETAILS_LENGTH = 4_000;
+    private static final int MAX_VALUE_LENGTH = 16_000;
+    private static final int MAX_DATA_ENTRIES = 100;
 
     @JsonCreator
     public ClusterEvent {
@@ -67,14 +67,14 @@ public record ClusterEvent(
         return new ClusterEvent(id, at, cluster, subject, outcome, logged, sorted);
     }
 
-    public ClusterEvent loggedAt(Instant broker) {
-        return new ClusterEvent(id, datedBy(broker).at(), cluster, subject, outcome, broker, labels);
+    public ClusterEvent loggedAt(Instant brokerTime) {
+        return new ClusterEvent(id, datedBy(brokerTime).at(), cluster, subject, outcome, brokerTime, labels);
     }
 
     /// Replaces `at` with the broker's time if the producer's clock is more than a day ahead of it.
-    public ClusterEvent datedBy(Instant broker) {
-        return at.isAfter(broker.plus(AHEAD))
-                ? new ClusterEvent(id, broker, cluster, subject, outcome, logged, labels)
+    public ClusterEvent datedBy(Instant brokerTime) {
+        return at.isAfter(brokerTime.plus(MAX_CLOCK_LEAD))
+                ? new ClusterEvent(id, brokerTime, cluster, subject, outcome, logged, labels)
                 : this;
     }
 
@@ -93,7 +93,7 @@ public record ClusterEvent(
             @Nullable RequestId request) {
 
         public Subject {
-            kind = PrintableText.shortened(kind, LONGEST_NAME);
+            kind = PrintableText.shortened(kind, MAX_NAME_LENGTH);
         }
     }
 
@@ -102,16 +102,16 @@ public record ClusterEvent(
     public record Outcome(boolean successful, Severity severity, String details, Map<String, String> data) {
 
         public Outcome {
-            details = PrintableText.shortened(details, LONGEST_DETAILS);
+            details = PrintableText.shortened(details, MAX_DETAILS_LENGTH);
             data = data == null ? Map.of() : bounded(data);
         }
 
         private static Map<String, String> bounded(Map<String, String> data) {
             return data.entrySet().stream()
-                    .limit(MOST_FACTS)
+                    .limit(MAX_DATA_ENTRIES)
                     .collect(Collectors.toUnmodifiableMap(
-                            fact -> PrintableText.shortened(fact.getKey(), LONGEST_NAME),
-                            fact -> PrintableText.shortened(fact.getValue(), LONGEST_FACT),
+                            fact -> PrintableText.shortened(fact.getKey(), MAX_NAME_LENGTH),
+                            fact -> PrintableText.shortened(fact.getValue(), MAX_VALUE_LENGTH),
                             (first, _) -> first));
         }
     }

@@ -50,18 +50,18 @@ public enum EventFact {
     TRACEPARENT("the trace of the failover or switchover that the event belongs to (W3C Trace Context)"),
     ADVICE("the recommended action", FAILOVER_HALTED, FAILOVER_REFUSED, FINDING_OPENED),
     ALIVE("the nodes that are still in contact with the primary", PRIMARY_AGENT_UNREACHABLE),
-    CANDIDATES("each standby, and why it was or was not selected", NewPrimary.and(FAILOVER_HALTED)),
+    CANDIDATES("each standby, and why it was or was not selected", PromotionKinds.and(FAILOVER_HALTED)),
     LSN_GAP_BYTES(
-            "bytes of the old primary's known WAL that the new timeline lacks; absent if unknown", NewPrimary.and()),
-    FORMER_PRIMARY("the ID of the previous primary", NewPrimary.and()),
+            "bytes of the old primary's known WAL that the new timeline lacks; absent if unknown", PromotionKinds.and()),
+    FORMER_PRIMARY("the ID of the previous primary", PromotionKinds.and()),
     DETECTED_MS(
             "milliseconds from the last successful write until the election started",
-            NewPrimary.and()),
-    FROZEN_MS("milliseconds from the last successful write until the standbys were frozen", NewPrimary.and()),
-    ANSWERED_MS("milliseconds from the last successful write until the standbys reported their WAL positions", NewPrimary.and()),
-    DECIDED_MS("milliseconds from the last successful write until a candidate was selected", NewPrimary.and()),
-    PROMOTED_MS("milliseconds from the last successful write until the candidate was promoted", NewPrimary.and()),
-    TIMELINE("the new primary's timeline", NewPrimary.and(STANDBY_PROMOTE)),
+            PromotionKinds.and()),
+    FROZEN_MS("milliseconds from the last successful write until the standbys were frozen", PromotionKinds.and()),
+    ANSWERED_MS("milliseconds from the last successful write until the standbys reported their WAL positions", PromotionKinds.and()),
+    DECIDED_MS("milliseconds from the last successful write until a candidate was selected", PromotionKinds.and()),
+    PROMOTED_MS("milliseconds from the last successful write until the candidate was promoted", PromotionKinds.and()),
+    TIMELINE("the new primary's timeline", PromotionKinds.and(STANDBY_PROMOTE)),
     LSN("the new primary's WAL position at promotion", STANDBY_PROMOTE),
     MILLIS("the duration of the promotion in PostgreSQL, in milliseconds", STANDBY_PROMOTE),
     TAIL_BYTES("bytes of WAL fetched from the old primary before the promotion", STANDBY_PROMOTE),
@@ -137,7 +137,7 @@ public enum EventFact {
         this.kinds = List.of(kinds);
     }
 
-    private static final class NewPrimary {
+    private static final class PromotionKinds {
 
         /// Returns the event kinds that announce a new primary, plus `more`.
         static EventKind[] and(EventKind... more) {

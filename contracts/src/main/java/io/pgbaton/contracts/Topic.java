@@ -39,7 +39,7 @@ public enum Topic {
     public Map<String, String> settings() {
         Map<String, String> settings = new HashMap<>();
         settings.put("cleanup.policy", retention.isPresent() ? "delete" : "compact");
-        retention.ifPresent(kept -> settings.put("retention.ms", Long.toString(kept.toMillis())));
+        retention.ifPresent(duration -> settings.put("retention.ms", Long.toString(duration.toMillis())));
         // the broker must not reject records from a host whose clock is ahead
         settings.put("message.timestamp.type", "LogAppendTime");
         settings.put("unclean.leader.election.enable", "false");

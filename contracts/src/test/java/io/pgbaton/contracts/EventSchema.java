@@ -62,21 +62,21 @@ final class EventSchema {
     }
 
     /// Returns one line for each change in `current` that would break a consumer of the `released` schema.
-    static List<String> problems(String at, JsonNode released, JsonNode present) {
+    static List<String> problems(String location, JsonNode released, JsonNode current) {
         List<String> problems = new ArrayList<>();
-        if (!released.path("type").equals(present.path("type"))) {
-            problems.add(at + " was " + released.path("type") + " and is " + present.path("type"));
+        if (!released.path("type").equals(current.path("type"))) {
+            problems.add(location + " was " + released.path("type") + " and is " + current.path("type"));
         }
         Set<String> required = new HashSet<>();
-        present.path("required").forEach(name -> required.add(name.asText()));
+        current.path("required").forEach(name -> required.add(name.asText()));
         released.path("required").forEach(name -> {
             if (!required.contains(name.asText())) {
-                problems.add(at + "." + name.asText() + " was required and is now optional");
+                problems.add(location + "." + name.asText() + " was required and is now optional");
             }
         });
         released.path("properties").properties().forEach(property -> {
-            JsonNode now = present.path("properties").path(property.getKey());
-            String path = at + "." + property.getKey();
+            JsonNode now = current.path("properties").path(property.getKey());
+            String path = location + "." + property.getKey();
             problems.addAll(
                     now.isMissingNode() ? List.of(path + " was removed") : problems(path, property.getValue(), now));
         });

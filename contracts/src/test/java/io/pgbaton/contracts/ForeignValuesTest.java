@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Untrusted records are rejected or sanitized during deserialization.
-class ForeignValuesTest {
+class InputSanitizerTest {
 
     private static final ClusterEvent EVENT = Samples.events().findFirst().orElseThrow();
 
@@ -45,9 +45,9 @@ class ForeignValuesTest {
 
     @Test
     void replacesFutureTimeWithBrokerTime() {
-        Instant told = EVENT.at().minus(Duration.ofDays(2));
+        Instant appended = EVENT.at().minus(Duration.ofDays(2));
 
-        assertThat(EVENT.loggedAt(told).at()).isEqualTo(told);
+        assertThat(EVENT.loggedAt(appended).at()).isEqualTo(appended);
         assertThat(EVENT.loggedAt(EVENT.at().minusSeconds(60)).at()).isEqualTo(EVENT.at());
     }
 

@@ -90,13 +90,13 @@ class JsonCodecTest {
         Explanation explanation = Samples.explanation();
         assertThat(JsonCodec.read(JsonCodec.write(explanation), Explanation.class))
                 .isEqualTo(new JsonCodec.Known<>(explanation));
-        List<Explanation.Observation> crowd =
+        List<Explanation.Observation> observations =
                 Collections.nCopies(1000, explanation.evidence().getFirst());
         List<Explanation.Answer> answers =
                 Collections.nCopies(1000, explanation.answers().getFirst());
-        var crowded = new Explanation(
-                explanation.at(), explanation.decided(), crowd, List.of(), Map.of(), answers, explanation.waitedFor());
-        assertThat(JsonCodec.write(crowded)).hasSizeLessThan(8_000);
+        var large = new Explanation(
+                explanation.at(), explanation.decided(), observations, List.of(), Map.of(), answers, explanation.waitedFor());
+        assertThat(JsonCodec.write(large)).hasSizeLessThan(8_000);
     }
 
     @Test
@@ -171,8 +171,8 @@ class JsonCodecTest {
                 "{\"type\":\"node\",\"cluster\":\"orders\",\"node\":-1,\"boot\":\"b\"}",
                 "{\"type\":\"marker\",\"cluster\":null,\"writer\":null,\"number\":1}"
             })
-    void reportsMalformedInputWithoutThrowing(String rubbish) {
-        assertThat(JsonCodec.read(json(rubbish), Report.class)).isInstanceOfAny(JsonCodec.Malformed.class);
+    void reportsMalformedInputWithoutThrowing(String malformed) {
+        assertThat(JsonCodec.read(json(malformed), Report.class)).isInstanceOfAny(JsonCodec.Malformed.class);
     }
 
     @Test

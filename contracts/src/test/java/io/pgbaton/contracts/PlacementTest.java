@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// Rule D1: a record is valid only if its key, partition and body agree.
 class PlacementTest {
 
-    private static final Placement PLACES = new Placement(24);
+    private static final Placement PLACEMENT = new Placement(24);
 
     private static byte[] key(String name) {
         return name.getBytes(StandardCharsets.UTF_8);
@@ -30,7 +30,7 @@ class PlacementTest {
         "abc, 479470107"
     })
     void partitionMatchesKafkaPartitioner(String key, int murmur2) {
-        assertThat(PLACES.partitionOf(key(key))).isEqualTo((murmur2 & 0x7fffffff) % 24);
+        assertThat(PLACEMENT.partitionOf(key(key))).isEqualTo((murmur2 & 0x7fffffff) % 24);
     }
 
     @ParameterizedTest
@@ -38,7 +38,7 @@ class PlacementTest {
     void acceptsCorrectlyPlacedRecord(Decision decision) {
         byte[] key = key(decision.cluster().name());
 
-        assertThat(PLACES.read(key, PLACES.partitionOf(key), JsonCodec.write(decision), Decision.class))
+        assertThat(PLACEMENT.read(key, PLACEMENT.partitionOf(key), JsonCodec.write(decision), Decision.class))
                 .isEqualTo(new JsonCodec.Known<>(decision));
     }
 
@@ -47,7 +47,7 @@ class PlacementTest {
     void rejectsRecordWithAnotherClustersKey(Decision decision) {
         byte[] key = key("billing");
 
-        assertThat(PLACES.read(key, PLACES.partitionOf(key), JsonCodec.write(decision), Decision.class))
+        assertThat(PLACEMENT.read(key, PLACEMENT.partitionOf(key), JsonCodec.write(decision), Decision.class))
                 .isInstanceOf(JsonCodec.Misplaced.class);
     }
 
@@ -55,15 +55,15 @@ class PlacementTest {
     @MethodSource("io.pgbaton.contracts.Samples#reports")
     void rejectsRecordInWrongPartition(Report report) {
         byte[] key = key(report.cluster().name());
-        int elsewhere = (PLACES.partitionOf(key) + 1) % 24;
+        int elsewhere = (PLACEMENT.partitionOf(key) + 1) % 24;
 
-        assertThat(PLACES.read(key, elsewhere, JsonCodec.write(report), Report.class))
+        assertThat(PLACEMENT.read(key, elsewhere, JsonCodec.write(report), Report.class))
                 .isInstanceOf(JsonCodec.Misplaced.class);
     }
 
     @Test
     void rejectsRecordWithoutKey() {
-        assertThat(PLACES.read(null, 0, JsonCodec.write(Samples.HEARTBEAT), Report.class))
+        assertThat(PLACEMENT.read(null, 0, JsonCodec.write(Samples.HEARTBEAT), Report.class))
                 .isInstanceOf(JsonCodec.Misplaced.class);
         assertThat(Placement.readAnywhere(null, JsonCodec.write(Samples.HEARTBEAT), Report.class))
                 .isInstanceOf(JsonCodec.Misplaced.class);

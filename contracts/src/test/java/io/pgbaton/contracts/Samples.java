@@ -186,7 +186,7 @@ final class Samples {
                 FreezeAnswer.alive(ORDERS, N2, TERM, 130),
                 FreezeAnswer.ofWitness(
                         ORDERS, N2, TERM, new PrimaryPosition(TERM, new Timeline(4), Lsn.parse("0/5000060"))),
-                new ViewOffer(ORDERS, N1, "a/1/b", new String(JsonCodec.write(bound()), StandardCharsets.UTF_8), true),
+                new ViewOffer(ORDERS, N1, "a/1/b", new String(JsonCodec.write(viewWithPolicy()), StandardCharsets.UTF_8), true),
                 new Marker(ORDERS, "writer", 3));
     }
 
@@ -234,14 +234,14 @@ final class Samples {
                 new ClusterPolicy.Lease(30_000, List.of(new NodeId(4)), true, 11));
     }
 
-    static ClusterView bound() {
-        ClusterView free = view(new Phase.Steady());
+    static ClusterView viewWithPolicy() {
+        ClusterView plain = view(new Phase.Steady());
         return new ClusterView(
-                free.cluster(),
-                free.version(),
-                free.reign(),
-                free.phase(),
-                free.members(),
+                plain.cluster(),
+                plain.version(),
+                plain.reign(),
+                plain.phase(),
+                plain.members(),
                 policy(),
                 Traceparent.of("a failover").toString());
     }
@@ -271,7 +271,7 @@ final class Samples {
                 phases().map(phase -> new Decision.ViewChanged(view(phase), 11, Reason.PROMOTED, "n1 is primary")),
                 Stream.of(
                         new Decision.ViewChanged(ClusterView.empty(ORDERS), 0, Reason.NODE_REGISTERED, "first"),
-                        new Decision.ViewChanged(bound(), 11, Reason.PAUSED, "alice paused"),
+                        new Decision.ViewChanged(viewWithPolicy(), 11, Reason.PAUSED, "alice paused"),
                         new Decision.Freeze(ORDERS, 12, TERM, true),
                         new Decision.Claim(ORDERS, 12, TERM, N1, "9f0c"),
                         new Decision.Promote(

@@ -15,7 +15,7 @@ import java.util.TreeMap;
 /// event kind.
 final class StreamDocs {
 
-    static final Path FOLDER = Path.of("..", "docs", "stream");
+    static final Path DIRECTORY = Path.of("..", "docs", "stream");
 
     private static final String DIALECT = "http://json-schema.org/draft-07/schema#";
     private static final String SCHEMA = "$schema";

@@ -29,7 +29,7 @@ class StreamDocsTest {
     @Test
     void generatedFilesAreUpToDate() throws IOException {
         for (Map.Entry<String, String> file : StreamDocs.files().entrySet()) {
-            Path path = StreamDocs.FOLDER.resolve(file.getKey());
+            Path path = StreamDocs.DIRECTORY.resolve(file.getKey());
             if (Boolean.getBoolean("pgbaton.docs.write")) {
                 Files.writeString(path, file.getValue());
             }
@@ -43,7 +43,7 @@ class StreamDocsTest {
             JsonSchema schema = JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V7)
                     .getSchema(JsonCodec.mapper().readTree(asyncApi));
 
-            assertThat(schema.validate(read(StreamDocs.FOLDER.resolve("asyncapi.json"))))
+            assertThat(schema.validate(read(StreamDocs.DIRECTORY.resolve("asyncapi.json"))))
                     .isEmpty();
         }
     }
@@ -75,7 +75,7 @@ class StreamDocsTest {
     @ParameterizedTest
     @EnumSource
     void eventMatchesOnlyItsOwnSchema(EventKind kind) {
-        Path schema = StreamDocs.FOLDER.resolve(StreamDocs.schemaOf(kind));
+        Path schema = StreamDocs.DIRECTORY.resolve(StreamDocs.schemaOf(kind));
 
         assertThat(problems(schema, event(kind))).isEmpty();
         assertThat(problems(schema, Samples.events().toList().getLast())).isNotEmpty();
@@ -91,7 +91,7 @@ class StreamDocsTest {
                 assertThat(EventSchema.problems(
                                 "event",
                                 read(release.resolve("event.json")),
-                                read(StreamDocs.FOLDER.resolve("events/event.json"))))
+                                read(StreamDocs.DIRECTORY.resolve("events/event.json"))))
                         .as(release.toString())
                         .isEmpty();
                 assertThat(Files.readAllLines(release.resolve("kinds")))
@@ -114,18 +114,18 @@ class StreamDocsTest {
     /// Verifies that the compatibility check itself can fail.
     @Test
     void detectsIncompatibleChanges() throws IOException {
-        JsonNode released = read(StreamDocs.FOLDER.resolve("events/event.json"));
-        ObjectNode present = released.deepCopy();
-        ((ObjectNode) present.get("properties")).remove("cluster");
-        ((ObjectNode) present.at("/properties/id")).put("type", "integer");
-        ((ObjectNode) present.at("/properties/subject")).remove("required");
+        JsonNode released = read(StreamDocs.DIRECTORY.resolve("events/event.json"));
+        ObjectNode current = released.deepCopy();
+        ((ObjectNode) current.get("properties")).remove("cluster");
+        ((ObjectNode) current.at("/properties/id")).put("type", "integer");
+        ((ObjectNode) current.at("/properties/subject")).remove("required");
 
-        assertThat(EventSchema.problems("event", released, present))
+        assertThat(EventSchema.problems("event", released, current))
                 .contains(
                         "event.cluster was removed",
                         "event.id was \"string\" and is \"integer\"",
                         "event.subject.kind was required and is now optional");
-        assertThat(EventSchema.problems("event", present, released))
+        assertThat(EventSchema.problems("event", current, released))
                 .containsOnlyOnce("event.id was \"integer\" and is \"string\"");
     }
 }

@@ -21,49 +21,49 @@ public final class CertificateSignature {
     private CertificateSignature() {}
 
     /// Signs the concatenation of `content`.
-    public static byte[] of(PrivateKey key, List<byte[]> content) throws GeneralSecurityException {
+    public static byte[] sign(PrivateKey key, List<byte[]> content) throws GeneralSecurityException {
         if (key instanceof EdECPrivateKey edwards) {
             byte[] seed = edwards.getBytes()
                     .filter(bytes -> bytes.length == Ed25519.SECRET_KEY_SIZE)
                     .orElseThrow(() -> new InvalidKeyException("not an Ed25519 key"));
-            byte[] whole = joined(content);
+            byte[] message = concatenate(content);
             byte[] signature = new byte[Ed25519.SIGNATURE_SIZE];
             // derives the public key again, because signing with a mismatched one would leak the private key
-            Ed25519.sign(seed, 0, whole, 0, whole.length, signature, 0);
+            Ed25519.sign(seed, 0, message, 0, message.length, signature, 0);
             return signature;
         }
-        Signature signing = Signature.getInstance(Credentials.KeyPairOf.algorithmOf(key.getAlgorithm()));
-        signing.initSign(key);
+        Signature signer = Signature.getInstance(Credentials.CertifiedKey.algorithmOf(key.getAlgorithm()));
+        signer.initSign(key);
         for (byte[] part : content) {
-            signing.update(part);
+            signer.update(part);
         }
-        return signing.sign();
+        return signer.sign();
     }
 
     /// Whether `signature` is a valid signature of `content` for `key`.
-    public static boolean fits(PublicKey key, List<byte[]> content, byte[] signature) throws GeneralSecurityException {
+    public static boolean verify(PublicKey key, List<byte[]> content, byte[] signature) throws GeneralSecurityException {
         if (key instanceof EdECPublicKey edwards
                 && edwards.getParams().getName().equals("Ed25519")) {
             if (signature.length != Ed25519.SIGNATURE_SIZE) {
                 return false;
             }
             // the raw key is at the end of the X.509 encoding (RFC 8410)
-            byte[] written = key.getEncoded();
-            byte[] point = Arrays.copyOfRange(written, written.length - Ed25519.PUBLIC_KEY_SIZE, written.length);
-            byte[] whole = joined(content);
-            return Ed25519.verify(signature, 0, point, 0, whole, 0, whole.length);
+            byte[] encoded = key.getEncoded();
+            byte[] point = Arrays.copyOfRange(encoded, encoded.length - Ed25519.PUBLIC_KEY_SIZE, encoded.length);
+            byte[] message = concatenate(content);
+            return Ed25519.verify(signature, 0, point, 0, message, 0, message.length);
         }
-        Signature checking = Signature.getInstance(Credentials.KeyPairOf.algorithmOf(key.getAlgorithm()));
-        checking.initVerify(key);
+        Signature verifier = Signature.getInstance(Credentials.CertifiedKey.algorithmOf(key.getAlgorithm()));
+        verifier.initVerify(key);
         for (byte[] part : content) {
-            checking.update(part);
+            verifier.update(part);
         }
-        return checking.verify(signature);
+        return verifier.verify(signature);
     }
 
-    private static byte[] joined(List<byte[]> content) {
-        ByteArrayOutputStream whole = new ByteArrayOutputStream();
-        content.forEach(whole::writeBytes);
-        return whole.toByteArray();
+    private static byte[] concatenate(List<byte[]> content) {
+        ByteArrayOutputStream message = new ByteArrayOutputStream();
+        content.forEach(message::writeBytes);
+        return message.toByteArray();
     }
 }

@@ -11,14 +11,14 @@ import java.util.List;
 /// @param tls the key and certificate for TLS connections
 /// @param records the key and certificate that sign Kafka records
 public record Credentials(
-        Identity identity, KeyPairOf tls, KeyPairOf records, TrustedAuthorities trusted, HeartbeatKeys heartbeats) {
+        Identity identity, CertifiedKey tls, CertifiedKey records, TrustedAuthorities trusted, HeartbeatKeys heartbeats) {
 
     private static final byte[] PROBE = {'p', 'g', 'b', 'a', 't', 'o', 'n'};
 
     /// A certificate chain and its private key.
-    public record KeyPairOf(List<X509Certificate> chain, PrivateKey key) {
+    public record CertifiedKey(List<X509Certificate> chain, PrivateKey key) {
 
-        public KeyPairOf {
+        public CertifiedKey {
             chain = List.copyOf(chain);
         }
 
@@ -40,11 +40,11 @@ public record Credentials(
         }
 
         /// Whether the private key matches the certificate.
-        public boolean isPair() {
+        public boolean keyMatches() {
             try {
                 List<byte[]> probe = List.of(PROBE);
-                return CertificateSignature.fits(
-                        certificate().getPublicKey(), probe, CertificateSignature.of(key, probe));
+                return CertificateSignature.verify(
+                        certificate().getPublicKey(), probe, CertificateSignature.sign(key, probe));
             } catch (GeneralSecurityException e) {
                 return false;
             }
@@ -57,45 +57,45 @@ public record Credentials(
     }
 
     /// Throws a [CredentialsProblem] that names the invalid file.
-    public static Credentials read(CredentialsFolder folder) {
-        folder.problem().ifPresent(problem -> {
-            throw new CredentialsProblem(problem);
+    public static Credentials read(CredentialsDirectory directory) {
+        directory.problem().ifPresent(problem -> {
+            throw new CredentialsException(problem);
         });
-        KeyPairOf tls = new KeyPairOf(PemFile.certificates(folder.certificate()), PemFile.key(folder.key()));
-        KeyPairOf records =
-                new KeyPairOf(PemFile.certificates(folder.recordCertificate()), PemFile.key(folder.recordKey()));
-        requireMatch(tls, folder.certificate() + " and " + folder.key());
-        requireMatch(records, folder.recordCertificate() + " and " + folder.recordKey());
+        CertifiedKey tls = new CertifiedKey(PemFile.certificates(directory.certificate()), PemFile.key(directory.key()));
+        CertifiedKey records =
+                new CertifiedKey(PemFile.certificates(directory.recordCertificate()), PemFile.key(directory.recordKey()));
+        requireMatch(tls, directory.certificate() + " and " + directory.key());
+        requireMatch(records, directory.recordCertificate() + " and " + directory.recordKey());
         Identity identity = Identity.of(tls.certificate())
                 .orElseThrow(
-                        () -> new CredentialsProblem(
-                                folder.certificate()
+                        () -> new CredentialsException(
+                                directory.certificate()
                                         + " is not a pgbaton certificate: create one with `pgbaton security` or `pgbaton node enrol`"));
         return new Credentials(
                 identity,
                 tls,
                 records,
-                new TrustedAuthorities(PemFile.certificates(folder.authorities()), revocations(folder)),
-                HeartbeatKeys.read(folder.heartbeatKeys()));
+                new TrustedAuthorities(PemFile.certificates(directory.authorities()), revocations(directory)),
+                HeartbeatKeys.read(directory.heartbeatKeys()));
     }
 
     /// Treats an unreadable list as a missing one ([LiveCredentials]).
-    private static List<X509CRL> revocations(CredentialsFolder folder) {
+    private static List<X509CRL> revocations(CredentialsDirectory directory) {
         try {
-            return PemFile.revocations(folder.revoked());
-        } catch (CredentialsProblem e) {
+            return PemFile.revocations(directory.revoked());
+        } catch (CredentialsException e) {
             return List.of();
         }
     }
 
-    Credentials keeping(TrustedAuthorities before) {
-        return new Credentials(identity, tls, records, trusted.keeping(before), heartbeats);
+    Credentials retainingRevocations(TrustedAuthorities previous) {
+        return new Credentials(identity, tls, records, trusted.retainingRevocations(previous), heartbeats);
     }
 
     /// The two files are replaced one after the other, so they can mismatch briefly.
-    private static void requireMatch(KeyPairOf pair, String files) {
-        if (!pair.isPair()) {
-            throw new CredentialsProblem(files + " do not match");
+    private static void requireMatch(CertifiedKey pair, String files) {
+        if (!pair.keyMatches()) {
+            throw new CredentialsException(files + " do not match");
         }
     }
 }

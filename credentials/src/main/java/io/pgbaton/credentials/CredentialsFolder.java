@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /// A component's credential files, as created by `pgbaton security` and `pgbaton node enrol`. All are PEM except
 /// [#heartbeatKeys]. Files that contain a key are readable only by their owner.
-public record CredentialsFolder(Path path) {
+public record CredentialsDirectory(Path path) {
 
     /// The trusted CA certificates: normally one, and two during a rotation.
     public Path authorities() {
@@ -78,14 +78,14 @@ public record CredentialsFolder(Path path) {
     }
 
     /// `NAME.crt` and `NAME.key`, which are replaced together.
-    public record KeyFiles(Path folder, String name) {
+    public record KeyFiles(Path directory, String name) {
 
         public Path certificate() {
-            return folder.resolve(name + ".crt");
+            return directory.resolve(name + ".crt");
         }
 
         public Path key() {
-            return folder.resolve(name + ".key");
+            return directory.resolve(name + ".key");
         }
 
         /// Replaces the pair with a PKCS #8 `key` and its chain `certificates`, both in PEM. After a crash, the
@@ -94,15 +94,15 @@ public record CredentialsFolder(Path path) {
             KeyFiles staged = staged();
             PrivateFile.write(staged.key(), key);
             PemFile.write(staged.certificate(), certificates);
-            takeOver(staged);
+            replaceWith(staged);
         }
 
         private KeyFiles staged() {
-            return new KeyFiles(folder, name + "-new");
+            return new KeyFiles(directory, name + "-new");
         }
 
         /// Moves `next` over this pair. If `next` has a certificate but no key, this completes an interrupted move.
-        public void takeOver(KeyFiles next) throws IOException {
+        public void replaceWith(KeyFiles next) throws IOException {
             if (Files.exists(next.key())) {
                 move(next.key(), key());
             }
@@ -130,7 +130,7 @@ public record CredentialsFolder(Path path) {
         } catch (NoSuchFileException _) {
             // another process completed it concurrently
         } catch (IOException e) {
-            throw new CredentialsProblem("failed to complete an interrupted renewal in " + path + "; check that this user can write to it: " + e);
+            throw new CredentialsException("failed to complete an interrupted renewal in " + path + "; check that this user can write to it: " + e);
         }
     }
 

@@ -1,11 +1,11 @@
 package io.pgbaton.credentials;
 
 /// An error in certificate or key files. The message is one line, suggests a fix and never contains a key.
-public final class CredentialsProblem extends RuntimeException {
+public final class CredentialsException extends RuntimeException {
 
     private static final long serialVersionUID = 1;
 
-    public CredentialsProblem(String message) {
+    public CredentialsException(String message) {
         super(message);
     }
 }

@@ -17,19 +17,19 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A lease must not be lost because of a date. An expired certificate is therefore accepted for a grace period, and
 /// so is one that is not yet valid by this host's clock. User certificates are checked again, strictly, at login.
-final class FleetTrust extends X509ExtendedTrustManager {
+final class FleetTrustManager extends X509ExtendedTrustManager {
 
-    private static final long QUIET_NANOS = Duration.ofHours(1).toNanos();
+    private static final long WARNING_INTERVAL_NANOS = Duration.ofHours(1).toNanos();
 
     private final Consumer<String> warnings;
-    private final AtomicLong warned = new AtomicLong(System.nanoTime() - QUIET_NANOS);
+    private final AtomicLong lastWarning = new AtomicLong(System.nanoTime() - WARNING_INTERVAL_NANOS);
 
     private volatile @Nullable Trust trust;
 
     private record Trust(TrustedAuthorities authorities, X509ExtendedTrustManager check) {}
 
     /// `warnings` receives at most one message per hour about an expired or not yet valid certificate.
-    FleetTrust(Consumer<String> warnings) {
+    FleetTrustManager(Consumer<String> warnings) {
         this.warnings = warnings;
     }
 
@@ -43,12 +43,12 @@ final class FleetTrust extends X509ExtendedTrustManager {
 
     /// One of the trust manager's overloaded check methods.
     private interface Check {
-        void by(X509ExtendedTrustManager java) throws CertificateException;
+        void run(X509ExtendedTrustManager java) throws CertificateException;
     }
 
     private void check(X509Certificate[] chain, Check check) throws CertificateException {
         Trust now = now();
-        check.by(chain.length == 0 ? now.check() : checkFor(chain[0], now, Instant.now()));
+        check.run(chain.length == 0 ? now.check() : checkFor(chain[0], now, Instant.now()));
         for (X509Certificate certificate : chain) {
             if (now.authorities().isRevoked(certificate)) {
                 throw new CertificateException(
@@ -57,18 +57,18 @@ final class FleetTrust extends X509ExtendedTrustManager {
         }
     }
 
-    private X509ExtendedTrustManager checkFor(X509Certificate shown, Trust trust, Instant now) {
-        Instant start = shown.getNotBefore().toInstant();
-        Instant end = shown.getNotAfter().toInstant();
-        String whose = shown.getSubjectX500Principal().getName();
+    private X509ExtendedTrustManager checkFor(X509Certificate peer, Trust trust, Instant now) {
+        Instant start = peer.getNotBefore().toInstant();
+        Instant end = peer.getNotAfter().toInstant();
+        String subject = peer.getSubjectX500Principal().getName();
         if (now.isBefore(start)) {
-            warn("This host's time is " + now + ", but the certificate of " + whose + " is not valid before " + start
+            warn("This host's time is " + now + ", but the certificate of " + subject + " is not valid before " + start
                     + ". Synchronize the clocks.");
             return trust.authorities().trustManager(Optional.of(start));
         }
-        if (now.isAfter(end) && now.isBefore(end.plus(TrustedAuthorities.OUTLIVED))) {
-            warn("The certificate of " + whose + " expired at " + end + " and is accepted only until "
-                    + end.plus(TrustedAuthorities.OUTLIVED) + ". Run `pgbaton security status` to see which certificates need renewal.");
+        if (now.isAfter(end) && now.isBefore(end.plus(TrustedAuthorities.EXPIRY_GRACE))) {
+            warn("The certificate of " + subject + " expired at " + end + " and is accepted only until "
+                    + end.plus(TrustedAuthorities.EXPIRY_GRACE) + ". Run `pgbaton security status` to see which certificates need renewal.");
             return trust.authorities().trustManager(Optional.of(end));
         }
         return trust.check();
@@ -76,8 +76,8 @@ final class FleetTrust extends X509ExtendedTrustManager {
 
     private void warn(String line) {
         long now = System.nanoTime();
-        long before = warned.get();
-        if (now - before >= QUIET_NANOS && warned.compareAndSet(before, now)) {
+        long before = lastWarning.get();
+        if (now - before >= WARNING_INTERVAL_NANOS && lastWarning.compareAndSet(before, now)) {
             warnings.accept(line);
         }
     }

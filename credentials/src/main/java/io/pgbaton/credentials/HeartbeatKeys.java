@@ -33,22 +33,22 @@ public record HeartbeatKeys(Map<Reader, List<byte[]>> keys, String certificate) 
 
     public static final HeartbeatKeys NONE = new HeartbeatKeys(Map.of());
 
-    private static final int BYTES = 32;
-    private static final String MADE_WITH = "certificate";
+    private static final int KEY_BYTES = 32;
+    private static final String CERTIFICATE_KEYWORD = "certificate";
 
     public enum Reader {
         FAILOVER(0),
         MONITOR(1);
 
-        private final int place;
+        private final int index;
 
-        Reader(int place) {
-            this.place = place;
+        Reader(int index) {
+            this.index = index;
         }
 
         /// Returns the index of this consumer's HMAC in a heartbeat signature.
-        public int place() {
-            return place;
+        public int index() {
+            return index;
         }
     }
 
@@ -62,18 +62,18 @@ public record HeartbeatKeys(Map<Reader, List<byte[]>> keys, String certificate) 
 
     /// Generates new master keys.
     public static HeartbeatKeys create() {
-        Map<Reader, List<byte[]>> made = new EnumMap<>(Reader.class);
+        Map<Reader, List<byte[]>> generated = new EnumMap<>(Reader.class);
         SecureRandom random = new SecureRandom();
         for (Reader reader : Reader.values()) {
-            byte[] key = new byte[BYTES];
+            byte[] key = new byte[KEY_BYTES];
             random.nextBytes(key);
-            made.put(reader, List.of(key));
+            generated.put(reader, List.of(key));
         }
-        return new HeartbeatKeys(made);
+        return new HeartbeatKeys(generated);
     }
 
     /// Returns a set in which these keys sign and the keys of `others` are also accepted.
-    public HeartbeatKeys before(HeartbeatKeys others) {
+    public HeartbeatKeys followedBy(HeartbeatKeys others) {
         Map<Reader, List<byte[]>> both = new EnumMap<>(Reader.class);
         for (Reader reader : Reader.values()) {
             both.put(
@@ -85,13 +85,13 @@ public record HeartbeatKeys(Map<Reader, List<byte[]>> keys, String certificate) 
     }
 
     public HeartbeatKeys without(HeartbeatKeys others) {
-        Map<Reader, List<byte[]>> left = new EnumMap<>(Reader.class);
-        keys.forEach((reader, all) -> left.put(
+        Map<Reader, List<byte[]>> remaining = new EnumMap<>(Reader.class);
+        keys.forEach((reader, all) -> remaining.put(
                 reader,
                 all.stream()
                         .filter(key -> others.of(reader).stream().noneMatch(other -> Arrays.equals(key, other)))
                         .toList()));
-        return new HeartbeatKeys(left);
+        return new HeartbeatKeys(remaining);
     }
 
     /// Returns only the signing keys.
@@ -102,7 +102,7 @@ public record HeartbeatKeys(Map<Reader, List<byte[]>> keys, String certificate) 
     }
 
     /// Whether a rotation is in progress.
-    public boolean areSeveral() {
+    public boolean isRotating() {
         return keys.values().stream().anyMatch(all -> all.size() > 1);
     }
 
@@ -120,7 +120,7 @@ public record HeartbeatKeys(Map<Reader, List<byte[]>> keys, String certificate) 
         try {
             for (String line : Files.readAllLines(file)) {
                 String[] words = line.strip().split("\\s+", 2);
-                if (words[0].equals(MADE_WITH)) {
+                if (words[0].equals(CERTIFICATE_KEYWORD)) {
                     certificate = new BigInteger(words[1], 16).toString(16);
                 } else if (!line.isBlank()) {
                     keys.computeIfAbsent(Reader.valueOf(words[0].toUpperCase(Locale.ROOT)), _ -> new ArrayList<>())
@@ -128,16 +128,16 @@ public record HeartbeatKeys(Map<Reader, List<byte[]>> keys, String certificate) 
                 }
             }
         } catch (IOException | IllegalArgumentException | ArrayIndexOutOfBoundsException e) {
-            throw new CredentialsProblem(
+            throw new CredentialsException(
                     "failed to read " + file + ": each line must be a name such as \"failover\" and 64 hexadecimal digits");
         }
         return new HeartbeatKeys(keys, certificate);
     }
 
-    public String written() {
+    public String format() {
         StringBuilder text = new StringBuilder();
         if (!certificate.isEmpty()) {
-            text.append(MADE_WITH).append(' ').append(certificate).append('\n');
+            text.append(CERTIFICATE_KEYWORD).append(' ').append(certificate).append('\n');
         }
         for (Reader reader : Reader.values()) {
             of(reader)
@@ -151,19 +151,19 @@ public record HeartbeatKeys(Map<Reader, List<byte[]>> keys, String certificate) 
 
     /// Derives a node's keys from these master keys. See [#certificate] for `certificate`.
     public HeartbeatKeys ofNode(ClusterId cluster, NodeId node, String certificate) {
-        Map<Reader, List<byte[]>> own = new EnumMap<>(Reader.class);
-        byte[] whose =
+        Map<Reader, List<byte[]>> derived = new EnumMap<>(Reader.class);
+        byte[] info =
                 ("pgbaton heartbeat " + cluster + " " + node + " " + certificate).getBytes(StandardCharsets.UTF_8);
         keys.forEach((reader, all) ->
-                own.put(reader, all.stream().map(key -> derive(key, whose)).toList()));
-        return new HeartbeatKeys(own, certificate);
+                derived.put(reader, all.stream().map(key -> derive(key, info)).toList()));
+        return new HeartbeatKeys(derived, certificate);
     }
 
     /// HKDF with SHA-256 (RFC 5869).
-    private static byte[] derive(byte[] key, byte[] whose) {
+    private static byte[] derive(byte[] key, byte[] info) {
         try {
             return KDF.getInstance("HKDF-SHA256")
-                    .deriveData(HKDFParameterSpec.ofExtract().addIKM(key).thenExpand(whose, BYTES));
+                    .deriveData(HKDFParameterSpec.ofExtract().addIKM(key).thenExpand(info, KEY_BYTES));
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("HKDF is not available in this JVM", e);
         }

@@ -27,7 +27,7 @@ public sealed interface Identity {
     record Node(String fleet, ClusterId cluster, NodeId node) implements Identity {
         @Override
         public String uri() {
-            return written(fleet, "node", cluster.name(), node.toString());
+            return toUri(fleet, "node", cluster.name(), node.toString());
         }
 
         @Override
@@ -44,7 +44,7 @@ public sealed interface Identity {
 
         @Override
         public String uri() {
-            return written(fleet, "service", kind.word(), name);
+            return toUri(fleet, "service", kind.word(), name);
         }
 
         @Override
@@ -62,7 +62,7 @@ public sealed interface Identity {
 
         @Override
         public String uri() {
-            return written(fleet, "server", name);
+            return toUri(fleet, "server", name);
         }
 
         @Override
@@ -79,7 +79,7 @@ public sealed interface Identity {
 
         @Override
         public String uri() {
-            return written(fleet, "person", name, role, clusters);
+            return toUri(fleet, "person", name, role, clusters);
         }
 
         @Override
@@ -110,7 +110,7 @@ public sealed interface Identity {
         }
     }
 
-    private static String written(String... parts) {
+    private static String toUri(String... parts) {
         return "pgbaton://" + String.join("/", parts);
     }
 

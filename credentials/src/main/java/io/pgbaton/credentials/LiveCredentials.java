@@ -21,23 +21,23 @@ import org.slf4j.LoggerFactory;
 public final class LiveCredentials {
 
     private static final Logger LOG = LoggerFactory.getLogger(LiveCredentials.class);
-    private static final long LOOK_EVERY_NANOS = 1_000_000_000L;
+    private static final long CHECK_INTERVAL_NANOS = 1_000_000_000L;
 
-    private final CredentialsFolder folder;
-    private final OwnCertificate keys = new OwnCertificate();
-    private final FleetTrust trust = new FleetTrust(LOG::warn);
+    private final CredentialsDirectory directory;
+    private final ReloadableKeyManager keys = new ReloadableKeyManager();
+    private final FleetTrustManager trust = new FleetTrustManager(LOG::warn);
     private final SSLContext context;
     private volatile Credentials current;
-    private String seen;
-    private volatile long looked = System.nanoTime();
+    private String lastFingerprint;
+    private volatile long lastCheck = System.nanoTime();
 
     /// Throws a [CredentialsProblem] if the initial load fails.
-    public LiveCredentials(CredentialsFolder folder) {
-        this.folder = folder;
-        folder.complete();
-        this.seen = state();
-        this.current = Credentials.read(folder);
-        warnOfLists(current);
+    public LiveCredentials(CredentialsDirectory directory) {
+        this.directory = directory;
+        directory.complete();
+        this.lastFingerprint = fingerprint();
+        this.current = Credentials.read(directory);
+        warnIfRevocationListMissing(current);
         keys.use(current.tls());
         trust.use(current.trusted());
         try {
@@ -48,14 +48,14 @@ public final class LiveCredentials {
         }
     }
 
-    public CredentialsFolder folder() {
-        return folder;
+    public CredentialsDirectory directory() {
+        return directory;
     }
 
     /// Returns the current credentials. Checks the files for changes at most once a second.
     public Credentials current() {
-        if (System.nanoTime() - looked >= LOOK_EVERY_NANOS) {
-            look();
+        if (System.nanoTime() - lastCheck >= CHECK_INTERVAL_NANOS) {
+            reloadIfChanged();
         }
         return current;
     }
@@ -74,40 +74,40 @@ public final class LiveCredentials {
         return trust;
     }
 
-    private synchronized void look() {
-        looked = System.nanoTime();
-        String now = state();
-        if (now.equals(seen)) {
+    private synchronized void reloadIfChanged() {
+        lastCheck = System.nanoTime();
+        String now = fingerprint();
+        if (now.equals(lastFingerprint)) {
             return;
         }
-        seen = now;
+        lastFingerprint = now;
         try {
-            Credentials read = Credentials.read(folder);
-            Credentials next = read.keeping(current.trusted());
+            Credentials read = Credentials.read(directory);
+            Credentials next = read.retainingRevocations(current.trusted());
             keys.use(next.tls());
             trust.use(next.trusted());
             current = next;
-            warnOfLists(read);
-            LOG.info("Reloaded the credentials in {}", folder.path());
-        } catch (CredentialsProblem e) {
-            LOG.warn("Failed to load the new credentials from {}; still using the previous ones: {}", folder.path(), e.getMessage());
+            warnIfRevocationListMissing(read);
+            LOG.info("Reloaded the credentials in {}", directory.path());
+        } catch (CredentialsException e) {
+            LOG.warn("Failed to load the new credentials from {}; still using the previous ones: {}", directory.path(), e.getMessage());
         }
     }
 
     /// Only warns, because a component that refused to start could leave a primary without a lease.
-    private void warnOfLists(Credentials read) {
-        if (!read.trusted().haveLists()) {
+    private void warnIfRevocationListMissing(Credentials read) {
+        if (!read.trusted().hasAllRevocationLists()) {
             LOG.warn(
                     "Cannot read the revocation list {}. After a restart, revoked certificates would be accepted. The failover service"
                             + " normally restores the file within minutes; if not, copy it from another component.",
-                    folder.revoked());
+                    directory.revoked());
         }
     }
 
     /// Returns a string that changes whenever a file changes.
-    private String state() {
+    private String fingerprint() {
         TreeMap<String, String> files = new TreeMap<>();
-        try (DirectoryStream<Path> entries = Files.newDirectoryStream(folder.path())) {
+        try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory.path())) {
             for (Path file : entries) {
                 BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
                 files.put(
@@ -122,6 +122,6 @@ public final class LiveCredentials {
 
     @Override
     public String toString() {
-        return "LiveCredentials[" + folder.path() + "]";
+        return "LiveCredentials[" + directory.path() + "]";
     }
 }

@@ -14,74 +14,74 @@ import org.jspecify.annotations.Nullable;
 
 /// A key manager that presents the newest certificate. Each certificate gets a new alias, and TLS looks up both the
 /// chain and the key by alias, so a renewal during a handshake cannot produce a mismatched pair.
-final class OwnCertificate extends X509ExtendedKeyManager {
+final class ReloadableKeyManager extends X509ExtendedKeyManager {
 
-    private static final int KEPT = 2;
+    private static final int RETAINED_GENERATIONS = 2;
 
-    private final Map<String, Credentials.KeyPairOf> named = new ConcurrentHashMap<>();
-    private final AtomicLong numbers = new AtomicLong();
-    private volatile String newest = "";
+    private final Map<String, Credentials.CertifiedKey> byAlias = new ConcurrentHashMap<>();
+    private final AtomicLong generation = new AtomicLong();
+    private volatile String newestAlias = "";
 
-    void use(Credentials.KeyPairOf next) {
-        long number = numbers.incrementAndGet();
-        named.put("own-" + number, next);
-        newest = "own-" + number;
-        named.remove("own-" + (number - KEPT));
+    void use(Credentials.CertifiedKey next) {
+        long number = generation.incrementAndGet();
+        byAlias.put("own-" + number, next);
+        newestAlias = "own-" + number;
+        byAlias.remove("own-" + (number - RETAINED_GENERATIONS));
     }
 
-    private @Nullable String of(String... keyTypes) {
-        String name = newest;
-        Credentials.KeyPairOf own = named.get(name);
-        return own != null && List.of(keyTypes).contains(own.key().getAlgorithm()) ? name : null;
+    private @Nullable String aliasFor(String... keyTypes) {
+        String alias = newestAlias;
+        Credentials.CertifiedKey certifiedKey = byAlias.get(alias);
+        return certifiedKey != null && List.of(keyTypes).contains(certifiedKey.key().getAlgorithm()) ? alias : null;
     }
 
-    private String @Nullable [] all(String keyType) {
-        String name = of(keyType);
-        return name == null ? null : new String[] {name};
+    private String @Nullable [] aliasesFor(String keyType) {
+        String alias = aliasFor(keyType);
+        return alias == null ? null : new String[] {alias};
     }
 
     @Override
     public @Nullable String chooseEngineClientAlias(
             String[] keyTypes, Principal @Nullable [] issuers, @Nullable SSLEngine engine) {
-        return of(keyTypes);
+        return aliasFor(keyTypes);
     }
 
     @Override
     public @Nullable String chooseEngineServerAlias(
             String keyType, Principal @Nullable [] issuers, @Nullable SSLEngine engine) {
-        return of(keyType);
+        return aliasFor(keyType);
     }
 
     @Override
     public @Nullable String chooseClientAlias(
             String[] keyTypes, Principal @Nullable [] issuers, @Nullable Socket socket) {
-        return of(keyTypes);
+        return aliasFor(keyTypes);
     }
 
     @Override
     public @Nullable String chooseServerAlias(String keyType, Principal @Nullable [] issuers, @Nullable Socket socket) {
-        return of(keyType);
+        return aliasFor(keyType);
     }
 
     @Override
     public String @Nullable [] getClientAliases(String keyType, Principal @Nullable [] issuers) {
-        return all(keyType);
+        return aliasesFor(keyType);
     }
 
     @Override
     public String @Nullable [] getServerAliases(String keyType, Principal @Nullable [] issuers) {
-        return all(keyType);
+        return aliasesFor(keyType);
     }
 
     @Override
-    public X509Certificate @Nullable [] getCertificateChain(String name) {
-        Credentials.KeyPairOf own = named.get(name);
-        return own == null ? null : own.chain().toArray(X509Certificate[]::new);
+    public X509Certificate @Nullable [] getCertificateChain(String alias) {
+        Credentials.CertifiedKey certifiedKey = byAlias.get(alias);
+        return certifiedKey == null ? null : certifiedKey.chain().toArray(X509Certificate[]::new);
     }
 
     @Override
-    public @Nullable PrivateKey getPrivateKey(String name) {
-        Credentials.KeyPairOf own = named.get(name);
-        return own == null ? null : own.key();
+    public @Nullable PrivateKey getPrivateKey(String alias) {
+        Credentials.CertifiedKey certifiedKey = byAlias.get(alias);
+        return certifiedKey == null ? null : certifiedKey.key();
     }
 }

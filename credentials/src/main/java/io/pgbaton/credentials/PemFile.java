@@ -26,7 +26,7 @@ public final class PemFile {
 
     private static final Pattern KEY =
             Pattern.compile("-----BEGIN PRIVATE KEY-----([^-]*)-----END PRIVATE KEY-----", Pattern.DOTALL);
-    private static final List<String> KINDS = List.of("EC", "EdDSA", "RSA");
+    private static final List<String> KEY_ALGORITHMS = List.of("EC", "EdDSA", "RSA");
 
     private PemFile() {}
 
@@ -37,11 +37,11 @@ public final class PemFile {
                             .map(certificate -> (X509Certificate) certificate)
                             .toList();
             if (all.isEmpty()) {
-                throw new CredentialsProblem(file + " contains no certificate");
+                throw new CredentialsException(file + " contains no certificate");
             }
             return all;
         } catch (IOException | CertificateException e) {
-            throw new CredentialsProblem("failed to read certificates from " + file + ": " + e.getMessage());
+            throw new CredentialsException("failed to read certificates from " + file + ": " + e.getMessage());
         }
     }
 
@@ -55,7 +55,7 @@ public final class PemFile {
                     .map(list -> (X509CRL) list)
                     .toList();
         } catch (IOException | CRLException | CertificateException e) {
-            throw new CredentialsProblem("failed to read the revocation list " + file + ": " + e.getMessage());
+            throw new CredentialsException("failed to read the revocation list " + file + ": " + e.getMessage());
         }
     }
 
@@ -66,9 +66,9 @@ public final class PemFile {
             if (found.find()) {
                 PKCS8EncodedKeySpec spec =
                         new PKCS8EncodedKeySpec(Base64.getMimeDecoder().decode(found.group(1)));
-                for (String kind : KINDS) {
+                for (String algorithm : KEY_ALGORITHMS) {
                     try {
-                        return KeyFactory.getInstance(kind).generatePrivate(spec);
+                        return KeyFactory.getInstance(algorithm).generatePrivate(spec);
                     } catch (GeneralSecurityException e) {
                         // try the next algorithm
                     }
@@ -77,7 +77,7 @@ public final class PemFile {
         } catch (IOException | IllegalArgumentException e) {
             // reported below without the cause, which could quote the key
         }
-        throw new CredentialsProblem(
+        throw new CredentialsException(
                 "failed to read a private key from " + file + ": expected \"BEGIN PRIVATE KEY\" (unencrypted PKCS #8)");
     }
 
@@ -87,15 +87,15 @@ public final class PemFile {
                 file, text.getBytes(StandardCharsets.US_ASCII), PosixFilePermissions.fromString("rw-r--r--"));
     }
 
-    public static String written(Certificate certificate) {
+    public static String encode(Certificate certificate) {
         try {
-            return written("CERTIFICATE", certificate.getEncoded());
+            return encode("CERTIFICATE", certificate.getEncoded());
         } catch (CertificateException e) {
             throw new IllegalStateException("Failed to encode a parsed certificate", e);
         }
     }
 
-    public static String written(String label, byte[] content) {
+    public static String encode(String label, byte[] content) {
         return "-----BEGIN " + label + "-----\n"
                 + Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(content) + "\n-----END " + label
                 + "-----\n";

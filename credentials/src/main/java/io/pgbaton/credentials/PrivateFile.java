@@ -21,7 +21,7 @@ import java.util.Set;
 /// Writes files that are readable only by their owner from the moment they are created.
 public final class PrivateFile {
 
-    private static final Set<PosixFilePermission> OWNERS = PosixFilePermissions.fromString("rw-------");
+    private static final Set<PosixFilePermission> OWNER_ONLY = PosixFilePermissions.fromString("rw-------");
     private static final Set<PosixFilePermission> OTHERS = PosixFilePermissions.fromString("---rwxrwx");
     /// The mode of installed files, which root owns and the service's group reads.
     private static final Set<PosixFilePermission> GROUP_READS = PosixFilePermissions.fromString("rw-r-----");
@@ -30,15 +30,15 @@ public final class PrivateFile {
 
     /// Atomically replaces `file`. A reader sees either the old or the new content, even after a power failure.
     public static void write(Path file, byte[] content) throws IOException {
-        replace(file, content, OWNERS);
+        replace(file, content, OWNER_ONLY);
     }
 
     /// Appends to a file, creating it if necessary.
     public static void append(Path file, String text) throws IOException {
         if (!Files.exists(file)) {
             try {
-                Files.createFile(file, PosixFilePermissions.asFileAttribute(OWNERS));
-                giveToOwnerOf(folderOf(file), file);
+                Files.createFile(file, PosixFilePermissions.asFileAttribute(OWNER_ONLY));
+                copyOwner(parentOf(file), file);
             } catch (FileAlreadyExistsException _) {
                 // another process created it concurrently
             }
@@ -49,10 +49,10 @@ public final class PrivateFile {
     /// Appends whole lines. A partial line left by a full disk is terminated first, so that it does not corrupt
     /// them.
     public static void appendLines(Path file, String lines) throws IOException {
-        append(file, isCutOff(file) ? "\n" + lines : lines);
+        append(file, endsWithPartialLine(file) ? "\n" + lines : lines);
     }
 
-    private static boolean isCutOff(Path file) throws IOException {
+    private static boolean endsWithPartialLine(Path file) throws IOException {
         try (FileChannel in = FileChannel.open(file, StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS)) {
             ByteBuffer last = ByteBuffer.allocate(1);
             return in.size() > 0 && in.read(last, in.size() - 1) == 1 && last.get(0) != '\n';
@@ -61,21 +61,21 @@ public final class PrivateFile {
         }
     }
 
-    static void replace(Path file, byte[] content, Set<PosixFilePermission> readers) throws IOException {
-        Path folder = folderOf(file);
+    static void replace(Path file, byte[] content, Set<PosixFilePermission> permissions) throws IOException {
+        Path directory = parentOf(file);
         Path next = Files.createTempFile(
-                folder, "." + file.getFileName(), ".new", PosixFilePermissions.asFileAttribute(OWNERS));
+                directory, "." + file.getFileName(), ".new", PosixFilePermissions.asFileAttribute(OWNER_ONLY));
         try {
             // the directory's owner could swap in a symbolic link, which root must not follow
             try (FileChannel out = FileChannel.open(next, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS)) {
-                ByteBuffer left = ByteBuffer.wrap(content);
-                while (left.hasRemaining()) {
-                    out.write(left);
+                ByteBuffer remaining = ByteBuffer.wrap(content);
+                while (remaining.hasRemaining()) {
+                    out.write(remaining);
                 }
                 out.force(true);
             }
-            view(next).setPermissions(readers);
-            giveToOwnerOf(folder, next);
+            view(next).setPermissions(permissions);
+            copyOwner(directory, next);
             Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } finally {
             Files.deleteIfExists(next);
@@ -87,30 +87,30 @@ public final class PrivateFile {
     public static FileChannel openLock(Path lock) throws IOException {
         FileChannel file =
                 FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS);
-        giveToOwnerOf(folderOf(lock), lock);
+        copyOwner(parentOf(lock), lock);
         return file;
     }
 
     /// Creates a directory with mode 0700 if it does not exist. If root creates it, it gets the parent's owner.
-    public static void createFolder(Path folder) throws IOException {
-        if (!Files.isDirectory(folder)) {
-            Path above = folderOf(folder);
-            Files.createDirectories(above);
+    public static void createDirectory(Path directory) throws IOException {
+        if (!Files.isDirectory(directory)) {
+            Path parent = parentOf(directory);
+            Files.createDirectories(parent);
             Files.createDirectory(
-                    folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-            giveToOwnerOf(above, folder);
+                    directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            copyOwner(parent, directory);
         }
     }
 
-    private static Path folderOf(Path file) {
+    private static Path parentOf(Path file) {
         return Objects.requireNonNull(file.toAbsolutePath().getParent(), "the file has no parent directory");
     }
 
     /// Gives a root-owned `target` the owner of `reference`, so that a service can read files that root created for
     /// it.
-    public static void giveToOwnerOf(Path model, Path made) throws IOException {
-        PosixFileAttributes owners = Files.readAttributes(model, PosixFileAttributes.class);
-        PosixFileAttributeView view = view(made);
+    public static void copyOwner(Path reference, Path target) throws IOException {
+        PosixFileAttributes owners = Files.readAttributes(reference, PosixFileAttributes.class);
+        PosixFileAttributeView view = view(target);
         if (view.getOwner().getName().equals("root") && !owners.owner().equals(view.getOwner())) {
             view.setGroup(owners.group());
             view.setOwner(owners.owner());
@@ -130,9 +130,9 @@ public final class PrivateFile {
             if (!Files.exists(file)) {
                 return Optional.empty();
             }
-            Set<PosixFilePermission> open = Files.getPosixFilePermissions(file);
-            boolean roots = Files.getOwner(file).getName().equals("root") && GROUP_READS.containsAll(open);
-            return roots || open.stream().noneMatch(OTHERS::contains)
+            Set<PosixFilePermission> actual = Files.getPosixFilePermissions(file);
+            boolean rootOwned = Files.getOwner(file).getName().equals("root") && GROUP_READS.containsAll(actual);
+            return rootOwned || actual.stream().noneMatch(OTHERS::contains)
                     ? Optional.empty()
                     : Optional.of(file + " contains a key but is accessible to other users: run chmod 0600 " + file);
         } catch (IOException e) {

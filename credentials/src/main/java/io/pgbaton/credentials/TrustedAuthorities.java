@@ -26,10 +26,10 @@ public record TrustedAuthorities(List<X509Certificate> authorities, List<X509CRL
 
     /// How long components accept each other's expired certificates. An expiry must neither stop a primary nor
     /// prevent a failover.
-    public static final Duration OUTLIVED = Duration.ofDays(14);
+    public static final Duration EXPIRY_GRACE = Duration.ofDays(14);
 
     /// The tolerance for certificates that are not yet valid by this host's clock.
-    private static final Duration APART = Duration.ofDays(1);
+    private static final Duration MAX_CLOCK_SKEW = Duration.ofDays(1);
 
     public TrustedAuthorities {
         List<X509Certificate> trusted = List.copyOf(authorities);
@@ -41,7 +41,7 @@ public record TrustedAuthorities(List<X509Certificate> authorities, List<X509CRL
 
     /// Returns why `certificate` is invalid, or empty if it is valid. It is accepted for `grace` after it expires.
     public Optional<String> problem(X509Certificate certificate, Instant now, Duration grace) {
-        if (!haveIssued(certificate)) {
+        if (!isIssuerOf(certificate)) {
             return Optional.of("it was not issued by this fleet's CA");
         }
         if (isRevoked(certificate)) {
@@ -49,12 +49,12 @@ public record TrustedAuthorities(List<X509Certificate> authorities, List<X509CRL
         }
         Instant end = certificate.getNotAfter().toInstant();
         return now.isAfter(end.plus(grace))
-                        || now.plus(APART).isBefore(certificate.getNotBefore().toInstant())
+                        || now.plus(MAX_CLOCK_SKEW).isBefore(certificate.getNotBefore().toInstant())
                 ? Optional.of("it is valid only from " + certificate.getNotBefore().toInstant() + " to " + end)
                 : Optional.empty();
     }
 
-    public boolean haveIssued(X509Certificate certificate) {
+    public boolean isIssuerOf(X509Certificate certificate) {
         return authorities.stream().anyMatch(authority -> isIssuedBy(certificate, authority));
     }
 
@@ -74,22 +74,22 @@ public record TrustedAuthorities(List<X509Certificate> authorities, List<X509CRL
     }
 
     /// Whether every CA has a revocation list, even an empty one.
-    public boolean haveLists() {
-        return authorities.stream().allMatch(authority -> haveListOf(authority.getSubjectX500Principal()));
+    public boolean hasAllRevocationLists() {
+        return authorities.stream().allMatch(authority -> hasRevocationList(authority.getSubjectX500Principal()));
     }
 
-    private boolean haveListOf(X500Principal issuer) {
+    private boolean hasRevocationList(X500Principal issuer) {
         return revocations.stream()
                 .anyMatch(list -> list.getIssuerX500Principal().equals(issuer));
     }
 
     /// Fills in missing lists from `previous`, so that losing a file does not undo revocations.
-    TrustedAuthorities keeping(TrustedAuthorities before) {
+    TrustedAuthorities retainingRevocations(TrustedAuthorities previous) {
         return new TrustedAuthorities(
                 authorities,
                 Stream.concat(
                                 revocations.stream(),
-                                before.revocations.stream().filter(list -> !haveListOf(list.getIssuerX500Principal())))
+                                previous.revocations.stream().filter(list -> !hasRevocationList(list.getIssuerX500Principal())))
                         .toList());
     }
 
@@ -119,7 +119,7 @@ public record TrustedAuthorities(List<X509Certificate> authorities, List<X509CRL
 
     /// Returns a trust manager that also checks revocation, for short-lived processes without [LiveCredentials].
     public X509ExtendedTrustManager forTls() {
-        FleetTrust manager = new FleetTrust(_ -> {});
+        FleetTrustManager manager = new FleetTrustManager(_ -> {});
         manager.use(this);
         return manager;
     }
@@ -134,15 +134,15 @@ public record TrustedAuthorities(List<X509Certificate> authorities, List<X509CRL
         try {
             KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
             store.load(null, null);
-            for (int each = 0; each < authorities.size(); each++) {
-                store.setCertificateEntry("authority-" + each, authorities.get(each));
+            for (int index = 0; index < authorities.size(); index++) {
+                store.setCertificateEntry("authority-" + index, authorities.get(index));
             }
             TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
             if (at.isPresent()) {
-                PKIXBuilderParameters then = new PKIXBuilderParameters(store, new X509CertSelector());
-                then.setRevocationEnabled(false); // the JDK's default; revocation is checked separately
-                then.setDate(Date.from(at.get()));
-                factory.init(new CertPathTrustManagerParameters(then));
+                PKIXBuilderParameters parameters = new PKIXBuilderParameters(store, new X509CertSelector());
+                parameters.setRevocationEnabled(false); // the JDK's default; revocation is checked separately
+                parameters.setDate(Date.from(at.get()));
+                factory.init(new CertPathTrustManagerParameters(parameters));
             } else {
                 factory.init(store);
             }
@@ -153,7 +153,7 @@ public record TrustedAuthorities(List<X509Certificate> authorities, List<X509CRL
             }
             throw new IllegalStateException("This JVM has no X.509 trust manager");
         } catch (GeneralSecurityException | java.io.IOException e) {
-            throw new CredentialsProblem("failed to load the fleet's CA certificates: " + e.getMessage());
+            throw new CredentialsException("failed to load the fleet's CA certificates: " + e.getMessage());
         }
     }
 }

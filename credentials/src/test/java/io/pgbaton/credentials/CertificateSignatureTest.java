@@ -35,7 +35,7 @@ class CertificateSignatureTest {
         PrivateKey key = KeyFactory.getInstance("Ed25519")
                 .generatePrivate(new EdECPrivateKeySpec(NamedParameterSpec.ED25519, seed));
 
-        byte[] signed = CertificateSignature.of(key, List.of(new byte[] {(byte) 0xaf}, new byte[] {(byte) 0x82}));
+        byte[] signed = CertificateSignature.sign(key, List.of(new byte[] {(byte) 0xaf}, new byte[] {(byte) 0x82}));
 
         assertThat(HexFormat.of().formatHex(signed))
                 .isEqualTo("6291d657deec24024827e69c3abe01a30ce548a284743a445e3680d7db5ac3ac"
@@ -46,36 +46,36 @@ class CertificateSignatureTest {
     @ValueSource(strings = {"Ed25519", "EC"})
     void interoperatesWithJdk(String kind) throws GeneralSecurityException {
         KeyPair pair = pair(kind);
-        Signature own = Signature.getInstance(
-                Credentials.KeyPairOf.algorithmOf(pair.getPrivate().getAlgorithm()));
-        own.initSign(pair.getPrivate());
-        own.update(new byte[] {1, 2, 3});
-        assertThat(CertificateSignature.fits(pair.getPublic(), CONTENT, own.sign()))
+        Signature jdk = Signature.getInstance(
+                Credentials.CertifiedKey.algorithmOf(pair.getPrivate().getAlgorithm()));
+        jdk.initSign(pair.getPrivate());
+        jdk.update(new byte[] {1, 2, 3});
+        assertThat(CertificateSignature.verify(pair.getPublic(), CONTENT, jdk.sign()))
                 .isTrue();
-        own.initVerify(pair.getPublic());
-        own.update(new byte[] {1, 2, 3});
-        assertThat(own.verify(CertificateSignature.of(pair.getPrivate(), CONTENT)))
+        jdk.initVerify(pair.getPublic());
+        jdk.update(new byte[] {1, 2, 3});
+        assertThat(jdk.verify(CertificateSignature.sign(pair.getPrivate(), CONTENT)))
                 .isTrue();
     }
 
     @Test
     void rejectsInvalidSignatures() throws GeneralSecurityException {
         KeyPair pair = pair("Ed25519");
-        byte[] good = CertificateSignature.of(pair.getPrivate(), CONTENT);
+        byte[] good = CertificateSignature.sign(pair.getPrivate(), CONTENT);
 
-        assertThat(CertificateSignature.fits(pair("Ed25519").getPublic(), CONTENT, good))
+        assertThat(CertificateSignature.verify(pair("Ed25519").getPublic(), CONTENT, good))
                 .isFalse();
-        assertThat(CertificateSignature.fits(pair.getPublic(), List.of(new byte[] {1, 2}), good))
+        assertThat(CertificateSignature.verify(pair.getPublic(), List.of(new byte[] {1, 2}), good))
                 .isFalse();
-        assertThat(CertificateSignature.fits(pair.getPublic(), CONTENT, new byte[0]))
+        assertThat(CertificateSignature.verify(pair.getPublic(), CONTENT, new byte[0]))
                 .isFalse();
-        assertThat(CertificateSignature.fits(pair.getPublic(), CONTENT, new byte[64]))
+        assertThat(CertificateSignature.verify(pair.getPublic(), CONTENT, new byte[64]))
                 .isFalse();
-        assertThat(CertificateSignature.fits(pair.getPublic(), CONTENT, withOrderAdded(good)))
+        assertThat(CertificateSignature.verify(pair.getPublic(), CONTENT, withOrderAdded(good)))
                 .as("a malleable signature could make a replayed record look new")
                 .isFalse();
         KeyPair longer = pair("Ed448");
-        assertThatThrownBy(() -> CertificateSignature.of(longer.getPrivate(), CONTENT))
+        assertThatThrownBy(() -> CertificateSignature.sign(longer.getPrivate(), CONTENT))
                 .isInstanceOf(InvalidKeyException.class);
     }
 

@@ -8,21 +8,21 @@ import java.util.stream.Stream;
 ///
 /// @param bootstrapServers `host:port[,host:port]`, with IPv6 addresses in brackets
 /// @param records how records are signed and verified; if empty, records are unsigned and all are accepted
-public record BusAddress(String bootstrapServers, BusSecurity security, Optional<SignedRecords> records) {
+public record KafkaEndpoint(String bootstrapServers, KafkaSecurity security, Optional<RecordSigning> records) {
 
-    public BusAddress(String bootstrapServers, BusSecurity security) {
+    public KafkaEndpoint(String bootstrapServers, KafkaSecurity security) {
         this(bootstrapServers, security, Optional.empty());
     }
 
     /// Returns a connection without authentication or TLS.
-    public static BusAddress plain(String bootstrapServers) {
-        return new BusAddress(bootstrapServers, BusSecurity.NONE);
+    public static KafkaEndpoint plain(String bootstrapServers) {
+        return new KafkaEndpoint(bootstrapServers, KafkaSecurity.NONE);
     }
 
     /// Whether all bootstrap servers are on loopback addresses.
     public boolean isLoopback() {
         return Stream.of(bootstrapServers.split(",", -1))
-                .map(place -> place.strip().replaceFirst(":\\d+$", ""))
+                .map(server -> server.strip().replaceFirst(":\\d+$", ""))
                 .allMatch(CertificateHosts::isLoopback);
     }
 

@@ -6,32 +6,32 @@ import javax.net.ssl.SSLException;
 import org.apache.kafka.common.errors.SaslAuthenticationException;
 
 /// Translates Kafka client exceptions into one-line messages.
-public final class BusProblem {
+public final class KafkaErrors {
 
-    private BusProblem() {}
+    private KafkaErrors() {}
 
-    public static String of(Throwable failure) {
-        String why = firstLine(rootOf(failure));
+    public static String describe(Throwable failure) {
+        String message = firstLine(rootCause(failure));
         if (find(failure, SaslAuthenticationException.class).isPresent()) {
-            return "authentication failed: " + why;
+            return "authentication failed: " + message;
         }
         if (find(failure, CertPathBuilderException.class).isPresent()) {
             return "the broker's certificate was issued by an untrusted CA: it is neither in fleet.crt in the"
                     + " credentials directory nor in ssl.truststore.location";
         }
-        if (isRefusedCertificate(why)) {
-            return "the broker rejected this component's certificate (" + why
+        if (isRefusedCertificate(message)) {
+            return "the broker rejected this component's certificate (" + message
                     + "): it is expired, revoked or issued by a CA that the broker does not trust";
         }
-        return find(failure, SSLException.class).isPresent() ? "the TLS handshake failed: " + why : why;
+        return find(failure, SSLException.class).isPresent() ? "the TLS handshake failed: " + message : message;
     }
 
     /// Recognizes the TLS alerts for a rejected certificate (RFC 8446, section 6.2).
-    private static boolean isRefusedCertificate(String why) {
-        return why.contains("fatal alert") && (why.contains("certificate") || why.contains("unknown_ca"));
+    private static boolean isRefusedCertificate(String message) {
+        return message.contains("fatal alert") && (message.contains("certificate") || message.contains("unknown_ca"));
     }
 
-    private static Throwable rootOf(Throwable failure) {
+    private static Throwable rootCause(Throwable failure) {
         Throwable root = failure;
         while (root.getCause() != null) {
             root = root.getCause();
@@ -47,9 +47,9 @@ public final class BusProblem {
 
     /// Returns the first exception of type `kind` in the cause chain of `failure`.
     public static <T> Optional<T> find(Throwable failure, Class<T> kind) {
-        for (Throwable each = failure; each != null; each = each.getCause()) {
-            if (kind.isInstance(each)) {
-                return Optional.of(kind.cast(each));
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (kind.isInstance(cause)) {
+                return Optional.of(kind.cast(cause));
             }
         }
         return Optional.empty();

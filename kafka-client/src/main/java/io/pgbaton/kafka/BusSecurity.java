@@ -16,41 +16,41 @@ import org.apache.kafka.common.security.JaasContext;
 /// How a client connects to Kafka: `security.protocol`, `sasl.*`, `ssl.*`, the reconnect back-off and the connection
 /// setup timeout, with the names and meaning that Kafka's clients give them. Nothing else is configurable, because the
 /// lease depends on request timeouts and acknowledgements. Secrets are held as Kafka `Password`s, which print nothing.
-public record BusSecurity(Map<String, Object> settings) {
+public record KafkaSecurity(Map<String, Object> settings) {
 
     /// Kafka's default: plain text without authentication.
-    public static final BusSecurity NONE = new BusSecurity(Map.of());
+    public static final KafkaSecurity NONE = new KafkaSecurity(Map.of());
 
     private static final String PROTOCOL = CommonClientConfigs.SECURITY_PROTOCOL_CONFIG;
 
-    public BusSecurity {
+    public KafkaSecurity {
         settings = Map.copyOf(settings);
     }
 
     /// Parses settings by their Kafka names, which have `prefix` in the configuration file. Throws
     /// `IllegalArgumentException` with a one-line message that names the setting and contains no secret.
-    public static BusSecurity of(Map<String, String> named, String prefix) {
-        return of(named, prefix, Optional.empty());
+    public static KafkaSecurity of(Map<String, String> configured, String prefix) {
+        return of(configured, prefix, Optional.empty());
     }
 
     /// As [#of(Map, String)], but authenticates with `credentials` if no security settings are configured.
-    public static BusSecurity of(Map<String, String> named, String prefix, Optional<LiveCredentials> credentials) {
-        Map<String, Object> settings = ClientSettings.backoffs(named, prefix);
-        Map<String, String> security = new TreeMap<>(named);
+    public static KafkaSecurity of(Map<String, String> configured, String prefix, Optional<LiveCredentials> credentials) {
+        Map<String, Object> settings = ClientSettings.backoffs(configured, prefix);
+        Map<String, String> security = new TreeMap<>(configured);
         security.keySet().removeAll(settings.keySet());
         // without security settings, Kafka's configuration classes are not loaded
-        BusSecurity login =
-                security.isEmpty() ? credentials.map(BusSecurity::of).orElse(NONE) : parse(security, prefix);
+        KafkaSecurity login =
+                security.isEmpty() ? credentials.map(KafkaSecurity::of).orElse(NONE) : parse(security, prefix);
         settings.putAll(login.settings());
-        return new BusSecurity(settings);
+        return new KafkaSecurity(settings);
     }
 
-    private static BusSecurity parse(Map<String, String> named, String prefix) {
+    private static KafkaSecurity parse(Map<String, String> configured, String prefix) {
         Map<String, ConfigDef.ConfigKey> known = AdminClientConfig.configDef().configKeys();
         Map<String, Object> settings = new TreeMap<>();
-        new TreeMap<>(named).forEach((name, value) -> {
+        new TreeMap<>(configured).forEach((name, value) -> {
             ConfigDef.ConfigKey key = known.get(name);
-            if (key == null || !isAboutSecurity(name)) {
+            if (key == null || !isSecuritySetting(name)) {
                 throw new IllegalArgumentException(prefix + name + " cannot be set: the configurable Kafka settings are"
                         + " security.protocol, sasl.*, ssl.*, reconnect.backoff[.max].ms and"
                         + " socket.connection.setup.timeout[.max].ms");
@@ -61,7 +61,7 @@ public record BusSecurity(Map<String, Object> settings) {
             throw new IllegalArgumentException(prefix + PROTOCOL + " is missing: without it " + prefix
                     + settings.keySet().iterator().next() + " has no effect, and everything is sent in plain text");
         }
-        BusSecurity security = new BusSecurity(settings);
+        KafkaSecurity security = new KafkaSecurity(settings);
         if (security.protocol().startsWith("SASL_")) {
             security.checkLogin(prefix);
         }
@@ -69,17 +69,17 @@ public record BusSecurity(Map<String, Object> settings) {
     }
 
     /// Uses TLS and authenticates with the component's certificate.
-    public static BusSecurity of(LiveCredentials credentials) {
-        return new BusSecurity(Map.of(
+    public static KafkaSecurity of(LiveCredentials credentials) {
+        return new KafkaSecurity(Map.of(
                 PROTOCOL,
                 "SSL",
                 SslConfigs.SSL_ENGINE_FACTORY_CLASS_CONFIG,
-                LiveSslEngines.class,
-                LiveSslEngines.CREDENTIALS,
+                ReloadingSslEngineFactory.class,
+                ReloadingSslEngineFactory.CREDENTIALS,
                 credentials));
     }
 
-    private static boolean isAboutSecurity(String name) {
+    private static boolean isSecuritySetting(String name) {
         return name.equals(PROTOCOL) || name.startsWith("sasl.") || name.startsWith("ssl.");
     }
 

@@ -51,12 +51,12 @@ public final class ClientSettings {
 
     /// Parses the back-off settings in `configured` and ignores all others. Throws `IllegalArgumentException` for
     /// an invalid value; `prefix` precedes the setting's name in the message.
-    static Map<String, Object> backoffs(Map<String, String> named, String prefix) {
+    static Map<String, Object> backoffs(Map<String, String> configured, String prefix) {
         Map<String, Object> settings = new HashMap<>();
         for (Backoff backoff : Backoff.values()) {
-            if (named.containsKey(backoff.initialKey) || named.containsKey(backoff.maximumKey)) {
-                int initial = millis(named, backoff.initialKey, backoff.initialMillis, prefix);
-                int maximum = millis(named, backoff.maximumKey, initial * backoff.growth, prefix);
+            if (configured.containsKey(backoff.initialKey) || configured.containsKey(backoff.maximumKey)) {
+                int initial = millis(configured, backoff.initialKey, backoff.initialMillis, prefix);
+                int maximum = millis(configured, backoff.maximumKey, initial * backoff.growth, prefix);
                 if (maximum <= initial) {
                     throw new IllegalArgumentException(prefix + backoff.maximumKey + " must be greater than " + prefix
                             + backoff.initialKey + " (" + initial + "): otherwise Kafka's client applies no jitter");
@@ -68,10 +68,10 @@ public final class ClientSettings {
         return settings;
     }
 
-    private static int millis(Map<String, String> named, String key, int otherwise, String prefix) {
-        String value = named.get(key);
+    private static int millis(Map<String, String> configured, String key, int defaultMillis, String prefix) {
+        String value = configured.get(key);
         if (value == null) {
-            return otherwise;
+            return defaultMillis;
         }
         if (!value.strip().matches("[1-9][0-9]{0,5}")) {
             throw new IllegalArgumentException(
@@ -80,16 +80,16 @@ public final class ClientSettings {
         return Integer.parseInt(value.strip());
     }
 
-    public static Map<String, Object> admin(BusAddress bus, String client) {
-        Map<String, Object> settings = common(bus, client);
+    public static Map<String, Object> admin(KafkaEndpoint kafka, String clientId) {
+        Map<String, Object> settings = common(kafka, clientId);
         settings.put(CommonClientConfigs.REQUEST_TIMEOUT_MS_CONFIG, 3_000);
         settings.put(CommonClientConfigs.DEFAULT_API_TIMEOUT_MS_CONFIG, 5_000);
         return settings;
     }
 
     /// Keys and values are byte arrays, whose format `contracts` defines.
-    public static Map<String, Object> producer(BusAddress bus, String client) {
-        Map<String, Object> settings = common(bus, client);
+    public static Map<String, Object> producer(KafkaEndpoint kafka, String clientId) {
+        Map<String, Object> settings = common(kafka, clientId);
         settings.put(ProducerConfig.KEY_SERIALIZER_CLASS_CONFIG, ByteArraySerializer.class);
         settings.put(ProducerConfig.VALUE_SERIALIZER_CLASS_CONFIG, ByteArraySerializer.class);
         settings.put(ProducerConfig.ACKS_CONFIG, "all");
@@ -98,15 +98,15 @@ public final class ClientSettings {
         settings.put(ProducerConfig.REQUEST_TIMEOUT_MS_CONFIG, 1_500);
         settings.put(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, 3_000);
         settings.put(ProducerConfig.MAX_BLOCK_MS_CONFIG, 1_000);
-        bus.records().ifPresent(signed -> {
+        kafka.records().ifPresent(signed -> {
             settings.put(ProducerConfig.INTERCEPTOR_CLASSES_CONFIG, List.of(SigningInterceptor.class.getName()));
             settings.put(RECORDS, signed);
         });
         return settings;
     }
 
-    public static Map<String, Object> consumer(BusAddress bus, String client) {
-        Map<String, Object> settings = common(bus, client);
+    public static Map<String, Object> consumer(KafkaEndpoint kafka, String clientId) {
+        Map<String, Object> settings = common(kafka, clientId);
         settings.put(ConsumerConfig.KEY_DESERIALIZER_CLASS_CONFIG, ByteArrayDeserializer.class);
         settings.put(ConsumerConfig.VALUE_DESERIALIZER_CLASS_CONFIG, ByteArrayDeserializer.class);
         settings.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed");
@@ -117,21 +117,21 @@ public final class ClientSettings {
         // bounds the time until added partitions are noticed
         settings.put(ConsumerConfig.METADATA_MAX_AGE_CONFIG, 10_000);
         settings.put(ConsumerConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, 5_000);
-        bus.records().ifPresent(signed -> {
+        kafka.records().ifPresent(signed -> {
             settings.put(ConsumerConfig.INTERCEPTOR_CLASSES_CONFIG, List.of(VerifyingInterceptor.class.getName()));
             settings.put(RECORDS, signed);
         });
         return settings;
     }
 
-    static SignedRecords recordsOf(Map<String, ?> settings) {
-        return (SignedRecords) Objects.requireNonNull(settings.get(RECORDS), RECORDS);
+    static RecordSigning recordsOf(Map<String, ?> settings) {
+        return (RecordSigning) Objects.requireNonNull(settings.get(RECORDS), RECORDS);
     }
 
-    private static Map<String, Object> common(BusAddress bus, String client) {
-        Map<String, Object> settings = new HashMap<>(bus.security().settings());
-        settings.put(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, bus.bootstrapServers());
-        settings.put(CommonClientConfigs.CLIENT_ID_CONFIG, client);
+    private static Map<String, Object> common(KafkaEndpoint kafka, String clientId) {
+        Map<String, Object> settings = new HashMap<>(kafka.security().settings());
+        settings.put(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, kafka.bootstrapServers());
+        settings.put(CommonClientConfigs.CLIENT_ID_CONFIG, clientId);
         for (Backoff backoff : Backoff.values()) {
             settings.putIfAbsent(backoff.initialKey, backoff.initialMillis);
             settings.putIfAbsent(backoff.maximumKey, backoff.initialMillis * backoff.growth);

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Creates TLS engines from [LiveCredentials], so that a renewed certificate applies to the next connection.
 /// Kafka's default factory would keep the old one until a restart. Instantiated by the Kafka client.
-public final class LiveSslEngines implements SslEngineFactory {
+public final class ReloadingSslEngineFactory implements SslEngineFactory {
 
     /// The configuration key of the [LiveCredentials].
     static final String CREDENTIALS = "pgbaton.credentials";

@@ -11,54 +11,54 @@ import org.apache.kafka.common.TopicPartition;
 
 /// Finds the offsets at which consumers start reading. Each Kafka request throws a `TimeoutException` after
 /// `timeout`.
-public final class LogStart {
+public final class StartOffsets {
 
     /// Every current view was written within this period (rule O5).
-    private static final Duration DECISIONS_BACK = Duration.ofDays(2);
+    private static final Duration DECISION_LOOKBACK = Duration.ofDays(2);
     /// A partition with at most this many records is read from the beginning.
-    private static final long SHORT = 100_000;
+    private static final long MAX_FULL_READ_RECORDS = 100_000;
 
-    private LogStart() {}
+    private StartOffsets() {}
 
     /// Returns the start offsets for the decision log: the beginning of a short partition, and the last two days of
     /// a long one. `ends` are the end offsets.
     public static Map<TopicPartition, Long> ofDecisions(
-            Consumer<?, ?> consumer, Map<TopicPartition, Long> ends, Instant now, Duration patience) {
-        Map<TopicPartition, Long> starts = new HashMap<>(consumer.beginningOffsets(ends.keySet(), patience));
-        Map<TopicPartition, Long> lengthy = new HashMap<>();
-        ends.forEach((log, end) -> {
-            if (end - starts.getOrDefault(log, 0L) > SHORT) {
-                lengthy.put(log, now.minus(DECISIONS_BACK).toEpochMilli());
+            Consumer<?, ?> consumer, Map<TopicPartition, Long> ends, Instant now, Duration timeout) {
+        Map<TopicPartition, Long> starts = new HashMap<>(consumer.beginningOffsets(ends.keySet(), timeout));
+        Map<TopicPartition, Long> longPartitions = new HashMap<>();
+        ends.forEach((partition, end) -> {
+            if (end - starts.getOrDefault(partition, 0L) > MAX_FULL_READ_RECORDS) {
+                longPartitions.put(partition, now.minus(DECISION_LOOKBACK).toEpochMilli());
             }
         });
-        firstOf(consumer, lengthy, patience).forEach((log, first) -> starts.put(log, first.offset()));
+        offsetsForTimes(consumer, longPartitions, timeout).forEach((partition, first) -> starts.put(partition, first.offset()));
         return starts;
     }
 
     /// Returns the offset of the first record written at or after `since`, or the end offset if there is none.
     public static Map<TopicPartition, Long> since(
-            Consumer<?, ?> consumer, Collection<TopicPartition> logs, Instant since, Duration patience) {
+            Consumer<?, ?> consumer, Collection<TopicPartition> partitions, Instant since, Duration timeout) {
         // fetch the end offsets first, so that records written between the two requests are not skipped
-        return since(consumer, consumer.endOffsets(logs, patience), since, patience);
+        return since(consumer, consumer.endOffsets(partitions, timeout), since, timeout);
     }
 
     /// As above, for partitions whose end offsets the caller has just fetched.
     public static Map<TopicPartition, Long> since(
-            Consumer<?, ?> consumer, Map<TopicPartition, Long> ends, Instant since, Duration patience) {
+            Consumer<?, ?> consumer, Map<TopicPartition, Long> ends, Instant since, Duration timeout) {
         Map<TopicPartition, Long> times = new HashMap<>();
-        ends.keySet().forEach(log -> times.put(log, since.toEpochMilli()));
+        ends.keySet().forEach(partition -> times.put(partition, since.toEpochMilli()));
         Map<TopicPartition, Long> starts = new HashMap<>(ends);
-        firstOf(consumer, times, patience).forEach((log, first) -> starts.put(log, first.offset()));
+        offsetsForTimes(consumer, times, timeout).forEach((partition, first) -> starts.put(partition, first.offset()));
         return starts;
     }
 
-    private static Map<TopicPartition, OffsetAndTimestamp> firstOf(
-            Consumer<?, ?> consumer, Map<TopicPartition, Long> times, Duration patience) {
+    private static Map<TopicPartition, OffsetAndTimestamp> offsetsForTimes(
+            Consumer<?, ?> consumer, Map<TopicPartition, Long> times, Duration timeout) {
         Map<TopicPartition, OffsetAndTimestamp> found = new HashMap<>();
         if (!times.isEmpty()) {
-            consumer.offsetsForTimes(times, patience).forEach((log, first) -> {
+            consumer.offsetsForTimes(times, timeout).forEach((partition, first) -> {
                 if (first != null) {
-                    found.put(log, first);
+                    found.put(partition, first);
                 }
             });
         }

@@ -1,6 +1,6 @@
 package io.pgbaton.kafka;
 
-import io.pgbaton.credentials.record.RefusedRecord;
+import io.pgbaton.credentials.record.SignatureViolation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -13,33 +13,33 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Counts records that failed signature verification, and logs each kind of violation at most once a minute.
-public final class RefusedRecords implements RefusedRecord.Listener {
+public final class SignatureViolations implements SignatureViolation.Listener {
 
-    private static final Logger LOG = LoggerFactory.getLogger(RefusedRecords.class);
-    private static final long QUIET = Duration.ofMinutes(1).toNanos();
-    private static final long NEWS = Duration.ofMinutes(10).toNanos();
+    private static final Logger LOG = LoggerFactory.getLogger(SignatureViolations.class);
+    private static final long LOG_INTERVAL_NANOS = Duration.ofMinutes(1).toNanos();
+    private static final long RECENT_NANOS = Duration.ofMinutes(10).toNanos();
 
     private final Map<Kind, Count> counts = new ConcurrentHashMap<>();
-    private final List<RefusedRecord.Listener> told = new CopyOnWriteArrayList<>();
+    private final List<SignatureViolation.Listener> listeners = new CopyOnWriteArrayList<>();
 
     /// The labels of a counter.
-    public record Kind(String topic, RefusedRecord.Reason reason) {}
+    public record Kind(String topic, SignatureViolation.Reason reason) {}
 
     private static final class Count {
         private long all;
-        private long said = System.nanoTime() - QUIET;
+        private long lastLogged = System.nanoTime() - LOG_INTERVAL_NANOS;
         private long last;
-        private String lastOne = "";
+        private String lastDescription = "";
 
         /// Counts the record and returns whether it should be logged.
-        synchronized boolean add(RefusedRecord record, long now) {
+        synchronized boolean add(SignatureViolation record, long now) {
             all++;
             last = now;
-            lastOne = "the latest was for cluster \"" + record.cluster() + "\": " + record.details();
-            if (now - said < QUIET) {
+            lastDescription = "the latest was for cluster \"" + record.cluster() + "\": " + record.details();
+            if (now - lastLogged < LOG_INTERVAL_NANOS) {
                 return false;
             }
-            said = now;
+            lastLogged = now;
             return true;
         }
 
@@ -47,22 +47,22 @@ public final class RefusedRecords implements RefusedRecord.Listener {
             return all;
         }
 
-        synchronized boolean isNews(long now) {
-            return now - last < NEWS;
+        synchronized boolean isRecent(long now) {
+            return now - last < RECENT_NANOS;
         }
 
-        synchronized String lastOne() {
-            return lastOne;
+        synchronized String lastDescription() {
+            return lastDescription;
         }
     }
 
     /// Adds a listener for every violation. It runs on the consumer thread and must not block.
-    public void tell(RefusedRecord.Listener listener) {
-        told.add(listener);
+    public void addListener(SignatureViolation.Listener listener) {
+        listeners.add(listener);
     }
 
     @Override
-    public void refused(RefusedRecord record) {
+    public void refused(SignatureViolation record) {
         Count count = counts.computeIfAbsent(new Kind(record.topic(), record.reason()), _ -> new Count());
         if (count.add(record, System.nanoTime())) {
             LOG.warn(
@@ -71,9 +71,9 @@ public final class RefusedRecords implements RefusedRecord.Listener {
                     record.topic(),
                     record.reason().word(),
                     count.all(),
-                    count.lastOne());
+                    count.lastDescription());
         }
-        told.forEach(listener -> listener.refused(record));
+        listeners.forEach(listener -> listener.refused(record));
     }
 
     public long count(Kind kind) {
@@ -93,9 +93,9 @@ public final class RefusedRecords implements RefusedRecord.Listener {
         List<String> problems = new ArrayList<>();
         counts().forEach((kind, all) -> {
             Count count = counts.get(kind);
-            if (count != null && count.isNews(now)) {
+            if (count != null && count.isRecent(now)) {
                 problems.add(all + " records on " + kind.topic() + " failed signature verification ("
-                        + kind.reason().word() + "); " + count.lastOne());
+                        + kind.reason().word() + "); " + count.lastDescription());
             }
         });
         return problems;

@@ -2,7 +2,7 @@ package io.pgbaton.kafka;
 
 import io.pgbaton.credentials.CertificateSignature;
 import io.pgbaton.credentials.LiveCredentials;
-import io.pgbaton.credentials.record.BusClock;
+import io.pgbaton.credentials.record.KafkaClock;
 import io.pgbaton.credentials.record.RecordSigner;
 import io.pgbaton.credentials.record.RecordVerifier;
 import io.pgbaton.credentials.record.SignatureRules;
@@ -20,27 +20,27 @@ import java.util.List;
 
 /// A component's configuration for signing and verifying records. [ClientSettings] installs it in every Kafka
 /// client as an interceptor, so application code never handles signatures.
-public final class SignedRecords {
+public final class RecordSigning {
 
-    private static final int REHEARSALS = 25;
-    private static final String REHEARSED = "pgbaton.decisions";
-    private static final byte[] REHEARSAL =
+    private static final int WARM_UP_ROUNDS = 25;
+    private static final String WARM_UP_TOPIC = "pgbaton.decisions";
+    private static final byte[] WARM_UP_RECORD =
             "{\"type\":\"rehearsal\",\"cluster\":\"rehearsal\",\"node\":1}".getBytes(StandardCharsets.UTF_8);
-    private static final AlgorithmParameterSpec DECISIONS_KEYS = NamedParameterSpec.ED25519;
-    private static final AlgorithmParameterSpec CLAIMS_KEYS = new ECGenParameterSpec("secp256r1");
+    private static final AlgorithmParameterSpec DECISION_CURVE = NamedParameterSpec.ED25519;
+    private static final AlgorithmParameterSpec CLAIM_CURVE = new ECGenParameterSpec("secp256r1");
 
     private final LiveCredentials credentials;
     private final SignatureRules rules;
-    private final RefusedRecords refused = new RefusedRecords();
-    private final BusClock clock = new BusClock(InstantSource.system());
+    private final SignatureViolations violations = new SignatureViolations();
+    private final KafkaClock clock = new KafkaClock(InstantSource.system());
 
-    private SignedRecords(LiveCredentials credentials, SignatureRules rules) {
+    private RecordSigning(LiveCredentials credentials, SignatureRules rules) {
         this.credentials = credentials;
         this.rules = rules;
     }
 
-    public static SignedRecords of(LiveCredentials credentials, SignatureRules rules) {
-        return new SignedRecords(credentials, rules);
+    public static RecordSigning of(LiveCredentials credentials, SignatureRules rules) {
+        return new RecordSigning(credentials, rules);
     }
 
     /// Creates a signer for one producer.
@@ -50,46 +50,46 @@ public final class SignedRecords {
 
     /// Creates a verifier for one consumer.
     RecordVerifier verifier() {
-        return new RecordVerifier(credentials, rules, clock, refused);
+        return new RecordVerifier(credentials, rules, clock, violations);
     }
 
-    BusClock clock() {
+    KafkaClock clock() {
         return clock;
     }
 
     /// Returns the violations that this component's consumers have seen.
-    public RefusedRecords refused() {
-        return refused;
+    public SignatureViolations violations() {
+        return violations;
     }
 
     /// Warms up the signature code, because the first signature in a process takes as long as dozens of later ones.
     /// Signs and verifies a dummy record with this component's key, then exercises both key types that other
     /// components use.
-    public void rehearse() {
+    public void warmUp() {
         RecordSigner signer = signer();
         RecordVerifier verifier =
                 new RecordVerifier(credentials, SignatureRules.all(SignatureRules.Mode.REQUIRE), clock, _ -> {});
-        for (int time = 0; time < REHEARSALS; time++) {
-            byte[] signature = signer.sign(REHEARSED, 0, REHEARSAL, REHEARSAL);
+        for (int round = 0; round < WARM_UP_ROUNDS; round++) {
+            byte[] signature = signer.sign(WARM_UP_TOPIC, 0, WARM_UP_RECORD, WARM_UP_RECORD);
             boolean _ = verifier.accepts(
-                    new SignedRecord(REHEARSED, 0, time, Instant.now(), REHEARSAL, REHEARSAL, signature));
+                    new SignedRecord(WARM_UP_TOPIC, 0, round, Instant.now(), WARM_UP_RECORD, WARM_UP_RECORD, signature));
         }
-        rehearse("Ed25519", DECISIONS_KEYS);
-        rehearse("EC", CLAIMS_KEYS);
+        warmUp("Ed25519", DECISION_CURVE);
+        warmUp("EC", CLAIM_CURVE);
     }
 
-    private static void rehearse(String kind, AlgorithmParameterSpec curve) {
+    private static void warmUp(String algorithm, AlgorithmParameterSpec curve) {
         try {
-            KeyPairGenerator generator = KeyPairGenerator.getInstance(kind);
+            KeyPairGenerator generator = KeyPairGenerator.getInstance(algorithm);
             generator.initialize(curve);
             KeyPair pair = generator.generateKeyPair();
-            List<byte[]> content = List.of(REHEARSAL);
-            for (int time = 0; time < REHEARSALS; time++) {
-                boolean _ = CertificateSignature.fits(
-                        pair.getPublic(), content, CertificateSignature.of(pair.getPrivate(), content));
+            List<byte[]> content = List.of(WARM_UP_RECORD);
+            for (int round = 0; round < WARM_UP_ROUNDS; round++) {
+                boolean _ = CertificateSignature.verify(
+                        pair.getPublic(), content, CertificateSignature.sign(pair.getPrivate(), content));
             }
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException(kind + " is not available in this JVM", e);
+            throw new IllegalStateException(algorithm + " is not available in this JVM", e);
         }
     }
 

@@ -1,7 +1,7 @@
 package io.pgbaton.kafka;
 
-import io.pgbaton.credentials.record.BusClock;
-import io.pgbaton.credentials.record.ReplayWatch;
+import io.pgbaton.credentials.record.KafkaClock;
+import io.pgbaton.credentials.record.ReplayDetector;
 import java.util.Optional;
 import org.apache.kafka.clients.producer.Callback;
 import org.apache.kafka.clients.producer.Producer;
@@ -14,48 +14,48 @@ import org.apache.kafka.common.errors.TimeoutException;
 /// Such a record is sent once more, with the broker time learned from the first attempt.
 public final class SignedSend {
 
-    private final BusAddress bus;
+    private final KafkaEndpoint kafka;
     private final Producer<byte[], byte[]> producer;
     private final ProducerRecord<byte[], byte[]> record;
 
-    private SignedSend(BusAddress bus, Producer<byte[], byte[]> producer, ProducerRecord<byte[], byte[]> record) {
-        this.bus = bus;
+    private SignedSend(KafkaEndpoint kafka, Producer<byte[], byte[]> producer, ProducerRecord<byte[], byte[]> record) {
+        this.kafka = kafka;
         this.producer = producer;
         this.record = record;
     }
 
     /// Calls `callback` exactly once, like a producer callback. Throws what [Producer#send] throws.
     public static void send(
-            BusAddress bus, Producer<byte[], byte[]> producer, ProducerRecord<byte[], byte[]> record, Callback done) {
-        new SignedSend(bus, producer, record).send(done, true);
+            KafkaEndpoint kafka, Producer<byte[], byte[]> producer, ProducerRecord<byte[], byte[]> record, Callback callback) {
+        new SignedSend(kafka, producer, record).send(callback, true);
     }
 
-    private void send(Callback done, boolean mayRepeat) {
-        Optional<BusClock> clock = bus.records().map(SignedRecords::clock);
+    private void send(Callback callback, boolean mayRetry) {
+        Optional<KafkaClock> clock = kafka.records().map(RecordSigning::clock);
         long signed =
-                clock.map(own -> own.millis(record.topic(), record.partition())).orElse(0L);
-        var _ = producer.send(record, (taken, failure) -> {
-            boolean counts = failure != null
+                clock.map(brokerClock -> brokerClock.millis(record.topic(), record.partition())).orElse(0L);
+        var _ = producer.send(record, (metadata, failure) -> {
+            boolean isFinal = failure != null
                     || clock.isEmpty()
-                    || ReplayWatch.isInTime(record.topic(), signed, taken.timestamp());
-            if (counts) {
-                done.onCompletion(taken, failure);
-            } else if (mayRepeat) {
-                repeat(done);
+                    || ReplayDetector.isInTime(record.topic(), signed, metadata.timestamp());
+            if (isFinal) {
+                callback.onCompletion(metadata, failure);
+            } else if (mayRetry) {
+                retry(callback);
             } else {
-                done.onCompletion(
-                        taken,
-                        new TimeoutException("Kafka appended the record " + (taken.timestamp() - signed)
+                callback.onCompletion(
+                        metadata,
+                        new TimeoutException("Kafka appended the record " + (metadata.timestamp() - signed)
                                 + " ms after it was signed, so consumers will reject it"));
             }
         });
     }
 
-    private void repeat(Callback done) {
+    private void retry(Callback callback) {
         try {
-            send(done, false);
+            send(callback, false);
         } catch (KafkaException | IllegalStateException e) {
-            done.onCompletion(null, e);
+            callback.onCompletion(null, e);
         }
     }
 }

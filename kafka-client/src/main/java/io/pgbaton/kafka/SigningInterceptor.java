@@ -1,6 +1,6 @@
 package io.pgbaton.kafka;
 
-import io.pgbaton.credentials.record.BusClock;
+import io.pgbaton.credentials.record.KafkaClock;
 import io.pgbaton.credentials.record.RecordSigner;
 import java.util.Map;
 import java.util.Objects;
@@ -14,11 +14,11 @@ import org.jspecify.annotations.Nullable;
 public final class SigningInterceptor implements ProducerInterceptor<byte[], byte[]> {
 
     private @Nullable RecordSigner signer;
-    private @Nullable BusClock clock;
+    private @Nullable KafkaClock clock;
 
     @Override
     public void configure(Map<String, ?> settings) {
-        SignedRecords records = ClientSettings.recordsOf(settings);
+        RecordSigning records = ClientSettings.recordsOf(settings);
         signer = records.signer();
         clock = records.clock();
     }
@@ -36,9 +36,9 @@ public final class SigningInterceptor implements ProducerInterceptor<byte[], byt
     }
 
     @Override
-    public void onAcknowledgement(@Nullable RecordMetadata taken, @Nullable Exception failure) {
-        if (failure == null && taken != null && taken.hasTimestamp()) {
-            Objects.requireNonNull(clock).heard(taken.topic(), taken.partition(), taken.timestamp());
+    public void onAcknowledgement(@Nullable RecordMetadata metadata, @Nullable Exception failure) {
+        if (failure == null && metadata != null && metadata.hasTimestamp()) {
+            Objects.requireNonNull(clock).onAcknowledged(metadata.topic(), metadata.partition(), metadata.timestamp());
         }
     }
 

@@ -34,30 +34,30 @@ public final class VerifyingInterceptor implements ConsumerInterceptor<byte[], b
     }
 
     @Override
-    public ConsumerRecords<byte[], byte[]> onConsume(ConsumerRecords<byte[], byte[]> read) {
-        RecordVerifier judge = Objects.requireNonNull(verifier);
-        Map<TopicPartition, List<ConsumerRecord<byte[], byte[]>>> good = new HashMap<>();
-        for (TopicPartition log : read.partitions()) {
-            List<ConsumerRecord<byte[], byte[]>> found = read.records(log);
+    public ConsumerRecords<byte[], byte[]> onConsume(ConsumerRecords<byte[], byte[]> polled) {
+        RecordVerifier recordVerifier = Objects.requireNonNull(verifier);
+        Map<TopicPartition, List<ConsumerRecord<byte[], byte[]>>> verified = new HashMap<>();
+        for (TopicPartition partition : polled.partitions()) {
+            List<ConsumerRecord<byte[], byte[]>> found = polled.records(partition);
             List<ConsumerRecord<byte[], byte[]>> accepted = new ArrayList<>(found.size());
             for (ConsumerRecord<byte[], byte[]> record : found) {
-                if (accepts(judge, record)) {
+                if (accepts(recordVerifier, record)) {
                     accepted.add(record);
                 }
             }
             if (!accepted.isEmpty()) {
-                good.put(log, accepted);
+                verified.put(partition, accepted);
             }
         }
-        return new ConsumerRecords<>(good, read.nextOffsets());
+        return new ConsumerRecords<>(verified, polled.nextOffsets());
     }
 
     /// Never throws, because the Kafka client would then deliver the whole batch unverified.
-    private static boolean accepts(RecordVerifier judge, ConsumerRecord<byte[], byte[]> record) {
+    private static boolean accepts(RecordVerifier recordVerifier, ConsumerRecord<byte[], byte[]> record) {
         try {
             return record.timestampType() == TimestampType.LOG_APPEND_TIME
-                    ? judge.accepts(signed(record))
-                    : judge.acceptsSelfDated(signed(record));
+                    ? recordVerifier.accepts(signed(record))
+                    : recordVerifier.acceptsWithCreateTime(signed(record));
         } catch (RuntimeException e) {
             LOG.error("Failed to verify a record on {}; dropping it", record.topic(), e);
             return false;

@@ -7,7 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-class BusSecurityTest {
+class KafkaSecurityTest {
 
     private static final String LOGIN = "org.apache.kafka.common.security.scram.ScramLoginModule required"
             + " username=\"agent\" password=\"hunter2\";";
@@ -32,48 +32,48 @@ class BusSecurityTest {
 
     @Test
     void appliesSettingsToEveryClient() {
-        BusAddress bus = new BusAddress("kafka-1:9093", BusSecurity.of(SECURED, "kafka."));
+        KafkaEndpoint kafka = new KafkaEndpoint("kafka-1:9093", KafkaSecurity.of(SECURED, "kafka."));
 
-        assertThat(bus.security().isEncrypted()).isTrue();
-        assertThat(bus.warning("kafka.")).isEmpty();
-        assertThat(ClientSettings.admin(bus, "x"))
-                .containsAllEntriesOf(bus.security().settings());
-        assertThat(ClientSettings.producer(bus, "x")).containsEntry("security.protocol", "SASL_SSL");
-        assertThat(ClientSettings.consumer(bus, "x")).containsEntry("sasl.mechanism", "SCRAM-SHA-512");
+        assertThat(kafka.security().isEncrypted()).isTrue();
+        assertThat(kafka.warning("kafka.")).isEmpty();
+        assertThat(ClientSettings.admin(kafka, "x"))
+                .containsAllEntriesOf(kafka.security().settings());
+        assertThat(ClientSettings.producer(kafka, "x")).containsEntry("security.protocol", "SASL_SSL");
+        assertThat(ClientSettings.consumer(kafka, "x")).containsEntry("sasl.mechanism", "SCRAM-SHA-512");
     }
 
     @Test
     void backoffIsConfigurableAndKeepsJitter() {
-        BusAddress bus = new BusAddress("k:1", BusSecurity.of(with("reconnect.backoff.ms", "1000"), "kafka."));
-        assertThat(ClientSettings.producer(bus, "x"))
+        KafkaEndpoint kafka = new KafkaEndpoint("k:1", KafkaSecurity.of(with("reconnect.backoff.ms", "1000"), "kafka."));
+        assertThat(ClientSettings.producer(kafka, "x"))
                 .containsEntry("security.protocol", "SASL_SSL")
                 .containsEntry("reconnect.backoff.ms", 1000)
                 .containsEntry("reconnect.backoff.max.ms", 10_000)
                 .containsEntry("socket.connection.setup.timeout.ms", 1000);
 
-        BusSecurity plain = BusSecurity.of(Map.of("socket.connection.setup.timeout.max.ms", "9000"), "kafka.");
-        assertThat(ClientSettings.consumer(new BusAddress("k:1", plain), "x"))
+        KafkaSecurity plain = KafkaSecurity.of(Map.of("socket.connection.setup.timeout.max.ms", "9000"), "kafka.");
+        assertThat(ClientSettings.consumer(new KafkaEndpoint("k:1", plain), "x"))
                 .containsEntry("socket.connection.setup.timeout.max.ms", 9000)
                 .containsEntry("reconnect.backoff.ms", 50);
     }
 
     @Test
     void rejectsInvalidBackoff() {
-        assertThatThrownBy(() -> BusSecurity.of(Map.of("reconnect.backoff.max.ms", "50"), "kafka."))
+        assertThatThrownBy(() -> KafkaSecurity.of(Map.of("reconnect.backoff.max.ms", "50"), "kafka."))
                 .hasMessageStartingWith("kafka.reconnect.backoff.max.ms must be greater than");
         for (String value : new String[] {"0", "-5", "1s", "99999999999"}) {
-            assertThatThrownBy(() -> BusSecurity.of(Map.of("reconnect.backoff.ms", value), "kafka."))
+            assertThatThrownBy(() -> KafkaSecurity.of(Map.of("reconnect.backoff.ms", value), "kafka."))
                     .hasMessageStartingWith("kafka.reconnect.backoff.ms is ");
         }
     }
 
     @Test
     void neverPrintsSecrets() {
-        BusAddress bus = new BusAddress("kafka-1:9093", BusSecurity.of(SECURED, "kafka."));
+        KafkaEndpoint kafka = new KafkaEndpoint("kafka-1:9093", KafkaSecurity.of(SECURED, "kafka."));
 
-        assertThat(bus.toString()).contains("sasl.jaas.config").doesNotContain("hunter2");
-        assertThat(ClientSettings.producer(bus, "x").toString()).doesNotContain("hunter2");
-        assertThatThrownBy(() -> BusSecurity.of(with("sasl.jaas.config", "user=agent hunter2"), "kafka."))
+        assertThat(kafka.toString()).contains("sasl.jaas.config").doesNotContain("hunter2");
+        assertThat(ClientSettings.producer(kafka, "x").toString()).doesNotContain("hunter2");
+        assertThatThrownBy(() -> KafkaSecurity.of(with("sasl.jaas.config", "user=agent hunter2"), "kafka."))
                 .hasMessageStartingWith("kafka.sasl.jaas.config is invalid: ")
                 .hasMessageNotContaining("hunter2")
                 .hasNoCause();
@@ -82,31 +82,31 @@ class BusSecurityTest {
     @Test
     void rejectsSettingsThatAffectLease() {
         for (String name : new String[] {"request.timeout.ms", "acks", "bootstrap.servers", "security.providers"}) {
-            assertThatThrownBy(() -> BusSecurity.of(with(name, "1"), "pgbaton.kafka."))
+            assertThatThrownBy(() -> KafkaSecurity.of(with(name, "1"), "pgbaton.kafka."))
                     .hasMessageStartingWith("pgbaton.kafka." + name + " cannot be set: ");
         }
-        assertThatThrownBy(() -> BusSecurity.of(with("ssl.trustore.location", "/x"), "kafka."))
+        assertThatThrownBy(() -> KafkaSecurity.of(with("ssl.trustore.location", "/x"), "kafka."))
                 .hasMessageStartingWith("kafka.ssl.trustore.location cannot be set: ");
     }
 
     @Test
     void rejectsIncompleteSecuritySettings() {
-        assertThatThrownBy(() -> BusSecurity.of(without("security.protocol"), "kafka."))
+        assertThatThrownBy(() -> KafkaSecurity.of(without("security.protocol"), "kafka."))
                 .hasMessageStartingWith("kafka.security.protocol is missing: ");
-        assertThatThrownBy(() -> BusSecurity.of(without("sasl.jaas.config"), "kafka."))
+        assertThatThrownBy(() -> KafkaSecurity.of(without("sasl.jaas.config"), "kafka."))
                 .hasMessageStartingWith("kafka.sasl.jaas.config is missing: ");
-        assertThatThrownBy(() -> BusSecurity.of(with("security.protocol", "TLS"), "kafka."))
+        assertThatThrownBy(() -> KafkaSecurity.of(with("security.protocol", "TLS"), "kafka."))
                 .hasMessageStartingWith("kafka.security.protocol: ")
                 .hasMessageContaining("SASL_SSL");
     }
 
     @Test
     void warnsAboutPlainTextOutsideLoopback() {
-        assertThat(BusAddress.plain("127.0.0.1:9092, [::1]:9092,localhost:9093").warning("kafka."))
+        assertThat(KafkaEndpoint.plain("127.0.0.1:9092, [::1]:9092,localhost:9093").warning("kafka."))
                 .isEmpty();
-        assertThat(BusAddress.plain("127.0.0.1:9092,kafka-2:9092").warning("kafka."))
+        assertThat(KafkaEndpoint.plain("127.0.0.1:9092,kafka-2:9092").warning("kafka."))
                 .hasValueSatisfying(line -> assertThat(line).contains("kafka.security.protocol"));
-        assertThat(new BusAddress("k:1", BusSecurity.of(with("security.protocol", "SASL_PLAINTEXT"), "kafka."))
+        assertThat(new KafkaEndpoint("k:1", KafkaSecurity.of(with("security.protocol", "SASL_PLAINTEXT"), "kafka."))
                         .warning("kafka."))
                 .isPresent();
     }

@@ -2,19 +2,19 @@ package io.pgbaton.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.authority.Authority;
-import io.pgbaton.authority.AuthorityFolder;
-import io.pgbaton.authority.NewCredentials;
+import io.pgbaton.authority.CertificateAuthority;
+import io.pgbaton.authority.CaDirectory;
+import io.pgbaton.authority.CredentialsWriter;
 import io.pgbaton.contracts.Topic;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.credentials.Identity;
 import io.pgbaton.credentials.LiveCredentials;
-import io.pgbaton.credentials.record.BusClock;
+import io.pgbaton.credentials.record.KafkaClock;
 import io.pgbaton.credentials.record.RecordSigner;
 import io.pgbaton.credentials.record.RecordVerifier;
-import io.pgbaton.credentials.record.RefusedRecord;
-import io.pgbaton.credentials.record.RefusedRecord.Reason;
+import io.pgbaton.credentials.record.SignatureViolation;
+import io.pgbaton.credentials.record.SignatureViolation.Reason;
 import io.pgbaton.credentials.record.SignatureRules;
 import io.pgbaton.credentials.record.SignedRecord;
 import java.math.BigInteger;
@@ -46,23 +46,23 @@ class SigningTest {
     private static final String VIEW = "{\"type\":\"view\",\"cluster\":\"orders\"}";
 
     @TempDir
-    Path folder;
+    Path directory;
 
-    private Authority authority;
-    private final List<RefusedRecord> refused = new ArrayList<>();
+    private CertificateAuthority authority;
+    private final List<SignatureViolation> refused = new ArrayList<>();
     private long offset;
 
     @BeforeEach
     void create() {
-        authority = Authority.create(new AuthorityFolder(folder.resolve("authority")), "prod", InstantSource.system());
+        authority = CertificateAuthority.create(new CaDirectory(directory.resolve("authority")), "prod", InstantSource.system());
     }
 
     private LiveCredentials credentials(Identity identity) {
-        return new LiveCredentials(new NewCredentials(authority, NewCredentials.USUAL_LIFE)
+        return new LiveCredentials(new CredentialsWriter(authority, CredentialsWriter.DEFAULT_VALIDITY)
                 .write(
                         identity,
                         List.of("127.0.0.1"),
-                        folder.resolve(identity.uri().replaceAll("[^a-z0-9]+", "-"))));
+                        directory.resolve(identity.uri().replaceAll("[^a-z0-9]+", "-"))));
     }
 
     private LiveCredentials node(int number) {
@@ -73,15 +73,15 @@ class SigningTest {
         return credentials(new Identity.Service("prod", kind, "s1"));
     }
 
-    private static RecordSigner signer(LiveCredentials who) {
-        return new RecordSigner(who, new BusClock(InstantSource.system()));
+    private static RecordSigner signer(LiveCredentials credentials) {
+        return new RecordSigner(credentials, new KafkaClock(InstantSource.system()));
     }
 
-    private RecordVerifier verifier(LiveCredentials who) {
+    private RecordVerifier verifier(LiveCredentials credentials) {
         return new RecordVerifier(
-                who,
+                credentials,
                 SignatureRules.all(SignatureRules.Mode.REQUIRE),
-                new BusClock(InstantSource.system()),
+                new KafkaClock(InstantSource.system()),
                 refused::add);
     }
 
@@ -101,7 +101,7 @@ class SigningTest {
     }
 
     private void assertRefused(Reason reason) {
-        assertThat(refused).last().extracting(RefusedRecord::reason).isEqualTo(reason);
+        assertThat(refused).last().extracting(SignatureViolation::reason).isEqualTo(reason);
     }
 
     @Test
@@ -178,7 +178,7 @@ class SigningTest {
         for (SignedRecord each : List.of(claim, heartbeat)) {
             assertThat(failover.accepts(each)).isFalse();
             assertRefused(Reason.UNTRUSTED);
-            assertThat(failover.accepts(takenAt(each, each.appended().minusSeconds(5))))
+            assertThat(failover.accepts(appendedAt(each, each.appended().minusSeconds(5))))
                     .isTrue();
         }
     }
@@ -188,26 +188,26 @@ class SigningTest {
         LiveCredentials agent = node(1);
         RecordSigner signer = signer(agent);
         Instant before = Instant.now().minusSeconds(5);
-        SignedRecord heartbeat = takenAt(signed(signer, Topic.HEARTBEATS, HEARTBEAT), before);
-        SignedRecord event = takenAt(signed(signer, Topic.EVENTS, event("server_down")), before);
-        SignedRecord claim = takenAt(signed(signer, Topic.DECISIONS, CLAIM), before);
+        SignedRecord heartbeat = appendedAt(signed(signer, Topic.HEARTBEATS, HEARTBEAT), before);
+        SignedRecord event = appendedAt(signed(signer, Topic.EVENTS, event("server_down")), before);
+        SignedRecord claim = appendedAt(signed(signer, Topic.DECISIONS, CLAIM), before);
         LiveCredentials unaware = service(Identity.Kind.FAILOVER);
         authority.revoke(List.of(agent.current().tls().certificate().getSerialNumber()));
         LiveCredentials reader = service(Identity.Kind.MONITOR);
 
         for (SignedRecord each : List.of(heartbeat, event)) {
-            assertThat(isRead(unaware, each, TimestampType.CREATE_TIME))
+            assertThat(isDelivered(unaware, each, TimestampType.CREATE_TIME))
                     .as("before the revocation")
                     .isTrue();
-            assertThat(isRead(reader, each, TimestampType.LOG_APPEND_TIME)).isTrue();
-            assertThat(isRead(reader, each, TimestampType.CREATE_TIME)).isFalse();
+            assertThat(isDelivered(reader, each, TimestampType.LOG_APPEND_TIME)).isTrue();
+            assertThat(isDelivered(reader, each, TimestampType.CREATE_TIME)).isFalse();
         }
-        assertThat(isRead(reader, claim, TimestampType.CREATE_TIME))
+        assertThat(isDelivered(reader, claim, TimestampType.CREATE_TIME))
                 .as("leases depend on the records in the decision log")
                 .isTrue();
     }
 
-    private static boolean isRead(LiveCredentials reader, SignedRecord record, TimestampType dated) {
+    private static boolean isDelivered(LiveCredentials reader, SignedRecord record, TimestampType timestampType) {
         RecordHeaders headers = new RecordHeaders();
         headers.add(RecordSigner.HEADER, record.signature());
         ConsumerRecord<byte[], byte[]> found = new ConsumerRecord<>(
@@ -215,17 +215,17 @@ class SigningTest {
                 0,
                 0,
                 record.appended().toEpochMilli(),
-                dated,
+                timestampType,
                 0,
                 0,
                 record.key(),
                 record.value(),
                 headers,
                 Optional.empty());
-        SignedRecords records = SignedRecords.of(reader, SignatureRules.all(SignatureRules.Mode.REQUIRE));
+        RecordSigning records = RecordSigning.of(reader, SignatureRules.all(SignatureRules.Mode.REQUIRE));
         try (VerifyingInterceptor interceptor = new VerifyingInterceptor()) {
             interceptor.configure(ClientSettings.consumer(
-                    new BusAddress("127.0.0.1:1", BusSecurity.NONE, Optional.of(records)), "test"));
+                    new KafkaEndpoint("127.0.0.1:1", KafkaSecurity.NONE, Optional.of(records)), "test"));
             return !interceptor
                     .onConsume(new ConsumerRecords<>(
                             Map.of(new TopicPartition(record.topic(), 0), List.of(found)), Map.of()))
@@ -233,7 +233,7 @@ class SigningTest {
         }
     }
 
-    private static SignedRecord takenAt(SignedRecord record, Instant appended) {
+    private static SignedRecord appendedAt(SignedRecord record, Instant appended) {
         return new SignedRecord(
                 record.topic(),
                 record.partition(),
@@ -247,13 +247,13 @@ class SigningTest {
     @Test
     void toleratesWrongHostClockAfterFirstAcknowledgement() {
         InstantSource wrong = () -> Instant.now().minus(Duration.ofDays(3));
-        BusClock clock = new BusClock(wrong);
+        KafkaClock clock = new KafkaClock(wrong);
         RecordSigner agent = new RecordSigner(node(1), clock);
         RecordVerifier failover = verifier(service(Identity.Kind.FAILOVER));
         assertThat(failover.accepts(signed(agent, Topic.HEARTBEATS, HEARTBEAT))).isFalse();
         assertRefused(Reason.OUTDATED);
 
-        clock.heard(Topic.HEARTBEATS.topicName(), 0, System.currentTimeMillis());
+        clock.onAcknowledged(Topic.HEARTBEATS.topicName(), 0, System.currentTimeMillis());
         assertThat(failover.accepts(signed(agent, Topic.HEARTBEATS, HEARTBEAT))).isTrue();
         assertThat(failover.accepts(signed(agent, Topic.DECISIONS, CLAIM))).isTrue();
     }
@@ -274,9 +274,9 @@ class SigningTest {
 
     @Test
     void warmUpReportsNoViolations() {
-        SignedRecords records = SignedRecords.of(node(1), SignatureRules.all(SignatureRules.Mode.REQUIRE));
-        records.rehearse();
-        assertThat(records.refused().counts()).isEmpty();
+        RecordSigning records = RecordSigning.of(node(1), SignatureRules.all(SignatureRules.Mode.REQUIRE));
+        records.warmUp();
+        assertThat(records.violations().counts()).isEmpty();
     }
 
     @Test

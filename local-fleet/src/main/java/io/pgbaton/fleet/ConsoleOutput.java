@@ -10,49 +10,49 @@ import java.util.Optional;
 public final class ConsoleOutput {
 
     private final PrintStream out;
-    private final boolean colours;
+    private final boolean colors;
 
-    public ConsoleOutput(PrintStream out, boolean colours) {
+    public ConsoleOutput(PrintStream out, boolean colors) {
         this.out = out;
-        this.colours = colours;
+        this.colors = colors;
     }
 
     public static ConsoleOutput standard() {
-        String refused = Optional.ofNullable(System.getenv("NO_COLOR")).orElse("");
+        String noColor = Optional.ofNullable(System.getenv("NO_COLOR")).orElse("");
         boolean terminal = Optional.ofNullable(System.console())
                 .filter(Console::isTerminal)
                 .isPresent();
-        return new ConsoleOutput(System.out, terminal && refused.isEmpty());
+        return new ConsoleOutput(System.out, terminal && noColor.isEmpty());
     }
 
     /// Returns an output that writes to standard error, for commands whose standard output carries data.
-    public ConsoleOutput aside() {
-        return new ConsoleOutput(System.err, colours);
+    public ConsoleOutput stderr() {
+        return new ConsoleOutput(System.err, colors);
     }
 
-    public void say(String line) {
+    public void println(String line) {
         out.println(line);
         out.flush();
     }
 
     public void title(String line) {
-        say("\n" + paint("1", line));
+        println("\n" + paint("1", line));
     }
 
     public void done(String what, long millis) {
-        say("  " + paint("32", "✓") + " " + what + " "
+        println("  " + paint("32", "✓") + " " + what + " "
                 + paint("2", String.format(Locale.ROOT, "%.1f s", millis / 1000.0)));
     }
 
-    public String good(String text) {
+    public String green(String text) {
         return paint("32", text);
     }
 
-    public String bad(String text) {
+    public String red(String text) {
         return paint("31", text);
     }
 
-    public String faint(String text) {
+    public String dim(String text) {
         return paint("2", text);
     }
 
@@ -74,11 +74,11 @@ public final class ConsoleOutput {
                     line.append(" ".repeat(widths[column] - cell.length() + 1));
                 }
             }
-            say(line.toString().stripTrailing());
+            println(line.toString().stripTrailing());
         }
     }
 
     private String paint(String code, String text) {
-        return colours ? "\u001b[" + code + "m" + text + "\u001b[0m" : text;
+        return colors ? "\u001b[" + code + "m" + text + "\u001b[0m" : text;
     }
 }

@@ -14,36 +14,36 @@ import io.pgbaton.agent.concurrent.WakeUp;
 import io.pgbaton.agent.config.AgentConfig;
 import io.pgbaton.agent.disk.LeaseFile;
 import io.pgbaton.agent.disk.ProcUptime;
-import io.pgbaton.agent.disk.StandingFile;
+import io.pgbaton.agent.disk.NodeStateFile;
 import io.pgbaton.agent.disk.StateDirectory;
-import io.pgbaton.agent.disk.StateProblem;
-import io.pgbaton.agent.guard.GuardedLease;
+import io.pgbaton.agent.disk.StateFileException;
+import io.pgbaton.agent.guard.GuardedLeaseStore;
 import io.pgbaton.agent.http.AgentHttp;
-import io.pgbaton.agent.http.LeasePage;
-import io.pgbaton.agent.http.NodePage;
-import io.pgbaton.agent.kafka.AgentBus;
+import io.pgbaton.agent.http.AgentLeaseStatus;
+import io.pgbaton.agent.http.AgentNodeStatus;
+import io.pgbaton.agent.kafka.AgentKafka;
 import io.pgbaton.agent.lease.LeaseAfterRestart;
 import io.pgbaton.agent.lease.LeaseStore;
 import io.pgbaton.agent.moves.DecisionLog;
 import io.pgbaton.agent.observe.Observer;
-import io.pgbaton.agent.peer.AgentInForce;
+import io.pgbaton.agent.peer.ActiveAgentCheck;
 import io.pgbaton.agent.peer.GrantClient;
 import io.pgbaton.agent.peer.PeerHttp;
 import io.pgbaton.agent.peer.Reachability;
 import io.pgbaton.agent.postgres.files.DataDirectory;
 import io.pgbaton.agent.report.ChildNodes;
-import io.pgbaton.agent.report.ClusterMemory;
-import io.pgbaton.agent.report.EventPermission;
+import io.pgbaton.agent.report.StoredFactsUpdater;
+import io.pgbaton.agent.report.EventGate;
 import io.pgbaton.agent.report.Events;
-import io.pgbaton.agent.report.GuardFacts;
+import io.pgbaton.agent.report.GuardJournal;
 import io.pgbaton.agent.report.HeartbeatPublisher;
 import io.pgbaton.agent.report.ObservationLoop;
 import io.pgbaton.agent.report.ReportedState;
 import io.pgbaton.agent.report.ServerEvents;
 import io.pgbaton.agent.state.DecisionLogState;
-import io.pgbaton.agent.state.DurableStanding;
+import io.pgbaton.agent.state.DurableNodeState;
 import io.pgbaton.agent.state.LeaseState;
-import io.pgbaton.agent.state.StateRestore;
+import io.pgbaton.agent.state.StateDirectoryRepair;
 import io.pgbaton.agent.tls.FleetTls;
 import io.pgbaton.agent.warmup.FailoverWarmUp;
 import io.pgbaton.contracts.EventKind;
@@ -51,7 +51,7 @@ import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.contracts.report.NodeDescribed;
 import io.pgbaton.contracts.report.Readiness;
-import io.pgbaton.kafka.SignedRecords;
+import io.pgbaton.kafka.RecordSigning;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
@@ -65,8 +65,8 @@ import org.slf4j.LoggerFactory;
 final class Agent implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Agent.class);
-    private static final Duration REHEARSE_AFTER = Duration.ofSeconds(2);
-    private static final Duration LAST_REPORT = Duration.ofMillis(100);
+    private static final Duration WARM_UP_DELAY = Duration.ofSeconds(2);
+    private static final Duration FINAL_REPORT_TIMEOUT = Duration.ofMillis(100);
 
     private final AgentConfig config;
     private final StateDirectory state;
@@ -74,9 +74,9 @@ final class Agent implements AutoCloseable {
     private final LeaseState leases;
     private final Optional<FleetTls> tls;
     private final PeerHttp peers;
-    private final AgentInForce speaker;
+    private final ActiveAgentCheck activeAgent;
     private final WakeUp wakeUp = new WakeUp();
-    private final AgentBus bus;
+    private final AgentKafka kafka;
     private final GrantClient grants;
     private final HeartbeatPublisher heartbeats;
     private final Observer observer;
@@ -97,10 +97,10 @@ final class Agent implements AutoCloseable {
         this.state = state;
         AgentConfig.Node node = config.node();
         DataDirectory directory = prepared.directory();
-        DurableStanding durable = new DurableStanding(new StandingFile(state.path()));
+        DurableNodeState durable = new DurableNodeState(new NodeStateFile(state.path()));
         LeaseStore files = new LeaseFile(state.path());
         LeaseStore store = prepared.guard()
-                .<LeaseStore>map(guard -> new GuardedLease(files, guard))
+                .<LeaseStore>map(guard -> new GuardedLeaseStore(files, guard))
                 .orElse(files);
         ProcUptime hostClock = new ProcUptime();
         this.leases = new LeaseState(
@@ -111,8 +111,8 @@ final class Agent implements AutoCloseable {
         String boot = state.boot(hostClock.boot()).written();
         this.tls = config.local().credentials().map(FleetTls::new);
         this.peers = new PeerHttp(config, tls);
-        this.speaker = new AgentInForce(peers, decisions, leases, boot, this::describe);
-        leases.heededWhile(speaker::isInForce);
+        this.activeAgent = new ActiveAgentCheck(peers, decisions, leases, boot, this::describe);
+        leases.setActiveCheck(activeAgent::isActive);
         this.probes = new ServerProbes(prepared, state);
         this.server = probes.server();
         this.observer = server.observer();
@@ -121,21 +121,21 @@ final class Agent implements AutoCloseable {
                 .pooler()
                 .map(pooler -> new PgBouncerControl(pooler, prepared.programs(), decisions, this::describe));
         this.grants = new GrantClient(config, peers, leases, decisions, boot);
-        this.bus = new AgentBus(
-                config, prepared.outgoing(), leases, new DecisionListener(decisions, leases, pgBouncer, wakeUp), clock);
+        this.kafka = new AgentKafka(
+                config, prepared.producer(), leases, new DecisionListener(decisions, leases, pgBouncer, wakeUp), clock);
         this.heartbeats = new HeartbeatPublisher(
                 config,
-                new HeartbeatPublisher.Sources(observer::last, durable, decisions, boot, new Beside()),
-                bus.reports());
-        this.cluster = new ClusterContext(decisions, leases, heartbeats, bus.reports(), bus.events(), peers);
+                new HeartbeatPublisher.Sources(observer::last, durable, decisions, boot, new HeartbeatDetails()),
+                kafka.reports());
+        this.cluster = new ClusterContext(decisions, leases, heartbeats, kafka.reports(), kafka.events(), peers);
         this.fencing = new Fencing(server, cluster);
         this.serverEvents = new ServerEvents(
                 cluster.events(),
                 probes.troubles(),
                 new ServerEvents.Sources(
-                        new EventPermission(decisions, heartbeats.last().beat().boot()),
-                        ReportedState.in(state.path()),
-                        new GuardFacts(state.path(), () -> bus.numbers().eventsWaiting() == 0),
+                        new EventGate(decisions, heartbeats.last().beat().boot()),
+                        ReportedState.storeIn(state.path()),
+                        new GuardJournal(state.path(), () -> kafka.statistics().eventsWaiting() == 0),
                         () -> ChildNodes.members(decisions.log().view()),
                         slots::unused,
                         this::describe));
@@ -143,64 +143,64 @@ final class Agent implements AutoCloseable {
                 config,
                 tls,
                 new AgentHttp.Sources(
-                        this::page,
-                        bus::numbers,
+                        this::nodeStatus,
+                        kafka::statistics,
                         directory,
                         leases,
                         new Reachability(config, peers, decisions, leases),
                         decisions::votesFor));
     }
 
-    void start(Consumer<StateProblem> cannotGoOn) {
+    void start(Consumer<StateFileException> onFatalError) {
         cluster.events()
-                .announce(
+                .emit(
                         EventKind.AGENT_START,
-                        Events.Said.well("Agent of node " + config.node().name() + " started"));
-        config.dangers()
-                .forEach(danger -> cluster.events().announce(EventKind.CONFIG_INSECURE, Events.Said.well(danger)));
+                        Events.Content.succeeded("Agent of node " + config.node().name() + " started"));
+        config.securityWarnings()
+                .forEach(warning -> cluster.events().emit(EventKind.CONFIG_INSECURE, Events.Content.succeeded(warning)));
         // A resumed lease is about to expire, so renew it before starting most other work (rule V2).
         LeaseAfterRestart restart = leases.restart();
-        bus.startReports();
-        boolean renews = restart instanceof LeaseAfterRestart.GoesOn && observer.glance();
+        kafka.startReports();
+        boolean renews = restart instanceof LeaseAfterRestart.Resumed && observer.observeWithoutSql();
         if (renews) {
-            heartbeats.beat();
+            heartbeats.publish();
         }
-        threads.act("lease", new LeaseExpiryWatch(leases, fencing, wakeUp::signal));
-        threads.act("lease file", new LeaseFileRefresh(leases));
-        threads.act("state", new StateRestore(state, cluster.durable()));
-        Consumer<StateProblem> last = problem -> {
-            ServerEvents.tellLast(cluster.events(), state.path(), String.valueOf(problem.getMessage()));
-            cannotGoOn.accept(problem);
+        threads.startWorker("lease", new LeaseExpiryWatch(leases, fencing, wakeUp::signal));
+        threads.startWorker("lease file", new LeaseFileRefresh(leases));
+        threads.startWorker("state", new StateDirectoryRepair(state, cluster.durable()));
+        Consumer<StateFileException> fatalErrorHandler = problem -> {
+            ServerEvents.publishFatalError(cluster.events(), state.path(), String.valueOf(problem.getMessage()));
+            onFatalError.accept(problem);
         };
-        threads.act("moves", new MoveLoop(server, cluster, fencing, wakeUp, last).after(restart));
+        threads.startWorker("moves", new MoveLoop(server, cluster, fencing, wakeUp, fatalErrorHandler).after(restart));
         if (renews) {
             awaitRenewal();
         }
-        bus.startOthers();
+        kafka.startOthers();
         probes.start(threads, wakeUp);
-        threads.act(
+        threads.startWorker(
                 "probe",
                 new ObservationLoop(
                         observer, heartbeats, serverEvents, config.timing().heartbeat(), wakeUp::signal));
-        threads.act("heart", heartbeats);
-        threads.act("slots", slots);
-        pgBouncer.ifPresent(driving -> threads.act("pooler", driving));
+        threads.startWorker("heart", heartbeats);
+        threads.startWorker("slots", slots);
+        pgBouncer.ifPresent(control -> threads.startWorker("pooler", control));
         http.start();
-        state.listensOn(config.local().http().port(), config.local().peers().port());
-        tls.ifPresent(own -> threads.look("credentials", own::watch));
-        threads.act("grants", grants);
-        threads.act("memory", new ClusterMemory(leases, decisions, heartbeats, bus.reports()));
-        threads.look("speaker", speaker);
-        threads.look("rehearsal", this::rehearse);
+        state.recordPorts(config.local().http().port(), config.local().peers().port());
+        tls.ifPresent(fleetTls -> threads.startObserver("credentials", fleetTls::watch));
+        threads.startWorker("grants", grants);
+        threads.startWorker("memory", new StoredFactsUpdater(leases, decisions, heartbeats, kafka.reports()));
+        threads.startObserver("speaker", activeAgent);
+        threads.startObserver("rehearsal", this::warmUp);
         started = true;
     }
 
     /// Runs the code between taking the lock and the first lease renewal, on an agent that is then discarded. Sends
     /// nothing and does not query the server.
-    void rehearseStart() {
+    void warmUpStartup() {
         leases.restart();
-        observer.glance();
-        heartbeats.beat();
+        observer.observeWithoutSql();
+        heartbeats.publish();
         JsonCodec.write(heartbeats.last());
         JsonCodec.write(heartbeats.described());
         http.start();
@@ -209,30 +209,30 @@ final class Agent implements AutoCloseable {
 
     private void awaitRenewal() {
         Duration timeout = config.timing().lease().dividedBy(6);
-        Pause.until(() -> bus.numbers().acknowledged() > 0, timeout, 5);
+        Pause.until(() -> kafka.statistics().acknowledged() > 0, timeout, 5);
     }
 
     /// Warms up the code that only an election uses, after startup has finished.
-    private void rehearse() {
-        Pause.millis(REHEARSE_AFTER.toMillis());
-        FailoverWarmUp.play(config.timing().leaseRules());
-        config.bus().kafka().records().ifPresent(SignedRecords::rehearse);
-        grants.rehearse();
-        WalTailFetch.rehearse(peers);
+    private void warmUp() {
+        Pause.millis(WARM_UP_DELAY.toMillis());
+        FailoverWarmUp.run(config.timing().leaseRules());
+        config.network().kafka().records().ifPresent(RecordSigning::warmUp);
+        grants.warmUp();
+        WalTailFetch.warmUp(peers);
         // Return startup garbage to the host. The next collection may be hours away.
         System.gc();
         // pgbaton-aot stops a training run when it sees this log line.
         LOG.debug("Startup complete");
     }
 
-    private NodePage page() {
+    private AgentNodeStatus nodeStatus() {
         ClusterView view = decisions.log().view();
-        return new NodePage(
+        return new AgentNodeStatus(
                 heartbeats.described(),
                 heartbeats.last(),
-                LeasePage.of(leases.lease(), leases.now()),
+                AgentLeaseStatus.of(leases.lease(), leases.now()),
                 view.version() == 0 ? null : view,
-                bus.numbers().ackAgeMillis(),
+                kafka.statistics().ackAgeMillis(),
                 slots.retained(),
                 slots.idle(),
                 slots.unused(),
@@ -249,17 +249,17 @@ final class Agent implements AutoCloseable {
         threads.interrupt();
         http.close();
         cluster.events()
-                .announce(
+                .emit(
                         EventKind.AGENT_SHUTDOWN,
-                        Events.Said.well("Agent of node " + config.node().name() + " stopped"));
-        if (started && threads.actNoMore() && AgentThreads.haveEnded(bus.endRenewing(LAST_REPORT))) {
-            letGo();
+                        Events.Content.succeeded("Agent of node " + config.node().name() + " stopped"));
+        if (started && threads.awaitWorkers() && AgentThreads.awaitTermination(kafka.stopRenewing(FINAL_REPORT_TIMEOUT))) {
+            releaseStateDirectory();
         }
-        bus.close();
-        letGo();
+        kafka.close();
+        releaseStateDirectory();
     }
 
-    private void letGo() {
+    private void releaseStateDirectory() {
         try {
             state.close();
         } catch (IOException e) {
@@ -271,7 +271,7 @@ final class Agent implements AutoCloseable {
         heartbeats.describe();
     }
 
-    private final class Beside implements HeartbeatPublisher.Beside {
+    private final class HeartbeatDetails implements HeartbeatPublisher.Details {
         @Override
         public @Nullable Readiness readiness() {
             return slots.readiness();
@@ -289,7 +289,7 @@ final class Agent implements AutoCloseable {
 
         @Override
         public boolean mayTakeOver() {
-            return speaker.mayTakeOver();
+            return activeAgent.mayTakeOver();
         }
 
         @Override

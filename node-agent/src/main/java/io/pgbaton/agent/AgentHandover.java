@@ -2,13 +2,13 @@ package io.pgbaton.agent;
 
 import io.pgbaton.agent.concurrent.Pause;
 import io.pgbaton.agent.config.AgentConfig;
-import io.pgbaton.agent.config.ConfigProblem;
+import io.pgbaton.agent.config.AgentConfigException;
 import io.pgbaton.agent.disk.StateDirectory;
-import io.pgbaton.agent.disk.StateProblem;
+import io.pgbaton.agent.disk.StateFileException;
 import io.pgbaton.agent.guard.Guard;
 import io.pgbaton.agent.warmup.FailoverWarmUp;
 import io.pgbaton.contracts.Topic;
-import io.pgbaton.kafka.SignedRecords;
+import io.pgbaton.kafka.RecordSigning;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -32,14 +32,14 @@ final class AgentHandover {
     private static final Logger LOG = LoggerFactory.getLogger(AgentHandover.class);
     /// Applies first to connecting to Kafka, then to the lock. Shorter than the guard's timeout, so that the agent
     /// can report the cause.
-    private static final Duration PATIENCE = Duration.ofSeconds(40);
+    private static final Duration HANDOVER_TIMEOUT = Duration.ofSeconds(40);
 
-    private static final long STEP_MILLIS = 5;
-    private static final List<String> FOUND = List.of("standing", "lease", "view", "lineage");
+    private static final long POLL_MILLIS = 5;
+    private static final List<String> STATE_FILES = List.of("standing", "lease", "view", "lineage");
 
     private final PreparedAgent prepared;
     private final Path state;
-    private long end = System.nanoTime() + PATIENCE.toNanos();
+    private long deadline = System.nanoTime() + HANDOVER_TIMEOUT.toNanos();
     private boolean ready;
 
     AgentHandover(PreparedAgent prepared) {
@@ -49,13 +49,13 @@ final class AgentHandover {
 
     StateDirectory takeOver() {
         requirePorts();
-        FailoverWarmUp.play(prepared.config().timing().leaseRules());
-        prepared.config().bus().kafka().records().ifPresent(SignedRecords::rehearse);
-        rehearse();
+        FailoverWarmUp.run(prepared.config().timing().leaseRules());
+        prepared.config().network().kafka().records().ifPresent(RecordSigning::warmUp);
+        warmUp();
         StateDirectory held =
-                StateDirectory.hold(state, "node " + prepared.config().node().id(), this::waits);
-        if (!renamed("agent.ready", "agent.pid")) {
-            renamed("agent.next", "agent.pid");
+                StateDirectory.acquire(state, "node " + prepared.config().node().id(), this::keepWaiting);
+        if (!tryRename("agent.ready", "agent.pid")) {
+            tryRename("agent.next", "agent.pid");
         }
         LOG.info("Took over from the previous agent");
         return held;
@@ -63,34 +63,34 @@ final class AgentHandover {
 
     /// Starts a throwaway agent on a copy of the state files. With no classes loaded, startup on a busy host takes
     /// longer than a lease.
-    private void rehearse() {
+    private void warmUp() {
         try {
-            Path folder = Files.createTempDirectory("pgbaton-agent");
+            Path directory = Files.createTempDirectory("pgbaton-agent");
             try {
-                for (String name : FOUND) {
+                for (String name : STATE_FILES) {
                     if (Files.exists(state.resolve(name))) {
-                        Files.copy(state.resolve(name), folder.resolve(name));
+                        Files.copy(state.resolve(name), directory.resolve(name));
                     }
                 }
-                PreparedAgent apart = prepared.apart(folder);
-                try (StateDirectory nobodys = StateDirectory.hold(folder, "a warm-up run")) {
-                    new Agent(apart, nobodys, Clock.systemUTC()).rehearseStart();
+                PreparedAgent isolated = prepared.isolated(directory);
+                try (StateDirectory scratch = StateDirectory.acquire(directory, "a warm-up run")) {
+                    new Agent(isolated, scratch, Clock.systemUTC()).warmUpStartup();
                 }
             } finally {
-                delete(folder);
+                delete(directory);
             }
-        } catch (IOException | ConfigProblem | StateProblem e) {
+        } catch (IOException | AgentConfigException | StateFileException e) {
             LOG.info("Failed to warm up before the takeover: {}", e.toString());
         }
     }
 
-    private static void delete(Path folder) throws IOException {
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(folder)) {
+    private static void delete(Path directory) throws IOException {
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory)) {
             for (Path file : files) {
                 Files.delete(file);
             }
         }
-        Files.delete(folder);
+        Files.delete(directory);
     }
 
     /// Checks newly configured ports up front. Otherwise a conflict would only show after the old agent has
@@ -104,38 +104,38 @@ final class AgentHandover {
         }
     }
 
-    private static void requirePort(String setting, AgentConfig.Listen place, List<String> held) {
-        if (held.contains(Integer.toString(place.port()))) {
+    private static void requirePort(String setting, AgentConfig.Listen address, List<String> held) {
+        if (held.contains(Integer.toString(address.port()))) {
             return;
         }
         try (ServerSocket probe = new ServerSocket()) {
-            probe.bind(new InetSocketAddress(place.host(), place.port()));
+            probe.bind(new InetSocketAddress(address.host(), address.port()));
         } catch (IOException e) {
-            throw new ConfigProblem("cannot listen on " + setting + " '" + place + "': " + e.getMessage());
+            throw new AgentConfigException("cannot listen on " + setting + " '" + address + "': " + e.getMessage());
         }
     }
 
     /// Polled while the old agent holds the lock. The old agent is stopped only when this one is able to renew the
     /// lease.
-    private boolean waits() {
+    private boolean keepWaiting() {
         if (ready) {
-            Pause.millis(STEP_MILLIS);
-        } else if (prepared.outgoing().prepare(Topic.HEARTBEATS)) {
+            Pause.millis(POLL_MILLIS);
+        } else if (prepared.producer().prepare(Topic.HEARTBEATS)) {
             ready = true;
-            end = System.nanoTime() + PATIENCE.toNanos();
+            deadline = System.nanoTime() + HANDOVER_TIMEOUT.toNanos();
             LOG.info("Ready to take over from the running agent");
-            renamed("agent.next", "agent.ready");
+            tryRename("agent.next", "agent.ready");
             prepared.guard().ifPresent(Guard::wake);
         }
-        if (!ready && System.nanoTime() - end >= 0) {
-            throw new StateProblem(
-                    "cannot reach Kafka at " + prepared.config().bus().kafka().bootstrapServers() + ": check the bus setting and the network");
+        if (!ready && System.nanoTime() - deadline >= 0) {
+            throw new StateFileException(
+                    "cannot reach Kafka at " + prepared.config().network().kafka().bootstrapServers() + ": check the bus setting and the network");
         }
-        return System.nanoTime() - end < 0;
+        return System.nanoTime() - deadline < 0;
     }
 
     /// Returns false if no guard started this agent, or if the guard has already renamed the file.
-    private boolean renamed(String from, String to) {
+    private boolean tryRename(String from, String to) {
         try {
             Files.move(
                     state.resolve(from),

@@ -11,7 +11,7 @@ import io.pgbaton.contracts.id.Term;
 import java.util.Optional;
 
 /// Applies each record of the decision log to the local log state and the lease, and wakes up waiting threads.
-final class DecisionListener implements DecisionReader.Reading {
+final class DecisionListener implements DecisionReader.Listener {
 
     private final DecisionLogState decisions;
     private final LeaseState leases;
@@ -29,10 +29,10 @@ final class DecisionListener implements DecisionReader.Reading {
     @Override
     public void read(Decision decision) {
         if (decision instanceof Decision.Claim claim
-                && claim.node().equals(decisions.log().me())) {
+                && claim.node().equals(decisions.log().self())) {
             // A claim is evaluated at its position in the decision log (rule L1c).
-            boolean good = decisions.log().upholds(claim);
-            leases.change((lease, now) -> lease.claimRead(claim.nonce(), good, now));
+            boolean upheld = decisions.log().upholds(claim);
+            leases.change((lease, now) -> lease.claimRead(claim.nonce(), upheld, now));
         }
         decisions.read(decision);
     }
@@ -63,7 +63,7 @@ final class DecisionListener implements DecisionReader.Reading {
     public boolean lacksView() {
         return decisions.isCaughtUp()
                 && decisions.log().view().version() == 0
-                && leases.durable().standing().promised().isAbove(Term.NONE);
+                && leases.durable().current().promised().isAbove(Term.NONE);
     }
 
     @Override

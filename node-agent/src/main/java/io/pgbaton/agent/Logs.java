@@ -1,7 +1,7 @@
 package io.pgbaton.agent;
 
 import io.pgbaton.agent.config.AgentConfig;
-import io.pgbaton.agent.config.ConfigProblem;
+import io.pgbaton.agent.config.AgentConfigException;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -31,7 +31,7 @@ final class Logs {
             root.removeHandler(handler);
         }
         Handler handler = handler(logging);
-        handler.setFormatter(new OneLine());
+        handler.setFormatter(new SingleLineFormatter());
         handler.setLevel(Level.ALL);
         root.addHandler(handler);
         root.setLevel(level(logging.level()));
@@ -51,10 +51,10 @@ final class Logs {
     private static Handler handler(AgentConfig.Logging logging) {
         try {
             return logging.file().isPresent()
-                    ? new Flushing(new FileOutputStream(logging.file().get().toFile(), true))
-                    : new Flushing(System.err);
+                    ? new FlushingHandler(new FileOutputStream(logging.file().get().toFile(), true))
+                    : new FlushingHandler(System.err);
         } catch (IOException e) {
-            throw new ConfigProblem("cannot open log_file '" + logging.file().orElseThrow() + "': " + e.getMessage());
+            throw new AgentConfigException("cannot open log_file '" + logging.file().orElseThrow() + "': " + e.getMessage());
         }
     }
 
@@ -69,9 +69,9 @@ final class Logs {
 
     /// During a handover two agents write to the same file. A `FileHandler` would switch to a different file
     /// instead.
-    private static final class Flushing extends StreamHandler {
-        Flushing(OutputStream stream) {
-            super(stream, new OneLine());
+    private static final class FlushingHandler extends StreamHandler {
+        FlushingHandler(OutputStream stream) {
+            super(stream, new SingleLineFormatter());
         }
 
         @Override
@@ -81,7 +81,7 @@ final class Logs {
         }
     }
 
-    private static final class OneLine extends Formatter {
+    private static final class SingleLineFormatter extends Formatter {
         private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern(
                         "yyyy-MM-dd HH:mm:ss.SSSXXX", Locale.ROOT)
                 .withZone(ZoneId.systemDefault());

@@ -2,18 +2,18 @@ package io.pgbaton.agent;
 
 import io.pgbaton.agent.config.AgentConfig;
 import io.pgbaton.agent.config.AgentFile;
-import io.pgbaton.agent.config.ConfigProblem;
+import io.pgbaton.agent.config.AgentConfigException;
 import io.pgbaton.agent.disk.StateDirectory;
-import io.pgbaton.agent.disk.StateProblem;
+import io.pgbaton.agent.disk.StateFileException;
 import io.pgbaton.agent.survey.RepmgrdCheck;
 import io.pgbaton.agent.survey.SurveyCommand;
-import io.pgbaton.agent.warmup.StartWarmUp;
+import io.pgbaton.agent.warmup.StartupWarmUp;
 import io.pgbaton.contracts.Topic;
 import io.pgbaton.credentials.renewal.CredentialsRenewal;
-import io.pgbaton.kafka.BusAddress;
-import io.pgbaton.kafka.BusSecurity;
-import io.pgbaton.kafka.check.BusCheck;
-import io.pgbaton.kafka.check.PlainPortCheck;
+import io.pgbaton.kafka.KafkaEndpoint;
+import io.pgbaton.kafka.KafkaSecurity;
+import io.pgbaton.kafka.check.KafkaConnectionCheck;
+import io.pgbaton.kafka.check.PlaintextPortCheck;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
@@ -61,9 +61,9 @@ public final class Main {
         }
         try {
             return runWith(Path.of(arguments.get(file + 1)), arguments);
-        } catch (ConfigProblem | StateProblem e) {
-            String what = arguments.contains(TAKE_OVER) ? "not reloaded: " : "";
-            System.err.println("pgbaton-agent: " + what + e.getMessage());
+        } catch (AgentConfigException | StateFileException e) {
+            String prefix = arguments.contains(TAKE_OVER) ? "not reloaded: " : "";
+            System.err.println("pgbaton-agent: " + prefix + e.getMessage());
             return 1;
         }
     }
@@ -72,30 +72,30 @@ public final class Main {
         if (arguments.contains("--survey")) {
             return SurveyCommand.run(file);
         }
-        StartWarmUp.begin();
+        StartupWarmUp.start();
         AgentConfig.Loaded loaded = AgentFile.load(file);
         if (arguments.contains("--check-config")) {
             loaded.warnings().forEach(warning -> System.err.println("warning: " + warning));
-            checkBus(loaded.config().bus().kafka());
+            checkKafka(loaded.config().network().kafka());
             System.out.println(file + " is valid");
             return 0;
         }
         if (System.getProperty("user.name", "").equals("root")) {
-            throw new ConfigProblem("cannot run as root, because PostgreSQL cannot: run the agent as the user that owns "
+            throw new AgentConfigException("cannot run as root, because PostgreSQL cannot: run the agent as the user that owns "
                     + loaded.config().server().dataDirectory());
         }
         Logs.configure(loaded.config().local().logging());
-        RepmgrdCheck.refuse(loaded.config());
+        RepmgrdCheck.requireNotRunning(loaded.config());
         if (arguments.contains("--check-start")) {
             return 0;
         }
         Logger log = LoggerFactory.getLogger(Main.class);
         loaded.warnings().forEach(log::warn);
-        return untilStopped(loaded.config(), arguments.contains(TAKE_OVER), log);
+        return runUntilStopped(loaded.config(), arguments.contains(TAKE_OVER), log);
     }
 
     /// Returns the ACLs that `docs/installation/kafka.md` grants to an agent.
-    private static Map<String, Set<AclOperation>> needed() {
+    private static Map<String, Set<AclOperation>> requiredAcls() {
         Set<AclOperation> write = Set.of(AclOperation.WRITE);
         return Map.of(
                 Topic.DECISIONS.topicName(), Set.of(AclOperation.READ, AclOperation.WRITE),
@@ -106,26 +106,26 @@ public final class Main {
 
     /// Skips the check for a local broker without authentication, which may be started later. Any other broker
     /// might reject this agent.
-    private static void checkBus(BusAddress kafka) {
+    private static void checkKafka(KafkaEndpoint kafka) {
         if (kafka.isLoopback()
-                && kafka.security().equals(BusSecurity.NONE)
-                && PlainPortCheck.problem(kafka, "kafka.").isEmpty()) {
+                && kafka.security().equals(KafkaSecurity.NONE)
+                && PlaintextPortCheck.problem(kafka, "kafka.").isEmpty()) {
             return;
         }
         Logs.silenceKafka();
         try {
-            new BusCheck(kafka, "kafka.").problem(needed()).ifPresent(problem -> {
-                throw new ConfigProblem(problem);
+            new KafkaConnectionCheck(kafka, "kafka.").problem(requiredAcls()).ifPresent(problem -> {
+                throw new AgentConfigException(problem);
             });
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private static int untilStopped(AgentConfig config, boolean takesOver, Logger log) {
+    private static int runUntilStopped(AgentConfig config, boolean takesOver, Logger log) {
         config.local().credentials().map(CredentialsRenewal::new).ifPresent(CredentialsRenewal::start);
-        CountDownLatch over = new CountDownLatch(1);
-        StateProblem[] problem = new StateProblem[1];
+        CountDownLatch failed = new CountDownLatch(1);
+        StateFileException[] problem = new StateFileException[1];
         if (config.node().witness()) {
             Witness witness = new Witness(config, Clock.systemUTC());
             Runtime.getRuntime().addShutdownHook(new Thread(witness::close, "shutdown"));
@@ -134,14 +134,14 @@ public final class Main {
             PreparedAgent prepared = PreparedAgent.of(config);
             StateDirectory state = takesOver
                     ? new AgentHandover(prepared).takeOver()
-                    : StateDirectory.hold(
+                    : StateDirectory.acquire(
                             config.local().stateDirectory(),
                             "node " + config.node().id());
             Agent agent = new Agent(prepared, state, Clock.systemUTC());
             Runtime.getRuntime().addShutdownHook(new Thread(agent::close, "shutdown"));
             agent.start(found -> {
                 problem[0] = found;
-                over.countDown();
+                failed.countDown();
             });
         }
         log.info(
@@ -151,7 +151,7 @@ public final class Main {
                 config.node().name(),
                 config.node().cluster());
         try {
-            over.await();
+            failed.await();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return 0;

@@ -1,8 +1,8 @@
 package io.pgbaton.agent;
 
 import io.pgbaton.agent.config.AgentConfig;
-import io.pgbaton.agent.config.ConfigProblem;
-import io.pgbaton.agent.copy.Copier;
+import io.pgbaton.agent.config.AgentConfigException;
+import io.pgbaton.agent.copy.Cloner;
 import io.pgbaton.agent.guard.Guard;
 import io.pgbaton.agent.kafka.AgentProducer;
 import io.pgbaton.agent.postgres.LocalPostgres;
@@ -18,23 +18,23 @@ record PreparedAgent(
         DataDirectory directory,
         PostgresPrograms programs,
         Optional<Guard> guard,
-        AgentProducer outgoing) {
+        AgentProducer producer) {
 
     static PreparedAgent of(AgentConfig config) {
         DataDirectory directory = new DataDirectory(config.server().dataDirectory());
-        if (!directory.isEmpty() && !directory.hasServer() && !Copier.isHalfCopy(directory)) {
-            throw new ConfigProblem("data_directory '" + directory.path()
+        if (!directory.isEmpty() && !directory.hasServer() && !Cloner.isPartialCopy(directory)) {
+            throw new AgentConfigException("data_directory '" + directory.path()
                     + "' is neither empty nor a PostgreSQL data directory (PG_VERSION is missing)");
         }
         PostgresPrograms programs = LocalPostgres.programs(config);
         Optional<Guard> guard = config.local().guarded()
-                ? Optional.of(Guard.requireBeside(config.local().stateDirectory(), directory.path(), programs))
+                ? Optional.of(Guard.requireRunning(config.local().stateDirectory(), directory.path(), programs))
                 : Optional.empty();
         return new PreparedAgent(config, directory, programs, guard, AgentProducer.of(config));
     }
 
     /// Returns a copy for a throwaway agent that publishes nothing and keeps its state in `stateDirectory`.
-    PreparedAgent apart(Path folder) {
-        return new PreparedAgent(config.apart(folder), directory, programs, Optional.empty(), outgoing);
+    PreparedAgent isolated(Path stateDirectory) {
+        return new PreparedAgent(config.isolated(stateDirectory), directory, programs, Optional.empty(), producer);
     }
 }

@@ -16,7 +16,7 @@ import io.pgbaton.agent.postgres.process.ServerProcesses;
 import io.pgbaton.agent.postgres.process.ServerStarter;
 import io.pgbaton.agent.trouble.StateDirectoryCheck;
 import io.pgbaton.agent.trouble.StorageCheck;
-import io.pgbaton.agent.trouble.TroubleDetector;
+import io.pgbaton.agent.trouble.ServerProblemDetector;
 
 /// The probes of the local server. Each has its own thread, so that a probe blocked on a hung server does not delay
 /// the others.
@@ -36,7 +36,7 @@ final class ServerProbes {
                 directory,
                 processes,
                 programs,
-                prepared.guard().<ServerStarter>map(beside -> beside).orElse(programs));
+                prepared.guard().<ServerStarter>map(guard -> guard).orElse(programs));
         Observer observer =
                 new Observer(directory, processes, postgres, config.timing().hang());
         this.writes = new WriteProbe(postgres, observer, config.timing().write());
@@ -49,8 +49,8 @@ final class ServerProbes {
         return server;
     }
 
-    TroubleDetector troubles() {
-        return TroubleDetector.of(
+    ServerProblemDetector troubles() {
+        return ServerProblemDetector.of(
                 server.observer(),
                 conninfo,
                 writes,
@@ -59,18 +59,18 @@ final class ServerProbes {
     }
 
     void start(AgentThreads threads, WakeUp wakeUp) {
-        threads.look(
+        threads.startObserver(
                 "watch",
                 new PostmasterWatch(
                         server.postgres(),
                         server.observer(),
                         server.config().timing().hang(),
                         wakeUp::signal));
-        threads.look("write probe", writes);
-        threads.look("conninfo probe", conninfo);
+        threads.startObserver("write probe", writes);
+        threads.startObserver("conninfo probe", conninfo);
         server.config()
                 .local()
                 .credentials()
-                .ifPresent(own -> threads.look("certificates", new CertificateReload(server, own)));
+                .ifPresent(credentials -> threads.startObserver("certificates", new CertificateReload(server, credentials)));
     }
 }

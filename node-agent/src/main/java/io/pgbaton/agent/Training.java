@@ -22,7 +22,7 @@ public final class Training {
         // Load them last. In alphabetical order some classes initialize incorrectly (Kafka's Time.SYSTEM is null),
         // and then no client can start.
         Runtime.getRuntime().addShutdownHook(new Thread(() -> load(names), "training"));
-        FailoverWarmUp.play(LeaseRules.of(Duration.ofSeconds(3), Duration.ofMillis(500)));
+        FailoverWarmUp.run(LeaseRules.of(Duration.ofSeconds(3), Duration.ofMillis(500)));
         Main.main(Arrays.copyOfRange(arguments, 1, arguments.length));
     }
 

@@ -5,13 +5,13 @@ import io.pgbaton.agent.concurrent.WakeUp;
 import io.pgbaton.agent.config.AgentConfig;
 import io.pgbaton.agent.disk.LeaseFile;
 import io.pgbaton.agent.disk.ProcUptime;
-import io.pgbaton.agent.disk.StandingFile;
+import io.pgbaton.agent.disk.NodeStateFile;
 import io.pgbaton.agent.disk.StateDirectory;
-import io.pgbaton.agent.disk.StateProblem;
+import io.pgbaton.agent.disk.StateFileException;
 import io.pgbaton.agent.http.AgentHttp;
-import io.pgbaton.agent.http.LeasePage;
-import io.pgbaton.agent.http.NodePage;
-import io.pgbaton.agent.kafka.AgentBus;
+import io.pgbaton.agent.http.AgentLeaseStatus;
+import io.pgbaton.agent.http.AgentNodeStatus;
+import io.pgbaton.agent.kafka.AgentKafka;
 import io.pgbaton.agent.kafka.AgentProducer;
 import io.pgbaton.agent.kafka.DecisionReader;
 import io.pgbaton.agent.lease.FreezeReply;
@@ -22,11 +22,11 @@ import io.pgbaton.agent.peer.PrimaryWatch;
 import io.pgbaton.agent.peer.Reachability;
 import io.pgbaton.agent.plan.WitnessStep;
 import io.pgbaton.agent.postgres.files.DataDirectory;
-import io.pgbaton.agent.report.ClusterMemory;
+import io.pgbaton.agent.report.StoredFactsUpdater;
 import io.pgbaton.agent.report.Events;
 import io.pgbaton.agent.report.HeartbeatPublisher;
 import io.pgbaton.agent.state.DecisionLogState;
-import io.pgbaton.agent.state.DurableStanding;
+import io.pgbaton.agent.state.DurableNodeState;
 import io.pgbaton.agent.state.LeaseState;
 import io.pgbaton.agent.tls.FleetTls;
 import io.pgbaton.contracts.EventKind;
@@ -57,7 +57,7 @@ final class Witness implements AutoCloseable {
     private final StateDirectory state;
     private final DecisionLogState decisions;
     private final LeaseState leases;
-    private final AgentBus bus;
+    private final AgentKafka kafka;
     private final Optional<FleetTls> tls;
     private final PrimaryWatch watch;
     private final HeartbeatPublisher heartbeats;
@@ -67,57 +67,57 @@ final class Witness implements AutoCloseable {
     Witness(AgentConfig config, Clock clock) {
         this.config = config;
         AgentConfig.Node node = config.node();
-        DataDirectory none = new DataDirectory(config.server().dataDirectory());
-        this.state = StateDirectory.hold(config.local().stateDirectory(), "node " + node.id());
-        DurableStanding durable = new DurableStanding(new StandingFile(state.path()));
+        DataDirectory unusedDirectory = new DataDirectory(config.server().dataDirectory());
+        this.state = StateDirectory.acquire(config.local().stateDirectory(), "node " + node.id());
+        DurableNodeState durable = new DurableNodeState(new NodeStateFile(state.path()));
         ProcUptime hostClock = new ProcUptime();
         this.leases = new LeaseState(
                 config.timing().leaseRules(),
                 new LeaseState.Host(
-                        hostClock, new LeaseFile(state.path()), none.path().toString()),
+                        hostClock, new LeaseFile(state.path()), unusedDirectory.path().toString()),
                 durable);
         String boot = state.boot(hostClock.boot()).written();
         this.decisions = new DecisionLogState(DecisionLog.unread(node.cluster(), node.id()));
-        this.bus = new AgentBus(config, AgentProducer.of(config), leases, new Reader(), clock);
+        this.kafka = new AgentKafka(config, AgentProducer.of(config), leases, new WitnessListener(), clock);
         this.tls = config.local().credentials().map(FleetTls::new);
         PeerHttp peers = new PeerHttp(config, tls);
-        leases.heededWhile(() -> decisions.log().view().admits(node.id(), boot));
+        leases.setActiveCheck(() -> decisions.log().view().admits(node.id(), boot));
         this.watch = new PrimaryWatch(decisions, config.timing().lease(), peers);
         this.heartbeats = new HeartbeatPublisher(
                 config,
                 new HeartbeatPublisher.Sources(
-                        () -> Observation.WITNESS, durable, decisions, boot, new HeartbeatPublisher.Beside() {
+                        () -> Observation.WITNESS, durable, decisions, boot, new HeartbeatPublisher.Details() {
                             @Override
                             public Heartbeat.@Nullable Sight sight() {
                                 return watch.sight();
                             }
                         }),
-                bus.reports());
+                kafka.reports());
         this.http = new AgentHttp(
                 config,
                 tls,
                 new AgentHttp.Sources(
-                        this::page,
-                        bus::numbers,
-                        none,
+                        this::nodeStatus,
+                        kafka::statistics,
+                        unusedDirectory,
                         leases,
                         new Reachability(config, peers, decisions, leases),
                         decisions::votesFor));
     }
 
     void start() {
-        bus.events()
-                .announce(
+        kafka.events()
+                .emit(
                         EventKind.AGENT_START,
-                        Events.Said.well("Agent of witness " + config.node().name() + " started"));
-        bus.startReports();
-        bus.startOthers();
+                        Events.Content.succeeded("Agent of witness " + config.node().name() + " started"));
+        kafka.startReports();
+        kafka.startOthers();
         http.start();
-        tls.ifPresent(own -> run("credentials", own::watch));
-        run("heart", this::beat);
+        tls.ifPresent(fleetTls -> run("credentials", fleetTls::watch));
+        run("heart", this::sendHeartbeats);
         run("primary", watch);
         run("vote", this::vote);
-        run("memory", new ClusterMemory(leases, decisions, heartbeats, bus.reports()));
+        run("memory", new StoredFactsUpdater(leases, decisions, heartbeats, kafka.reports()));
     }
 
     private void vote() {
@@ -130,9 +130,9 @@ final class Witness implements AutoCloseable {
                         case WitnessStep.Idle _ -> {}
                         case WitnessStep.Adopt(Term term, long view) -> {
                             leases.durable().change(standing -> standing.adopt(term, view));
-                            heartbeats.beat();
+                            heartbeats.publish();
                         }
-                        case WitnessStep.Answer(Decision.Freeze election, long asked) -> {
+                        case WitnessStep.Respond(Decision.Freeze election, long asked) -> {
                             if (answer(election)) {
                                 answered = asked;
                             } else {
@@ -140,7 +140,7 @@ final class Witness implements AutoCloseable {
                             }
                         }
                     }
-                } catch (StateProblem e) {
+                } catch (StateFileException e) {
                     LOG.error("The witness cannot vote: {}", e.getMessage());
                 }
                 wakeUp.await(pause);
@@ -153,8 +153,8 @@ final class Witness implements AutoCloseable {
     private WitnessStep nextStep(long answered) {
         DecisionLog log = decisions.log();
         return decisions.isCaughtUp()
-                        && log.view().admits(log.me(), heartbeats.last().beat().boot())
-                ? WitnessStep.next(log, leases.durable().standing(), answered)
+                        && log.view().admits(log.self(), heartbeats.last().beat().boot())
+                ? WitnessStep.next(log, leases.durable().current(), answered)
                 : new WitnessStep.Idle();
     }
 
@@ -165,19 +165,19 @@ final class Witness implements AutoCloseable {
             return false;
         }
         AgentConfig.Node node = config.node();
-        bus.reports()
+        kafka.reports()
                 .report(FreezeAnswer.ofWitness(
                         node.cluster(),
                         node.id(),
                         election.term(),
                         leases.facts().position()));
-        heartbeats.beat();
+        heartbeats.publish();
         return true;
     }
 
-    private void beat() {
+    private void sendHeartbeats() {
         while (!Thread.currentThread().isInterrupted()) {
-            heartbeats.beat();
+            heartbeats.publish();
             Pause.millis(config.timing().heartbeat().toMillis());
         }
     }
@@ -186,14 +186,14 @@ final class Witness implements AutoCloseable {
         threads.add(Thread.ofPlatform().daemon().name(name).start(work));
     }
 
-    private NodePage page() {
+    private AgentNodeStatus nodeStatus() {
         ClusterView view = decisions.log().view();
-        return new NodePage(
+        return new AgentNodeStatus(
                 heartbeats.described(),
                 heartbeats.last(),
-                LeasePage.of(leases.lease(), leases.now()),
+                AgentLeaseStatus.of(leases.lease(), leases.now()),
                 view.version() == 0 ? null : view,
-                bus.numbers().ackAgeMillis(),
+                kafka.statistics().ackAgeMillis(),
                 Map.of(),
                 List.of(),
                 Map.of(),
@@ -204,11 +204,11 @@ final class Witness implements AutoCloseable {
     public void close() {
         threads.forEach(Thread::interrupt);
         http.close();
-        bus.events()
-                .announce(
+        kafka.events()
+                .emit(
                         EventKind.AGENT_SHUTDOWN,
-                        Events.Said.well("Agent of witness " + config.node().name() + " stopped"));
-        bus.close();
+                        Events.Content.succeeded("Agent of witness " + config.node().name() + " stopped"));
+        kafka.close();
         try {
             state.close();
         } catch (IOException e) {
@@ -216,7 +216,7 @@ final class Witness implements AutoCloseable {
         }
     }
 
-    private final class Reader implements DecisionReader.Reading {
+    private final class WitnessListener implements DecisionReader.Listener {
         @Override
         public void read(Decision decision) {
             decisions.read(decision);

@@ -14,26 +14,26 @@ import org.slf4j.LoggerFactory;
 public final class DeliveryHousekeeping {
 
     private static final Logger LOG = LoggerFactory.getLogger(DeliveryHousekeeping.class);
-    private static final Duration ROUND = Duration.ofSeconds(1);
-    private static final int PARTS = 10;
-    private static final Duration FIRST_LOOK = Duration.ofSeconds(5);
-    private static final Duration JOIN = Duration.ofSeconds(4);
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
+    private static final int SWEEPS_PER_ROUND = 10;
+    private static final Duration FIRST_ROUND_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(4);
 
     private final BufferedDeliveryLog deliveryLog;
     private final Outbox outbox;
-    private final List<Chore> chores;
+    private final List<PeriodicTask> tasks;
     private final Thread loop = Thread.ofPlatform().name("keeper").daemon().unstarted(this::run);
     private final CountDownLatch firstRound = new CountDownLatch(1);
-    private volatile boolean open = true;
+    private volatile boolean running = true;
 
-    public DeliveryHousekeeping(BufferedDeliveryLog deliveryLog, Outbox outbox, List<Chore> chores) {
+    public DeliveryHousekeeping(BufferedDeliveryLog deliveryLog, Outbox outbox, List<PeriodicTask> tasks) {
         this.deliveryLog = deliveryLog;
         this.outbox = outbox;
-        this.chores = List.copyOf(chores);
+        this.tasks = List.copyOf(tasks);
     }
 
     /// A task that runs every `rounds` rounds.
-    public record Chore(int rounds, Runnable work) {}
+    public record PeriodicTask(int rounds, Runnable work) {}
 
     /// Starts the thread and waits briefly for the first read of the delivery log. Logged deliveries are older than
     /// the events still in Kafka and must be sent first. If the database is unavailable, startup continues without
@@ -41,7 +41,7 @@ public final class DeliveryHousekeeping {
     public void start() {
         loop.start();
         try {
-            if (!firstRound.await(FIRST_LOOK.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (!firstRound.await(FIRST_ROUND_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
                 LOG.warn("The history database is not responding; starting without it");
             }
         } catch (InterruptedException e) {
@@ -54,13 +54,13 @@ public final class DeliveryHousekeeping {
     }
 
     private void run() {
-        for (long round = 0; open; round++) {
-            attend(round);
+        for (long round = 0; running; round++) {
+            runTasks(round);
             firstRound.countDown();
             try {
-                for (int part = 0; part < PARTS; part++) {
-                    Thread.sleep(ROUND.dividedBy(PARTS));
-                    sweepOn();
+                for (int part = 0; part < SWEEPS_PER_ROUND; part++) {
+                    Thread.sleep(INTERVAL.dividedBy(SWEEPS_PER_ROUND));
+                    continueSweep();
                 }
             } catch (InterruptedException e) {
                 return;
@@ -68,30 +68,30 @@ public final class DeliveryHousekeeping {
         }
     }
 
-    private void sweepOn() {
+    private void continueSweep() {
         try {
-            outbox.sweepOn();
+            outbox.continueSweep();
         } catch (RuntimeException e) {
             LOG.error("Failed to scan the delivery log, will retry: {}", e, e);
         }
     }
 
     /// Runs each task in isolation, so that a failing task cannot block claim renewal or configuration reloads.
-    private void attend(long round) {
-        attend(() -> {
+    private void runTasks(long round) {
+        runTasks(() -> {
             if (!deliveryLog.isAvailable()) {
                 deliveryLog.reconnect();
             }
         });
-        attend(outbox::sweep);
-        for (Chore chore : chores) {
-            if (round % chore.rounds == 0) {
-                attend(chore.work);
+        runTasks(outbox::sweep);
+        for (PeriodicTask task : tasks) {
+            if (round % task.rounds == 0) {
+                runTasks(task.work);
             }
         }
     }
 
-    private static void attend(Runnable work) {
+    private static void runTasks(Runnable work) {
         try {
             work.run();
         } catch (RuntimeException e) {
@@ -100,8 +100,8 @@ public final class DeliveryHousekeeping {
     }
 
     public void stop() throws InterruptedException {
-        open = false;
-        loop.join(JOIN);
+        running = false;
+        loop.join(STOP_TIMEOUT);
         loop.interrupt();
     }
 }

@@ -2,47 +2,47 @@ package io.pgbaton.notifier;
 
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.pgbaton.kafka.BusAddress;
-import io.pgbaton.notifier.alertmanager.SilenceMirror;
+import io.pgbaton.kafka.KafkaEndpoint;
+import io.pgbaton.notifier.alertmanager.SilenceSynchronizer;
 import io.pgbaton.notifier.config.NotifierConfig;
-import io.pgbaton.notifier.config.SubscriptionsWatch;
+import io.pgbaton.notifier.config.SubscriptionsReloader;
 import io.pgbaton.notifier.delivery.CircuitBreaker;
 import io.pgbaton.notifier.delivery.RetrySchedule;
 import io.pgbaton.notifier.deliverylog.BufferedDeliveryLog;
 import io.pgbaton.notifier.deliverylog.Database;
 import io.pgbaton.notifier.deliverylog.DeliveryLog;
 import io.pgbaton.notifier.deliverylog.DeliveryLogReader;
-import io.pgbaton.notifier.deliverylog.DisabledEndpoints;
+import io.pgbaton.notifier.deliverylog.DisabledReceivers;
 import io.pgbaton.notifier.deliverylog.OutcomeWriter;
-import io.pgbaton.notifier.dispatch.Counters;
-import io.pgbaton.notifier.dispatch.Courier;
+import io.pgbaton.notifier.dispatch.DeliveryMetrics;
+import io.pgbaton.notifier.dispatch.DeliverySender;
 import io.pgbaton.notifier.dispatch.DeliveryQueue;
 import io.pgbaton.notifier.dispatch.Dispatcher;
-import io.pgbaton.notifier.dispatch.Gauges;
+import io.pgbaton.notifier.dispatch.DeliveryGauges;
 import io.pgbaton.notifier.dispatch.OffsetTracker;
 import io.pgbaton.notifier.dispatch.Outbox;
 import io.pgbaton.notifier.dispatch.OutcomeRecorder;
-import io.pgbaton.notifier.endpoint.Transport;
+import io.pgbaton.notifier.endpoint.DeliveryTransport;
 import io.pgbaton.notifier.incident.IncidentRules;
-import io.pgbaton.notifier.incidentlog.IncidentBook;
-import io.pgbaton.notifier.incidentlog.IncidentPlan;
+import io.pgbaton.notifier.incidentlog.IncidentTracker;
+import io.pgbaton.notifier.incidentlog.IncidentDeliveryPlanner;
 import io.pgbaton.notifier.incidentlog.IncidentTable;
-import io.pgbaton.notifier.incidentlog.SharedAlerts;
-import io.pgbaton.notifier.incidentlog.SilenceBook;
+import io.pgbaton.notifier.incidentlog.GroupedAlertStore;
+import io.pgbaton.notifier.incidentlog.SilenceTracker;
 import io.pgbaton.notifier.incidentlog.SilenceTable;
-import io.pgbaton.notifier.kafka.BusWriter;
+import io.pgbaton.notifier.kafka.KafkaRecordWriter;
 import io.pgbaton.notifier.kafka.DeadLetterTopic;
 import io.pgbaton.notifier.kafka.EventLogTable;
 import io.pgbaton.notifier.kafka.EventsReader;
 import io.pgbaton.notifier.kafka.EventsSource;
 import io.pgbaton.notifier.kafka.KafkaConnection;
-import io.pgbaton.notifier.operate.Operations;
-import io.pgbaton.notifier.paging.Batches;
-import io.pgbaton.notifier.paging.Digests;
-import io.pgbaton.notifier.paging.PageDesk;
-import io.pgbaton.notifier.paging.Reminders;
+import io.pgbaton.notifier.operate.NotifierOperations;
+import io.pgbaton.notifier.paging.BatchingSender;
+import io.pgbaton.notifier.paging.DigestScheduler;
+import io.pgbaton.notifier.paging.AlertGrouper;
+import io.pgbaton.notifier.paging.AlertResender;
 import io.pgbaton.notifier.post.HttpSender;
-import io.pgbaton.notifier.shared.SharedBook;
+import io.pgbaton.notifier.shared.SubscriptionStore;
 import io.pgbaton.service.SteadyClock;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -54,8 +54,8 @@ import javax.sql.DataSource;
 /// housekeeping thread.
 public final class Notifier {
 
-    private static final Duration LONGEST_BREAK = Duration.ofMinutes(5);
-    private static final int PRUNED_AT_ONCE = 5_000;
+    private static final Duration MAX_BREAKER_PAUSE = Duration.ofMinutes(5);
+    private static final int PRUNE_BATCH_SIZE = 5_000;
 
     private final EventsReader reader;
     private final Dispatcher dispatcher;
@@ -63,116 +63,116 @@ public final class Notifier {
     private final BufferedDeliveryLog deliveryLog;
     private final OutcomeWriter outcomes;
     private final HttpSender http;
-    private final Operations operations;
-    private final BusWriter writer;
-    private final SilenceMirror mirror;
+    private final NotifierOperations operations;
+    private final KafkaRecordWriter writer;
+    private final SilenceSynchronizer mirror;
 
     /// External resources: the Kafka address, the history database with its migration, and the metrics registry.
     public record Resources(
-            BusAddress bus, DataSource database, Runnable migration, MeterRegistry meters, String instance) {}
+            KafkaEndpoint bus, DataSource database, Runnable migration, MeterRegistry meters, String instance) {}
 
-    public Notifier(NotifierConfig settings, Resources resources, SubscriptionsWatch subscriptions) {
+    public Notifier(NotifierConfig settings, Resources resources, SubscriptionsReloader subscriptions) {
         Clock clock = new SteadyClock();
         Database database = new Database(resources.database());
         DeliveryLog log = new DeliveryLog(database, resources.instance());
-        DisabledEndpoints disabled = new DisabledEndpoints(database);
+        DisabledReceivers disabled = new DisabledReceivers(database);
         OffsetTracker offsetTracker = new OffsetTracker();
-        Counters counters = new Counters(resources.meters());
+        DeliveryMetrics counters = new DeliveryMetrics(resources.meters());
         DeliveryQueue queue = queue(settings.retry());
         // These use the system clock, because receivers and brokers compare the timestamps with their own clocks.
         KafkaConnection bus = new KafkaConnection(resources.bus(), settings.lookBack(), Clock.systemUTC());
         http = new HttpSender(settings.timeout(), Clock.systemUTC());
-        writer = new BusWriter(bus);
-        Transport transport = Transport.of(settings.timeout(), Clock.systemUTC(), new Transport.Ways(http, writer));
+        writer = new KafkaRecordWriter(bus);
+        DeliveryTransport transport = DeliveryTransport.of(settings.timeout(), Clock.systemUTC(), new DeliveryTransport.Clients(http, writer));
 
         deliveryLog = new BufferedDeliveryLog(log, disabled, resources.migration());
         outcomes = new OutcomeWriter(deliveryLog);
         OutcomeRecorder recorder = new OutcomeRecorder(
                 new OutcomeRecorder.Stores(deliveryLog, outcomes, disabled, offsetTracker, clock),
                 queue,
-                new OutcomeRecorder.Others(
+                new OutcomeRecorder.FailureRouting(
                         new DeadLetterTopic(Clock.systemUTC(), writer),
-                        () -> subscriptions.inForce().directory(),
-                        () -> subscriptions.inForce().routing()),
+                        () -> subscriptions.current().directory(),
+                        () -> subscriptions.current().routing()),
                 counters);
         IncidentRules rules = new IncidentRules(
                 settings.incident().grace(), settings.incident().settle());
         IncidentTable incidentTable = new IncidentTable(database);
         SilenceTable silenceTable = new SilenceTable(database);
-        IncidentBook incidents = new IncidentBook(incidentTable, rules, deliveryLog);
-        SilenceBook silences = new SilenceBook(silenceTable, deliveryLog);
-        SharedBook shared = new SharedBook(database, deliveryLog, subscriptions, state(settings));
-        operations = new Operations(shared, subscriptions::inForce, transport, log, incidentTable, silenceTable);
-        Courier courier = new PageDesk(
-                new Batches(subscriptions::inForce, transport),
-                new PageDesk.Books(incidents, silences, new SharedAlerts(database, deliveryLog)),
-                () -> subscriptions.inForce().routing(),
+        IncidentTracker incidents = new IncidentTracker(incidentTable, rules, deliveryLog);
+        SilenceTracker silences = new SilenceTracker(silenceTable, deliveryLog);
+        SubscriptionStore shared = new SubscriptionStore(database, deliveryLog, subscriptions, stateDirectory(settings));
+        operations = new NotifierOperations(shared, subscriptions::current, transport, log, incidentTable, silenceTable);
+        DeliverySender sender = new AlertGrouper(
+                new BatchingSender(subscriptions::current, transport),
+                new AlertGrouper.Trackers(incidents, silences, new GroupedAlertStore(database, deliveryLog)),
+                () -> subscriptions.current().routing(),
                 clock);
-        mirror = new SilenceMirror(() -> subscriptions.inForce().directory(), silenceTable, settings.timeout());
-        Digests digests = new Digests(database, deliveryLog, subscriptions::inForce);
-        Reminders reminders = new Reminders(incidents, silences, subscriptions::inForce, transport);
-        dispatcher = new Dispatcher(queue, courier, recorder, schedule(settings.retry()), clock);
+        mirror = new SilenceSynchronizer(() -> subscriptions.current().directory(), silenceTable, settings.timeout());
+        DigestScheduler digests = new DigestScheduler(database, deliveryLog, subscriptions::current);
+        AlertResender reminders = new AlertResender(incidents, silences, subscriptions::current, transport);
+        dispatcher = new Dispatcher(queue, sender, recorder, schedule(settings.retry()), clock);
         Outbox outbox = new Outbox(
-                new IncidentPlan(
+                new IncidentDeliveryPlanner(
                         incidents,
                         silences,
                         rules,
-                        () -> subscriptions.inForce().routing()),
+                        () -> subscriptions.current().routing()),
                 deliveryLog,
                 queue,
                 offsetTracker,
                 new Outbox.Limits(settings.memoryLimit(), clock));
         reader = new EventsReader(bus, outbox, offsetTracker, new EventLogTable(database, deliveryLog), counters);
-        Gauges gauges = new Gauges(resources.meters(), queue, deliveryLog, clock);
+        DeliveryGauges gauges = new DeliveryGauges(resources.meters(), queue, deliveryLog, clock);
         Gauge.builder("notifier.reader.holding", reader, it -> it.isHolding() ? 1 : 0)
                 .description("1 while the in-memory delivery queue is full and event consumption is paused")
                 .register(resources.meters());
-        DeliveryLogReader questions = new DeliveryLogReader(resources.database());
+        DeliveryLogReader logReader = new DeliveryLogReader(resources.database());
         housekeeping = new DeliveryHousekeeping(
                 deliveryLog,
                 outbox,
                 List.of(
-                        new DeliveryHousekeeping.Chore(2, shared::look),
-                        new DeliveryHousekeeping.Chore(2, subscriptions::look),
-                        new DeliveryHousekeeping.Chore(
+                        new DeliveryHousekeeping.PeriodicTask(2, shared::synchronize),
+                        new DeliveryHousekeeping.PeriodicTask(2, subscriptions::reload),
+                        new DeliveryHousekeeping.PeriodicTask(
                                 2,
                                 () -> gauges.breakers(subscriptions
-                                        .inForce()
+                                        .current()
                                         .directory()
                                         .endpoints()
                                         .keySet())),
-                        new DeliveryHousekeeping.Chore(
+                        new DeliveryHousekeeping.PeriodicTask(
                                 2,
-                                () -> queue.pace(
-                                        subscriptions.inForce().directory().perSecond(), clock.instant())),
-                        new DeliveryHousekeeping.Chore(1, reader::look),
-                        new DeliveryHousekeeping.Chore(1, incidents::save),
-                        new DeliveryHousekeeping.Chore(2, () -> silences.look(clock.instant())),
-                        new DeliveryHousekeeping.Chore(rounds(settings.alerts().repeat()), reminders::begin),
-                        new DeliveryHousekeeping.Chore(rounds(settings.alerts().silences()), mirror::begin),
-                        new DeliveryHousekeeping.Chore(5, () -> digests.look(clock.instant())),
-                        new DeliveryHousekeeping.Chore(10, () -> deliveryLog.renew(queue.all())),
-                        new DeliveryHousekeeping.Chore(10, () -> gauges.look(questions, deliveryLog)),
-                        new DeliveryHousekeeping.Chore(600, () -> {
-                            deliveryLog.prune(settings.keep(), PRUNED_AT_ONCE);
-                            incidents.prune(settings.keep(), PRUNED_AT_ONCE);
+                                () -> queue.setRateLimits(
+                                        subscriptions.current().directory().perSecond(), clock.instant())),
+                        new DeliveryHousekeeping.PeriodicTask(1, reader::commitOffsets),
+                        new DeliveryHousekeeping.PeriodicTask(1, incidents::save),
+                        new DeliveryHousekeeping.PeriodicTask(2, () -> silences.synchronize(clock.instant())),
+                        new DeliveryHousekeeping.PeriodicTask(rounds(settings.alerts().repeat()), reminders::resendAsync),
+                        new DeliveryHousekeeping.PeriodicTask(rounds(settings.alerts().silences()), mirror::synchronizeAsync),
+                        new DeliveryHousekeeping.PeriodicTask(5, () -> digests.queueDueDigests(clock.instant())),
+                        new DeliveryHousekeeping.PeriodicTask(10, () -> deliveryLog.renew(queue.all())),
+                        new DeliveryHousekeeping.PeriodicTask(10, () -> gauges.refreshBacklog(logReader, deliveryLog)),
+                        new DeliveryHousekeeping.PeriodicTask(600, () -> {
+                            deliveryLog.prune(settings.keep(), PRUNE_BATCH_SIZE);
+                            incidents.prune(settings.keep(), PRUNE_BATCH_SIZE);
                         })));
     }
 
-    private static Path state(NotifierConfig settings) {
+    private static Path stateDirectory(NotifierConfig settings) {
         Path file = Path.of(settings.subscriptions()).toAbsolutePath();
         return settings.state().map(Path::of).orElseGet(() -> file.resolveSibling(""));
     }
 
     private static DeliveryQueue queue(NotifierConfig.Retry retry) {
         CircuitBreaker.Rules rules =
-                new CircuitBreaker.Rules(retry.breakerFailures(), retry.breakerPause(), LONGEST_BREAK);
+                new CircuitBreaker.Rules(retry.breakerFailures(), retry.breakerPause(), MAX_BREAKER_PAUSE);
         return new DeliveryQueue(retry.holdBack(), rules, retry.perTarget());
     }
 
     /// Converts an interval to housekeeping rounds, which last one second each.
-    private static int rounds(Duration every) {
-        return (int) Math.max(1, every.toSeconds());
+    private static int rounds(Duration interval) {
+        return (int) Math.max(1, interval.toSeconds());
     }
 
     private static RetrySchedule schedule(NotifierConfig.Retry retry) {
@@ -188,7 +188,7 @@ public final class Notifier {
     }
 
     /// Returns the operations that back the REST API.
-    public Operations operations() {
+    public NotifierOperations operations() {
         return operations;
     }
 

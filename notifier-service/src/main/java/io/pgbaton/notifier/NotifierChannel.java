@@ -47,7 +47,7 @@ public class NotifierChannel implements EventsSource, KafkaConsumerRebalanceList
     /// Processes a batch. The next batch is delivered when the returned stage completes.
     @Incoming(NAME)
     CompletionStage<Void> take(ConsumerRecords<byte[], byte[]> records) {
-        return reader().take(records);
+        return reader().consume(records);
     }
 
     @Override
@@ -61,7 +61,7 @@ public class NotifierChannel implements EventsSource, KafkaConsumerRebalanceList
     }
 
     @Override
-    public void ask(java.util.function.Consumer<Consumer<?, ?>> work) {
+    public void runOnPollingThread(java.util.function.Consumer<Consumer<?, ?>> work) {
         clients.<byte[], byte[]>getConsumers(NAME)
                 .getLast()
                 .runOnPollingThread((java.util.function.Consumer<Consumer<byte[], byte[]>>) work::accept)

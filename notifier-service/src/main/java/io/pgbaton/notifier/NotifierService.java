@@ -1,12 +1,12 @@
 package io.pgbaton.notifier;
 
 import io.micrometer.core.instrument.MeterRegistry;
-import io.pgbaton.kafka.BusAddress;
+import io.pgbaton.kafka.KafkaEndpoint;
 import io.pgbaton.notifier.config.NotifierConfig;
 import io.pgbaton.notifier.config.SubscriptionsFile;
-import io.pgbaton.notifier.config.SubscriptionsWatch;
-import io.pgbaton.notifier.config.section.InvalidSubscriptions;
-import io.pgbaton.notifier.operate.Operations;
+import io.pgbaton.notifier.config.SubscriptionsReloader;
+import io.pgbaton.notifier.config.section.InvalidSubscriptionsException;
+import io.pgbaton.notifier.operate.NotifierOperations;
 import io.pgbaton.service.ServiceCredentials;
 import io.quarkus.runtime.Quarkus;
 import io.quarkus.runtime.ShutdownEvent;
@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
 public class NotifierService {
 
     private static final Logger LOG = LoggerFactory.getLogger(NotifierService.class);
-    private static final int WRONG_CONFIGURATION = 2;
+    private static final int EXIT_INVALID_CONFIGURATION = 2;
     private static final String AUTO = "auto";
     private static final String KAFKA = "pgbaton.kafka";
 
@@ -36,7 +36,7 @@ public class NotifierService {
     private final DataSource database;
     private final Flyway migration;
     private final MeterRegistry meters;
-    private final BusAddress bus;
+    private final KafkaEndpoint bus;
     private @Nullable Notifier notifier;
 
     NotifierService(
@@ -49,23 +49,23 @@ public class NotifierService {
         this.database = database;
         this.migration = migration;
         this.meters = meters;
-        this.bus = credentials.bus(config.bus());
+        this.bus = credentials.kafkaEndpoint(config.bus());
     }
 
     void start(@Observes StartupEvent event, NotifierChannel events) {
         bus.warning(KAFKA + ".").ifPresent(LOG::warn);
         Path file = Path.of(config.subscriptions());
         try {
-            SubscriptionsWatch subscriptions = new SubscriptionsWatch(new SubscriptionsFile(file, System::getenv));
+            SubscriptionsReloader subscriptions = new SubscriptionsReloader(new SubscriptionsFile(file, System::getenv));
             Notifier started = new Notifier(
                     config,
                     new Notifier.Resources(bus, database, migration::migrate, meters, instance()),
                     subscriptions);
             notifier = started;
             started.start(events);
-        } catch (InvalidSubscriptions e) {
+        } catch (InvalidSubscriptionsException e) {
             LOG.error("{}", e.getMessage());
-            Quarkus.asyncExit(WRONG_CONFIGURATION);
+            Quarkus.asyncExit(EXIT_INVALID_CONFIGURATION);
         }
     }
 
@@ -76,7 +76,7 @@ public class NotifierService {
     }
 
     /// Returns empty until the notifier has started.
-    public Optional<Operations> operations() {
+    public Optional<NotifierOperations> operations() {
         return Optional.ofNullable(notifier).map(Notifier::operations);
     }
 
@@ -89,8 +89,8 @@ public class NotifierService {
     }
 
     private String instance() {
-        String given = config.instance();
-        return given.startsWith(AUTO) ? hostName() + given.substring(AUTO.length()) : given;
+        String configured = config.instance();
+        return configured.startsWith(AUTO) ? hostName() + configured.substring(AUTO.length()) : configured;
     }
 
     private static String hostName() {

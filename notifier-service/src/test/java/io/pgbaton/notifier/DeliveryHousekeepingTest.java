@@ -6,7 +6,7 @@ import io.pgbaton.notifier.delivery.CircuitBreaker;
 import io.pgbaton.notifier.deliverylog.BufferedDeliveryLog;
 import io.pgbaton.notifier.deliverylog.Database;
 import io.pgbaton.notifier.deliverylog.DeliveryLog;
-import io.pgbaton.notifier.deliverylog.DisabledEndpoints;
+import io.pgbaton.notifier.deliverylog.DisabledReceivers;
 import io.pgbaton.notifier.dispatch.DeliveryQueue;
 import io.pgbaton.notifier.dispatch.OffsetTracker;
 import io.pgbaton.notifier.dispatch.Outbox;
@@ -21,26 +21,26 @@ class DeliveryHousekeepingTest {
 
     @Test
     void runsRemainingTasksWhenOneFails() throws InterruptedException {
-        Database nowhere = new Database(new PGSimpleDataSource());
-        BufferedDeliveryLog away =
-                new BufferedDeliveryLog(new DeliveryLog(nowhere, "test"), new DisabledEndpoints(nowhere), () -> {
+        Database unconfigured = new Database(new PGSimpleDataSource());
+        BufferedDeliveryLog unavailableLog =
+                new BufferedDeliveryLog(new DeliveryLog(unconfigured, "test"), new DisabledReceivers(unconfigured), () -> {
                     throw new IllegalStateException("database unavailable");
                 });
         Outbox outbox = new Outbox(
                 (_, _) -> List.of(),
-                away,
+                unavailableLog,
                 new DeliveryQueue(Duration.ofMinutes(2), CircuitBreaker.Rules.DEFAULT, 4),
                 new OffsetTracker(),
                 new Outbox.Limits(100, Clock.systemUTC()));
         CountDownLatch done = new CountDownLatch(1);
         DeliveryHousekeeping housekeeping = new DeliveryHousekeeping(
-                away,
+                unavailableLog,
                 outbox,
                 List.of(
-                        new DeliveryHousekeeping.Chore(1, () -> {
+                        new DeliveryHousekeeping.PeriodicTask(1, () -> {
                             throw new IllegalStateException("task failed");
                         }),
-                        new DeliveryHousekeeping.Chore(1, done::countDown)));
+                        new DeliveryHousekeeping.PeriodicTask(1, done::countDown)));
         housekeeping.start();
         try {
             await().atMost(Duration.ofMinutes(2)).until(() -> done.getCount() == 0);

@@ -7,7 +7,7 @@ import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.notifier.delivery.Delivery;
-import io.pgbaton.notifier.delivery.Target;
+import io.pgbaton.notifier.delivery.ReceiverId;
 import io.pgbaton.notifier.incident.Notice;
 import java.time.Instant;
 import java.util.Arrays;
@@ -22,7 +22,7 @@ public final class Events {
 
     public static final Instant AT = Instant.parse("2026-11-23T04:05:06.789Z");
 
-    private static final String ODD = "<&>\"'\\ é中😀%s${x} ";
+    private static final String SPECIAL_CHARACTERS = "<&>\"'\\ é中😀%s${x} ";
 
     private Events() {}
 
@@ -46,7 +46,7 @@ public final class Events {
                         Map.of("lsn", "0/5000060", "timeline", "5", "lost_bytes", "0")));
     }
 
-    public static Delivery delivery(ClusterEvent event, String subscription, Target target) {
+    public static Delivery delivery(ClusterEvent event, String subscription, ReceiverId target) {
         return Delivery.of(Notice.of(event), subscription, target);
     }
 
@@ -54,13 +54,13 @@ public final class Events {
     public static Stream<ClusterEvent> all() {
         Map<String, String> facts = IntStream.range(0, 100)
                 .boxed()
-                .collect(Collectors.toMap(number -> "fact " + number, number -> ODD.repeat(number < 3 ? 1_000 : 10)));
+                .collect(Collectors.toMap(number -> "fact " + number, number -> SPECIAL_CHARACTERS.repeat(number < 3 ? 1_000 : 10)));
         return Stream.concat(
                         Arrays.stream(EventKind.values()).map(EventKind::wireName),
                         Stream.of("moon_eclipsed".repeat(7)))
                 .flatMap(kind -> Stream.of(
                                 new ClusterEvent.Outcome(true, Severity.NOTICE, "as usual", Map.of("lsn", "0/5000060")),
-                                new ClusterEvent.Outcome(false, Severity.CRITICAL, ODD.repeat(400), facts),
+                                new ClusterEvent.Outcome(false, Severity.CRITICAL, SPECIAL_CHARACTERS.repeat(400), facts),
                                 new ClusterEvent.Outcome(true, Severity.INFO, "", Map.of()))
                         .map(outcome -> new ClusterEvent(
                                 UUID.randomUUID().toString(),

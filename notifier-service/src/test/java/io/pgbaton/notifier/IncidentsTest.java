@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 @RealPostgres
 class IncidentsTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     private final String fleet = "f" + UUID.randomUUID().toString().substring(0, 8);
     private final String cluster = fleet + "-0";
@@ -35,7 +35,7 @@ class IncidentsTest {
     private final ReceivingMailbox mailbox = new ReceivingMailbox();
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private PostgresServer postgres;
     private RunningNotifier notifier;
@@ -46,7 +46,7 @@ class IncidentsTest {
         if (!postgres.isRunning()) {
             postgres.start();
         }
-        notifier = new RunningNotifier(broker, postgres.jdbcUrl(), folder, """
+        notifier = new RunningNotifier(broker, postgres.jdbcUrl(), directory, """
                 page: https://pgbaton.example.com
                 smtp: {host: 127.0.0.1, port: %d, tls: disabled, from: pgbaton@example.com}
                 subscriptions:
@@ -59,7 +59,7 @@ class IncidentsTest {
                 """.formatted(
                                 mailbox.port(), fleet, fleet, fleet, hook.url(), fleet))
                 .start();
-        await().atMost(PATIENCE).until(notifier::isReady);
+        await().atMost(TIMEOUT).until(notifier::isReady);
     }
 
     @AfterEach
@@ -69,7 +69,7 @@ class IncidentsTest {
         mailbox.close();
     }
 
-    private void happens(EventKind... kinds) {
+    private void publish(EventKind... kinds) {
         for (EventKind kind : kinds) {
             notifier.publish(Events.of(kind, cluster, "test details"));
         }
@@ -88,14 +88,14 @@ class IncidentsTest {
 
     @Test
     void notifiesFlappingNodeOnceAndResolvesOnce() {
-        happens(EventKind.SERVER_DOWN);
-        await().atMost(PATIENCE).until(() -> mailbox.messages().size() == 1);
+        publish(EventKind.SERVER_DOWN);
+        await().atMost(TIMEOUT).until(() -> mailbox.messages().size() == 1);
 
-        happens(EventKind.SERVER_UP, EventKind.SERVER_DOWN, EventKind.SERVER_UP, EventKind.SERVER_DOWN);
-        happens(EventKind.SERVER_UP);
+        publish(EventKind.SERVER_UP, EventKind.SERVER_DOWN, EventKind.SERVER_UP, EventKind.SERVER_DOWN);
+        publish(EventKind.SERVER_UP);
 
-        await().atMost(PATIENCE).until(() -> mailbox.messages().size() == 2);
-        await().atMost(PATIENCE).until(() -> logged("withheld") == 4);
+        await().atMost(TIMEOUT).until(() -> mailbox.messages().size() == 2);
+        await().atMost(TIMEOUT).until(() -> logged("withheld") == 4);
         assertThat(subjects().getFirst()).contains("SERVER DOWN");
         assertThat(subjects().getLast()).contains("server up");
         assertThat(mailbox.messages())
@@ -107,31 +107,31 @@ class IncidentsTest {
 
     @Test
     void suppressesIncidentResolvedWithinGracePeriod() {
-        happens(EventKind.SERVER_DOWN, EventKind.SERVER_UP);
+        publish(EventKind.SERVER_DOWN, EventKind.SERVER_UP);
 
-        await().atMost(PATIENCE).until(() -> logged("withheld") == 2);
+        await().atMost(TIMEOUT).until(() -> logged("withheld") == 2);
         assertThat(mailbox.messages()).isEmpty();
     }
 
     @Test
     void suppressesSideEffectsOfPlannedSwitchover() {
         notifier.publish(
-                answering(EventKind.REQUEST_ACCEPTED),
+                requestEvent(EventKind.REQUEST_ACCEPTED),
                 Events.of(EventKind.NODE_FENCED, cluster, "gave up term 4"),
                 Events.of(EventKind.CHILD_NODE_DISCONNECT, cluster, "standby n3 detached"),
-                answering(EventKind.STANDBY_SWITCHOVER));
+                requestEvent(EventKind.STANDBY_SWITCHOVER));
         // Wait longer than the grace period.
-        await().atMost(PATIENCE).until(() -> hook.received().size() == 4);
+        await().atMost(TIMEOUT).until(() -> hook.received().size() == 4);
         await().pollDelay(Duration.ofSeconds(2)).until(() -> true);
         notifier.publish(
                 Events.of(EventKind.CHILD_NODE_RECONNECT, cluster, "standby n3 attached again"),
                 Events.of(EventKind.NODE_REJOIN, cluster, "standby of n2 again"));
 
-        await().atMost(PATIENCE).until(() -> logged("withheld") == 4);
+        await().atMost(TIMEOUT).until(() -> logged("withheld") == 4);
         assertThat(mailbox.messages()).isEmpty();
     }
 
-    private ClusterEvent answering(EventKind kind) {
+    private ClusterEvent requestEvent(EventKind kind) {
         ClusterEvent event = Events.of(kind, cluster, "test details");
         return new ClusterEvent(
                 event.id(),
@@ -149,7 +149,7 @@ class IncidentsTest {
                 .mapToObj(i -> Events.of(EventKind.FAILOVER_STARTED, fleet + "-" + i, "primary n1 is lost"))
                 .toArray(ClusterEvent[]::new));
 
-        await().atMost(PATIENCE).until(() -> logged("delivered") == clusters);
+        await().atMost(TIMEOUT).until(() -> logged("delivered") == clusters);
         assertThat(subjects())
                 .hasSize(2)
                 .last()
@@ -164,14 +164,14 @@ class IncidentsTest {
     @Test
     void sendsResolutionAfterAlertAcrossRestart() {
         mailbox.rejectNext(3, 450);
-        happens(EventKind.FAILOVER_STARTED);
-        await().atMost(PATIENCE).until(() -> !hook.received().isEmpty());
+        publish(EventKind.FAILOVER_STARTED);
+        await().atMost(TIMEOUT).until(() -> !hook.received().isEmpty());
         notifier.stop();
         notifier.start();
-        await().atMost(PATIENCE).until(() -> notifier.metric("notifier.log.available") == 1);
+        await().atMost(TIMEOUT).until(() -> notifier.metric("notifier.log.available") == 1);
         notifier.publish(Events.of(EventKind.FAILOVER_PROMOTE, cluster, "n2 is primary"));
 
-        await().atMost(PATIENCE).until(() -> mailbox.messages().size() == 2);
+        await().atMost(TIMEOUT).until(() -> mailbox.messages().size() == 2);
         assertThat(subjects().getFirst()).contains("PRIMARY LOST");
         assertThat(subjects().getLast()).contains("FAILOVER");
         assertThat(hook.received()).hasSize(2);

@@ -40,7 +40,7 @@ class KilledNotifiersTest {
     private static final int KILLS = Integer.getInteger("pgbaton.test.kills", 50);
     private static final int CLUSTERS = 2 * KILLS;
     private static final int PAIRS = 49;
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final Pattern MARK = Pattern.compile("event ([0-9]+)-([0-9]+) (refused|welcome)");
 
     private final String fleet = "k" + UUID.randomUUID().toString().substring(0, 8);
@@ -49,7 +49,7 @@ class KilledNotifiersTest {
     private final Map<String, Set<String>> ids = new ConcurrentHashMap<>();
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     /// Returns repeated failovers for each cluster, plus two events that the receiver rejects.
     private List<ClusterEvent> events() {
@@ -69,65 +69,65 @@ class KilledNotifiersTest {
         return events;
     }
 
-    private ReceivingHook.Answer answer(ReceivingHook.Received received) {
+    private ReceivingHook.Reply answer(ReceivingHook.Received received) {
         Matcher mark = MARK.matcher(received.body());
         if (!mark.find()) {
-            return ReceivingHook.Answer.of(204);
+            return ReceivingHook.Reply.of(204);
         }
         String event = mark.group(1) + "-" + mark.group(2);
         ids.computeIfAbsent(event, _ -> ConcurrentHashMap.newKeySet()).add(received.id());
         if (mark.group(3).equals("refused")) {
-            return ReceivingHook.Answer.of(400);
+            return ReceivingHook.Reply.of(400);
         }
         if (Math.floorMod(received.id().hashCode() + accepted.size(), 50) == 0) {
-            return ReceivingHook.Answer.of(503);
+            return ReceivingHook.Reply.of(503);
         }
         accepted.add(event);
-        return ReceivingHook.Answer.of(204);
+        return ReceivingHook.Reply.of(204);
     }
 
     private NotifierProcess notifier(KafkaBroker broker, PostgresServer postgres, ReceivingHook hook, String name)
             throws IOException {
-        Path own = Files.createDirectories(folder.resolve(fleet + name));
-        Files.writeString(own.resolve("subscriptions.yaml"), """
+        Path instanceDirectory = Files.createDirectories(directory.resolve(fleet + name));
+        Files.writeString(instanceDirectory.resolve("subscriptions.yaml"), """
                 subscriptions:
                   - name: program
                     match: {clusters: "%s-*"}
                     to: {webhook: "%s", name: "%s", secret: "${env:HOOK_SECRET}", allow-private: true}
                 """.formatted(fleet, hook.url(), fleet));
-        return new NotifierProcess(broker.bootstrapServers(), postgres.jdbcUrl(), fleet, own);
+        return new NotifierProcess(broker.bootstrapServers(), postgres.jdbcUrl(), fleet, instanceDirectory);
     }
 
     @Test
     void deliversEachEventInOrderUnderOneIdOrDeadLettersIt(KafkaBroker broker, PostgresServer postgres)
             throws IOException {
         List<ClusterEvent> events = events();
-        RunningNotifier bus = new RunningNotifier(broker, postgres.jdbcUrl(), folder, "subscriptions: []");
+        RunningNotifier publisher = new RunningNotifier(broker, postgres.jdbcUrl(), directory, "subscriptions: []");
         try (ReceivingHook hook = new ReceivingHook()) {
-            hook.behave(this::answer);
+            hook.respondWith(this::answer);
             try (NotifierProcess first = notifier(broker, postgres, hook, "-1");
                     NotifierProcess second = notifier(broker, postgres, hook, "-2")) {
-                await().atMost(PATIENCE).until(() -> {
-                    bus.publish(Events.failover(fleet + "-first"));
+                await().atMost(TIMEOUT).until(() -> {
+                    publisher.publish(Events.failover(fleet + "-first"));
                     return !hook.received().isEmpty();
                 });
                 for (int kill = 0; kill < KILLS; kill++) {
                     int from = events.size() * kill / KILLS;
                     int to = events.size() * (kill + 1) / KILLS;
-                    bus.publish(events.subList(from, to).toArray(ClusterEvent[]::new));
+                    publisher.publish(events.subList(from, to).toArray(ClusterEvent[]::new));
                     awaitSomeMore(random.nextInt(to - from));
                     (random.nextBoolean() ? first : second).killAndStart();
                 }
                 System.out.printf(
                         "%d of %d events delivered at the last kill%n", accepted.size(), events.size());
-                int welcome = events.size() - refused(events).size();
-                await().atMost(PATIENCE)
+                int expectedAccepted = events.size() - refused(events).size();
+                await().atMost(TIMEOUT)
                         .untilAsserted(() -> assertThat(new HashSet<>(accepted).size())
-                                .as(() -> logged(postgres))
-                                .isEqualTo(welcome));
-                await().atMost(PATIENCE)
-                        .untilAsserted(() -> assertThat(deadLetters(bus))
-                                .as(() -> logged(postgres))
+                                .as(() -> logSummary(postgres))
+                                .isEqualTo(expectedAccepted));
+                await().atMost(TIMEOUT)
+                        .untilAsserted(() -> assertThat(deadLetters(publisher))
+                                .as(() -> logSummary(postgres))
                                 .isEqualTo(refused(events)));
             }
         }
@@ -146,7 +146,7 @@ class KilledNotifiersTest {
     }
 
     /// Summarizes the delivery log for failure messages.
-    private String logged(PostgresServer postgres) {
+    private String logSummary(PostgresServer postgres) {
         return postgres.query(
                 "SELECT string_agg(n, '; ') FROM (SELECT concat_ws(' ', state, turn, claimed_by, count(*),"
                         + " 'due', min(due)::time(0), 'until', max(claimed_until)::time(0), 'now', now()::time(0)) AS n"
@@ -162,9 +162,9 @@ class KilledNotifiersTest {
         return refused;
     }
 
-    private Set<String> deadLetters(RunningNotifier bus) throws JsonProcessingException {
+    private Set<String> deadLetters(RunningNotifier publisher) throws JsonProcessingException {
         Set<String> dead = new HashSet<>();
-        for (String letter : bus.read(Topic.DEAD_LETTERS, key -> key.startsWith(fleet))) {
+        for (String letter : publisher.read(Topic.DEAD_LETTERS, key -> key.startsWith(fleet))) {
             dead.add(JsonCodec.mapper().readTree(letter).at("/event/id").asText());
         }
         return dead;
@@ -173,18 +173,18 @@ class KilledNotifiersTest {
     /// Returns the resolutions that arrived before their opening event.
     private List<String> outOfOrder() {
         Map<String, Integer> first = new HashMap<>();
-        int place = 0;
+        int position = 0;
         for (String event : accepted) {
-            first.putIfAbsent(event, place++);
+            first.putIfAbsent(event, position++);
         }
-        List<String> wrong = new ArrayList<>();
+        List<String> violations = new ArrayList<>();
         first.forEach((event, at) -> {
             int number = Integer.parseInt(event.substring(event.indexOf('-') + 1));
             String before = event.substring(0, event.indexOf('-') + 1) + (number - 1);
             if (number % PAIRS % 2 == 1 && first.getOrDefault(before, -1) > at) {
-                wrong.add(event);
+                violations.add(event);
             }
         });
-        return wrong;
+        return violations;
     }
 }

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.pgbaton.contracts.Topic;
 import io.pgbaton.contracts.json.JsonCodec;
-import io.pgbaton.fleet.ask.MetricsPage;
+import io.pgbaton.fleet.ask.MetricsReference;
 import io.pgbaton.fleet.ask.Promtool;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.common.http.TestHTTPResource;
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 @QuarkusTestResource(value = ServiceTestResources.class, restrictToAnnotatedClass = true)
 class NotifierMetricsTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @TestHTTPResource("/")
     @SuppressWarnings("NullAway.Init")
@@ -49,7 +49,7 @@ class NotifierMetricsTest {
     /// Some metrics appear only after the first delivery.
     @Test
     void exposesValidAndDocumentedMetrics() throws IOException, InterruptedException {
-        await().atMost(PATIENCE).until(() -> get("/q/health/ready").statusCode() == 200);
+        await().atMost(TIMEOUT).until(() -> get("/q/health/ready").statusCode() == 200);
         try (KafkaProducer<byte[], byte[]> producer = new KafkaProducer<>(
                 Map.of("bootstrap.servers", System.getProperty(ServiceTestResources.SERVERS)),
                 new ByteArraySerializer(),
@@ -58,12 +58,12 @@ class NotifierMetricsTest {
             var _ = producer.send(new ProducerRecord<>(
                     Topic.EVENTS.topicName(), key, JsonCodec.write(Events.failover("service-test"))));
         }
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(metrics())
                         .contains(
                                 "pgbaton_notifier_delivery_latency_seconds_count{", "pgbaton_notifier_breaker_state{"));
 
         assertThat(Promtool.problems(metrics())).isEmpty();
-        assertThat(MetricsPage.difference("notifier", metrics())).isEmpty();
+        assertThat(MetricsReference.difference("notifier", metrics())).isEmpty();
     }
 }

@@ -10,14 +10,14 @@ import java.util.concurrent.CountDownLatch;
 /// Runs a notifier in a separate JVM so that it can be killed. It keeps its instance name across restarts.
 final class NotifierProcess implements AutoCloseable {
 
-    private final List<String> words;
+    private final List<String> command;
     private final Path log;
     private Process process;
 
     /// Starts the process. `directory` holds its subscriptions file and its output.
-    NotifierProcess(String servers, String jdbcUrl, String group, Path folder) {
-        this.log = folder.resolve("notifier.log");
-        this.words = List.of(
+    NotifierProcess(String servers, String jdbcUrl, String group, Path directory) {
+        this.log = directory.resolve("notifier.log");
+        this.command = List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx192m",
                 "-XX:+UseSerialGC",
@@ -28,13 +28,13 @@ final class NotifierProcess implements AutoCloseable {
                 servers,
                 jdbcUrl,
                 group,
-                folder.toString());
+                directory.toString());
         this.process = started();
     }
 
     private Process started() {
         try {
-            return new ProcessBuilder(words)
+            return new ProcessBuilder(command)
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
                     .start();
@@ -55,10 +55,10 @@ final class NotifierProcess implements AutoCloseable {
     }
 
     public static void main(String[] arguments) throws IOException, InterruptedException {
-        Path folder = Path.of(arguments[3]);
-        String instance = folder.getFileName().toString();
-        String subscriptions = Files.readString(folder.resolve("subscriptions.yaml"));
-        try (RunningNotifier notifier = new RunningNotifier(arguments[0], arguments[1], folder, subscriptions)) {
+        Path directory = Path.of(arguments[3]);
+        String instance = directory.getFileName().toString();
+        String subscriptions = Files.readString(directory.resolve("subscriptions.yaml"));
+        try (RunningNotifier notifier = new RunningNotifier(arguments[0], arguments[1], directory, subscriptions)) {
             notifier.with("group", arguments[2])
                     .with("instance", instance)
                     .with("look-back", "10m")

@@ -8,7 +8,7 @@ import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Topic;
 import io.pgbaton.contracts.json.JsonCodec;
-import io.pgbaton.fleet.ask.MetricsText;
+import io.pgbaton.fleet.ask.MetricsLinter;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.common.http.TestHTTPResource;
 import io.quarkus.test.junit.QuarkusTest;
@@ -46,7 +46,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class NotifierServiceTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @TestHTTPResource
     private @Nullable URI service;
@@ -71,10 +71,10 @@ class NotifierServiceTest {
     }
 
     private HttpResponse<String> change(String method, String path, String body, String edition) {
-        return ask(method, "/api/v1/subscriptions" + path, body, "If-Match", edition);
+        return send(method, "/api/v1/subscriptions" + path, body, "If-Match", edition);
     }
 
-    private HttpResponse<String> ask(String method, String path, String body, String header, String edition) {
+    private HttpResponse<String> send(String method, String path, String body, String header, String edition) {
         try {
             HttpRequest.Builder request = HttpRequest.newBuilder(
                             Objects.requireNonNull(service).resolve(path))
@@ -92,21 +92,21 @@ class NotifierServiceTest {
 
     @Test
     void createsUpdatesAndDeletesSubscriptions() {
-        await().atMost(PATIENCE).until(() -> get("/api/v1/silences").statusCode() == 200);
+        await().atMost(TIMEOUT).until(() -> get("/api/v1/silences").statusCode() == 200);
         String tag = get("/api/v1/subscriptions").headers().firstValue("ETag").orElseThrow();
 
         assertThat(change("PUT", "/team", "{\"to\":{\"topic\":\"t\"}}", "").statusCode())
                 .isEqualTo(428);
-        HttpResponse<String> tried = change("PUT", "/team?dryRun=true", "{\"to\":{\"topic\":\"t\"}}", "");
-        assertThat(tried.body()).contains("\"dryRun\":true", "\"target\":\"topic:t\"", "failover_promote");
-        HttpResponse<String> wrong =
+        HttpResponse<String> dryRun = change("PUT", "/team?dryRun=true", "{\"to\":{\"topic\":\"t\"}}", "");
+        assertThat(dryRun.body()).contains("\"dryRun\":true", "\"target\":\"topic:t\"", "failover_promote");
+        HttpResponse<String> invalid =
                 change("PUT", "/team", "{\"yaml\":\"match: {clusters: orders}\\nto:\\n  topc: t\\n\"}", tag);
-        assertThat(wrong.statusCode()).isEqualTo(400);
-        assertThat(wrong.headers().firstValue("Content-Type")).hasValue("application/problem+json");
-        assertThat(wrong.body()).contains("\"line\":2", "\"field\":\"to\"", "unknown key \\\"topc\\\"");
+        assertThat(invalid.statusCode()).isEqualTo(400);
+        assertThat(invalid.headers().firstValue("Content-Type")).hasValue("application/problem+json");
+        assertThat(invalid.body()).contains("\"line\":2", "\"field\":\"to\"", "unknown key \\\"topc\\\"");
 
-        HttpResponse<String> made = change("PUT", "/team", "{\"to\":{\"topic\":\"t\"}}", tag);
-        assertThat(made.statusCode()).as(made.body()).isEqualTo(200);
+        HttpResponse<String> created = change("PUT", "/team", "{\"to\":{\"topic\":\"t\"}}", tag);
+        assertThat(created.statusCode()).as(created.body()).isEqualTo(200);
         assertThat(change("PUT", "/team", "{\"to\":{\"topic\":\"u\"}}", tag).statusCode())
                 .as("stale edition")
                 .isEqualTo(412);
@@ -118,7 +118,7 @@ class NotifierServiceTest {
 
     @Test
     void validatesMultiLineFile() {
-        await().atMost(PATIENCE).until(() -> get("/api/v1/silences").statusCode() == 200);
+        await().atMost(TIMEOUT).until(() -> get("/api/v1/silences").statusCode() == 200);
 
         assertThat(change(
                                 "POST",
@@ -141,12 +141,12 @@ class NotifierServiceTest {
     @Test
     @Order(1)
     void deliversLogsAndCountsEvent() throws IOException {
-        await().atMost(PATIENCE).until(() -> get("/q/health/ready").statusCode() == 200);
+        await().atMost(TIMEOUT).until(() -> get("/q/health/ready").statusCode() == 200);
         ClusterEvent event = Events.failover("service-test");
 
         publish(event);
 
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .until(() ->
                         get("/api/v1/deliveries?event=" + event.id()).body().contains("delivered"));
         JsonNode delivery = JsonCodec.mapper()
@@ -159,7 +159,7 @@ class NotifierServiceTest {
         assertThat(delivery.at("/attempts/0/reply").asText()).isEqualTo("HTTP 204");
         assertThat(get("/api/v1/deliveries?cluster=service-test").body()).contains(event.id());
         assertThat(get("/api/v1/deliveries?cluster=another").body()).isEqualTo("[]");
-        assertThat(MetricsText.problems(get("/metrics").body())).isEmpty();
+        assertThat(MetricsLinter.problems(get("/metrics").body())).isEmpty();
         assertThat(metrics())
                 .contains(
                         "notifier_deliveries_total{result=\"delivered\",target_kind=\"webhook\"} 1.0",
@@ -172,15 +172,15 @@ class NotifierServiceTest {
 
     @Test
     void rejectsInvalidLimit() {
-        HttpResponse<String> answer = get("/api/v1/deliveries?limit=many");
+        HttpResponse<String> response = get("/api/v1/deliveries?limit=many");
 
-        assertThat(answer.statusCode()).isEqualTo(400);
-        assertThat(answer.body()).contains("\"error\":\"limit=many must be between 1 and 1000\"");
+        assertThat(response.statusCode()).isEqualTo(400);
+        assertThat(response.body()).contains("\"error\":\"limit=many must be between 1 and 1000\"");
     }
 
     @Test
     void returnsNoDeliveriesForUnprintableEventFilter() {
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() ->
                         assertThat(get("/api/v1/deliveries?event=%00").body()).isEqualTo("[]"));
     }
@@ -191,18 +191,18 @@ class NotifierServiceTest {
 
     @Test
     void resolvesIncidentManuallyOnlyOnce() throws IOException {
-        await().atMost(PATIENCE).until(() -> get("/q/health/ready").statusCode() == 200);
+        await().atMost(TIMEOUT).until(() -> get("/q/health/ready").statusCode() == 200);
         publish(Events.of(EventKind.SERVER_DOWN, "declared-over", "test details"));
-        await().atMost(PATIENCE).until(() -> get("/api/v1/incidents").body().contains("declared-over"));
+        await().atMost(TIMEOUT).until(() -> get("/api/v1/incidents").body().contains("declared-over"));
         String id = json("/api/v1/incidents").at("/0/id").asText();
         String resolve = "/api/v1/incidents/" + id + "/resolve";
 
-        assertThat(ask("POST", resolve, "{\"by\":\"alice\"}", "", "").statusCode())
+        assertThat(send("POST", resolve, "{\"by\":\"alice\"}", "", "").statusCode())
                 .isEqualTo(200);
 
-        await().atMost(PATIENCE).until(() -> !get("/api/v1/incidents").body().contains(id));
+        await().atMost(TIMEOUT).until(() -> !get("/api/v1/incidents").body().contains(id));
         assertThat(get("/api/v1/incidents?all=true").body()).contains("resolved this incident: test details");
-        assertThat(ask("POST", resolve, "{\"by\":\"alice\"}", "", "").statusCode())
+        assertThat(send("POST", resolve, "{\"by\":\"alice\"}", "", "").statusCode())
                 .isEqualTo(409);
     }
 
@@ -222,12 +222,12 @@ class NotifierServiceTest {
 
     @Test
     void paginatesListsAndHonorsIfNoneMatch() throws IOException {
-        await().atMost(PATIENCE).until(() -> get("/q/health/ready").statusCode() == 200);
+        await().atMost(TIMEOUT).until(() -> get("/q/health/ready").statusCode() == 200);
         for (String standby : List.of("a", "b", "c", "d", "e")) {
             publish(Events.of(EventKind.CHILD_NODE_DISCONNECT, "service-test", "standby " + standby + " detached"));
         }
         String deliveries = "/api/v1/deliveries?cluster=service-test&event=child_node_disconnect&target=webhook:sink";
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .until(() -> all(deliveries + "&state=delivered").size() == 5);
 
         for (String list : List.of(deliveries, "/api/v1/incidents?cluster=service-test")) {
@@ -236,8 +236,8 @@ class NotifierServiceTest {
             assertThat(all(list + "&since=2999-01-01T00:00:00Z")).isEmpty();
             assertThat(get(list + "&before=nowhere").statusCode()).isEqualTo(400);
             String tag = get(list).headers().firstValue("ETag").orElseThrow();
-            assertThat(ask("GET", list, "", "If-None-Match", tag).statusCode()).isEqualTo(304);
-            assertThat(ask("GET", list + "&limit=2", "", "If-None-Match", tag).statusCode())
+            assertThat(send("GET", list, "", "If-None-Match", tag).statusCode()).isEqualTo(304);
+            assertThat(send("GET", list + "&limit=2", "", "If-None-Match", tag).statusCode())
                     .isEqualTo(200);
         }
         assertThat(all(deliveries + "&state=dead")).isEmpty();

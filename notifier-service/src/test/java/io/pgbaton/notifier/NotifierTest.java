@@ -30,14 +30,14 @@ import org.junit.jupiter.api.io.TempDir;
 @RealPostgres
 class NotifierTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final String cluster = "c" + UUID.randomUUID().toString().substring(0, 8);
     private final ReceivingHook hook = new ReceivingHook();
     private final ReceivingMailbox mailbox = new ReceivingMailbox();
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private KafkaBroker broker;
     private PostgresServer postgres;
@@ -55,7 +55,7 @@ class NotifierTest {
     }
 
     private RunningNotifier notifier() {
-        return new RunningNotifier(broker, postgres.jdbcUrl(), folder, yaml("*"));
+        return new RunningNotifier(broker, postgres.jdbcUrl(), directory, yaml("*"));
     }
 
     private String yaml(String events) {
@@ -74,7 +74,7 @@ class NotifierTest {
     }
 
     private void awaitReady() {
-        await().atMost(PATIENCE).until(notifier::isReady);
+        await().atMost(TIMEOUT).until(notifier::isReady);
     }
 
     @AfterEach
@@ -97,13 +97,13 @@ class NotifierTest {
     void emailsPostsAndRecordsEvent() {
         notifier.publish(Events.failover(cluster));
 
-        await().atMost(PATIENCE).untilAsserted(() -> {
+        await().atMost(TIMEOUT).untilAsserted(() -> {
             assertThat(mailbox.messages()).hasSize(1);
             assertThat(hook.received()).hasSize(1);
         });
         assertThat(hook.received().getFirst().isSignedWith(ReceivingHook.SECRET))
                 .isTrue();
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(logged("delivered")).isEqualTo(2));
         assertThat(notifier.metric("notifier.deliveries", "target_kind", "mail", "result", "delivered"))
                 .isEqualTo(1);
@@ -116,7 +116,7 @@ class NotifierTest {
 
         notifier.publish(Events.failover(cluster));
 
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(logged("delivered")).isEqualTo(2));
         assertThat(hook.ids()).hasSize(4).containsOnly(hook.ids().getFirst());
         assertThat(mailbox.messages()).hasSize(1);
@@ -128,19 +128,19 @@ class NotifierTest {
 
     @Test
     void losesNothingOnRestartWhileReceiverIsDown() {
-        hook.behave(_ -> ReceivingHook.Answer.of(503));
+        hook.respondWith(_ -> ReceivingHook.Reply.of(503));
         notifier.publish(Events.failover(cluster), Events.of(EventKind.NODE_REJOIN, cluster, "n1 is back"));
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .until(() -> !hook.received().isEmpty() && mailbox.messages().size() == 2);
         String first = hook.ids().getFirst();
 
         notifier.stop();
         notifier.publish(Events.of(EventKind.STANDBY_FOLLOW, cluster, "n3 follows n2"));
         int before = hook.received().size();
-        hook.behave(_ -> ReceivingHook.Answer.of(200));
+        hook.respondWith(_ -> ReceivingHook.Reply.of(200));
         notifier.start();
 
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(logged("delivered")).isEqualTo(6));
         List<String> after = hook.ids().subList(before, hook.ids().size());
         assertThat(after).hasSize(3).doesNotHaveDuplicates();
@@ -153,13 +153,13 @@ class NotifierTest {
         postgres.stop(StopMode.IMMEDIATE);
         notifier.publish(Events.failover(cluster));
 
-        await().atMost(PATIENCE).untilAsserted(() -> {
+        await().atMost(TIMEOUT).untilAsserted(() -> {
             assertThat(mailbox.messages()).hasSize(1);
             assertThat(hook.received()).hasSize(1);
         });
 
         postgres.start();
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(logged("delivered")).isEqualTo(2));
         assertThat(hook.received()).hasSize(1);
     }
@@ -169,7 +169,7 @@ class NotifierTest {
         postgres.pause();
         try {
             notifier.publish(Events.failover(cluster));
-            await().atMost(PATIENCE).untilAsserted(() -> {
+            await().atMost(TIMEOUT).untilAsserted(() -> {
                 assertThat(mailbox.messages())
                         .filteredOn(
                                 mail -> ReceivingMailbox.header(mail, "Subject").contains(cluster))
@@ -179,29 +179,29 @@ class NotifierTest {
         } finally {
             postgres.resume();
         }
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(logged("delivered")).isEqualTo(2));
     }
 
     @Test
     void redeliversAfterRestartDuringDatabaseOutage() {
-        hook.behave(_ -> ReceivingHook.Answer.of(500));
+        hook.respondWith(_ -> ReceivingHook.Reply.of(500));
         postgres.stop(StopMode.IMMEDIATE);
         notifier.publish(Events.failover(cluster));
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .until(() -> mailbox.messages().size() == 1 && !hook.received().isEmpty());
 
         notifier.stop();
-        hook.behave(_ -> ReceivingHook.Answer.of(200));
+        hook.respondWith(_ -> ReceivingHook.Reply.of(200));
         int before = hook.received().size();
         notifier.start();
 
         // The email may arrive twice, with the same ID, because its delivery could not be recorded.
-        await().atMost(PATIENCE).until(() -> hook.received().size() > before);
+        await().atMost(TIMEOUT).until(() -> hook.received().size() > before);
         assertThat(hook.ids()).containsOnly(hook.ids().getFirst());
         assertThat(mailbox.ids()).containsOnly(mailbox.ids().getFirst());
         postgres.start();
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(logged("delivered")).isEqualTo(2));
     }
 
@@ -211,18 +211,18 @@ class NotifierTest {
         notifier.with("memory-limit", "10")
                 .with("retry.waits", "0s,1s,3s,3s,3s,3s,3s,3s,3s,3s,3s,3s")
                 .start();
-        hook.behave(_ -> ReceivingHook.Answer.of(500));
+        hook.respondWith(_ -> ReceivingHook.Reply.of(500));
         postgres.stop(StopMode.IMMEDIATE);
 
         notifier.publish(IntStream.range(0, 40)
                 .mapToObj(i -> Events.of(EventKind.SERVER_UP, cluster, "number " + i))
                 .toArray(ClusterEvent[]::new));
-        await().atMost(PATIENCE).until(() -> notifier.metric("notifier.reader.holding") == 1);
+        await().atMost(TIMEOUT).until(() -> notifier.metric("notifier.reader.holding") == 1);
         assertThat(notifier.metric("notifier.backlog", "place", "memory")).isLessThanOrEqualTo(12);
 
-        hook.behave(_ -> ReceivingHook.Answer.of(200));
+        hook.respondWith(_ -> ReceivingHook.Reply.of(200));
         postgres.start();
-        await().atMost(PATIENCE.multipliedBy(2))
+        await().atMost(TIMEOUT.multipliedBy(2))
                 .untilAsserted(() -> assertThat(logged("delivered")).isEqualTo(80));
         assertThat(notifier.metric("notifier.reader.holding")).isZero();
     }
@@ -233,7 +233,7 @@ class NotifierTest {
         notifier.publish(cluster, "{\"id\":\"x\"}".getBytes(StandardCharsets.UTF_8));
         notifier.publish(Events.ofKind("moon_eclipsed", Severity.WARNING, cluster));
 
-        await().atMost(PATIENCE).until(() -> mailbox.messages().size() == 1);
+        await().atMost(TIMEOUT).until(() -> mailbox.messages().size() == 1);
         assertThat(ReceivingMailbox.header(mailbox.messages().getFirst(), "Subject"))
                 .contains("moon eclipsed: something new");
         assertThat(notifier.metric("notifier.events", "result", "malformed")).isGreaterThanOrEqualTo(2);
@@ -242,11 +242,11 @@ class NotifierTest {
 
     @Test
     void deadLettersRefusedDeliveryAndNotifiesOtherReceivers() {
-        hook.behave(_ -> ReceivingHook.Answer.of(403));
+        hook.respondWith(_ -> ReceivingHook.Reply.of(403));
         notifier.publish(Events.failover(cluster));
 
         // One email for the failover and one for the failed webhook.
-        await().atMost(PATIENCE).until(() -> mailbox.messages().size() == 2);
+        await().atMost(TIMEOUT).until(() -> mailbox.messages().size() == 2);
         assertThat(ReceivingMailbox.header(mailbox.messages().getLast(), "Subject"))
                 .contains("DELIVERY FAILED");
         assertThat(notifier.read(Topic.DEAD_LETTERS, cluster))
@@ -254,30 +254,30 @@ class NotifierTest {
                 .asString()
                 .contains("HTTP 403", "webhook:hook-" + cluster, "failover_promote");
         assertThat(hook.received()).hasSize(1);
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(logged("dead")).isEqualTo(1));
+        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(logged("dead")).isEqualTo(1));
     }
 
     @Test
     void failingReceiversReportEachOtherOnlyOnce() {
-        hook.behave(_ -> ReceivingHook.Answer.of(400));
+        hook.respondWith(_ -> ReceivingHook.Reply.of(400));
         mailbox.rejectNext(1000, 550);
         notifier.publish(Events.failover(cluster));
 
         // Two for the failover, and one for each report to the other receiver.
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(logged("dead")).isEqualTo(4));
-        await().during(Duration.ofSeconds(3)).atMost(PATIENCE).until(() -> logged("dead") == 4);
+        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(logged("dead")).isEqualTo(4));
+        await().during(Duration.ofSeconds(3)).atMost(TIMEOUT).until(() -> logged("dead") == 4);
         assertThat(notifier.read(Topic.EVENTS, cluster)).hasSize(3);
     }
 
     @Test
     void disablesReceiverThatRespondsGone() {
-        hook.behave(_ -> ReceivingHook.Answer.of(410));
+        hook.respondWith(_ -> ReceivingHook.Reply.of(410));
         notifier.publish(Events.failover(cluster));
-        await().atMost(PATIENCE).until(() -> logged("dead") == 1);
+        await().atMost(TIMEOUT).until(() -> logged("dead") == 1);
 
         notifier.publish(Events.of(EventKind.NODE_REJOIN, cluster, "n1 is back"));
 
-        await().atMost(PATIENCE).until(() -> logged("dead") == 2);
+        await().atMost(TIMEOUT).until(() -> logged("dead") == 2);
         assertThat(hook.received()).hasSize(1);
         assertThat(postgres.query(
                         "SELECT why FROM notifier.disabled_endpoints WHERE target = 'webhook:hook-" + cluster + "'"))
@@ -286,14 +286,14 @@ class NotifierTest {
 
     @Test
     void honorsRetryAfter() {
-        hook.behave(_ -> hook.received().size() == 1
-                ? new ReceivingHook.Answer(429, Map.of("Retry-After", "3"))
-                : ReceivingHook.Answer.of(200));
-        long begun = System.nanoTime();
+        hook.respondWith(_ -> hook.received().size() == 1
+                ? new ReceivingHook.Reply(429, Map.of("Retry-After", "3"))
+                : ReceivingHook.Reply.of(200));
+        long startNanos = System.nanoTime();
         notifier.publish(Events.failover(cluster), Events.of(EventKind.NODE_REJOIN, cluster, "n1 is back"));
 
-        await().atMost(PATIENCE).until(() -> hook.received().size() == 3);
-        assertThat(Duration.ofNanos(System.nanoTime() - begun)).isGreaterThanOrEqualTo(Duration.ofSeconds(3));
+        await().atMost(TIMEOUT).until(() -> hook.received().size() == 3);
+        assertThat(Duration.ofNanos(System.nanoTime() - startNanos)).isGreaterThanOrEqualTo(Duration.ofSeconds(3));
         assertThat(hook.ids().get(0))
                 .isEqualTo(hook.ids().get(1))
                 .isNotEqualTo(hook.ids().get(2));
@@ -314,7 +314,7 @@ class NotifierTest {
         hook.failFirst(4, 500);
         notifier.publish(Events.of(EventKind.FAILOVER_STARTED, cluster, "primary n1 is lost"));
 
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(logged("delivered")).isEqualTo(2));
         assertThat(hook.received()).hasSize(5);
         assertThat(mailbox.messages())
@@ -329,7 +329,7 @@ class NotifierTest {
         KafkaTopics.moveByAddingPartitions(broker.bootstrapServers(), cluster);
         notifier.publish(Events.failover(cluster));
 
-        await().atMost(PATIENCE).until(() -> mailbox.messages().size() == 1);
+        await().atMost(TIMEOUT).until(() -> mailbox.messages().size() == 1);
     }
 
     @Test
@@ -339,7 +339,7 @@ class NotifierTest {
                 .mapToObj(i -> Events.of(EventKind.SERVER_UP, cluster, "number <" + i + ">"))
                 .toArray(ClusterEvent[]::new));
 
-        await().atMost(PATIENCE).until(() -> hook.received().size() == 22);
+        await().atMost(TIMEOUT).until(() -> hook.received().size() == 22);
         List<ReceivingHook.Received> accepted = hook.received().subList(2, 22);
         for (int i = 0; i < accepted.size(); i++) {
             assertThat(accepted.get(i).body()).contains("number <" + i + ">");
@@ -350,14 +350,14 @@ class NotifierTest {
     void reloadsValidFileAndIgnoresInvalidOne() {
         notifier.subscribe("subscriptions: [{name: broken, to: nowhere}]");
         notifier.publish(Events.failover(cluster));
-        await().atMost(PATIENCE).until(() -> mailbox.messages().size() == 1);
+        await().atMost(TIMEOUT).until(() -> mailbox.messages().size() == 1);
 
         notifier.subscribe(yaml("node_*"));
-        await().atMost(PATIENCE).until(() -> {
+        await().atMost(TIMEOUT).until(() -> {
             int before = mailbox.messages().size();
             notifier.publish(Events.of(EventKind.SERVER_UP, cluster, "n1 is up"));
             notifier.publish(Events.of(EventKind.NODE_REJOIN, cluster, "n1 is back"));
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .until(() -> mailbox.messages().size() > before
                             && ReceivingMailbox.header(mailbox.messages().getLast(), "Subject")
                                     .contains("rejoin"));

@@ -34,7 +34,7 @@ final class PlainChannel implements EventsSource, AutoCloseable {
     private final Vertx vertx = Vertx.vertx();
     private Optional<ReactiveKafkaConsumer<byte[], byte[]>> client = Optional.empty();
 
-    PlainChannel(String servers, String group, Map<String, String> own) {
+    PlainChannel(String servers, String group, Map<String, String> overrides) {
         Properties service = new Properties();
         try (InputStream file = Objects.requireNonNull(
                 NotifierChannel.class.getResourceAsStream("/application.properties"), "the service's properties")) {
@@ -54,7 +54,7 @@ final class PlainChannel implements EventsSource, AutoCloseable {
                 "allow.auto.create.topics", "false",
                 "metadata.max.age.ms", "2000",
                 "default.api.timeout.ms", "5000"));
-        settings.putAll(own);
+        settings.putAll(overrides);
     }
 
     @Override
@@ -77,7 +77,7 @@ final class PlainChannel implements EventsSource, AutoCloseable {
         opened.setRebalanceListener(new Listener(reader), new NoCommits());
         opened.subscribeBatch(Set.of(config.getTopic().orElseThrow()))
                 .onItem()
-                .transformToUniAndConcatenate(records -> Uni.createFrom().completionStage(() -> reader.take(records)))
+                .transformToUniAndConcatenate(records -> Uni.createFrom().completionStage(() -> reader.consume(records)))
                 .subscribe()
                 .with(_ -> {}, _ -> {});
         client = Optional.of(opened);
@@ -105,7 +105,7 @@ final class PlainChannel implements EventsSource, AutoCloseable {
     }
 
     @Override
-    public synchronized void ask(java.util.function.Consumer<Consumer<?, ?>> work) {
+    public synchronized void runOnPollingThread(java.util.function.Consumer<Consumer<?, ?>> work) {
         client.ifPresent(one -> one.runOnPollingThread(
                         (java.util.function.Consumer<Consumer<byte[], byte[]>>) work::accept)
                 .subscribe()

@@ -10,7 +10,7 @@ import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.fleet.postgres.PostgresServer;
 import io.pgbaton.fleet.process.FreePort;
 import io.pgbaton.notifier.contract.ContractServer;
-import io.pgbaton.notifier.deliverylog.LogUnavailable;
+import io.pgbaton.notifier.deliverylog.DeliveryLogException;
 import io.pgbaton.notifier.incident.Notice;
 import io.pgbaton.notifier.incidentlog.SilenceTable;
 import io.pgbaton.notifier.matching.Glob;
@@ -31,13 +31,13 @@ import org.junit.jupiter.api.io.TempDir;
 @RealPostgres
 class RealAlertmanagerTest {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private final String cluster = "am" + UUID.randomUUID().toString().substring(0, 8);
-    private final ContractServer told = new ContractServer(_ -> new ContractServer.Answer(200, ""));
+    private final ContractServer webhook = new ContractServer(_ -> new ContractServer.Reply(200, ""));
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private RunningAlertmanager first;
     private RunningAlertmanager second;
@@ -46,11 +46,11 @@ class RealAlertmanagerTest {
     @BeforeEach
     void startAll(KafkaBroker broker, PostgresServer postgres) {
         int gossip = FreePort.next();
-        String receiver = told.address("/").url().toString();
-        first = new RunningAlertmanager(folder.resolve("am1"), receiver, gossip, 0);
-        second = new RunningAlertmanager(folder.resolve("am2"), receiver, FreePort.next(), gossip);
+        String receiver = webhook.address("/").url().toString();
+        first = new RunningAlertmanager(directory.resolve("am1"), receiver, gossip, 0);
+        second = new RunningAlertmanager(directory.resolve("am2"), receiver, FreePort.next(), gossip);
         notifier = new RunningNotifier(
-                        broker, postgres.jdbcUrl(), folder, """
+                        broker, postgres.jdbcUrl(), directory, """
                 subscriptions:
                   - name: alerts
                     match: {clusters: "%s"}
@@ -59,7 +59,7 @@ class RealAlertmanagerTest {
                 .with("alerts.repeat", "1s")
                 .with("alerts.silences", "1s")
                 .start();
-        await().atMost(PATIENCE).until(notifier::isReady);
+        await().atMost(TIMEOUT).until(notifier::isReady);
     }
 
     @AfterEach
@@ -67,11 +67,11 @@ class RealAlertmanagerTest {
         notifier.close();
         first.close();
         second.close();
-        told.close();
+        webhook.close();
     }
 
     private List<String> notifications() {
-        return told.requests().stream()
+        return webhook.requests().stream()
                 .map(request -> request.json().path("status").asText() + " "
                         + request.json().at("/commonLabels/alertname").asText())
                 .distinct()
@@ -81,60 +81,60 @@ class RealAlertmanagerTest {
     @Test
     void firesOnEveryReplicaAfterRestartAndResolves() {
         notifier.publish(Events.of(EventKind.SERVER_DOWN, cluster, "the server crashed"));
-        await().atMost(PATIENCE).untilAsserted(() -> {
+        await().atMost(TIMEOUT).untilAsserted(() -> {
             assertThat(first.firing(cluster)).containsExactly("PgbatonNodeDown");
             assertThat(second.firing(cluster)).containsExactly("PgbatonNodeDown");
         });
 
         second.restartEmpty();
-        await().atMost(PATIENCE).until(() -> second.firing(cluster).equals(List.of("PgbatonNodeDown")));
+        await().atMost(TIMEOUT).until(() -> second.firing(cluster).equals(List.of("PgbatonNodeDown")));
 
         notifier.publish(Events.of(EventKind.SERVER_UP, cluster, "the server is up again"));
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(notifications())
                         .containsExactly("firing PgbatonNodeDown", "resolved PgbatonNodeDown"));
         assertThat(first.firing(cluster)).isEmpty();
     }
 
     @Test
-    void synchronizesSilencesInBothDirections() throws LogUnavailable {
+    void synchronizesSilencesInBothDirections() throws DeliveryLogException {
         Instant until = Instant.now().plusSeconds(7_200).truncatedTo(ChronoUnit.SECONDS);
-        SilenceTable here = notifier.operations().silences();
+        SilenceTable local = notifier.operations().silences();
         Silence silence = new Silence(
                 "s-" + cluster,
                 new Silence.Scope(new Glob(cluster), Glob.ANY, false),
                 Instant.now(),
                 until,
-                new Silence.Because("alice", "new disks"));
-        await().atMost(PATIENCE).until(() -> notifier.metric("notifier.log.available") == 1);
-        here.save(List.of(silence));
+                new Silence.Origin("alice", "new disks"));
+        await().atMost(TIMEOUT).until(() -> notifier.metric("notifier.log.available") == 1);
+        local.save(List.of(silence));
 
         String expected = "active, alice: new disks, until " + until;
-        await().atMost(PATIENCE).untilAsserted(() -> {
+        await().atMost(TIMEOUT).untilAsserted(() -> {
             assertThat(first.silences()).containsExactly(expected);
             assertThat(second.silences()).containsExactly(expected);
         });
-        here.end(silence.id(), Instant.now());
-        await().atMost(PATIENCE)
+        local.expire(silence.id(), Instant.now());
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(first.silences()).allMatch(each -> each.startsWith("expired, alice")));
 
-        String theirs = first.silence(
+        String remoteId = first.silence(
                 "{\"name\":\"cluster\",\"value\":\"" + cluster + "\",\"isRegex\":false,\"isEqual\":true}",
                 until,
                 "bob",
                 "we know");
-        await().atMost(PATIENCE)
-                .untilAsserted(() -> assertThat(here.list(Instant.now()))
-                        .filteredOn(each -> each.id().endsWith(theirs))
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(local.list(Instant.now()))
+                        .filteredOn(each -> each.id().endsWith(remoteId))
                         .singleElement()
                         .satisfies(each -> {
-                            assertThat(each.because()).isEqualTo(new Silence.Because("bob", "we know"));
+                            assertThat(each.origin()).isEqualTo(new Silence.Origin("bob", "we know"));
                             assertThat(each.covers(Notice.of(Events.failover(cluster)), Instant.now()))
                                     .isTrue();
                         }));
-        first.expire(theirs);
-        await().atMost(PATIENCE)
-                .untilAsserted(() -> assertThat(here.list(Instant.now()))
-                        .noneMatch(each -> each.id().endsWith(theirs)));
+        first.expire(remoteId);
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(local.list(Instant.now()))
+                        .noneMatch(each -> each.id().endsWith(remoteId)));
     }
 }

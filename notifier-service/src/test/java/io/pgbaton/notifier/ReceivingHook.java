@@ -25,7 +25,7 @@ public final class ReceivingHook implements AutoCloseable {
 
     private final List<Received> received = new CopyOnWriteArrayList<>();
     private final HttpServer server;
-    private volatile Function<Received, Answer> behaviour = _ -> Answer.of(204);
+    private volatile Function<Received, Reply> behavior = _ -> Reply.of(204);
 
     public ReceivingHook() {
         this(0);
@@ -38,7 +38,7 @@ public final class ReceivingHook implements AutoCloseable {
             throw new UncheckedIOException(e);
         }
         server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
-        server.createContext("/", this::answer);
+        server.createContext("/", this::reply);
         server.start();
     }
 
@@ -65,21 +65,21 @@ public final class ReceivingHook implements AutoCloseable {
         }
     }
 
-    public record Answer(int status, Map<String, String> headers) {
-        public static Answer of(int status) {
-            return new Answer(status, Map.of());
+    public record Reply(int status, Map<String, String> headers) {
+        public static Reply of(int status) {
+            return new Reply(status, Map.of());
         }
     }
 
-    public void behave(Function<Received, Answer> behaviour) {
-        this.behaviour = behaviour;
+    public void respondWith(Function<Received, Reply> behavior) {
+        this.behavior = behavior;
     }
 
     public void failFirst(int times, int status) {
-        behave(_ -> Answer.of(received.size() <= times ? status : 200));
+        respondWith(_ -> Reply.of(received.size() <= times ? status : 200));
     }
 
-    private void answer(HttpExchange exchange) throws IOException {
+    private void reply(HttpExchange exchange) throws IOException {
         Received request = new Received(
                 exchange.getRequestHeaders().getFirst("webhook-id"),
                 exchange.getRequestHeaders().getFirst("webhook-timestamp"),
@@ -87,9 +87,9 @@ public final class ReceivingHook implements AutoCloseable {
                 exchange.getRequestHeaders().getFirst("content-type"),
                 new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
         received.add(request);
-        Answer answer = behaviour.apply(request);
-        answer.headers().forEach(exchange.getResponseHeaders()::set);
-        exchange.sendResponseHeaders(answer.status(), -1);
+        Reply reply = behavior.apply(request);
+        reply.headers().forEach(exchange.getResponseHeaders()::set);
+        exchange.sendResponseHeaders(reply.status(), -1);
         exchange.close();
     }
 

@@ -10,7 +10,7 @@ import io.pgbaton.fleet.junit.RealPostgres;
 import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.fleet.kafka.KafkaTopics;
 import io.pgbaton.fleet.postgres.PostgresServer;
-import io.pgbaton.fleet.process.Folders;
+import io.pgbaton.fleet.process.TestDirectories;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -38,11 +38,11 @@ class ReplacedTopicTest {
     private static final String TOPIC = Topic.EVENTS.topicName();
     private static final String CLUSTER = "orders";
 
-    private final KafkaBroker broker = KafkaBroker.startIn(Folders.temporary("replaced-topic"));
+    private final KafkaBroker broker = KafkaBroker.startIn(TestDirectories.temporary("replaced-topic"));
     private final List<RunningNotifier> running = new ArrayList<>();
     private ReceivingHook hook;
     private PostgresServer postgres;
-    private Path folder;
+    private Path directory;
     private String group;
     private RunningNotifier notifier;
     private ClusterEvent down;
@@ -51,7 +51,7 @@ class ReplacedTopicTest {
     @BeforeEach
     void openIncident(PostgresServer server, @TempDir Path temporary) {
         postgres = server;
-        folder = temporary;
+        directory = temporary;
         hook = new ReceivingHook();
         group = "test-" + UUID.randomUUID();
         postgres.execute("DROP SCHEMA IF EXISTS notifier CASCADE");
@@ -140,7 +140,7 @@ class ReplacedTopicTest {
                         secret: ${env:HOOK_SECRET}
                         allow-private: true
                 """.formatted(hook.url());
-        RunningNotifier started = new RunningNotifier(broker, postgres.jdbcUrl(), folder, subscriptions)
+        RunningNotifier started = new RunningNotifier(broker, postgres.jdbcUrl(), directory, subscriptions)
                 .with("group", group)
                 .with("instance", instance)
                 .start();

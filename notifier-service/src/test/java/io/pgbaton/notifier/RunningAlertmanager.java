@@ -29,18 +29,18 @@ final class RunningAlertmanager implements AutoCloseable {
     private static final List<String> NAMES = List.of("prometheus-alertmanager", "alertmanager");
     private static final HttpClient HTTP = HttpClient.newHttpClient();
 
-    private final Path folder;
+    private final Path directory;
     private final int port;
     private final List<String> command;
     private Process process;
 
     /// Starts the replica. `gossip` is its cluster port, and `peer` is another replica's port or 0.
-    RunningAlertmanager(Path folder, String receiver, int gossip, int peer) {
-        this.folder = folder;
+    RunningAlertmanager(Path directory, String receiver, int gossip, int peer) {
+        this.directory = directory;
         this.port = FreePort.next();
         try {
-            Files.createDirectories(folder);
-            Files.writeString(folder.resolve("alertmanager.yml"), """
+            Files.createDirectories(directory);
+            Files.writeString(directory.resolve("alertmanager.yml"), """
                     route: {receiver: hook, group_by: ["..."], group_wait: 0s, group_interval: 1s, repeat_interval: 1h}
                     receivers: [{name: hook, webhook_configs: [{url: "%s"}]}]
                     """.formatted(receiver));
@@ -48,8 +48,8 @@ final class RunningAlertmanager implements AutoCloseable {
             throw new UncheckedIOException(e);
         }
         command = new ArrayList<>(List.of(
-                program(),
-                "--config.file=" + folder.resolve("alertmanager.yml"),
+                executable(),
+                "--config.file=" + directory.resolve("alertmanager.yml"),
                 "--web.listen-address=127.0.0.1:" + port,
                 "--cluster.listen-address=127.0.0.1:" + gossip,
                 "--cluster.settle-timeout=1s"));
@@ -59,7 +59,7 @@ final class RunningAlertmanager implements AutoCloseable {
         process = started();
     }
 
-    static String program() {
+    static String executable() {
         return NAMES.stream()
                 .filter(name -> Stream.of(System.getenv("PATH").split(File.pathSeparator, -1))
                         .anyMatch(path -> Files.isExecutable(Path.of(path, name))))
@@ -70,12 +70,12 @@ final class RunningAlertmanager implements AutoCloseable {
 
     private Process started() {
         try {
-            Path data = Files.createTempDirectory(folder, "data");
+            Path data = Files.createTempDirectory(directory, "data");
             List<String> all = new ArrayList<>(command);
             all.add("--storage.path=" + data);
             Process one = new ProcessBuilder(all)
                     .redirectErrorStream(true)
-                    .redirectOutput(folder.resolve("log").toFile())
+                    .redirectOutput(directory.resolve("log").toFile())
                     .start();
             await().atMost(Duration.ofSeconds(30)).until(this::isReady);
             return one;
@@ -86,7 +86,7 @@ final class RunningAlertmanager implements AutoCloseable {
 
     private boolean isReady() {
         try {
-            return ask("GET", "/-/ready", "").statusCode() == 200;
+            return send("GET", "/-/ready", "").statusCode() == 200;
         } catch (IllegalStateException e) {
             return false;
         }
@@ -102,7 +102,7 @@ final class RunningAlertmanager implements AutoCloseable {
         return "http://127.0.0.1:" + port;
     }
 
-    private HttpResponse<String> ask(String method, String path, String body) {
+    private HttpResponse<String> send(String method, String path, String body) {
         try {
             HttpRequest request = HttpRequest.newBuilder(URI.create(url() + path))
                     .timeout(Duration.ofSeconds(5))
@@ -117,7 +117,7 @@ final class RunningAlertmanager implements AutoCloseable {
 
     private JsonNode json(String path) {
         try {
-            return JsonCodec.mapper().readTree(ask("GET", path, "").body());
+            return JsonCodec.mapper().readTree(send("GET", path, "").body());
         } catch (JsonProcessingException e) {
             throw new IllegalStateException(e);
         }
@@ -148,13 +148,13 @@ final class RunningAlertmanager implements AutoCloseable {
         String body = """
                 {"matchers":[%s],"startsAt":"%s","endsAt":"%s","createdBy":"%s","comment":"%s"}
                 """.formatted(matchers, Instant.now(), until, by, comment);
-        HttpResponse<String> answer = ask("POST", "/api/v2/silences", body);
-        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
-        return answer.body().replaceAll("(?s).*\"silenceID\":\"([^\"]+)\".*", "$1");
+        HttpResponse<String> response = send("POST", "/api/v2/silences", body);
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+        return response.body().replaceAll("(?s).*\"silenceID\":\"([^\"]+)\".*", "$1");
     }
 
     void expire(String silence) {
-        assertThat(ask("DELETE", "/api/v2/silence/" + silence, "").statusCode()).isEqualTo(200);
+        assertThat(send("DELETE", "/api/v2/silence/" + silence, "").statusCode()).isEqualTo(200);
     }
 
     @Override

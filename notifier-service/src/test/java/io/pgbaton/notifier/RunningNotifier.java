@@ -9,12 +9,12 @@ import io.pgbaton.contracts.Topic;
 import io.pgbaton.contracts.json.CloudEvents;
 import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.fleet.kafka.KafkaBroker;
-import io.pgbaton.kafka.BusAddress;
+import io.pgbaton.kafka.KafkaEndpoint;
 import io.pgbaton.notifier.config.NotifierConfig;
 import io.pgbaton.notifier.config.SubscriptionsFile;
-import io.pgbaton.notifier.config.SubscriptionsWatch;
-import io.pgbaton.notifier.config.section.InvalidSubscriptions;
-import io.pgbaton.notifier.operate.Operations;
+import io.pgbaton.notifier.config.SubscriptionsReloader;
+import io.pgbaton.notifier.config.section.InvalidSubscriptionsException;
+import io.pgbaton.notifier.operate.NotifierOperations;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -61,14 +61,14 @@ final class RunningNotifier implements AutoCloseable {
     private Optional<PlainChannel> channel = Optional.empty();
     private MeterRegistry meters = new SimpleMeterRegistry();
 
-    RunningNotifier(KafkaBroker broker, String jdbcUrl, Path folder, String yaml) {
-        this(broker.bootstrapServers(), jdbcUrl, folder, yaml);
+    RunningNotifier(KafkaBroker broker, String jdbcUrl, Path directory, String yaml) {
+        this(broker.bootstrapServers(), jdbcUrl, directory, yaml);
     }
 
-    RunningNotifier(String servers, String jdbcUrl, Path folder, String yaml) {
+    RunningNotifier(String servers, String jdbcUrl, Path directory, String yaml) {
         this.servers = servers;
         this.jdbcUrl = jdbcUrl;
-        this.subscriptions = folder.resolve("subscriptions.yaml");
+        this.subscriptions = directory.resolve("subscriptions.yaml");
         subscribe(yaml);
         settings.put("pgbaton.notifier.bus", servers);
         settings.put("pgbaton.notifier.subscriptions", subscriptions.toString());
@@ -106,7 +106,7 @@ final class RunningNotifier implements AutoCloseable {
         return this;
     }
 
-    Operations operations() {
+    NotifierOperations operations() {
         return notifier.orElseThrow().operations();
     }
 
@@ -138,18 +138,18 @@ final class RunningNotifier implements AutoCloseable {
             Notifier started = new Notifier(
                     config,
                     new Notifier.Resources(
-                            BusAddress.plain(config.bus()),
+                            KafkaEndpoint.plain(config.bus()),
                             database,
                             migration,
                             meters,
                             settings.getOrDefault("pgbaton.notifier.instance", "test")),
-                    new SubscriptionsWatch(file));
+                    new SubscriptionsReloader(file));
             PlainChannel events =
                     new PlainChannel(servers, settings.getOrDefault("pgbaton.notifier.group", "test"), channelSettings);
             started.start(events);
             channel = Optional.of(events);
             notifier = Optional.of(started);
-        } catch (InvalidSubscriptions e) {
+        } catch (InvalidSubscriptionsException e) {
             throw new IllegalStateException(e);
         }
         return this;

@@ -2,17 +2,17 @@ package io.pgbaton.notifier;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.pgbaton.authority.Authority;
-import io.pgbaton.authority.AuthorityFolder;
-import io.pgbaton.authority.NewCredentials;
+import io.pgbaton.authority.CertificateAuthority;
+import io.pgbaton.authority.CaDirectory;
+import io.pgbaton.authority.CredentialsWriter;
 import io.pgbaton.authority.TokenIssuer;
-import io.pgbaton.credentials.CredentialsFolder;
+import io.pgbaton.credentials.CredentialsDirectory;
 import io.pgbaton.credentials.Identity;
 import io.pgbaton.credentials.access.AccessRole;
 import io.pgbaton.credentials.access.Grant;
 import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.fleet.postgres.PostgresServer;
-import io.pgbaton.fleet.process.Folders;
+import io.pgbaton.fleet.process.TestDirectories;
 import io.quarkus.test.common.QuarkusTestResourceLifecycleManager;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -32,7 +32,7 @@ import java.util.Optional;
 public final class SecuredNotifier implements QuarkusTestResourceLifecycleManager {
 
     static final String TOKEN = "pgbaton.test.token";
-    static final String FOLDER = "pgbaton.test.notifier";
+    static final String DIRECTORY = "pgbaton.test.notifier";
     static final String LOG = "pgbaton.test.log";
 
     /// The secrets, by the name of the file that holds each one.
@@ -57,17 +57,17 @@ public final class SecuredNotifier implements QuarkusTestResourceLifecycleManage
         postgres = Optional.of(server);
         ServiceTestResources.createTopics(broker);
         System.setProperty(ServiceTestResources.SERVERS, broker.bootstrapServers());
-        Path folder = Folders.temporary("notifier");
-        System.setProperty(FOLDER, folder.toString());
-        System.setProperty(LOG, folder.resolve("notifier.log").toString());
+        Path directory = TestDirectories.temporary("notifier");
+        System.setProperty(DIRECTORY, directory.toString());
+        System.setProperty(LOG, directory.resolve("notifier.log").toString());
         try {
-            Authority authority =
-                    Authority.create(new AuthorityFolder(folder.resolve("authority")), "test", InstantSource.system());
-            CredentialsFolder own = new NewCredentials(authority, Duration.ofDays(1))
+            CertificateAuthority authority =
+                    CertificateAuthority.create(new CaDirectory(directory.resolve("authority")), "test", InstantSource.system());
+            CredentialsDirectory credentials = new CredentialsWriter(authority, Duration.ofDays(1))
                     .write(
                             new Identity.Service("test", Identity.Kind.NOTIFIER, "n1"),
                             List.of("localhost"),
-                            folder.resolve("notifier"));
+                            directory.resolve("notifier"));
             System.setProperty(
                     TOKEN,
                     new TokenIssuer(authority)
@@ -77,9 +77,9 @@ public final class SecuredNotifier implements QuarkusTestResourceLifecycleManage
                     "pgbaton.bus",
                     broker.bootstrapServers(),
                     "pgbaton.notifier.subscriptions",
-                    subscriptions(folder).toString(),
+                    subscriptions(directory).toString(),
                     "pgbaton.notifier.group",
-                    "secured-" + folder.getFileName(),
+                    "secured-" + directory.getFileName(),
                     "pgbaton.notifier.look-back",
                     "0s",
                     "pgbaton.notifier.incident.grace",
@@ -91,7 +91,7 @@ public final class SecuredNotifier implements QuarkusTestResourceLifecycleManage
                     "quarkus.datasource.jdbc.url",
                     server.jdbcUrl()));
             settings.putAll(Map.of(
-                    "pgbaton.security.credentials", own.path().toString(),
+                    "pgbaton.security.credentials", credentials.path().toString(),
                     "pgbaton.security.https", "off",
                     "pgbaton.security.signatures", "off",
                     "pgbaton.kafka.security.protocol", "PLAINTEXT",
@@ -104,16 +104,16 @@ public final class SecuredNotifier implements QuarkusTestResourceLifecycleManage
         }
     }
 
-    private Path subscriptions(Path folder) throws IOException {
+    private Path subscriptions(Path directory) throws IOException {
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.createContext("/", SecuredNotifier::repeat);
+        server.createContext("/", SecuredNotifier::echo);
         server.start();
         receiver = Optional.of(server);
         String port = Integer.toString(server.getAddress().getPort());
         for (Map.Entry<String, String> secret : SECRETS.entrySet()) {
-            Files.writeString(folder.resolve(secret.getKey()), secret.getValue().replace("PORT", port));
+            Files.writeString(directory.resolve(secret.getKey()), secret.getValue().replace("PORT", port));
         }
-        return Files.writeString(folder.resolve("subscriptions.yaml"), """
+        return Files.writeString(directory.resolve("subscriptions.yaml"), """
                 smtp: {host: 127.0.0.1, port: PORT, tls: disabled, user: p, password-file: smtp, from: p@example.com}
                 subscriptions:
                   - name: all
@@ -132,13 +132,13 @@ public final class SecuredNotifier implements QuarkusTestResourceLifecycleManage
     }
 
     /// Echoes the request, including its secrets, in an error response.
-    private static void repeat(HttpExchange exchange) throws IOException {
+    private static void echo(HttpExchange exchange) throws IOException {
         String sent =
                 exchange.getRequestURI() + " " + exchange.getRequestHeaders().getFirst("Authorization") + " "
                         + new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
-        byte[] answer = ("invalid request: " + sent).getBytes(StandardCharsets.UTF_8);
-        exchange.sendResponseHeaders(500, answer.length);
-        exchange.getResponseBody().write(answer);
+        byte[] response = ("invalid request: " + sent).getBytes(StandardCharsets.UTF_8);
+        exchange.sendResponseHeaders(500, response.length);
+        exchange.getResponseBody().write(response);
         exchange.close();
     }
 
@@ -146,6 +146,6 @@ public final class SecuredNotifier implements QuarkusTestResourceLifecycleManage
     public void stop() {
         receiver.ifPresent(server -> server.stop(0));
         postgres.ifPresent(PostgresServer::close);
-        Folders.delete(Path.of(System.getProperty(FOLDER)));
+        TestDirectories.delete(Path.of(System.getProperty(DIRECTORY)));
     }
 }

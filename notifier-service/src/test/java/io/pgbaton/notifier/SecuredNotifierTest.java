@@ -8,7 +8,7 @@ import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Topic;
 import io.pgbaton.contracts.json.JsonCodec;
-import io.pgbaton.notifier.contract.Signed;
+import io.pgbaton.notifier.contract.CallbackFixtures;
 import io.pgbaton.notifier.endpoint.Secret;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.common.http.TestHTTPResource;
@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Test;
 @QuarkusTestResource(value = SecuredNotifier.class, restrictToAnnotatedClass = true)
 class SecuredNotifierTest {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final String FORM = "application/x-www-form-urlencoded";
     private static final String JSON = "application/json";
 
@@ -49,7 +49,7 @@ class SecuredNotifierTest {
 
     private final HttpClient http = HttpClient.newHttpClient();
 
-    private HttpResponse<String> ask(String method, String path, String body, String... headers) {
+    private HttpResponse<String> send(String method, String path, String body, String... headers) {
         try {
             HttpRequest.Builder request = HttpRequest.newBuilder(
                             Objects.requireNonNull(service).resolve(path))
@@ -65,7 +65,7 @@ class SecuredNotifierTest {
     }
 
     private HttpResponse<String> asAlice(String method, String path, String body) {
-        return ask(
+        return send(
                 method,
                 path,
                 body,
@@ -76,7 +76,7 @@ class SecuredNotifierTest {
     }
 
     private void awaitLog() {
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .until(() -> asAlice("GET", "/api/v1/silences", "").statusCode() == 200);
     }
 
@@ -86,7 +86,7 @@ class SecuredNotifierTest {
         String silence = "{\"clusters\":\"orders\",\"until\":\"" + Instant.now().plusSeconds(60)
                 + "\",\"by\":\"mallory\",\"reason\":\"new disks\"}";
 
-        assertThat(ask("POST", "/api/v1/silences", silence, "Content-Type", JSON)
+        assertThat(send("POST", "/api/v1/silences", silence, "Content-Type", JSON)
                         .statusCode())
                 .isEqualTo(401);
         assertThat(asAlice("POST", "/api/v1/silences", silence).body()).contains("\"by\":\"alice (mallory)\"");
@@ -96,12 +96,12 @@ class SecuredNotifierTest {
     @Test
     void callbacksRequireSignatureInsteadOfLogin() {
         awaitLog();
-        String pressed = Signed.pressed("take_on", "inc_0");
+        String pressed = CallbackFixtures.slackButtonClick("take_on", "inc_0");
         String now = Long.toString(Instant.now().getEpochSecond());
         String key = SecuredNotifier.SECRETS.getOrDefault("slack-signing", "");
-        String signature = "v0=" + Signed.by(Secret.of(key), "v0:" + now + ":" + pressed);
+        String signature = "v0=" + CallbackFixtures.hmac(Secret.of(key), "v0:" + now + ":" + pressed);
 
-        HttpResponse<String> taken = ask(
+        HttpResponse<String> response = send(
                 "POST",
                 "/api/v1/hooks/slack",
                 pressed,
@@ -111,21 +111,21 @@ class SecuredNotifierTest {
                 now,
                 "X-Slack-Signature",
                 signature);
-        assertThat(taken.statusCode()).as(taken.body()).isEqualTo(200);
-        assertThat(taken.body()).isEqualTo("{\"acknowledged\":[]}");
-        assertThat(ask("POST", "/api/v1/hooks/slack", pressed, "Content-Type", FORM)
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+        assertThat(response.body()).isEqualTo("{\"acknowledged\":[]}");
+        assertThat(send("POST", "/api/v1/hooks/slack", pressed, "Content-Type", FORM)
                         .statusCode())
                 .isEqualTo(401);
-        assertThat(ask("POST", "/api/v1/hooks/pagerduty", "{}", "Content-Type", JSON)
+        assertThat(send("POST", "/api/v1/hooks/pagerduty", "{}", "Content-Type", JSON)
                         .statusCode())
                 .isEqualTo(401);
-        assertThat(ask("POST", "/api/v1/silences", pressed, "Content-Type", FORM)
+        assertThat(send("POST", "/api/v1/silences", pressed, "Content-Type", FORM)
                         .statusCode())
                 .as("only the Slack callback accepts forms")
                 .isEqualTo(415);
     }
 
-    private void happens() {
+    private void publishEvent() {
         ClusterEvent event = Events.of(EventKind.FAILOVER_HALTED, "secrets", "two timelines");
         try (KafkaProducer<byte[], byte[]> producer = new KafkaProducer<>(
                 Map.of("bootstrap.servers", System.getProperty(ServiceTestResources.SERVERS)),
@@ -152,39 +152,39 @@ class SecuredNotifierTest {
 
     @Test
     void neverExposesSecretsWhenDeliveriesFail() throws Exception {
-        await().atMost(PATIENCE).until(() -> ask("GET", "/q/health/ready", "").statusCode() == 200);
+        await().atMost(TIMEOUT).until(() -> send("GET", "/q/health/ready", "").statusCode() == 200);
         awaitLog();
-        happens();
-        String deaths = "/api/v1/deliveries?limit=100&event=failover_halted";
-        await().atMost(PATIENCE)
+        publishEvent();
+        String deliveriesPath = "/api/v1/deliveries?limit=100&event=failover_halted";
+        await().atMost(TIMEOUT)
                 .untilAsserted(
-                        () -> assertThat(asAlice("GET", deaths, "").body().split("\"state\":\"dead\"", -1))
+                        () -> assertThat(asAlice("GET", deliveriesPath, "").body().split("\"state\":\"dead\"", -1))
                                 .as("number of dead deliveries plus one")
                                 .hasSize(8));
 
-        Map<String, String> places = new HashMap<>();
-        places.put("log", Files.readString(Path.of(System.getProperty(SecuredNotifier.LOG))));
-        places.put("tables", tables());
-        places.put("metrics", asAlice("GET", "/metrics", "").body());
-        places.put("deliveries", asAlice("GET", deaths, "").body());
+        Map<String, String> outputs = new HashMap<>();
+        outputs.put("log", Files.readString(Path.of(System.getProperty(SecuredNotifier.LOG))));
+        outputs.put("tables", tables());
+        outputs.put("metrics", asAlice("GET", "/metrics", "").body());
+        outputs.put("deliveries", asAlice("GET", deliveriesPath, "").body());
         for (JsonNode target : JsonCodec.mapper()
                 .readTree(asAlice("GET", "/api/v1/targets", "").body())) {
             String name = target.asText();
             HttpResponse<String> preview = asAlice("GET", "/api/v1/targets/preview?target=" + name, "");
             assertThat(preview.statusCode()).as(preview.body()).isEqualTo(200);
-            places.put("preview of " + name, preview.body());
-            places.put(
+            outputs.put("preview of " + name, preview.body());
+            outputs.put(
                     "test of " + name,
                     asAlice("POST", "/api/v1/targets/test", "{\"target\":\"" + name + "\",\"by\":\"alice\"}")
                             .body());
         }
 
-        assertThat(places).hasSize(4 + 2 * 7);
-        assertThat(places.get("deliveries")).as("echoed secrets").contains("***");
-        places.forEach((place, text) -> SecuredNotifier.SECRETS
+        assertThat(outputs).hasSize(4 + 2 * 7);
+        assertThat(outputs.get("deliveries")).as("echoed secrets").contains("***");
+        outputs.forEach((source, text) -> SecuredNotifier.SECRETS
                 .values()
                 .forEach(secret -> assertThat(text)
-                        .as(place)
+                        .as(source)
                         .doesNotContain(
                                 secret.substring(secret.lastIndexOf('/') + 1).replace("whsec_", ""))));
     }

@@ -42,9 +42,9 @@ public class ServiceTestResources implements QuarkusTestResourceLifecycleManager
 
     private static Path subscriptions(ReceivingHook sink) {
         try {
-            Path folder = Files.createTempDirectory("subscriptions");
-            Files.writeString(folder.resolve("secret"), ReceivingHook.SECRET);
-            return Files.writeString(folder.resolve("subscriptions.yaml"), """
+            Path directory = Files.createTempDirectory("subscriptions");
+            Files.writeString(directory.resolve("secret"), ReceivingHook.SECRET);
+            return Files.writeString(directory.resolve("subscriptions.yaml"), """
                     subscriptions:
                       - name: all
                         match: {clusters: service-test}

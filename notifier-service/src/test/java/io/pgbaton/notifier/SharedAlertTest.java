@@ -24,19 +24,19 @@ import org.junit.jupiter.api.io.TempDir;
 /// Tests that a grouped PagerDuty alert is resolved by the successor of the notifier that opened it.
 @RealKafka
 @RealPostgres
-class SharedAlertTest {
+class GroupedAlertTest {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(4);
+    private static final Duration TIMEOUT = Duration.ofMinutes(4);
     private static final int CLUSTERS = 8;
 
     private final String fleet = "a" + UUID.randomUUID().toString().substring(0, 8);
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private RunningNotifier notifier(KafkaBroker broker, PostgresServer postgres, ReceivingHook pager) {
         RunningNotifier notifier = new RunningNotifier(
-                        broker, postgres.jdbcUrl(), folder, """
+                        broker, postgres.jdbcUrl(), directory, """
                 subscriptions:
                   - name: oncall
                     match: {clusters: "%s-*"}
@@ -45,7 +45,7 @@ class SharedAlertTest {
                 .environment("ROUTING_KEY", "0123456789abcdef0123456789abcdef")
                 .with("group", fleet)
                 .start();
-        await().atMost(PATIENCE).until(notifier::isReady);
+        await().atMost(TIMEOUT).until(notifier::isReady);
         return notifier;
     }
 
@@ -55,7 +55,7 @@ class SharedAlertTest {
                 .toArray(ClusterEvent[]::new);
     }
 
-    private static List<String> saidOfMany(ReceivingHook pager) {
+    private static List<String> groupedAlertActions(ReceivingHook pager) {
         return pager.received().stream()
                 .map(request -> json(request.body()))
                 .filter(alert -> alert.path("dedup_key").asText().equals(IncidentKey.MANY.text()))
@@ -76,13 +76,13 @@ class SharedAlertTest {
         try (ReceivingHook pager = new ReceivingHook()) {
             try (RunningNotifier first = notifier(broker, postgres, pager)) {
                 first.publish(all(EventKind.FAILOVER_STARTED));
-                await().atMost(PATIENCE)
-                        .untilAsserted(() -> assertThat(saidOfMany(pager)).contains("trigger"));
+                await().atMost(TIMEOUT)
+                        .untilAsserted(() -> assertThat(groupedAlertActions(pager)).contains("trigger"));
             }
             try (RunningNotifier next = notifier(broker, postgres, pager)) {
                 next.publish(all(EventKind.FAILOVER_PROMOTE));
-                await().atMost(PATIENCE)
-                        .untilAsserted(() -> assertThat(saidOfMany(pager)).endsWith("resolve"));
+                await().atMost(TIMEOUT)
+                        .untilAsserted(() -> assertThat(groupedAlertActions(pager)).endsWith("resolve"));
             }
         }
     }

@@ -8,10 +8,10 @@ import io.pgbaton.fleet.junit.RealKafka;
 import io.pgbaton.fleet.junit.RealPostgres;
 import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.fleet.postgres.PostgresServer;
-import io.pgbaton.notifier.config.SubmittedText;
-import io.pgbaton.notifier.config.section.InvalidSubscriptions;
+import io.pgbaton.notifier.config.SubmittedSubscriptions;
+import io.pgbaton.notifier.config.section.InvalidSubscriptionsException;
 import io.pgbaton.notifier.route.Subscription;
-import io.pgbaton.notifier.shared.SharedBook;
+import io.pgbaton.notifier.shared.SubscriptionStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,30 +24,30 @@ import org.junit.jupiter.api.io.TempDir;
 /// Tests that API-managed subscriptions are the same on all notifiers, regardless of their files.
 @RealKafka
 @RealPostgres
-class SharedSubscriptionsTest {
+class ManagedSubscriptionsTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final String FILE = "shared-secrets: HOOK_*\nsubscriptions:\n  - {name: %s, to: {topic: t}}\n";
 
     private static final long ANY = -1;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private RunningNotifier notifier(KafkaBroker broker, String jdbcUrl, String name) throws IOException {
-        Path own = Files.createDirectories(folder.resolve(name));
-        return new RunningNotifier(broker, jdbcUrl, own, FILE.formatted(name))
+        Path instanceDirectory = Files.createDirectories(directory.resolve(name));
+        return new RunningNotifier(broker, jdbcUrl, instanceDirectory, FILE.formatted(name))
                 .with("group", "shared")
                 .with("instance", name);
     }
 
-    private static SharedBook.Result write(RunningNotifier at, long edition, String name, String yaml)
+    private static SubscriptionStore.Result write(RunningNotifier at, long edition, String name, String yaml)
             throws Exception {
-        SubmittedText sent = SubmittedText.one(yaml, name);
+        SubmittedSubscriptions sent = SubmittedSubscriptions.one(yaml, name);
         return at.operations()
                 .shared()
                 .change(
-                        new SharedBook.Wish(
+                        new SubscriptionStore.ChangeRequest(
                                 edition < 0 ? OptionalLong.empty() : OptionalLong.of(edition),
                                 known -> known.with(sent.subscriptions().getFirst()),
                                 false),
@@ -61,7 +61,7 @@ class SharedSubscriptionsTest {
     }
 
     private static void awaitNames(RunningNotifier notifier, String... names) {
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(names(notifier)).containsExactly(names));
+        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(names(notifier)).containsExactly(names));
     }
 
     @Test
@@ -76,19 +76,19 @@ class SharedSubscriptionsTest {
                             notifier(broker, postgres.jdbcUrl(), "one").start();
                     RunningNotifier two =
                             notifier(broker, postgres.jdbcUrl(), "two").start()) {
-                await().atMost(PATIENCE).until(() -> one.isReady() && two.isReady());
+                await().atMost(TIMEOUT).until(() -> one.isReady() && two.isReady());
 
-                assertThat(write(one, 0, "team", team)).isInstanceOf(SharedBook.Changed.class);
-                assertThat(write(two, 0, "other", "to: {topic: t}")).isEqualTo(new SharedBook.Outdated(1));
+                assertThat(write(one, 0, "team", team)).isInstanceOf(SubscriptionStore.Changed.class);
+                assertThat(write(two, 0, "other", "to: {topic: t}")).isEqualTo(new SubscriptionStore.Conflict(1));
 
                 awaitNames(two, "two", "team");
                 two.publish(Events.failover("shared-1"));
-                await().atMost(PATIENCE).until(() -> !hook.received().isEmpty());
+                await().atMost(TIMEOUT).until(() -> !hook.received().isEmpty());
 
                 two.subscribe(FILE.formatted("changed"));
                 awaitNames(two, "changed", "team");
                 postgres.execute("DELETE FROM notifier.subscriptions");
-                await().atMost(PATIENCE)
+                await().atMost(TIMEOUT)
                         .until(() -> postgres.query("SELECT max(edition) FROM notifier.subscriptions")
                                 .equals("1"));
             }
@@ -102,10 +102,10 @@ class SharedSubscriptionsTest {
     @Test
     void rejectsInvalidChangeWithoutEffect(KafkaBroker broker, PostgresServer postgres) throws Exception {
         try (RunningNotifier one = notifier(broker, postgres.jdbcUrl(), "one").start()) {
-            await().atMost(PATIENCE).until(one::isReady);
+            await().atMost(TIMEOUT).until(one::isReady);
 
             assertThatThrownBy(() -> write(one, ANY, "one", "to: {topic: t}"))
-                    .isInstanceOf(InvalidSubscriptions.class)
+                    .isInstanceOf(InvalidSubscriptionsException.class)
                     .hasMessageContaining("shared.one.name: \"one\" is already the name of another subscription");
             assertThatThrownBy(() -> write(one, ANY, "spy", "to: {post: 'https://x.example/', text: '${env:PATH}'}"))
                     .hasMessageContaining("may not reference PATH; add it to shared-secrets");

@@ -24,16 +24,16 @@ import org.junit.jupiter.api.io.TempDir;
 class StormDrillTest {
 
     private static final int CLUSTERS = 1_000;
-    private static final int MOST_PAGES = 3;
+    private static final int MAX_PAGES = 3;
     private static final Duration FIRST_PAGE = Duration.ofSeconds(2);
-    private static final int SLOWER = 5;
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
-    private static final long MOST_BYTES = 32L << 20;
+    private static final int SLOWDOWN_FACTOR = 5;
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
+    private static final long MAX_BYTES = 32L << 20;
 
     private final String fleet = "s" + UUID.randomUUID().toString().substring(0, 8);
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private static String subscriptions(String fleet, ReceivingHook people, ReceivingHook program, int smtp) {
         return """
@@ -73,35 +73,35 @@ class StormDrillTest {
                 ReceivingHook program = new ReceivingHook();
                 ReceivingMailbox mailbox = new ReceivingMailbox();
                 RunningNotifier notifier = new RunningNotifier(
-                        broker, postgres.jdbcUrl(), folder, subscriptions(fleet, people, program, mailbox.port()))) {
+                        broker, postgres.jdbcUrl(), directory, subscriptions(fleet, people, program, mailbox.port()))) {
             notifier.pooled().start();
-            await().atMost(PATIENCE).until(notifier::isReady);
-            long calm = System.nanoTime();
+            await().atMost(TIMEOUT).until(notifier::isReady);
+            long baselineStart = System.nanoTime();
             notifier.publish(Events.of(EventKind.FAILOVER_STARTED, fleet + "-before", "test details"));
             await().pollInterval(Duration.ofMillis(10))
-                    .atMost(PATIENCE)
+                    .atMost(TIMEOUT)
                     .until(() ->
                             mailbox.messages().size() == 1 && people.received().size() == 1);
-            Duration single = Duration.ofNanos(System.nanoTime() - calm);
+            Duration single = Duration.ofNanos(System.nanoTime() - baselineStart);
             long before = usedBytes();
 
             ClusterEvent[] lost = all(EventKind.FAILOVER_STARTED);
-            long begun = System.nanoTime();
+            long startNanos = System.nanoTime();
             notifier.publish(lost);
             await().pollInterval(Duration.ofMillis(10))
-                    .atMost(PATIENCE)
+                    .atMost(TIMEOUT)
                     .until(() ->
                             mailbox.messages().size() > 1 && people.received().size() > 1);
-            Duration first = Duration.ofNanos(System.nanoTime() - begun);
+            Duration first = Duration.ofNanos(System.nanoTime() - startNanos);
             notifier.publish(all(EventKind.FAILOVER_PROMOTE));
 
-            int told = CLUSTERS * 2 * 3;
-            await().atMost(PATIENCE)
+            int expectedDeliveries = CLUSTERS * 2 * 3;
+            await().atMost(TIMEOUT)
                     .untilAsserted(() -> assertThat(logged(postgres, "'delivered', 'withheld'"))
                             .as(() -> postgres.query("SELECT string_agg(n, '; ') FROM (SELECT target_kind || ' '"
                                     + " || turn || ' ' || state || ' ' || count(*) AS n"
                                     + " FROM notifier.deliveries GROUP BY target_kind, turn, state) AS g"))
-                            .isEqualTo(told));
+                            .isEqualTo(expectedDeliveries));
             System.out.printf(
                     "first page after %d ms, %d mails, %d posts, %d webhooks, %d MiB more%n",
                     first.toMillis(),
@@ -110,11 +110,11 @@ class StormDrillTest {
                     program.received().size(),
                     (usedBytes() - before) >> 20);
             // Scale the limit by the baseline, because a loaded machine is also slow with a single alert.
-            assertThat(first).isLessThan(Collections.max(List.of(FIRST_PAGE, single.multipliedBy(SLOWER))));
-            assertThat(mailbox.messages()).hasSizeLessThanOrEqualTo(MOST_PAGES + 1);
-            assertThat(people.received()).hasSizeLessThanOrEqualTo(MOST_PAGES + 1);
+            assertThat(first).isLessThan(Collections.max(List.of(FIRST_PAGE, single.multipliedBy(SLOWDOWN_FACTOR))));
+            assertThat(mailbox.messages()).hasSizeLessThanOrEqualTo(MAX_PAGES + 1);
+            assertThat(people.received()).hasSizeLessThanOrEqualTo(MAX_PAGES + 1);
             assertThat(program.received()).hasSize(2 * CLUSTERS);
-            assertThat(usedBytes() - before).isLessThan(MOST_BYTES);
+            assertThat(usedBytes() - before).isLessThan(MAX_BYTES);
         }
     }
 }

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 @RealPostgres
 class SubscribeGuideTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final Pattern BLOCK = Pattern.compile("(?ms)^```\\w+\\n(?://|#) ([\\w.]+)\\n(.*?)^```$");
     private static final List<String> DEBIANS_PYTHON = List.of("/usr/bin/python3", "python3");
 
@@ -41,10 +41,10 @@ class SubscribeGuideTest {
     private final List<Process> programs = new ArrayList<>();
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @BeforeAll
-    static void readTheGuide() throws IOException {
+    static void readGuide() throws IOException {
         String guide = Files.readString(Path.of("..", "docs", "subscribe.md"));
         BLOCK.matcher(guide).results().forEach(block -> FILES.put(block.group(1), block.group(2)));
     }
@@ -54,16 +54,16 @@ class SubscribeGuideTest {
     }
 
     @AfterEach
-    void end() {
+    void stopPrograms() {
         programs.forEach(Process::destroyForcibly);
     }
 
     /// Starts an example and returns the file that captures its output.
     private Path started(String file, Map<String, String> environment, List<String> command) throws IOException {
-        Files.writeString(folder.resolve(file), file(file));
-        Path output = folder.resolve(file + ".out");
+        Files.writeString(directory.resolve(file), file(file));
+        Path output = directory.resolve(file + ".out");
         ProcessBuilder program = new ProcessBuilder(command)
-                .directory(folder.toFile())
+                .directory(directory.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile());
         program.environment().putAll(environment);
@@ -71,12 +71,12 @@ class SubscribeGuideTest {
         return output;
     }
 
-    private static List<String> java(String... words) {
+    private static List<String> java(String... arguments) {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-cp",
                 System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"))));
-        command.addAll(List.of(words));
+        command.addAll(List.of(arguments));
         return command;
     }
 
@@ -102,17 +102,17 @@ class SubscribeGuideTest {
                 "HookReceiver.java",
                 Map.of("ORDERS_SECRET", ReceivingHook.SECRET),
                 java("HookReceiver.java", Integer.toString(port)));
-        try (RunningNotifier notifier = new RunningNotifier(broker, postgres.jdbcUrl(), folder, yaml)
+        try (RunningNotifier notifier = new RunningNotifier(broker, postgres.jdbcUrl(), directory, yaml)
                 .environment("ORDERS_SECRET", ReceivingHook.SECRET)
                 .start()) {
-            await().atMost(PATIENCE).until(notifier::isReady);
+            await().atMost(TIMEOUT).until(notifier::isReady);
             notifier.publish(Events.failover(cluster));
             Map<String, String> kafka = Map.of("KAFKA", broker.bootstrapServers());
             Path inJava = started("TeamEvents.java", kafka, java("TeamEvents.java"));
             Path inPython = started("team_events.py", kafka, List.of(python(), "team_events.py"));
 
             for (Path output : List.of(receiver, inJava, inPython)) {
-                await().atMost(PATIENCE)
+                await().atMost(TIMEOUT)
                         .untilAsserted(() ->
                                 assertThat(Files.readString(output)).contains(cluster, "n2 is primary, n1 was lost"));
             }
@@ -122,15 +122,15 @@ class SubscribeGuideTest {
     @Test
     void exampleFilesAreValid() throws Exception {
         SubscriptionsFile notifiers = new SubscriptionsFile(
-                folder.resolve("subscriptions.yaml"),
+                directory.resolve("subscriptions.yaml"),
                 name -> "ORDERS_SECRET".equals(name) ? ReceivingHook.SECRET : "0123456789abcdef0123456789ABCDEF");
         for (String file : List.of("webhook.yaml", "alerts.yaml", "pagerduty.yaml")) {
             assertThat(notifiers.check(file(file)).directory().endpoints())
                     .as(file)
                     .isNotEmpty();
         }
-        Path routes = Files.writeString(folder.resolve("alertmanager.yml"), file("alertmanager.yml"));
-        ExternalCommand.Ended checked =
+        Path routes = Files.writeString(directory.resolve("alertmanager.yml"), file("alertmanager.yml"));
+        ExternalCommand.Result checked =
                 ExternalCommand.tryToRun(Duration.ofSeconds(30), List.of("amtool", "check-config", routes.toString()));
         assertThat(checked.status()).as(checked.output()).isZero();
     }

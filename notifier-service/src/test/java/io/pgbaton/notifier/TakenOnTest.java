@@ -12,12 +12,12 @@ import io.pgbaton.fleet.junit.RealKafka;
 import io.pgbaton.fleet.junit.RealPostgres;
 import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.fleet.postgres.PostgresServer;
-import io.pgbaton.notifier.answering.Answering;
+import io.pgbaton.notifier.answering.AcknowledgementWebhook;
 import io.pgbaton.notifier.contract.ContractServer;
-import io.pgbaton.notifier.contract.Signed;
-import io.pgbaton.notifier.deliverylog.LogUnavailable;
+import io.pgbaton.notifier.contract.CallbackFixtures;
+import io.pgbaton.notifier.deliverylog.DeliveryLogException;
 import io.pgbaton.notifier.endpoint.Secret;
-import io.pgbaton.notifier.operate.TakingOn;
+import io.pgbaton.notifier.operate.IncidentAcknowledger;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -33,17 +33,17 @@ import org.junit.jupiter.api.io.TempDir;
 /// for the minimum failover interval.
 @RealKafka
 @RealPostgres
-class TakenOnTest {
+class AcknowledgementTest {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final Secret HOOK_KEY = Secret.of("PagerDuty-signs-with-this");
 
     private final String cluster = "ack" + UUID.randomUUID().toString().substring(0, 8);
-    private final ContractServer pager = new ContractServer(_ -> new ContractServer.Answer(202, ""));
-    private final ReceivingMailbox boss = new ReceivingMailbox();
+    private final ContractServer pager = new ContractServer(_ -> new ContractServer.Reply(202, ""));
+    private final ReceivingMailbox escalationMailbox = new ReceivingMailbox();
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private PostgresServer postgres;
     private RunningNotifier notifier;
@@ -51,7 +51,7 @@ class TakenOnTest {
     @BeforeEach
     void start(KafkaBroker broker, PostgresServer postgres) {
         this.postgres = postgres;
-        notifier = new RunningNotifier(broker, postgres.jdbcUrl(), folder, """
+        notifier = new RunningNotifier(broker, postgres.jdbcUrl(), directory, """
                 smtp: {host: 127.0.0.1, port: %d, tls: disabled, from: pgbaton@example.com}
                 acknowledge-failovers: "%s"
                 subscriptions:
@@ -64,34 +64,34 @@ class TakenOnTest {
                       allow-private: true
                     escalate: {after: 12s, to: {email: boss@example.com}}
                 """.formatted(
-                                boss.port(), cluster, cluster, pager.address("").url()))
+                                escalationMailbox.port(), cluster, cluster, pager.address("").url()))
                 .environment("KEY", "0123456789abcdef0123456789ABCDEF")
                 .environment("HOOK", HOOK_KEY.text())
                 .environment("OLD", "the-key-before-this-one")
                 .start();
-        await().atMost(PATIENCE).until(notifier::isReady);
-        await().atMost(PATIENCE).until(() -> notifier.metric("notifier.log.available") == 1);
+        await().atMost(TIMEOUT).until(notifier::isReady);
+        await().atMost(TIMEOUT).until(() -> notifier.metric("notifier.log.available") == 1);
     }
 
     @AfterEach
     void stop() {
         notifier.close();
         pager.close();
-        boss.close();
+        escalationMailbox.close();
     }
 
     private String alertOpened() {
-        await().atMost(PATIENCE).until(() -> !pager.requests().isEmpty());
+        await().atMost(TIMEOUT).until(() -> !pager.requests().isEmpty());
         return pager.last().json().path("dedup_key").asText();
     }
 
-    private TakingOn.Result acknowledged(String key, Instant at, Secret by) throws LogUnavailable {
+    private IncidentAcknowledger.Result acknowledged(String key, Instant at, Secret by) throws DeliveryLogException {
         String body = """
                 {"event":{"event_type":"incident.acknowledged","occurred_at":"%s","agent":{"summary":"Alice"},
                 "data":{"incident_key":"%s"}}}""".formatted(at, key);
-        Answering.Call call = new Answering.Call(
-                name -> name.equals("X-PagerDuty-Signature") ? "v1=" + Signed.by(by, body) : "", body);
-        return new TakingOn(notifier.operations()).hear("pagerduty", call, Instant.now());
+        AcknowledgementWebhook.Callback call = new AcknowledgementWebhook.Callback(
+                name -> name.equals("X-PagerDuty-Signature") ? "v1=" + CallbackFixtures.hmac(by, body) : "", body);
+        return new IncidentAcknowledger(notifier.operations()).handleCallback("pagerduty", call, Instant.now());
     }
 
     private String logged(String what) {
@@ -100,7 +100,7 @@ class TakenOnTest {
     }
 
     @Test
-    void pagerDutyAcknowledgementStopsEscalationAndUnblocksFailover() throws LogUnavailable {
+    void pagerDutyAcknowledgementStopsEscalationAndUnblocksFailover() throws DeliveryLogException {
         ClusterEvent refused = Events.of(EventKind.FAILOVER_REFUSED, cluster, "");
         notifier.publish(new ClusterEvent(
                 refused.id(),
@@ -114,23 +114,23 @@ class TakenOnTest {
                         Map.of("reason", Reason.FAILED_OVER_LATELY.name()))));
         String key = alertOpened();
 
-        assertThat(acknowledged(key, Instant.now(), Secret.of("forged"))).isEqualTo(new TakingOn.Stranger());
+        assertThat(acknowledged(key, Instant.now(), Secret.of("forged"))).isEqualTo(new IncidentAcknowledger.InvalidSignature());
         assertThat(acknowledged(key, Instant.now().minusSeconds(600), HOOK_KEY))
                 .as("acknowledgment that predates the incident")
-                .isEqualTo(new TakingOn.Done(List.of()));
+                .isEqualTo(new IncidentAcknowledger.Acknowledged(List.of()));
         assertThat(acknowledged(key, Instant.now(), HOOK_KEY))
                 .isInstanceOfSatisfying(
-                        TakingOn.Done.class,
+                        IncidentAcknowledger.Acknowledged.class,
                         done -> assertThat(done.incidents()).hasSize(1));
 
-        await().atMost(PATIENCE).until(() -> logged("state").equals("withheld"));
+        await().atMost(TIMEOUT).until(() -> logged("state").equals("withheld"));
         assertThat(logged("why_dead")).isEqualTo("the incident is acknowledged or resolved");
-        assertThat(boss.messages()).isEmpty();
+        assertThat(escalationMailbox.messages()).isEmpty();
         assertThat(notifier.read(Topic.REQUESTS, cluster))
                 .singleElement()
                 .asString()
                 .contains("\"by\":\"Alice via PagerDuty\"", "{\"type\":\"acknowledge\"}");
-        assertThat(acknowledged(key, Instant.now(), HOOK_KEY)).isInstanceOf(TakingOn.Done.class);
+        assertThat(acknowledged(key, Instant.now(), HOOK_KEY)).isInstanceOf(IncidentAcknowledger.Acknowledged.class);
         assertThat(notifier.read(Topic.EVENTS, cluster))
                 .filteredOn(event -> event.contains("incident_acknowledged"))
                 .as("published once")
@@ -141,8 +141,8 @@ class TakenOnTest {
     void escalatesUnacknowledgedIncident() {
         notifier.publish(Events.of(EventKind.FAILOVER_HALTED, cluster, "two timelines"));
 
-        await().atMost(PATIENCE).until(() -> boss.messages().size() == 1);
-        assertThat(ReceivingMailbox.header(boss.messages().getFirst(), "Subject"))
+        await().atMost(TIMEOUT).until(() -> escalationMailbox.messages().size() == 1);
+        assertThat(ReceivingMailbox.header(escalationMailbox.messages().getFirst(), "Subject"))
                 .contains("ACTION REQUIRED");
     }
 
@@ -151,9 +151,9 @@ class TakenOnTest {
         notifier.publish(Events.of(EventKind.FAILOVER_REFUSED, cluster, "no standby is available"));
         alertOpened();
 
-        await().atMost(PATIENCE).until(() -> boss.messages().size() == 1);
-        await().atMost(PATIENCE).until(() -> logged("state").equals("delivered"));
+        await().atMost(TIMEOUT).until(() -> escalationMailbox.messages().size() == 1);
+        await().atMost(TIMEOUT).until(() -> logged("state").equals("delivered"));
         notifier.publish(Events.of(EventKind.FAILOVER_PROMOTE, cluster, "n2 is primary"));
-        await().atMost(PATIENCE).until(() -> boss.messages().size() == 2);
+        await().atMost(TIMEOUT).until(() -> escalationMailbox.messages().size() == 2);
     }
 }

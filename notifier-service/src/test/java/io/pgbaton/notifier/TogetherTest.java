@@ -30,9 +30,9 @@ import org.junit.jupiter.api.io.TempDir;
 /// Tests batch webhooks and email digests.
 @RealKafka
 @RealPostgres
-class TogetherTest {
+class BatchAndDigestTest {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final int CLUSTERS = 100;
 
     private final String fleet = "t" + UUID.randomUUID().toString().substring(0, 8);
@@ -40,13 +40,13 @@ class TogetherTest {
     private final ReceivingMailbox mailbox = new ReceivingMailbox();
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private RunningNotifier notifier;
 
     @BeforeEach
     void start(KafkaBroker broker, PostgresServer postgres) {
-        notifier = new RunningNotifier(broker, postgres.jdbcUrl(), folder, """
+        notifier = new RunningNotifier(broker, postgres.jdbcUrl(), directory, """
                 page: https://pgbaton.example.com
                 smtp: {host: 127.0.0.1, port: %d, tls: disabled, from: pgbaton@example.com}
                 subscriptions:
@@ -65,8 +65,8 @@ class TogetherTest {
                 """.formatted(
                                 mailbox.port(), fleet, hook.url(), fleet, fleet, fleet))
                 .start();
-        await().atMost(PATIENCE).until(notifier::isReady);
-        await().atMost(PATIENCE).until(() -> notifier.metric("notifier.log.available") == 1);
+        await().atMost(TIMEOUT).until(notifier::isReady);
+        await().atMost(TIMEOUT).until(() -> notifier.metric("notifier.log.available") == 1);
     }
 
     @AfterEach
@@ -84,7 +84,7 @@ class TogetherTest {
         notifier.publish(events);
 
         Set<String> expected = Arrays.stream(events).map(ClusterEvent::id).collect(Collectors.toSet());
-        await().atMost(PATIENCE).until(() -> received().containsAll(expected));
+        await().atMost(TIMEOUT).until(() -> received().containsAll(expected));
         assertThat(received()).as("each once").hasSize(CLUSTERS);
         assertThat(hook.received())
                 .hasSizeLessThan(CLUSTERS / 4)
@@ -113,7 +113,7 @@ class TogetherTest {
                 Events.of(EventKind.STANDBY_REGISTER, fleet + "-a", "n4 joined"),
                 Events.of(EventKind.STANDBY_CLONE, fleet + "-b", "a backup was taken"));
 
-        await().atMost(PATIENCE).until(() -> text().contains("a backup was taken"));
+        await().atMost(TIMEOUT).until(() -> text().contains("a backup was taken"));
         assertThat(mailbox.messages()).hasSizeLessThan(3);
         assertThat(text()).contains("n3 streams from n2", "n4 joined", "View in pgbaton: https://pgbaton.example.com/");
     }

@@ -7,8 +7,8 @@ import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.json.CloudEvents;
 import io.pgbaton.contracts.json.JsonCodec;
-import io.pgbaton.kafka.BusAddress;
-import io.pgbaton.kafka.BusProblem;
+import io.pgbaton.kafka.KafkaEndpoint;
+import io.pgbaton.kafka.KafkaErrors;
 import io.pgbaton.kafka.ClientSettings;
 import io.pgbaton.kafka.Producers;
 import io.quarkus.runtime.ShutdownEvent;
@@ -36,23 +36,23 @@ import org.slf4j.LoggerFactory;
 public class AuditTrail {
 
     private static final Logger LOG = LoggerFactory.getLogger("pgbaton.audit");
-    private static final int MOST_WAITING = 1_000;
+    private static final int MAX_QUEUED = 1_000;
 
-    private final BusAddress bus;
-    private final ThreadPoolExecutor thread = new ThreadPoolExecutor(
+    private final KafkaEndpoint kafka;
+    private final ThreadPoolExecutor executor = new ThreadPoolExecutor(
             1,
             1,
             1,
             TimeUnit.MINUTES,
-            new ArrayBlockingQueue<>(MOST_WAITING),
+            new ArrayBlockingQueue<>(MAX_QUEUED),
             Thread.ofPlatform().daemon().name("pgbaton-audit").factory(),
-            (_, _) -> LOG.error("Failed to queue an audit event: {} events are already waiting for Kafka. The event is recorded only in the service log", MOST_WAITING));
+            (_, _) -> LOG.error("Failed to queue an audit event: {} events are already waiting for Kafka. The event is recorded only in the service log", MAX_QUEUED));
     private @Nullable KafkaProducer<byte[], byte[]> producer;
 
     AuditTrail(
             ServiceCredentials credentials,
-            @ConfigProperty(name = "pgbaton.bus", defaultValue = ServiceCredentials.DEFAULT_BUS) String servers) {
-        this.bus = credentials.bus(servers);
+            @ConfigProperty(name = "pgbaton.bus", defaultValue = ServiceCredentials.DEFAULT_BOOTSTRAP_SERVERS) String servers) {
+        this.kafka = credentials.kafkaEndpoint(servers);
     }
 
     /// Logs an audit event and queues it for Kafka.
@@ -60,16 +60,16 @@ public class AuditTrail {
     /// @param cluster [ClusterId#FLEET] if the event does not concern a single cluster
     /// @param details a human-readable sentence
     /// @param data the same facts by name (`principal`, `role`, `address`, `action`, …); never a secret
-    public void tell(EventKind kind, ClusterId cluster, String details, Map<String, String> data) {
+    public void publish(EventKind kind, ClusterId cluster, String details, Map<String, String> data) {
         LOG.info("{} {}: {} {}", kind.wireName(), cluster, details, data);
-        boolean good = kind != EventKind.ACCESS_DENIED && kind != EventKind.SIGNATURE_REFUSED;
+        boolean successful = kind != EventKind.ACCESS_DENIED && kind != EventKind.SIGNATURE_REFUSED;
         ClusterEvent event = new ClusterEvent(
                 UUID.randomUUID().toString(),
                 Instant.now(),
                 cluster,
                 new ClusterEvent.Subject(kind.wireName(), null, Term.NONE, null),
-                new ClusterEvent.Outcome(good, kind.severity(), details, data));
-        thread.execute(() -> send(event));
+                new ClusterEvent.Outcome(successful, kind.severity(), details, data));
+        executor.execute(() -> send(event));
     }
 
     private void send(ClusterEvent event) {
@@ -80,20 +80,20 @@ public class AuditTrail {
         CloudEvents.kafkaHeaders(event)
                 .forEach((name, value) -> record.headers().add(name, value.getBytes(StandardCharsets.UTF_8)));
         try {
-            var _ = open().send(record, (_, problem) -> {
-                if (problem != null) {
-                    LOG.warn("Failed to publish audit event {} to Kafka: {}", event.id(), BusProblem.of(problem));
+            var _ = open().send(record, (_, failure) -> {
+                if (failure != null) {
+                    LOG.warn("Failed to publish audit event {} to Kafka: {}", event.id(), KafkaErrors.describe(failure));
                 }
             });
         } catch (KafkaException e) {
-            LOG.warn("Failed to publish audit event {} to Kafka: {}", event.id(), BusProblem.of(e));
+            LOG.warn("Failed to publish audit event {} to Kafka: {}", event.id(), KafkaErrors.describe(e));
         }
     }
 
     private synchronized KafkaProducer<byte[], byte[]> open() {
         KafkaProducer<byte[], byte[]> open = producer;
         if (open == null) {
-            Map<String, Object> settings = ClientSettings.producer(bus, "pgbaton-audit");
+            Map<String, Object> settings = ClientSettings.producer(kafka, "pgbaton-audit");
             // The producer has a dedicated thread, so it can wait for an unavailable broker.
             settings.put("max.block.ms", 60_000);
             settings.put("delivery.timeout.ms", 60_000);
@@ -106,10 +106,10 @@ public class AuditTrail {
 
     /// Events that cannot be published within one second remain only in the service log.
     void close(@Observes ShutdownEvent event) {
-        thread.shutdown();
+        executor.shutdown();
         try {
-            if (!thread.awaitTermination(1, TimeUnit.SECONDS)) {
-                thread.shutdownNow();
+            if (!executor.awaitTermination(1, TimeUnit.SECONDS)) {
+                executor.shutdownNow();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

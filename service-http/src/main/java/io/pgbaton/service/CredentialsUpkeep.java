@@ -9,11 +9,11 @@ import java.util.Optional;
 
 /// Renews this service's credentials automatically while the service runs.
 @ApplicationScoped
-class CredentialsUpkeep {
+class CredentialsRenewalLifecycle {
 
     private final Optional<CredentialsRenewal> renewal;
 
-    CredentialsUpkeep(ServiceCredentials credentials) {
+    CredentialsRenewalLifecycle(ServiceCredentials credentials) {
         renewal = credentials.own().map(CredentialsRenewal::new);
     }
 

@@ -17,36 +17,36 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 @ApplicationScoped
 class CrossSiteFilter {
 
-    private static final int FIRST = 1_000;
+    private static final int PRIORITY = 1_000;
 
     /// Webhooks are authenticated by their signature and need not be JSON: Slack posts forms.
-    private static final String SIGNED = "/api/v1/hooks/";
+    private static final String SIGNED_HOOKS_PATH = "/api/v1/hooks/";
 
     private final CrossSiteRules rules;
 
     /// `hosts` lists the service's DNS names in addition to the host name and the listen address.
     CrossSiteFilter(
             @ConfigProperty(name = "pgbaton.http.hosts") Optional<List<String>> hosts,
-            @ConfigProperty(name = "quarkus.http.host") String listening) {
+            @ConfigProperty(name = "quarkus.http.host") String listenHost) {
         Set<String> names = new HashSet<>(hosts.orElse(List.of()));
-        names.addAll(List.of(listening, HostName.getHostName(), HostName.getQualifiedHostName()));
+        names.addAll(List.of(listenHost, HostName.getHostName(), HostName.getQualifiedHostName()));
         this.rules = new CrossSiteRules(names);
     }
 
     void register(@Observes Filters filters) {
-        filters.register(this::check, FIRST);
+        filters.register(this::check, PRIORITY);
     }
 
     private void check(RoutingContext exchange) {
-        rules.refusal(exchange.request().method(), exchange.request().headers())
-                .filter(refusal -> refusal.status() != CrossSiteRules.NO_JSON
-                        || !exchange.normalizedPath().startsWith(SIGNED))
-                .ifPresentOrElse(refusal -> refuse(exchange, refusal), exchange::next);
+        rules.check(exchange.request().method(), exchange.request().headers())
+                .filter(rejection -> rejection.status() != CrossSiteRules.UNSUPPORTED_MEDIA_TYPE
+                        || !exchange.normalizedPath().startsWith(SIGNED_HOOKS_PATH))
+                .ifPresentOrElse(rejection -> reject(exchange, rejection), exchange::next);
     }
 
     /// Also closes the connection, because the request body will not be read.
-    private static void refuse(RoutingContext exchange, CrossSiteRules.Refusal refusal) {
+    private static void reject(RoutingContext exchange, CrossSiteRules.Rejection rejection) {
         exchange.response().putHeader(HttpHeaders.CONNECTION, "close");
-        Problem.of(refusal.status(), refusal.error()).end(exchange.response());
+        Problem.of(rejection.status(), rejection.error()).end(exchange.response());
     }
 }

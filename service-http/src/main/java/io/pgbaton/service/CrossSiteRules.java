@@ -19,54 +19,54 @@ import org.jspecify.annotations.Nullable;
 /// address.
 record CrossSiteRules(Set<String> names) {
 
-    private static final Pattern NUMERIC = Pattern.compile("\\[.*]|\\d{1,3}(\\.\\d{1,3}){3}");
-    static final int NO_JSON = 415;
+    private static final Pattern IP_ADDRESS = Pattern.compile("\\[.*]|\\d{1,3}(\\.\\d{1,3}){3}");
+    static final int UNSUPPORTED_MEDIA_TYPE = 415;
 
-    private static final Set<HttpMethod> CHANGE_NOTHING =
+    private static final Set<HttpMethod> SAFE_METHODS =
             Set.of(HttpMethod.GET, HttpMethod.HEAD, HttpMethod.OPTIONS, HttpMethod.TRACE);
-    private static final Set<String> BY_THE_USER = Set.of("same-origin", "none");
+    private static final Set<String> TRUSTED_FETCH_SITES = Set.of("same-origin", "none");
 
     CrossSiteRules {
         names = Stream.concat(names.stream(), Stream.of("localhost"))
-                .map(CrossSiteRules::nameIn)
+                .map(CrossSiteRules::hostName)
                 .collect(Collectors.toUnmodifiableSet());
     }
 
     /// `error` explains how to correct the request.
-    record Refusal(int status, String error) {}
+    record Rejection(int status, String error) {}
 
-    Optional<Refusal> refusal(HttpMethod method, MultiMap headers) {
+    Optional<Rejection> check(HttpMethod method, MultiMap headers) {
         String host = headers.get(HttpHeaders.HOST);
-        if (host != null && !isOurs(nameIn(host))) {
-            return refuse(
+        if (host != null && !isAllowedHost(hostName(host))) {
+            return reject(
                     421,
-                    "Host name \"" + nameIn(host)
+                    "Host name \"" + hostName(host)
                     + "\" is not allowed. Use the service's IP address, or add the name to pgbaton.http.hosts in its configuration");
         }
-        if (CHANGE_NOTHING.contains(method)) {
+        if (SAFE_METHODS.contains(method)) {
             return Optional.empty();
         }
-        if (isForeign(headers, host)) {
-            return refuse(403, "Cross-site requests are not allowed to make changes");
+        if (isCrossSite(headers, host)) {
+            return reject(403, "Cross-site requests are not allowed to make changes");
         }
         return isJson(headers.get(HttpHeaders.CONTENT_TYPE))
                 ? Optional.empty()
-                : refuse(NO_JSON, "Only JSON is accepted. Set Content-Type: application/json");
+                : reject(UNSUPPORTED_MEDIA_TYPE, "Only JSON is accepted. Set Content-Type: application/json");
     }
 
-    private static Optional<Refusal> refuse(int status, String error) {
-        return Optional.of(new Refusal(status, error));
+    private static Optional<Rejection> reject(int status, String error) {
+        return Optional.of(new Rejection(status, error));
     }
 
-    private boolean isOurs(String name) {
-        return names.contains(name) || NUMERIC.matcher(name).matches();
+    private boolean isAllowedHost(String name) {
+        return names.contains(name) || IP_ADDRESS.matcher(name).matches();
     }
 
     /// Browsers set these headers and do not let scripts override them. Other clients omit them.
-    private static boolean isForeign(MultiMap headers, @Nullable String host) {
+    private static boolean isCrossSite(MultiMap headers, @Nullable String host) {
         String site = headers.get("Sec-Fetch-Site");
         String origin = headers.get(HttpHeaders.ORIGIN);
-        return (site != null && !BY_THE_USER.contains(site))
+        return (site != null && !TRUSTED_FETCH_SITES.contains(site))
                 || (origin != null && !origin.replaceFirst("^https?://", "").equalsIgnoreCase(host));
     }
 
@@ -76,7 +76,7 @@ record CrossSiteRules(Set<String> names) {
     }
 
     /// Returns the host without the port and the trailing dot.
-    private static String nameIn(String host) {
+    private static String hostName(String host) {
         return host.strip().toLowerCase(Locale.ROOT).replaceFirst("\\.?(:\\d*)?$", "");
     }
 }

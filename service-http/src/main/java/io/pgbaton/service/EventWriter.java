@@ -4,8 +4,8 @@ import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.Topic;
 import io.pgbaton.contracts.json.CloudEvents;
 import io.pgbaton.contracts.json.JsonCodec;
-import io.pgbaton.kafka.BusAddress;
-import io.pgbaton.kafka.BusProblem;
+import io.pgbaton.kafka.KafkaEndpoint;
+import io.pgbaton.kafka.KafkaErrors;
 import io.pgbaton.kafka.ClientSettings;
 import io.pgbaton.kafka.Producers;
 import io.quarkus.runtime.ShutdownEvent;
@@ -34,20 +34,20 @@ import org.slf4j.LoggerFactory;
 public class EventWriter implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(EventWriter.class);
-    private static final Duration PATIENCE_AT_CLOSE = Duration.ofSeconds(1);
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
 
-    private final BusAddress bus;
+    private final KafkaEndpoint kafka;
     private @Nullable KafkaProducer<byte[], byte[]> producer;
 
     @Inject
     EventWriter(
             ServiceCredentials credentials,
-            @ConfigProperty(name = "pgbaton.bus", defaultValue = ServiceCredentials.DEFAULT_BUS) String servers) {
-        this(credentials.bus(servers));
+            @ConfigProperty(name = "pgbaton.bus", defaultValue = ServiceCredentials.DEFAULT_BOOTSTRAP_SERVERS) String servers) {
+        this(credentials.kafkaEndpoint(servers));
     }
 
-    public EventWriter(BusAddress bus) {
-        this.bus = bus;
+    public EventWriter(KafkaEndpoint kafka) {
+        this.kafka = kafka;
     }
 
     /// Blocks for at most a few seconds and returns the IDs of the events that Kafka acknowledged. The other events
@@ -57,28 +57,28 @@ public class EventWriter implements AutoCloseable {
         if (events.isEmpty()) {
             return written;
         }
-        AtomicReference<@Nullable Exception> refused = new AtomicReference<>();
+        AtomicReference<@Nullable Exception> firstFailure = new AtomicReference<>();
         try {
             KafkaProducer<byte[], byte[]> open = open();
             for (ClusterEvent event : events) {
-                if (refused.get() != null) {
+                if (firstFailure.get() != null) {
                     break; // each further send would block for the same timeout
                 }
-                var _ = open.send(record(event), (_, problem) -> {
-                    if (problem == null) {
+                var _ = open.send(record(event), (_, failure) -> {
+                    if (failure == null) {
                         written.add(event.id());
                     } else {
-                        refused.set(problem);
+                        firstFailure.set(failure);
                     }
                 });
             }
             open.flush();
         } catch (KafkaException e) {
-            refused.set(e);
+            firstFailure.set(e);
         }
-        Exception problem = refused.get();
-        if (problem != null) {
-            LOG.warn("Failed to publish {} events to Kafka; they will be retried: {}", events.size() - written.size(), BusProblem.of(problem));
+        Exception failure = firstFailure.get();
+        if (failure != null) {
+            LOG.warn("Failed to publish {} events to Kafka; they will be retried: {}", events.size() - written.size(), KafkaErrors.describe(failure));
         }
         return new HashSet<>(written);
     }
@@ -96,7 +96,7 @@ public class EventWriter implements AutoCloseable {
     private KafkaProducer<byte[], byte[]> open() {
         KafkaProducer<byte[], byte[]> open = producer;
         if (open == null) {
-            Map<String, Object> settings = ClientSettings.producer(bus, "pgbaton-events");
+            Map<String, Object> settings = ClientSettings.producer(kafka, "pgbaton-events");
             settings.put("buffer.memory", 1L << 22);
             open = Producers.create(settings);
             producer = open;
@@ -104,14 +104,14 @@ public class EventWriter implements AutoCloseable {
         return open;
     }
 
-    void end(@Observes ShutdownEvent stopping) {
+    void onShutdown(@Observes ShutdownEvent stopping) {
         close();
     }
 
     @Override
     public synchronized void close() {
         if (producer != null) {
-            producer.close(PATIENCE_AT_CLOSE);
+            producer.close(CLOSE_TIMEOUT);
             producer = null;
         }
     }

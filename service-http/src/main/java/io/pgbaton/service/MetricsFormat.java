@@ -23,8 +23,8 @@ public enum MetricsFormat {
     }
 
     public static MetricsFormat of(@Nullable String accept) {
-        double open = quality(accept, OPEN_METRICS);
-        return open > 0 && open > quality(accept, PLAIN) ? OPEN_METRICS : PLAIN;
+        double openMetrics = quality(accept, OPEN_METRICS);
+        return openMetrics > 0 && openMetrics > quality(accept, PLAIN) ? OPEN_METRICS : PLAIN;
     }
 
     /// Wildcards count for neither format.

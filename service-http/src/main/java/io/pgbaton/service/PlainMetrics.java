@@ -17,14 +17,14 @@ import java.util.Set;
 /// Also makes the output pass `promtool check metrics`: library meters lack help texts, and two have misleading
 /// names. All pgbaton metrics have the prefix `pgbaton`.
 @ApplicationScoped
-class PlainMetrics {
+class PrometheusExposition {
 
     private static final String PATH = "/metrics";
     /// The first is in nanoseconds and duplicates process.cpu.usage. The second has series that no format supports.
-    private static final Set<String> UNFIT = Set.of("process.cpu.time", "http.server.connections");
-    private static final String NOTIFIER = "notifier.";
+    private static final Set<String> EXCLUDED_METERS = Set.of("process.cpu.time", "http.server.connections");
+    private static final String NOTIFIER_PREFIX = "notifier.";
     /// Runs before the exporter's route.
-    private static final int EARLY = 100;
+    private static final int PRIORITY = 100;
 
     @Produces
     @ApplicationScoped
@@ -32,7 +32,7 @@ class PlainMetrics {
         return new MeterFilter() {
             @Override
             public MeterFilterReply accept(Meter.Id id) {
-                return UNFIT.contains(id.getName()) ? MeterFilterReply.DENY : MeterFilterReply.NEUTRAL;
+                return EXCLUDED_METERS.contains(id.getName()) ? MeterFilterReply.DENY : MeterFilterReply.NEUTRAL;
             }
 
             @Override
@@ -51,13 +51,13 @@ class PlainMetrics {
     }
 
     private static String named(String name) {
-        if (name.startsWith(NOTIFIER)) {
+        if (name.startsWith(NOTIFIER_PREFIX)) {
             return "pgbaton." + name;
         }
         return name.equals("system.cpu.count") ? "system.cpus" : name;
     }
 
-    void ask(@Observes Filters filters) {
+    void registerAcceptFilter(@Observes Filters filters) {
         filters.register(
                 exchange -> {
                     if (exchange.normalizedPath().equals(PATH)) {
@@ -70,6 +70,6 @@ class PlainMetrics {
                     }
                     exchange.next();
                 },
-                EARLY);
+                PRIORITY);
     }
 }

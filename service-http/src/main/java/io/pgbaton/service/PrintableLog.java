@@ -11,14 +11,14 @@ import org.jboss.logmanager.formatters.PatternFormatter;
 /// Escapes control characters and line breaks in log messages. Messages can contain untrusted text from PostgreSQL
 /// servers, receivers and Kafka records.
 @LoggingFilter(name = "printable")
-public final class PrintableLog implements Filter {
+public final class PrintableLogFilter implements Filter {
 
-    private static final Formatter WORDS = new PatternFormatter("%s");
+    private static final Formatter MESSAGE_FORMATTER = new PatternFormatter("%s");
 
     @Override
     public boolean isLoggable(LogRecord record) {
         if (record instanceof ExtLogRecord line) {
-            line.setMessage(PrintableText.of(WORDS.format(line)), ExtLogRecord.FormatStyle.NO_FORMAT);
+            line.setMessage(PrintableText.of(MESSAGE_FORMATTER.format(line)), ExtLogRecord.FormatStyle.NO_FORMAT);
         }
         return true;
     }

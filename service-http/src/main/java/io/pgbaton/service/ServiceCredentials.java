@@ -1,13 +1,13 @@
 package io.pgbaton.service;
 
-import io.pgbaton.credentials.CredentialsFolder;
-import io.pgbaton.credentials.CredentialsProblem;
+import io.pgbaton.credentials.CredentialsDirectory;
+import io.pgbaton.credentials.CredentialsException;
 import io.pgbaton.credentials.LiveCredentials;
 import io.pgbaton.credentials.record.SignatureRules;
-import io.pgbaton.kafka.BusAddress;
-import io.pgbaton.kafka.BusSecurity;
-import io.pgbaton.kafka.SignedRecords;
-import io.pgbaton.kafka.check.PlainPortCheck;
+import io.pgbaton.kafka.KafkaEndpoint;
+import io.pgbaton.kafka.KafkaSecurity;
+import io.pgbaton.kafka.RecordSigning;
+import io.pgbaton.kafka.check.PlaintextPortCheck;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import io.smallrye.config.SmallRyeConfig;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -21,18 +21,18 @@ import java.util.Optional;
 public class ServiceCredentials {
 
     /// The default of `pgbaton.bus`.
-    public static final String DEFAULT_BUS = "127.0.0.1:9092";
+    public static final String DEFAULT_BOOTSTRAP_SERVERS = "127.0.0.1:9092";
 
-    private static final String KAFKA = "pgbaton.kafka";
+    private static final String KAFKA_PREFIX = "pgbaton.kafka";
 
     private final Optional<LiveCredentials> credentials;
-    private final Optional<SignedRecords> records;
-    private final BusSecurity security;
+    private final Optional<RecordSigning> records;
+    private final KafkaSecurity security;
 
     private ServiceCredentials() {
         credentials = Optional.empty();
         records = Optional.empty();
-        security = BusSecurity.NONE;
+        security = KafkaSecurity.NONE;
     }
 
     /// Returns an instance for a service without credentials.
@@ -43,21 +43,21 @@ public class ServiceCredentials {
     @Inject
     ServiceCredentials(SecurityConfig config, SmallRyeConfig all) {
         try {
-            credentials = config.credentials().map(folder -> new LiveCredentials(new CredentialsFolder(folder)));
+            credentials = config.credentials().map(directory -> new LiveCredentials(new CredentialsDirectory(directory)));
             SignatureRules rules = SignatureRules.parse(config.signatures());
-            records = credentials.map(own -> SignedRecords.of(own, rules));
+            records = credentials.map(own -> RecordSigning.of(own, rules));
             Map<String, String> kafka =
-                    all.getOptionalValues(KAFKA, String.class, String.class).orElse(Map.of());
-            security = BusSecurity.of(kafka, KAFKA + ".", credentials);
-        } catch (CredentialsProblem e) {
+                    all.getOptionalValues(KAFKA_PREFIX, String.class, String.class).orElse(Map.of());
+            security = KafkaSecurity.of(kafka, KAFKA_PREFIX + ".", credentials);
+        } catch (CredentialsException e) {
             throw new ConfigurationException("pgbaton.security.credentials: " + e.getMessage());
         } catch (IllegalArgumentException e) {
             throw new ConfigurationException(e.getMessage());
         }
         // Checked here because every Kafka client depends on this bean.
-        String servers = all.getOptionalValue("pgbaton.bus", String.class).orElse(DEFAULT_BUS);
-        PlainPortCheck.problem(new BusAddress(servers, security), KAFKA + ".").ifPresent(why -> {
-            throw new ConfigurationException("pgbaton.bus: cannot use Kafka at " + servers + ": " + why);
+        String servers = all.getOptionalValue("pgbaton.bus", String.class).orElse(DEFAULT_BOOTSTRAP_SERVERS);
+        PlaintextPortCheck.problem(new KafkaEndpoint(servers, security), KAFKA_PREFIX + ".").ifPresent(reason -> {
+            throw new ConfigurationException("pgbaton.bus: cannot use Kafka at " + servers + ": " + reason);
         });
     }
 
@@ -67,12 +67,12 @@ public class ServiceCredentials {
         return credentials;
     }
 
-    public Optional<SignedRecords> records() {
+    public Optional<RecordSigning> records() {
         return records;
     }
 
     /// Returns the connection settings for the given bootstrap servers, `host:port[,host:port]`.
-    public BusAddress bus(String servers) {
-        return new BusAddress(servers, security, records);
+    public KafkaEndpoint kafkaEndpoint(String servers) {
+        return new KafkaEndpoint(servers, security, records);
     }
 }

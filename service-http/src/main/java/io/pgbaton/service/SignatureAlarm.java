@@ -5,8 +5,8 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Topic;
 import io.pgbaton.contracts.id.ClusterId;
-import io.pgbaton.credentials.record.RefusedRecord;
-import io.pgbaton.kafka.RefusedRecords;
+import io.pgbaton.credentials.record.SignatureViolation;
+import io.pgbaton.kafka.SignatureViolations;
 import io.quarkus.runtime.StartupEvent;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
@@ -19,48 +19,48 @@ import java.util.function.BiPredicate;
 /// Reports records that have no valid signature from an authorized sender (rule D3), as metrics and as events of
 /// the affected clusters.
 @ApplicationScoped
-public class SignatureAlarm {
+public class SignatureViolationReporter {
 
-    private static final long QUIET = Duration.ofMinutes(10).toNanos();
+    private static final long REPORT_INTERVAL_NANOS = Duration.ofMinutes(10).toNanos();
 
-    private final Optional<RefusedRecords> refused;
+    private final Optional<SignatureViolations> violations;
     private final AuditTrail audit;
     private final MeterRegistry registry;
-    private final Map<Matter, Count> told = new ConcurrentHashMap<>();
+    private final Map<ThrottleKey, ThrottledCount> counts = new ConcurrentHashMap<>();
 
     /// At most one event is published per key and interval.
-    private record Matter(ClusterId cluster, RefusedRecord.Reason reason) {}
+    private record ThrottleKey(ClusterId cluster, SignatureViolation.Reason reason) {}
 
-    private static final class Count {
-        private long untold;
-        private long said = System.nanoTime() - QUIET;
+    private static final class ThrottledCount {
+        private long unreported;
+        private long lastReportNanos = System.nanoTime() - REPORT_INTERVAL_NANOS;
 
         /// Counts a violation. Returns the number since the last report, or zero if the next report is not due.
         synchronized long add() {
-            untold++;
+            unreported++;
             long now = System.nanoTime();
-            if (now - said < QUIET) {
+            if (now - lastReportNanos < REPORT_INTERVAL_NANOS) {
                 return 0;
             }
-            said = now;
-            long all = untold;
-            untold = 0;
+            lastReportNanos = now;
+            long all = unreported;
+            unreported = 0;
             return all;
         }
     }
 
-    SignatureAlarm(ServiceCredentials credentials, AuditTrail audit, MeterRegistry registry) {
-        this.refused = credentials.records().map(records -> records.refused());
+    SignatureViolationReporter(ServiceCredentials credentials, AuditTrail audit, MeterRegistry registry) {
+        this.violations = credentials.records().map(records -> records.violations());
         this.audit = audit;
         this.registry = registry;
     }
 
     /// Registers every counter at startup, so that an alert rule sees the first increment.
     void start(@Observes StartupEvent event) {
-        refused.ifPresent(records -> {
+        violations.ifPresent(records -> {
             for (Topic topic : Topic.values()) {
-                for (RefusedRecord.Reason reason : RefusedRecord.Reason.values()) {
-                    RefusedRecords.Kind kind = new RefusedRecords.Kind(topic.topicName(), reason);
+                for (SignatureViolation.Reason reason : SignatureViolation.Reason.values()) {
+                    SignatureViolations.Kind kind = new SignatureViolations.Kind(topic.topicName(), reason);
                     FunctionCounter.builder("pgbaton.signatures.refused", records, each -> each.count(kind))
                             .description("Kafka records without a valid signature from an authorized sender")
                             .tag("topic", topic.topicName())
@@ -74,13 +74,13 @@ public class SignatureAlarm {
     /// Starts publishing events for the violations that `shouldReport` accepts, by topic and cluster. It should
     /// accept a violation only if the cluster exists and no other service reports the same record. It is called on
     /// the consumer thread.
-    public void tellOf(BiPredicate<String, ClusterId> isOurs) {
-        refused.ifPresent(records -> records.tell(record -> clusterOf(record)
-                .filter(cluster -> isOurs.test(record.topic(), cluster))
-                .ifPresent(cluster -> tell(record, cluster))));
+    public void enableEvents(BiPredicate<String, ClusterId> shouldReport) {
+        violations.ifPresent(records -> records.addListener(record -> clusterOf(record)
+                .filter(cluster -> shouldReport.test(record.topic(), cluster))
+                .ifPresent(cluster -> report(record, cluster))));
     }
 
-    private static Optional<ClusterId> clusterOf(RefusedRecord record) {
+    private static Optional<ClusterId> clusterOf(SignatureViolation record) {
         try {
             return Optional.of(new ClusterId(record.cluster()));
         } catch (IllegalArgumentException e) {
@@ -88,12 +88,12 @@ public class SignatureAlarm {
         }
     }
 
-    private void tell(RefusedRecord record, ClusterId cluster) {
-        long count = told.computeIfAbsent(new Matter(cluster, record.reason()), _ -> new Count())
+    private void report(SignatureViolation record, ClusterId cluster) {
+        long count = counts.computeIfAbsent(new ThrottleKey(cluster, record.reason()), _ -> new ThrottledCount())
                 .add();
         if (count > 0) {
             String what = count == 1 ? "a record" : count + " records";
-            audit.tell(
+            audit.publish(
                     EventKind.SIGNATURE_REFUSED,
                     cluster,
                     (record.dropped() ? "Dropped " : "Accepted ") + what + " on " + record.topic()

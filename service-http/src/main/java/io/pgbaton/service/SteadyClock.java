@@ -11,11 +11,11 @@ import java.time.ZoneOffset;
 public final class SteadyClock extends Clock {
 
     private final Instant start = Clock.systemUTC().instant();
-    private final long from = System.nanoTime();
+    private final long startNanos = System.nanoTime();
 
     @Override
     public Instant instant() {
-        return start.plusNanos(System.nanoTime() - from);
+        return start.plusNanos(System.nanoTime() - startNanos);
     }
 
     @Override

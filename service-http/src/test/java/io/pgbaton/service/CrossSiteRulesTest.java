@@ -19,7 +19,7 @@ class CrossSiteRulesTest {
         for (String header : headers) {
             sent.add(header.split(": ", 2)[0], header.split(": ", 2)[1]);
         }
-        return RULES.refusal(method, sent).map(CrossSiteRules.Refusal::status).orElse(0);
+        return RULES.check(method, sent).map(CrossSiteRules.Rejection::status).orElse(0);
     }
 
     private static int post(String... headers) {
@@ -52,7 +52,7 @@ class CrossSiteRulesTest {
             })
     void rejectsUnknownHostName(String host) {
         assertThat(status(HttpMethod.GET, "Host: " + host)).isEqualTo(421);
-        assertThat(RULES.refusal(
+        assertThat(RULES.check(
                         HttpMethod.GET, MultiMap.caseInsensitiveMultiMap().add("Host", host)))
                 .hasValueSatisfying(refusal -> assertThat(refusal.error()).contains("pgbaton.http.hosts"));
     }

@@ -6,14 +6,14 @@ import org.jboss.logmanager.ExtLogRecord;
 import org.jboss.logmanager.Level;
 import org.junit.jupiter.api.Test;
 
-class PrintableLogTest {
+class PrintableLogFilterTest {
 
     @Test
     void escapesControlCharactersAndLineBreaks() {
         ExtLogRecord line = new ExtLogRecord(Level.INFO, "%s is up", ExtLogRecord.FormatStyle.PRINTF, "test");
         line.setParameters(new Object[] {"n1\u001b[2J\nERROR n2 100 %s"});
 
-        assertThat(new PrintableLog().isLoggable(line)).isTrue();
+        assertThat(new PrintableLogFilter().isLoggable(line)).isTrue();
         assertThat(line.getMessage()).isEqualTo("n1\\x1b[2J ERROR n2 100 %s is up");
     }
 }

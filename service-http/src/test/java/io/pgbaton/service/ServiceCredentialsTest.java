@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 /// in another protocol.
 class ServiceCredentialsTest {
 
-    private record Plain(
+    private record TestSecurityConfig(
             Optional<Path> credentials,
             Optional<Path> authority,
             String signatures,
@@ -30,9 +30,9 @@ class ServiceCredentialsTest {
             Map<String, String> roles)
             implements SecurityConfig {}
 
-    private static ServiceCredentials withBusAt(String servers) {
+    private static ServiceCredentials withKafkaAt(String servers) {
         return new ServiceCredentials(
-                new Plain(Optional.empty(), Optional.empty(), "off", true, Choice.OFF, Choice.OFF, Map.of()),
+                new TestSecurityConfig(Optional.empty(), Optional.empty(), "off", true, Choice.OFF, Choice.OFF, Map.of()),
                 new SmallRyeConfigBuilder()
                         .withDefaultValue("pgbaton.bus", servers)
                         .build());
@@ -41,10 +41,10 @@ class ServiceCredentialsTest {
     @Test
     void failsToStartIfPortIsNotKafkaBroker() throws IOException {
         try (ServerSocket web = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
-            Thread.ofPlatform().daemon().start(() -> answerOnce(web));
+            Thread.ofPlatform().daemon().start(() -> respondOnce(web));
             String servers = "127.0.0.1:" + web.getLocalPort();
 
-            assertThatThrownBy(() -> withBusAt(servers))
+            assertThatThrownBy(() -> withKafkaAt(servers))
                     .isInstanceOf(ConfigurationException.class)
                     .hasMessage("pgbaton.bus: cannot use Kafka at " + servers + ": the service on this port is not a Kafka broker");
         }
@@ -52,10 +52,10 @@ class ServiceCredentialsTest {
 
     @Test
     void startsIfBrokerIsUnavailable() {
-        assertThat(withBusAt("127.0.0.1:1").own()).isEmpty();
+        assertThat(withKafkaAt("127.0.0.1:1").own()).isEmpty();
     }
 
-    private static void answerOnce(ServerSocket server) {
+    private static void respondOnce(ServerSocket server) {
         try (Socket client = server.accept()) {
             client.getOutputStream().write("HTTP/1.1 400 Bad Request\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
             client.getInputStream().readAllBytes();

@@ -46,27 +46,27 @@ import org.eclipse.microprofile.reactive.messaging.spi.Connector;
 /// In addition to the `smallrye-kafka` attributes, a channel that reads all partitions without a consumer group has
 /// the attribute `from` ([ReadFrom]).
 @ApplicationScoped
-@Connector(BusConnector.NAME)
-public class BusConnector implements InboundConnector {
+@Connector(ReconnectingKafkaConnector.NAME)
+public class ReconnectingKafkaConnector implements InboundConnector {
 
     public static final String NAME = "pgbaton-bus";
 
     private static final String FROM = "from";
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
-    private static final Duration SHORT = Duration.ofSeconds(1);
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(500);
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(3);
-    private static final int LOOK_EVERY_MILLIS = 250;
+    private static final Duration METADATA_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration PARTITION_CHECK_TIMEOUT = Duration.ofSeconds(1);
+    private static final Duration INITIAL_BACKOFF = Duration.ofMillis(500);
+    private static final Duration MAX_BACKOFF = Duration.ofSeconds(3);
+    private static final int CHECK_INTERVAL_MILLIS = 250;
     private static final int TOPIC_CHECK_SECONDS = 2;
 
     /// SmallRye's retries reuse a client that may never recover. Its commits and health checks are not needed.
-    private static final Map<String, String> ALWAYS = Map.ofEntries(
+    private static final Map<String, String> FIXED_ATTRIBUTES = Map.ofEntries(
             Map.entry("batch", "true"),
             Map.entry("commit-strategy", "ignore"),
             Map.entry("failure-strategy", "ignore"),
             Map.entry("retry", "false"),
             Map.entry("lazy-client", "true"),
-            Map.entry("poll-timeout", Integer.toString(LOOK_EVERY_MILLIS)),
+            Map.entry("poll-timeout", Integer.toString(CHECK_INTERVAL_MILLIS)),
             Map.entry("max-queue-size-factor", "1"),
             Map.entry("graceful-shutdown", "false"),
             Map.entry("health-enabled", "false"),
@@ -76,32 +76,32 @@ public class BusConnector implements InboundConnector {
 
     private final KafkaConnector kafka;
     private final ChannelSettings settings;
-    private final ChannelWatch watch;
+    private final ChannelListener listener;
     private final Vertx vertx;
     private final TopicInspector topics;
     private final SteadyClock time = new SteadyClock();
-    private final ExecutorService beginning = Executors.newCachedThreadPool(
+    private final ExecutorService executor = Executors.newCachedThreadPool(
             Thread.ofPlatform().name("channel-begin-", 1).daemon().factory());
-    private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor(
+    private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("channel-watch").daemon().factory());
-    private volatile boolean ending;
+    private volatile boolean shuttingDown;
 
-    BusConnector(
+    ReconnectingKafkaConnector(
             @Connector(KafkaConnector.CONNECTOR_NAME) KafkaConnector kafka,
             ChannelSettings settings,
-            ChannelWatch watch,
+            ChannelListener listener,
             Vertx vertx) {
         this.kafka = kafka;
         this.vertx = vertx;
         this.settings = settings;
-        this.watch = watch;
+        this.listener = listener;
         this.topics = settings.topicInspector();
     }
 
-    void end(@Observes @Priority(1) ShutdownEvent stopping) {
-        ending = true;
-        clock.shutdownNow();
-        beginning.shutdown();
+    void onShutdown(@Observes @Priority(1) ShutdownEvent stopping) {
+        shuttingDown = true;
+        scheduler.shutdownNow();
+        executor.shutdown();
         topics.close();
     }
 
@@ -129,31 +129,31 @@ public class BusConnector implements InboundConnector {
         return Multi.createFrom()
                 .deferred(() -> run(channel))
                 .onFailure()
-                .invoke(why -> lost(channel, why))
+                .invoke(cause -> reportFailure(channel, cause))
                 .onFailure()
                 .retry()
-                .withBackOff(FIRST_PAUSE, LONGEST_PAUSE)
+                .withBackOff(INITIAL_BACKOFF, MAX_BACKOFF)
                 .indefinitely();
     }
 
-    private void lost(Channel channel, Throwable why) {
-        if (!ending) {
-            watch.lost(channel.name(), why);
+    private void reportFailure(Channel channel, Throwable cause) {
+        if (!shuttingDown) {
+            listener.onFailure(channel.name(), cause);
         }
     }
 
     private Multi<Message<?>> run(Channel channel) {
-        if (ending) {
+        if (shuttingDown) {
             return Multi.createFrom().nothing();
         }
         return Uni.createFrom()
                 .item(() -> start(channel))
-                .runSubscriptionOn(beginning)
+                .runSubscriptionOn(executor)
                 .onItem()
-                .transformToMulti(start -> read(channel, start.topicId(), start.places()));
+                .transformToMulti(start -> read(channel, start.topicId(), start.startOffsets()));
     }
 
-    private record Start(String topicId, Map<TopicPartition, Long> places) {}
+    private record Start(String topicId, Map<TopicPartition, Long> startOffsets) {}
 
     /// The ID is read before the offsets, so a replacement between the two is noticed by the next check.
     private Start start(Channel channel) {
@@ -163,8 +163,8 @@ public class BusConnector implements InboundConnector {
         } catch (UnknownTopicOrPartitionException _) {
             throw missing(channel);
         }
-        watch.opens(channel.name(), topicId);
-        return new Start(topicId, places(channel));
+        listener.onOpening(channel.name(), topicId);
+        return new Start(topicId, startOffsets(channel));
     }
 
     private static UnknownTopicOrPartitionException missing(Channel channel) {
@@ -174,69 +174,69 @@ public class BusConnector implements InboundConnector {
 
     /// Returns the start offset of each partition. Empty for a consumer group, whose rebalance listener seeks
     /// instead.
-    private Map<TopicPartition, Long> places(Channel channel) {
-        try (var asking = new org.apache.kafka.clients.consumer.KafkaConsumer<byte[], byte[]>(
+    private Map<TopicPartition, Long> startOffsets(Channel channel) {
+        try (var consumer = new org.apache.kafka.clients.consumer.KafkaConsumer<byte[], byte[]>(
                 settings.consumer(channel.name() + "-begin"))) {
-            List<TopicPartition> logs = asking.partitionsFor(channel.topic(), PATIENCE).stream()
-                    .map(log -> new TopicPartition(log.topic(), log.partition()))
+            List<TopicPartition> partitions = consumer.partitionsFor(channel.topic(), METADATA_TIMEOUT).stream()
+                    .map(partition -> new TopicPartition(partition.topic(), partition.partition()))
                     .toList();
-            if (logs.isEmpty()) {
+            if (partitions.isEmpty()) {
                 throw missing(channel);
             }
-            asking.assign(logs);
+            consumer.assign(partitions);
             return channel.from()
-                    .map(from -> from.places(asking, logs, time.instant()))
+                    .map(from -> from.startOffsets(consumer, partitions, time.instant()))
                     .orElse(Map.of());
         }
     }
 
-    private Multi<Message<?>> read(Channel channel, String topicId, Map<TopicPartition, Long> places) {
-        Reading reading = new Reading(channel.name(), watch, this::onLoop);
-        Map<String, Object> attributes = new HashMap<>(ALWAYS);
-        attributes.put(PolledBatches.COUNT, reading.polled());
-        if (!places.isEmpty()) {
-            attributes.put("assign-seek", written(places));
+    private Multi<Message<?>> read(Channel channel, String topicId, Map<TopicPartition, Long> startOffsets) {
+        ChannelSession session = new ChannelSession(channel.name(), listener, this::onLoop);
+        Map<String, Object> attributes = new HashMap<>(FIXED_ATTRIBUTES);
+        attributes.put(BatchingInterceptor.COUNT, session.polled());
+        if (!startOffsets.isEmpty()) {
+            attributes.put("assign-seek", formatOffsets(startOffsets));
         }
         Multi<Message<?>> batches = Multi.createFrom()
                 .publisher(kafka.getPublisher(Configs.override(channel.config(), attributes)))
                 .onItem()
-                .transform(reading::handOut);
+                .transform(session::toMessage);
         KafkaConsumer<byte[], byte[]> consumer =
                 kafka.<byte[], byte[]>getConsumers(channel.name()).getLast();
-        if (!places.isEmpty()) {
-            watch.reads(channel.name(), places.size());
+        if (!startOffsets.isEmpty()) {
+            listener.onReading(channel.name(), startOffsets.size());
         }
-        ScheduledFuture<?> looking = clock.scheduleWithFixedDelay(
-                () -> reading.look(consumer, client -> count(channel, places.size(), client)),
-                LOOK_EVERY_MILLIS,
-                LOOK_EVERY_MILLIS,
+        ScheduledFuture<?> progressCheck = scheduler.scheduleWithFixedDelay(
+                () -> session.checkProgress(consumer, client -> checkPartitionCount(channel, startOffsets.size(), client)),
+                CHECK_INTERVAL_MILLIS,
+                CHECK_INTERVAL_MILLIS,
                 TimeUnit.MILLISECONDS);
-        Future<?> checking = beginning.submit(() -> watchTopic(channel, topicId, reading));
+        Future<?> topicCheck = executor.submit(() -> watchTopic(channel, topicId, session));
         return Multi.createBy()
                 .merging()
                 .withConcurrency(2)
                 .withRequests(1)
-                .streams(batches, Multi.createFrom().<Message<?>>emitter(reading::endBy))
+                .streams(batches, Multi.createFrom().<Message<?>>emitter(session::setFailureEmitter))
                 .onTermination()
                 .invoke(() -> {
-                    looking.cancel(false);
-                    checking.cancel(true);
-                    reading.ended();
+                    progressCheck.cancel(false);
+                    topicCheck.cancel(true);
+                    session.ended();
                 });
     }
 
     /// Runs until the channel ends. A consumer that kept its offsets would skip the start of a replaced topic.
-    private void watchTopic(Channel channel, String topicId, Reading reading) {
-        while (!ending) {
+    private void watchTopic(Channel channel, String topicId, ChannelSession session) {
+        while (!shuttingDown) {
             try {
                 TimeUnit.SECONDS.sleep(TOPIC_CHECK_SECONDS);
                 if (!topics.describe(channel.topic()).id().equals(topicId)) {
-                    reading.end(new TopicReplacedException(channel.topic()));
+                    session.end(new TopicReplacedException(channel.topic()));
                 }
             } catch (InterruptedException _) {
                 return;
             } catch (UnknownTopicOrPartitionException _) {
-                reading.end(missing(channel));
+                session.end(missing(channel));
             } catch (KafkaException _) {
                 // Kafka is unavailable; the consumer reconnects, and the next check decides
             }
@@ -247,23 +247,23 @@ public class BusConnector implements InboundConnector {
         vertx.runOnContext(_ -> task.run());
     }
 
-    private static String written(Map<TopicPartition, Long> places) {
-        return places.entrySet().stream()
-                .map(place -> place.getKey().topic() + ":" + place.getKey().partition() + ":" + place.getValue())
+    private static String formatOffsets(Map<TopicPartition, Long> startOffsets) {
+        return startOffsets.entrySet().stream()
+                .map(entry -> entry.getKey().topic() + ":" + entry.getKey().partition() + ":" + entry.getValue())
                 .collect(Collectors.joining(","));
     }
 
-    private static void count(Channel channel, int partitions, Consumer<?, ?> client) {
-        if (partitions > 0 && client.partitionsFor(channel.topic(), SHORT).size() != partitions) {
-            throw new PartitionsAdded(channel.topic());
+    private static void checkPartitionCount(Channel channel, int partitions, Consumer<?, ?> client) {
+        if (partitions > 0 && client.partitionsFor(channel.topic(), PARTITION_CHECK_TIMEOUT).size() != partitions) {
+            throw new PartitionCountChangedException(channel.topic());
         }
     }
 
     /// Reopens a channel that reads all partitions, so that it includes the new ones.
-    private static final class PartitionsAdded extends RuntimeException {
+    private static final class PartitionCountChangedException extends RuntimeException {
         private static final long serialVersionUID = 1;
 
-        PartitionsAdded(String topic) {
+        PartitionCountChangedException(String topic) {
             super("the partition count of topic " + topic + " changed");
         }
     }

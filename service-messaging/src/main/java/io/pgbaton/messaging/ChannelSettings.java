@@ -1,6 +1,6 @@
 package io.pgbaton.messaging;
 
-import io.pgbaton.kafka.BusAddress;
+import io.pgbaton.kafka.KafkaEndpoint;
 import io.pgbaton.kafka.ClientSettings;
 import io.pgbaton.service.ServiceCredentials;
 import io.smallrye.reactive.messaging.ClientCustomizer;
@@ -22,29 +22,29 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 @ApplicationScoped
 public class ChannelSettings implements ClientCustomizer<Map<String, Object>> {
 
-    private final BusAddress bus;
+    private final KafkaEndpoint kafka;
     private final String application;
 
     ChannelSettings(
             @ConfigProperty(name = "pgbaton.bus") String servers,
             @ConfigProperty(name = "quarkus.application.name") String application,
             ServiceCredentials credentials) {
-        this.bus = credentials.bus(servers);
+        this.kafka = credentials.kafkaEndpoint(servers);
         this.application = application;
     }
 
     @Override
-    public Map<String, Object> customize(String channel, Config own, Map<String, Object> settings) {
-        Map<String, Object> ours = settings.containsKey(ProducerConfig.KEY_SERIALIZER_CLASS_CONFIG)
-                ? ClientSettings.producer(bus, client(channel))
+    public Map<String, Object> customize(String channel, Config channelConfig, Map<String, Object> settings) {
+        Map<String, Object> defaults = settings.containsKey(ProducerConfig.KEY_SERIALIZER_CLASS_CONFIG)
+                ? ClientSettings.producer(kafka, clientId(channel))
                 : consumer(channel);
-        if (isOurs(own)) {
-            countedBy(own.getValue(PolledBatches.COUNT, AtomicLong.class), ours);
+        if (usesReconnectingConnector(channelConfig)) {
+            addBatchCounter(channelConfig.getValue(BatchingInterceptor.COUNT, AtomicLong.class), defaults);
         }
         Map<String, Object> all = new HashMap<>(settings);
-        ours.forEach((name, value) -> {
-            if (own.getOptionalValue(name, String.class).isEmpty()) {
-                all.put(name, asWritten(value));
+        defaults.forEach((name, value) -> {
+            if (channelConfig.getOptionalValue(name, String.class).isEmpty()) {
+                all.put(name, toConfigValue(value));
             }
         });
         return all;
@@ -52,38 +52,38 @@ public class ChannelSettings implements ClientCustomizer<Map<String, Object>> {
 
     /// Returns the settings for a consumer of the given channel.
     Map<String, Object> consumer(String channel) {
-        return ClientSettings.consumer(bus, client(channel));
+        return ClientSettings.consumer(kafka, clientId(channel));
     }
 
     TopicInspector topicInspector() {
-        return new TopicInspector(bus, client("topics"));
+        return new TopicInspector(kafka, clientId("topics"));
     }
 
-    private String client(String channel) {
+    private String clientId(String channel) {
         return application + "-" + channel;
     }
 
     /// Whether the channel uses [BusConnector]. Other channels have no batch counter and no converter to read one.
-    private static boolean isOurs(Config channel) {
+    private static boolean usesReconnectingConnector(Config channel) {
         return StreamSupport.stream(channel.getPropertyNames().spliterator(), false)
-                .anyMatch(PolledBatches.COUNT::equals);
+                .anyMatch(BatchingInterceptor.COUNT::equals);
     }
 
-    private static void countedBy(AtomicLong count, Map<String, Object> settings) {
+    private static void addBatchCounter(AtomicLong count, Map<String, Object> settings) {
         List<Object> interceptors = new ArrayList<>();
         if (settings.get(ConsumerConfig.INTERCEPTOR_CLASSES_CONFIG) instanceof List<?> verifying) {
             interceptors.addAll(verifying);
         }
-        interceptors.add(PolledBatches.class.getName());
+        interceptors.add(BatchingInterceptor.class.getName());
         settings.put(ConsumerConfig.INTERCEPTOR_CLASSES_CONFIG, interceptors);
-        settings.put(PolledBatches.COUNT, count);
+        settings.put(BatchingInterceptor.COUNT, count);
     }
 
     /// SmallRye reads some of these settings itself and accepts only strings.
-    private static Object asWritten(Object value) {
+    private static Object toConfigValue(Object value) {
         return switch (value) {
             case Class<?> type -> type.getName();
-            case Boolean yes -> yes.toString();
+            case Boolean flag -> flag.toString();
             case Integer number -> number.toString();
             default -> value;
         };

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// Counts the batches that a consumer passes to the connector, which queues them until they are processed, and
 /// wraps each as a [Bundle]. The Kafka client instantiates it as the last interceptor, after the one that drops
 /// records.
-public final class PolledBatches implements ConsumerInterceptor<byte[], byte[]> {
+public final class BatchingInterceptor implements ConsumerInterceptor<byte[], byte[]> {
 
     /// The consumer setting that holds the counter.
     static final String COUNT = "pgbaton.polled";
@@ -30,7 +30,7 @@ public final class PolledBatches implements ConsumerInterceptor<byte[], byte[]> 
             return polled;
         }
         Objects.requireNonNull(count).incrementAndGet();
-        return Bundle.tie(polled);
+        return PartitionBatch.wrap(polled);
     }
 
     @Override

@@ -1,6 +1,6 @@
 package io.pgbaton.messaging;
 
-import io.pgbaton.kafka.LogStart;
+import io.pgbaton.kafka.StartOffsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -14,7 +14,7 @@ import org.apache.kafka.common.TopicPartition;
 /// such as `PT15S` for the last 15 seconds, or `last 500` for the last 500 records of each partition.
 sealed interface ReadFrom {
 
-    Duration PATIENCE = Duration.ofSeconds(5);
+    Duration OFFSET_TIMEOUT = Duration.ofSeconds(5);
 
     record Beginning() implements ReadFrom {}
 
@@ -32,14 +32,14 @@ sealed interface ReadFrom {
     }
 
     /// Queries Kafka for the start offsets. Offset 0 means the oldest available record.
-    default Map<TopicPartition, Long> places(Consumer<?, ?> consumer, Collection<TopicPartition> logs, Instant now) {
+    default Map<TopicPartition, Long> startOffsets(Consumer<?, ?> consumer, Collection<TopicPartition> partitions, Instant now) {
         return switch (this) {
-            case Beginning() -> logs.stream().collect(Collectors.toMap(log -> log, _ -> 0L));
-            case Ago(Duration time) -> LogStart.since(consumer, logs, now.minus(time), PATIENCE);
+            case Beginning() -> partitions.stream().collect(Collectors.toMap(partition -> partition, _ -> 0L));
+            case Ago(Duration time) -> StartOffsets.since(consumer, partitions, now.minus(time), OFFSET_TIMEOUT);
             case Last(long records) -> {
-                Map<TopicPartition, Long> places = new HashMap<>(consumer.beginningOffsets(logs, PATIENCE));
-                consumer.endOffsets(logs, PATIENCE).forEach((log, end) -> places.merge(log, end - records, Math::max));
-                yield places;
+                Map<TopicPartition, Long> startOffsets = new HashMap<>(consumer.beginningOffsets(partitions, OFFSET_TIMEOUT));
+                consumer.endOffsets(partitions, OFFSET_TIMEOUT).forEach((partition, end) -> startOffsets.merge(partition, end - records, Math::max));
+                yield startOffsets;
             }
         };
     }

@@ -24,32 +24,32 @@ import org.jspecify.annotations.Nullable;
 /// connector.
 ///
 /// @see BusConnector
-final class Reading {
+final class ChannelSession {
 
-    private static final long EVERY_NANOS = Duration.ofSeconds(2).toNanos();
-    private static final Duration PATIENCE = Duration.ofSeconds(1);
+    private static final long END_OFFSET_INTERVAL_NANOS = Duration.ofSeconds(2).toNanos();
+    private static final Duration OFFSET_TIMEOUT = Duration.ofSeconds(1);
     private static final long NONE = -1;
 
     private final String channel;
-    private final ChannelWatch watch;
+    private final ChannelListener listener;
     /// An event loop. From there the connector closes its client without waiting for the polling thread, which may
     /// be the caller.
     private final Executor loop;
     /// The number of batches passed to the connector, and the number that the handler has acknowledged.
     private final AtomicLong polled = new AtomicLong();
-    private final AtomicLong taken = new AtomicLong();
+    private final AtomicLong acknowledged = new AtomicLong();
 
     private final AtomicReference<@Nullable MultiEmitter<? super Message<?>>> end = new AtomicReference<>();
-    private final AtomicBoolean looking = new AtomicBoolean();
+    private final AtomicBoolean checking = new AtomicBoolean();
 
-    private long askedNanos = System.nanoTime() - EVERY_NANOS;
-    private Map<TopicPartition, Long> ends = Map.of();
+    private long endOffsetsFetchedNanos = System.nanoTime() - END_OFFSET_INTERVAL_NANOS;
+    private Map<TopicPartition, Long> endOffsets = Map.of();
     /// The number of batches that must be acknowledged to reach the fetched end offsets.
-    private long wanted = NONE;
+    private long targetBatchCount = NONE;
 
-    Reading(String channel, ChannelWatch watch, Executor loop) {
+    ChannelSession(String channel, ChannelListener listener, Executor loop) {
         this.channel = channel;
-        this.watch = watch;
+        this.listener = listener;
         this.loop = loop;
     }
 
@@ -57,15 +57,15 @@ final class Reading {
         return polled;
     }
 
-    void endBy(MultiEmitter<? super Message<?>> emitter) {
+    void setFailureEmitter(MultiEmitter<? super Message<?>> emitter) {
         end.set(emitter);
     }
 
     /// Ends the session. Only the first call has an effect.
-    void end(Throwable why) {
+    void end(Throwable cause) {
         MultiEmitter<? super Message<?>> emitter = end.getAndSet(null);
         if (emitter != null) {
-            loop.execute(() -> emitter.fail(why));
+            loop.execute(() -> emitter.fail(cause));
         }
     }
 
@@ -74,67 +74,67 @@ final class Reading {
     }
 
     /// Runs a progress check between two polls, unless one is still pending.
-    void look(KafkaConsumer<byte[], byte[]> consumer, Consumer<org.apache.kafka.clients.consumer.Consumer<?, ?>> more) {
-        if (end.get() == null || !looking.compareAndSet(false, true)) {
+    void checkProgress(KafkaConsumer<byte[], byte[]> consumer, Consumer<org.apache.kafka.clients.consumer.Consumer<?, ?>> extraCheck) {
+        if (end.get() == null || !checking.compareAndSet(false, true)) {
             return;
         }
         consumer.runOnPollingThread(client -> {
                     if (end.get() != null) {
-                        look(client, more);
+                        checkProgress(client, extraCheck);
                     }
                 })
                 .subscribe()
-                .with(_ -> looking.set(false), this::end);
+                .with(_ -> checking.set(false), this::end);
     }
 
     /// Unwraps a batch for the handler. If the handler fails, the batch and all later ones are read again.
-    Message<?> handOut(Message<?> batch) {
+    Message<?> toMessage(Message<?> batch) {
         ConsumerRecords<?, ?> records = batch.getMetadata(IncomingKafkaRecordBatchMetadata.class)
                 .orElseThrow()
                 .getRecords();
-        return Message.of(Bundle.untie(records), Metadata.empty(), this::acknowledge, this::refuse);
+        return Message.of(PartitionBatch.unwrap(records), Metadata.empty(), this::acknowledge, this::nack);
     }
 
     private CompletionStage<Void> acknowledge() {
-        taken.incrementAndGet();
+        acknowledged.incrementAndGet();
         return CompletableFuture.completedStage(null);
     }
 
-    private CompletionStage<Void> refuse(Throwable why) {
-        end(why);
+    private CompletionStage<Void> nack(Throwable cause) {
+        end(cause);
         return CompletableFuture.completedStage(null);
     }
 
-    private void look(
+    private void checkProgress(
             org.apache.kafka.clients.consumer.Consumer<?, ?> consumer,
-            Consumer<org.apache.kafka.clients.consumer.Consumer<?, ?>> more) {
+            Consumer<org.apache.kafka.clients.consumer.Consumer<?, ?>> extraCheck) {
         try {
-            more.accept(consumer);
-            lookFurther(consumer);
+            extraCheck.accept(consumer);
+            updateProgress(consumer);
         } catch (TimeoutException _) {
             // a partition has no leader, so progress is unknown until the next check
         }
     }
 
-    private void lookFurther(org.apache.kafka.clients.consumer.Consumer<?, ?> consumer) {
-        if (!ends.isEmpty()
-                && ends.entrySet().stream().allMatch(log -> isBeyond(consumer, log.getKey(), log.getValue()))) {
-            ends = Map.of();
-            wanted = polled.get();
+    private void updateProgress(org.apache.kafka.clients.consumer.Consumer<?, ?> consumer) {
+        if (!endOffsets.isEmpty()
+                && endOffsets.entrySet().stream().allMatch(partition -> hasReached(consumer, partition.getKey(), partition.getValue()))) {
+            endOffsets = Map.of();
+            targetBatchCount = polled.get();
         }
-        if (wanted != NONE && taken.get() >= wanted) {
-            wanted = NONE;
-            watch.tookAll(channel, Duration.ofNanos(System.nanoTime() - askedNanos));
+        if (targetBatchCount != NONE && acknowledged.get() >= targetBatchCount) {
+            targetBatchCount = NONE;
+            listener.onCaughtUp(channel, Duration.ofNanos(System.nanoTime() - endOffsetsFetchedNanos));
         }
-        if (ends.isEmpty() && wanted == NONE && System.nanoTime() - askedNanos >= EVERY_NANOS) {
-            askedNanos = System.nanoTime();
-            ends = consumer.endOffsets(consumer.assignment(), PATIENCE);
+        if (endOffsets.isEmpty() && targetBatchCount == NONE && System.nanoTime() - endOffsetsFetchedNanos >= END_OFFSET_INTERVAL_NANOS) {
+            endOffsetsFetchedNanos = System.nanoTime();
+            endOffsets = consumer.endOffsets(consumer.assignment(), OFFSET_TIMEOUT);
         }
     }
 
     /// A partition that was reassigned to another group member counts as reached.
-    private static boolean isBeyond(
-            org.apache.kafka.clients.consumer.Consumer<?, ?> consumer, TopicPartition log, long end) {
-        return !consumer.assignment().contains(log) || consumer.position(log, PATIENCE) >= end;
+    private static boolean hasReached(
+            org.apache.kafka.clients.consumer.Consumer<?, ?> consumer, TopicPartition partition, long end) {
+        return !consumer.assignment().contains(partition) || consumer.position(partition, OFFSET_TIMEOUT) >= end;
     }
 }

@@ -9,27 +9,27 @@ import org.slf4j.LoggerFactory;
 /// The default listener, for services that do not track their channels. It only logs state changes.
 @DefaultBean
 @ApplicationScoped
-class ToldChannels implements ChannelWatch {
+class LoggingChannelListener implements ChannelListener {
 
-    private static final Logger LOG = LoggerFactory.getLogger(ToldChannels.class);
+    private static final Logger LOG = LoggerFactory.getLogger(LoggingChannelListener.class);
 
     @Override
-    public void opens(String channel, String topicId) {
+    public void onOpening(String channel, String topicId) {
         LOG.debug("Channel {} is opening the topic with ID {}", channel, topicId);
     }
 
     @Override
-    public void reads(String channel, int partitions) {
+    public void onReading(String channel, int partitions) {
         LOG.info("Channel {} is reading {} partitions", channel, partitions);
     }
 
     @Override
-    public void lost(String channel, Throwable why) {
+    public void onFailure(String channel, Throwable why) {
         LOG.warn("Failed to read channel {}; reopening it: {}", channel, why.toString());
     }
 
     @Override
-    public void tookAll(String channel, Duration ago) {
+    public void onCaughtUp(String channel, Duration ago) {
         // progress is not tracked
     }
 }

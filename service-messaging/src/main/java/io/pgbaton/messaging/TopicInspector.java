@@ -1,6 +1,6 @@
 package io.pgbaton.messaging;
 
-import io.pgbaton.kafka.BusAddress;
+import io.pgbaton.kafka.KafkaEndpoint;
 import io.pgbaton.kafka.ClientSettings;
 import java.time.Duration;
 import java.util.HashMap;
@@ -31,7 +31,7 @@ public final class TopicInspector implements AutoCloseable {
     private @Nullable Admin admin;
     private boolean closed;
 
-    public TopicInspector(BusAddress bus, String client) {
+    public TopicInspector(KafkaEndpoint bus, String client) {
         this.settings = ClientSettings.admin(bus, client);
     }
 

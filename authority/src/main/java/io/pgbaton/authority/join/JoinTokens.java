@@ -1,10 +1,10 @@
 package io.pgbaton.authority.join;
 
-import io.pgbaton.authority.AuthorityFolder;
+import io.pgbaton.authority.CaDirectory;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.json.JsonCodec;
-import io.pgbaton.credentials.CredentialsProblem;
+import io.pgbaton.credentials.CredentialsException;
 import io.pgbaton.credentials.PemFile;
 import io.pgbaton.credentials.PrivateFile;
 import io.pgbaton.credentials.renewal.JoinToken;
@@ -28,16 +28,16 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// The fleet's join tokens. A token is valid until it is used, is withdrawn or expires.
-public record JoinTokens(AuthorityFolder folder, InstantSource clock) {
+public record JoinTokens(CaDirectory directory, InstantSource clock) {
 
-    public static final Duration USUAL_LIFE = Duration.ofHours(1);
+    public static final Duration DEFAULT_VALIDITY = Duration.ofHours(1);
 
     private static final SecureRandom RANDOM = new SecureRandom();
     private static final Pattern ID = Pattern.compile("[0-9a-f]{16}");
     private static final String USED = ".used";
-    private static final Duration KEPT = Duration.ofDays(7);
+    private static final Duration RETENTION = Duration.ofDays(7);
     private static final String REFUSED = ".refused";
-    private static final int MOST_REFUSALS = 10;
+    private static final int MAX_REPORTED_REFUSALS = 10;
 
     /// What a token permits. `hosts` are patterns for the names and addresses allowed in the certificate; if empty,
     /// any host that belongs to no other identity is allowed. `secret` is a hash.
@@ -50,64 +50,64 @@ public record JoinTokens(AuthorityFolder folder, InstantSource clock) {
     }
 
     /// The result of looking up a token.
-    public sealed interface Finding {}
+    public sealed interface Lookup {}
 
-    public record Open(Offer offer) implements Finding {}
+    public record Valid(Offer offer) implements Lookup {}
 
     /// `offer` is present only if the caller supplied the correct secret.
-    public record Closed(String why, Optional<Offer> offer) implements Finding {}
+    public record Invalid(String reason, Optional<Offer> offer) implements Lookup {}
 
-    public JoinToken create(ClusterId cluster, NodeId node, List<String> hosts, Duration life) {
-        if (!Files.exists(folder.issuer())) {
-            throw new CredentialsProblem(
-                    folder.issuer() + " is missing: it must contain the URL at which nodes reach the failover service,"
+    public JoinToken create(ClusterId cluster, NodeId node, List<String> hosts, Duration validity) {
+        if (!Files.exists(directory.issuer())) {
+            throw new CredentialsException(
+                    directory.issuer() + " is missing: it must contain the URL at which nodes reach the failover service,"
                             + " such as https://services:8741");
         }
         String id = random(8);
         String secret = random(32);
-        Offer offer = new Offer(cluster, node, hosts, clock.instant().plus(life), hash(secret));
+        Offer offer = new Offer(cluster, node, hosts, clock.instant().plus(validity), hash(secret));
         try {
-            PrivateFile.createFolder(folder.joins());
-            forgetEnded();
-            PrivateFile.write(folder.joins().resolve(id), JsonCodec.write(offer));
+            PrivateFile.createDirectory(directory.joins());
+            deleteExpired();
+            PrivateFile.write(directory.joins().resolve(id), JsonCodec.write(offer));
             String authority = JoinToken.fingerprint(
-                    PemFile.certificates(folder.certificates()).getFirst());
-            return new JoinToken(Files.readString(folder.issuer()).strip(), authority, id, secret);
+                    PemFile.certificates(directory.certificates()).getFirst());
+            return new JoinToken(Files.readString(directory.issuer()).strip(), authority, id, secret);
         } catch (IOException e) {
-            throw new CredentialsProblem("failed to create a join token: " + e.getMessage());
+            throw new CredentialsException("failed to create a join token: " + e.getMessage());
         }
     }
 
     /// Looks up a token. A wrong secret gives the same result as an unknown ID.
-    public Finding find(String id, String secret) {
-        Closed unknown = new Closed(
+    public Lookup find(String id, String secret) {
+        Invalid unknown = new Invalid(
                 "unknown join token: run `pgbaton security join CLUSTER NODE` to create one", Optional.empty());
         if (!ID.matcher(id).matches()) {
             return unknown;
         }
-        Path file = folder.joins().resolve(id);
+        Path file = directory.joins().resolve(id);
         Optional<Offer> open = read(file);
         Optional<Offer> known = open.or(() -> read(used(file)));
-        if (known.isEmpty() || !isSame(known.get().secret(), hash(secret))) {
+        if (known.isEmpty() || !constantTimeEquals(known.get().secret(), hash(secret))) {
             return unknown;
         }
-        String whose = "the join token of node " + known.get().node() + " of cluster "
+        String description = "the join token of node " + known.get().node() + " of cluster "
                 + known.get().cluster();
         if (open.isEmpty()) {
-            return new Closed(
-                    whose + " has already been used: create a new one. If you did not use it, run"
+            return new Invalid(
+                    description + " has already been used: create a new one. If you did not use it, run"
                             + " `pgbaton security revoke node/" + known.get().cluster() + "/"
                             + known.get().node() + "`",
                     known);
         }
         return clock.instant().isAfter(open.get().until())
-                ? new Closed(whose + " expired at " + open.get().until() + ": create a new one", known)
-                : new Open(open.get());
+                ? new Invalid(description + " expired at " + open.get().until() + ": create a new one", known)
+                : new Valid(open.get());
     }
 
     /// Marks a token as used. Of several concurrent callers, exactly one gets true.
-    boolean take(String id) throws IOException {
-        Path file = folder.joins().resolve(id);
+    boolean consume(String id) throws IOException {
+        Path file = directory.joins().resolve(id);
         try {
             Files.move(file, used(file), StandardCopyOption.ATOMIC_MOVE);
             return true;
@@ -118,14 +118,14 @@ public record JoinTokens(AuthorityFolder folder, InstantSource clock) {
 
     /// Whether to record a refusal. Only the first few per token are recorded, so that retries cannot fill the
     /// disk.
-    boolean isTold(String id) {
-        Path counted = folder.joins().resolve(id + REFUSED);
+    boolean shouldReportRefusal(String id) {
+        Path counterFile = directory.joins().resolve(id + REFUSED);
         try {
-            boolean told = !Files.exists(counted) || Files.size(counted) < MOST_REFUSALS;
-            if (told) {
-                PrivateFile.append(counted, ".");
+            boolean report = !Files.exists(counterFile) || Files.size(counterFile) < MAX_REPORTED_REFUSALS;
+            if (report) {
+                PrivateFile.append(counterFile, ".");
             }
-            return told;
+            return report;
         } catch (IOException e) {
             return true;
         }
@@ -151,33 +151,33 @@ public record JoinTokens(AuthorityFolder folder, InstantSource clock) {
         remove(offer -> offer.cluster().equals(cluster) && offer.node().equals(node));
     }
 
-    private void forgetEnded() {
-        Instant old = clock.instant().minus(KEPT);
+    private void deleteExpired() {
+        Instant old = clock.instant().minus(RETENTION);
         remove(offer -> offer.until().isBefore(old));
     }
 
-    private void remove(Predicate<Offer> which) {
+    private void remove(Predicate<Offer> filter) {
         for (Path file : files().toList()) {
-            if (read(file).filter(which).isPresent()) {
+            if (read(file).filter(filter).isPresent()) {
                 try {
                     Files.deleteIfExists(file);
                     Files.deleteIfExists(
                             file.resolveSibling(file.getFileName().toString().replace(USED, "") + REFUSED));
                 } catch (IOException e) {
-                    throw new CredentialsProblem("failed to delete a join token: " + e.getMessage());
+                    throw new CredentialsException("failed to delete a join token: " + e.getMessage());
                 }
             }
         }
     }
 
     private Stream<Path> files() {
-        if (!Files.isDirectory(folder.joins())) {
+        if (!Files.isDirectory(directory.joins())) {
             return Stream.empty();
         }
-        try (Stream<Path> files = Files.list(folder.joins())) {
+        try (Stream<Path> files = Files.list(directory.joins())) {
             return files.toList().stream();
         } catch (IOException e) {
-            throw new CredentialsProblem("failed to read " + folder.joins() + ": " + e.getMessage());
+            throw new CredentialsException("failed to read " + directory.joins() + ": " + e.getMessage());
         }
     }
 
@@ -210,7 +210,7 @@ public record JoinTokens(AuthorityFolder folder, InstantSource clock) {
         }
     }
 
-    private static boolean isSame(String one, String other) {
+    private static boolean constantTimeEquals(String one, String other) {
         return MessageDigest.isEqual(
                 one.getBytes(StandardCharsets.US_ASCII), other.getBytes(StandardCharsets.US_ASCII));
     }

@@ -1,6 +1,6 @@
 package io.pgbaton.authority.join;
 
-import io.pgbaton.credentials.CredentialsProblem;
+import io.pgbaton.credentials.CredentialsException;
 import io.pgbaton.credentials.renewal.CertificateHosts;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -21,17 +21,17 @@ import org.jspecify.annotations.Nullable;
 
 /// The public key and hosts of a verified certificate signing request (PKCS #10). The subject and all other
 /// attributes are ignored.
-record ReceivedRequest(PublicKey key, List<String> hosts) {
+record ParsedSigningRequest(PublicKey key, List<String> hosts) {
 
     /// Throws a [CredentialsProblem] with a message for the client if the request is invalid.
-    static ReceivedRequest parse(byte[] der) {
+    static ParsedSigningRequest parse(byte[] der) {
         try {
             JcaPKCS10CertificationRequest request = new JcaPKCS10CertificationRequest(der);
             PublicKey key = request.getPublicKey();
             if (!request.isSignatureValid(new JcaContentVerifierProviderBuilder().build(key))) {
-                throw new CredentialsProblem("the signing request is not signed with its own key");
+                throw new CredentialsException("the signing request is not signed with its own key");
             }
-            return new ReceivedRequest(key, hostsOf(request.getRequestedExtensions()));
+            return new ParsedSigningRequest(key, hostsOf(request.getRequestedExtensions()));
         } catch (IOException | GeneralSecurityException | OperatorCreationException | PKCSException e) {
             throw unreadable();
         } catch (IllegalArgumentException | IllegalStateException | ClassCastException e) {
@@ -40,12 +40,12 @@ record ReceivedRequest(PublicKey key, List<String> hosts) {
         }
     }
 
-    private static CredentialsProblem unreadable() {
-        return new CredentialsProblem("invalid signing request: expected PKCS #10 in DER format");
+    private static CredentialsException unreadable() {
+        return new CredentialsException("invalid signing request: expected PKCS #10 in DER format");
     }
 
     /// Returns an empty string for an IP address submitted as a DNS name, so that it is rejected.
-    private static String nameIn(GeneralName name) {
+    private static String dnsName(GeneralName name) {
         String host = String.valueOf(name.getName());
         return CertificateHosts.isAddress(host) ? "" : host;
     }
@@ -58,7 +58,7 @@ record ReceivedRequest(PublicKey key, List<String> hosts) {
         for (GeneralName name : GeneralNames.fromExtensions(extensions, Extension.subjectAlternativeName)
                 .getNames()) {
             String host = switch (name.getTagNo()) {
-                case GeneralName.dNSName -> nameIn(name);
+                case GeneralName.dNSName -> dnsName(name);
                 case GeneralName.iPAddress ->
                     InetAddress.getByAddress(
                                     ASN1OctetString.getInstance(name.getName()).getOctets())
@@ -66,7 +66,7 @@ record ReceivedRequest(PublicKey key, List<String> hosts) {
                 default -> "";
             };
             if (!CertificateHosts.isHost(host)) {
-                throw new CredentialsProblem(
+                throw new CredentialsException(
                         "the signing request may contain only host names and IP addresses; the join token determines the identity");
             }
             hosts.add(host);

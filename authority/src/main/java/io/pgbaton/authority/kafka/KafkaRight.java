@@ -13,7 +13,7 @@ import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 
 /// The operations that a principal may perform on a Kafka resource. A `name` that ends with `*` is a prefix.
-public record KafkaRight(String principal, ResourceType resource, String name, List<AclOperation> operations) {
+public record KafkaAcl(String principal, ResourceType resource, String name, List<AclOperation> operations) {
 
     private boolean isPrefix() {
         return name.endsWith("*");
@@ -32,20 +32,20 @@ public record KafkaRight(String principal, ResourceType resource, String name, L
     }
 
     /// Returns the arguments for `kafka-acls.sh --add`.
-    String words() {
-        String what = switch (resource) {
+    String toArguments() {
+        String resourceArgument = switch (resource) {
             case CLUSTER -> "--cluster";
             case TRANSACTIONAL_ID -> "--transactional-id " + plainName();
             default -> "--" + resource.name().toLowerCase(Locale.ROOT) + " " + plainName();
         };
-        return "--allow-principal " + principal + " " + what
+        return "--allow-principal " + principal + " " + resourceArgument
                 + (isPrefix() ? " --resource-pattern-type prefixed" : "")
                 + operations.stream()
-                        .map(operation -> " --operation " + words(operation))
+                        .map(operation -> " --operation " + toArguments(operation))
                         .collect(Collectors.joining());
     }
 
-    private static String words(AclOperation operation) {
+    private static String toArguments(AclOperation operation) {
         return Stream.of(operation.name().split("_"))
                 .map(word -> word.charAt(0) + word.substring(1).toLowerCase(Locale.ROOT))
                 .collect(Collectors.joining());

@@ -32,7 +32,7 @@ import org.apache.kafka.common.quota.ClientQuotaEntity;
 /// The Kafka ACLs of each component, by certificate principal. All agents share one principal; record signatures
 /// distinguish the nodes. No component may delete topics, and only brokers and the administrator may change
 /// settings and ACLs.
-public final class KafkaRights {
+public final class KafkaAcls {
 
     private static final String FAILOVER = "User:failover";
     private static final String AGENT = "User:agent";
@@ -40,30 +40,30 @@ public final class KafkaRights {
     private static final String NOTIFIER = "User:notifier";
 
     /// An agent's heartbeats need 2 KiB per second.
-    private static final double AGENTS_BYTES_PER_SECOND = 256 * 1024;
+    private static final double AGENT_QUOTA_BYTES_PER_SECOND = 256 * 1024;
 
-    private static final int PATIENCE_SECONDS = 15;
+    private static final int TIMEOUT_SECONDS = 15;
 
-    private KafkaRights() {}
+    private KafkaAcls() {}
 
-    public static List<KafkaRight> all() {
+    public static List<KafkaAcl> all() {
         return all(List.of());
     }
 
     /// `notifierTopics` are the topics that notifier subscriptions write to.
-    public static List<KafkaRight> all(List<String> notifierTopics) {
+    public static List<KafkaAcl> all(List<String> notifierTopics) {
         return Stream.concat(
-                        ofTheFleet().stream(),
-                        notifierTopics.stream().map(name -> new KafkaRight(NOTIFIER, TOPIC, name, List.of(WRITE))))
+                        componentAcls().stream(),
+                        notifierTopics.stream().map(name -> new KafkaAcl(NOTIFIER, TOPIC, name, List.of(WRITE))))
                 .toList();
     }
 
-    private static List<KafkaRight> ofTheFleet() {
+    private static List<KafkaAcl> componentAcls() {
         return List.of(
-                new KafkaRight(FAILOVER, TOPIC, "pgbaton.*", List.of(READ, WRITE, CREATE, ALTER, DESCRIBE_CONFIGS)),
-                new KafkaRight(FAILOVER, GROUP, "pgbaton-failover", List.of(READ)),
-                new KafkaRight(FAILOVER, TRANSACTIONAL_ID, "pgbaton-failover-*", List.of(WRITE)),
-                new KafkaRight(FAILOVER, CLUSTER, "kafka-cluster", List.of(DESCRIBE_CONFIGS)),
+                new KafkaAcl(FAILOVER, TOPIC, "pgbaton.*", List.of(READ, WRITE, CREATE, ALTER, DESCRIBE_CONFIGS)),
+                new KafkaAcl(FAILOVER, GROUP, "pgbaton-failover", List.of(READ)),
+                new KafkaAcl(FAILOVER, TRANSACTIONAL_ID, "pgbaton-failover-*", List.of(WRITE)),
+                new KafkaAcl(FAILOVER, CLUSTER, "kafka-cluster", List.of(DESCRIBE_CONFIGS)),
                 topic(AGENT, Topic.DECISIONS, READ, WRITE),
                 topic(AGENT, Topic.HEARTBEATS, WRITE),
                 topic(AGENT, Topic.EVENTS, WRITE),
@@ -71,15 +71,15 @@ public final class KafkaRights {
                 topic(MONITOR, Topic.HEARTBEATS, READ),
                 topic(MONITOR, Topic.EVENTS, READ, WRITE),
                 topic(MONITOR, Topic.VIEWS, READ),
-                new KafkaRight(MONITOR, GROUP, "pgbaton-monitor-history-*", List.of(READ)),
+                new KafkaAcl(MONITOR, GROUP, "pgbaton-monitor-history-*", List.of(READ)),
                 topic(NOTIFIER, Topic.EVENTS, READ, WRITE),
                 topic(NOTIFIER, Topic.DEAD_LETTERS, WRITE),
                 topic(NOTIFIER, Topic.REQUESTS, WRITE),
-                new KafkaRight(NOTIFIER, GROUP, "pgbaton-notifier", List.of(READ)));
+                new KafkaAcl(NOTIFIER, GROUP, "pgbaton-notifier", List.of(READ)));
     }
 
-    private static KafkaRight topic(String principal, Topic topic, AclOperation... operations) {
-        return new KafkaRight(principal, TOPIC, topic.topicName(), List.of(operations));
+    private static KafkaAcl topic(String principal, Topic topic, AclOperation... operations) {
+        return new KafkaAcl(principal, TOPIC, topic.topicName(), List.of(operations));
     }
 
     /// Returns the settings that must be in each broker's configuration file and require a restart.
@@ -96,12 +96,12 @@ public final class KafkaRights {
 
     /// Returns the shell commands that create the ACLs. `client` is a properties file with the administrator's
     /// login.
-    public static List<String> commands(List<KafkaRight> rights, String bootstrapServers, String client) {
-        String at = " --bootstrap-server " + bootstrapServers + " --command-config " + client;
+    public static List<String> commands(List<KafkaAcl> acls, String bootstrapServers, String client) {
+        String connectionArguments = " --bootstrap-server " + bootstrapServers + " --command-config " + client;
         List<String> lines = new ArrayList<>();
-        rights.forEach(right -> lines.add("kafka-acls.sh" + at + " --add " + right.words()));
-        lines.add("kafka-configs.sh" + at + " --alter --entity-type users --entity-name agent --entity-type clients"
-                + " --entity-default --add-config producer_byte_rate=" + (long) AGENTS_BYTES_PER_SECOND);
+        acls.forEach(acl -> lines.add("kafka-acls.sh" + connectionArguments + " --add " + acl.toArguments()));
+        lines.add("kafka-configs.sh" + connectionArguments + " --alter --entity-type users --entity-name agent --entity-type clients"
+                + " --entity-default --add-config producer_byte_rate=" + (long) AGENT_QUOTA_BYTES_PER_SECOND);
         return lines;
     }
 
@@ -113,30 +113,30 @@ public final class KafkaRights {
     /// Creates the ACLs and the agents' producer quota. This is idempotent. Returns one line for each of
     /// [#brokerSettings] that differs on a broker, because those cannot be set remotely. Exceptions of the Kafka
     /// client are propagated.
-    public static List<String> apply(List<KafkaRight> rights, Admin admin)
+    public static List<String> apply(List<KafkaAcl> acls, Admin admin)
             throws ExecutionException, InterruptedException, TimeoutException {
-        admin.createAcls(rights.stream().flatMap(KafkaRight::bindings).toList())
+        admin.createAcls(acls.stream().flatMap(KafkaAcl::bindings).toList())
                 .all()
-                .get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+                .get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         Map<String, String> everyAgent = new HashMap<>();
         everyAgent.put(ClientQuotaEntity.USER, "agent");
         everyAgent.put(ClientQuotaEntity.CLIENT_ID, null); // the quota applies to each client separately
         admin.alterClientQuotas(List.of(new ClientQuotaAlteration(
                         new ClientQuotaEntity(everyAgent),
-                        List.of(new ClientQuotaAlteration.Op("producer_byte_rate", AGENTS_BYTES_PER_SECOND)))))
+                        List.of(new ClientQuotaAlteration.Op("producer_byte_rate", AGENT_QUOTA_BYTES_PER_SECOND)))))
                 .all()
-                .get(PATIENCE_SECONDS, TimeUnit.SECONDS);
-        return leftToSet(admin);
+                .get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        return missingBrokerSettings(admin);
     }
 
-    private static List<String> leftToSet(Admin admin)
+    private static List<String> missingBrokerSettings(Admin admin)
             throws ExecutionException, InterruptedException, TimeoutException {
-        List<ConfigResource> brokers = admin.describeCluster().nodes().get(PATIENCE_SECONDS, TimeUnit.SECONDS).stream()
+        List<ConfigResource> brokers = admin.describeCluster().nodes().get(TIMEOUT_SECONDS, TimeUnit.SECONDS).stream()
                 .map(Node::idString)
                 .map(id -> new ConfigResource(ConfigResource.Type.BROKER, id))
                 .toList();
         Map<ConfigResource, Config> found =
-                admin.describeConfigs(brokers).all().get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+                admin.describeConfigs(brokers).all().get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         List<String> lines = new ArrayList<>();
         found.forEach((broker, config) -> brokerSettings().forEach((name, value) -> {
             ConfigEntry entry = config.get(name);

@@ -1,9 +1,9 @@
 package io.pgbaton.authority.rotation;
 
-import io.pgbaton.authority.Authority;
-import io.pgbaton.authority.AuthorityFolder;
+import io.pgbaton.authority.CertificateAuthority;
+import io.pgbaton.authority.CaDirectory;
 import io.pgbaton.authority.IssuedCertificates;
-import io.pgbaton.authority.SecurityFolder;
+import io.pgbaton.authority.SecurityDirectory;
 import io.pgbaton.authority.TokenIssuer;
 import io.pgbaton.credentials.Credentials;
 import io.pgbaton.credentials.PemFile;
@@ -26,14 +26,14 @@ import java.util.stream.Collectors;
 
 /// Rotates the CA. While both CAs are trusted, components renew their certificates automatically, because the first
 /// CA in [AuthorityFolder#certificates] has changed.
-public record AuthorityRotation(SecurityFolder fleet, InstantSource clock) implements KeyRotation {
+public record CaRotation(SecurityDirectory fleet, InstantSource clock) implements KeyRotation {
 
-    private static final int NAMED = 5;
+    private static final int MAX_LISTED = 5;
     /// The current view is rewritten and signed once a day (rule O5). A component that restarts must not find only
     /// views from a signer that it does not trust.
-    private static final Duration ALL_SIGNED_AGAIN = Duration.ofDays(2);
+    private static final Duration RESIGNING_PERIOD = Duration.ofDays(2);
 
-    private AuthorityFolder files() {
+    private CaDirectory files() {
         return fleet.authority();
     }
 
@@ -42,8 +42,8 @@ public record AuthorityRotation(SecurityFolder fleet, InstantSource clock) imple
     }
 
     /// Whether both CAs have a revocation list, which is the last thing that [#prepare] creates.
-    private boolean isListed() {
-        return new TrustedAuthorities(PemFile.certificates(files().certificates()), files().revocations()).haveLists();
+    private boolean hasRevocationLists() {
+        return new TrustedAuthorities(PemFile.certificates(files().certificates()), files().revocations()).hasAllRevocationLists();
     }
 
     private boolean isUsed() {
@@ -52,7 +52,7 @@ public record AuthorityRotation(SecurityFolder fleet, InstantSource clock) imple
 
     @Override
     public RotationStep prepare() {
-        if (isPrepared() && isListed()) {
+        if (isPrepared() && hasRevocationLists()) {
             return new RotationStep.Done("the new CA exists and is being distributed to all components");
         }
         return isUsed()
@@ -60,13 +60,13 @@ public record AuthorityRotation(SecurityFolder fleet, InstantSource clock) imple
                         + "run `pgbaton security rotate authority finish` first")
                 : new RotationStep.Due(
                         "create a new CA, which all components trust but which does not issue certificates yet", () -> {
-                            Authority.createNext(files(), clock);
-                            fleet.tellParts();
+                            CertificateAuthority.createNext(files(), clock);
+                            fleet.refreshComponents();
                         });
     }
 
     private void writeAuthorities(List<X509Certificate> all) throws IOException {
-        PemFile.write(files().certificates(), all.stream().map(PemFile::written).collect(Collectors.joining()));
+        PemFile.write(files().certificates(), all.stream().map(PemFile::encode).collect(Collectors.joining()));
     }
 
     @Override
@@ -77,11 +77,11 @@ public record AuthorityRotation(SecurityFolder fleet, InstantSource clock) imple
                     : new RotationStep.OutOfOrder("there is no new CA yet: "
                             + "run `pgbaton security rotate authority prepare` first");
         }
-        return KeyRotation.from(
-                KeyRotation.knownFrom(files().nextKey()),
+        return KeyRotation.notBefore(
+                KeyRotation.propagatedAt(files().nextKey()),
                 clock.instant(),
                 "issue all certificates with the new CA; components renew theirs within minutes",
-                KeyRotation.writing(this::swap));
+                KeyRotation.unchecked(this::swap));
     }
 
     private void swap() throws IOException {
@@ -90,7 +90,7 @@ public record AuthorityRotation(SecurityFolder fleet, InstantSource clock) imple
                 files().formerKey(), Files.exists(files().key()) ? Files.readAllBytes(files().key()) : new byte[0]);
         List<X509Certificate> all = new ArrayList<>(PemFile.certificates(files().certificates()));
         X509Certificate next = all.stream()
-                .filter(one -> new Credentials.KeyPairOf(List.of(one), PemFile.key(files().nextKey())).isPair())
+                .filter(candidate -> new Credentials.CertifiedKey(List.of(candidate), PemFile.key(files().nextKey())).keyMatches())
                 .findFirst()
                 .orElseThrow(
                         () -> new IOException(files().nextKey() + " does not match any certificate in " + files().certificates()));
@@ -99,12 +99,12 @@ public record AuthorityRotation(SecurityFolder fleet, InstantSource clock) imple
         writeAuthorities(all);
         Files.move(
                 files().nextKey(), files().key(), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        Authority authority = Authority.open(files(), clock);
+        CertificateAuthority authority = CertificateAuthority.open(files(), clock);
         authority.revoke(List.of());
         if (Files.exists(files().tokenKey())) {
             var _ = new TokenIssuer(authority).replaceKey();
         }
-        fleet.tellParts();
+        fleet.refreshComponents();
     }
 
     @Override
@@ -115,29 +115,29 @@ public record AuthorityRotation(SecurityFolder fleet, InstantSource clock) imple
                             + "run `pgbaton security rotate authority use` first")
                     : new RotationStep.Done("only one CA is trusted");
         }
-        Runnable deed = KeyRotation.writing(this::forgetFormer);
-        List<String> behind = behind();
-        if (behind.isEmpty()) {
-            Instant from = KeyRotation.writtenAt(files().formerKey()).plus(ALL_SIGNED_AGAIN);
+        Runnable action = KeyRotation.unchecked(this::removeFormerCa);
+        List<String> notYetRenewed = notYetRenewed();
+        if (notYetRenewed.isEmpty()) {
+            Instant from = KeyRotation.writtenAt(files().formerKey()).plus(RESIGNING_PERIOD);
             return clock.instant().isBefore(from)
                     ? new RotationStep.TooEarly(
                             "current decisions are signed under the old CA and are signed again once a day: run"
                                     + " this step after " + from,
-                            deed)
+                            action)
                     : new RotationStep.Due(
-                            "stop trusting the old CA and all certificates and tokens issued under it", deed);
+                            "stop trusting the old CA and all certificates and tokens issued under it", action);
         }
-        String more = behind.size() > NAMED ? " and " + (behind.size() - NAMED) + " others" : "";
+        String more = notYetRenewed.size() > MAX_LISTED ? " and " + (notYetRenewed.size() - MAX_LISTED) + " others" : "";
         return new RotationStep.TooEarly(
-                "the certificates of " + String.join(", ", behind.subList(0, Math.min(NAMED, behind.size()))) + more
+                "the certificates of " + String.join(", ", notYetRenewed.subList(0, Math.min(MAX_LISTED, notYetRenewed.size()))) + more
                         + " are still from the old CA: running components renew theirs automatically; run `pgbaton security renew`"
                         + " to renew those stored on this host",
-                deed);
+                action);
     }
 
     /// Returns the identities whose latest valid certificate is not from the current CA.
-    private List<String> behind() {
-        Authority authority = Authority.open(files(), clock);
+    private List<String> notYetRenewed() {
+        CertificateAuthority authority = CertificateAuthority.open(files(), clock);
         Instant now = clock.instant();
         IssuedCertificates issued = new IssuedCertificates(files());
         Set<BigInteger> revoked = issued.revoked();
@@ -151,16 +151,16 @@ public record AuthorityRotation(SecurityFolder fleet, InstantSource clock) imple
                 .toList();
     }
 
-    private void forgetFormer() throws IOException {
-        Authority authority = Authority.open(files(), clock);
+    private void removeFormerCa() throws IOException {
+        CertificateAuthority authority = CertificateAuthority.open(files(), clock);
         writeAuthorities(List.of(authority.certificate()));
         Files.deleteIfExists(files().formerKey());
         authority.revoke(List.of());
-        fleet.tellParts();
+        fleet.refreshComponents();
     }
 
     @Override
-    public Optional<String> underWay() {
+    public Optional<String> progress() {
         return isPrepared()
                 ? Optional.of("the new CA is trusted; next: use")
                 : isUsed() ? Optional.of("the new CA issues certificates; next: finish") : Optional.empty();

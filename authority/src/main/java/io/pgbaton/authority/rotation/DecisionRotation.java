@@ -1,13 +1,13 @@
 package io.pgbaton.authority.rotation;
 
-import io.pgbaton.authority.Authority;
+import io.pgbaton.authority.CertificateAuthority;
 import io.pgbaton.authority.IssuedCertificates;
-import io.pgbaton.authority.NewCredentials;
-import io.pgbaton.authority.SecurityFolder;
-import io.pgbaton.credentials.CredentialsFolder;
+import io.pgbaton.authority.CredentialsWriter;
+import io.pgbaton.authority.SecurityDirectory;
+import io.pgbaton.credentials.CredentialsDirectory;
 import io.pgbaton.credentials.Identity;
 import io.pgbaton.credentials.PemFile;
-import io.pgbaton.credentials.renewal.FreshKeys;
+import io.pgbaton.credentials.renewal.KeyPairs;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
@@ -24,111 +24,111 @@ import java.util.stream.Stream;
 
 /// Rotates the decision-signing keys of the failover services on this host. The next key is created in advance and
 /// is trusted by every component that trusts the CA, so it can be activated while the CA is offline.
-public record DecisionRotation(SecurityFolder fleet, InstantSource clock) implements KeyRotation {
+public record DecisionRotation(SecurityDirectory fleet, InstantSource clock) implements KeyRotation {
 
     private static final String FORMER = "decision-former.crt";
     /// A service checks its files once a second, and revocation times are truncated to whole seconds.
-    private static final Duration NOTICED = Duration.ofSeconds(2);
+    private static final Duration RELOAD_DELAY = Duration.ofSeconds(2);
 
-    private List<CredentialsFolder> deciding() {
-        return fleet.parts().stream()
-                .filter(part -> Files.exists(part.decisions().certificate()))
+    private List<CredentialsDirectory> failoverServices() {
+        return fleet.components().stream()
+                .filter(component -> Files.exists(component.decisions().certificate()))
                 .toList();
     }
 
-    private static boolean hasNext(CredentialsFolder part) {
-        return Files.exists(part.nextDecisions().certificate());
+    private static boolean hasNext(CredentialsDirectory component) {
+        return Files.exists(component.nextDecisions().certificate());
     }
 
-    private static Path former(CredentialsFolder part) {
-        return part.path().resolve(FORMER);
+    private static Path former(CredentialsDirectory component) {
+        return component.path().resolve(FORMER);
     }
 
     @Override
     public RotationStep prepare() {
-        List<CredentialsFolder> without =
-                deciding().stream().filter(part -> !hasNext(part)).toList();
-        return without.isEmpty()
+        List<CredentialsDirectory> missingNext =
+                failoverServices().stream().filter(component -> !hasNext(component)).toList();
+        return missingNext.isEmpty()
                 ? new RotationStep.Done("the next decision key already exists")
-                : new RotationStep.Due("create the next decision key in " + shown(without), () -> {
-                    NewCredentials credentials =
-                            new NewCredentials(Authority.open(fleet.authority(), clock), NewCredentials.USUAL_LIFE);
-                    without.forEach(part -> SecurityFolder.identityOf(part)
-                            .ifPresent(identity -> credentials.writeNextDecisions(identity, part)));
+                : new RotationStep.Due("create the next decision key in " + joinPaths(missingNext), () -> {
+                    CredentialsWriter credentials =
+                            new CredentialsWriter(CertificateAuthority.open(fleet.authority(), clock), CredentialsWriter.DEFAULT_VALIDITY);
+                    missingNext.forEach(component -> SecurityDirectory.identityOf(component)
+                            .ifPresent(identity -> credentials.writeNextDecisions(identity, component)));
                 });
     }
 
     @Override
     public RotationStep use() {
-        List<CredentialsFolder> all =
-                deciding().stream().filter(DecisionRotation::hasNext).toList();
+        List<CredentialsDirectory> all =
+                failoverServices().stream().filter(DecisionRotation::hasNext).toList();
         if (all.isEmpty()) {
-            return deciding().stream().anyMatch(part -> Files.exists(former(part)))
+            return failoverServices().stream().anyMatch(component -> Files.exists(former(component)))
                     ? new RotationStep.Done("decisions are signed with the new key")
                     : new RotationStep.OutOfOrder("there is no next decision key on this host: "
                             + "run `pgbaton security rotate decisions prepare` first");
         }
         return new RotationStep.Due(
-                "sign decisions with the next key in " + shown(all), KeyRotation.writing(() -> {
-                    for (CredentialsFolder part : all) {
-                        remember(part);
-                        part.decisions().takeOver(part.nextDecisions());
+                "sign decisions with the next key in " + joinPaths(all), KeyRotation.unchecked(() -> {
+                    for (CredentialsDirectory component : all) {
+                        recordFormer(component);
+                        component.decisions().replaceWith(component.nextDecisions());
                     }
                 }));
     }
 
-    private static void remember(CredentialsFolder part) throws IOException {
-        String before = Files.exists(former(part)) ? Files.readString(former(part)) : "";
-        String present = Files.readString(part.decisions().certificate());
-        PemFile.write(former(part), before.contains(present) ? before : before + present);
+    private static void recordFormer(CredentialsDirectory component) throws IOException {
+        String before = Files.exists(former(component)) ? Files.readString(former(component)) : "";
+        String current = Files.readString(component.decisions().certificate());
+        PemFile.write(former(component), before.contains(current) ? before : before + current);
     }
 
     /// Whether [#use] was interrupted, so that the key it was replacing is still the signing key.
-    private static boolean isHalfUsed(CredentialsFolder part) {
-        return Files.exists(former(part))
-                && serials(former(part)).containsAll(serials(part.decisions().certificate()));
+    private static boolean isInterrupted(CredentialsDirectory component) {
+        return Files.exists(former(component))
+                && serials(former(component)).containsAll(serials(component.decisions().certificate()));
     }
 
     @Override
     public RotationStep finish() {
-        List<CredentialsFolder> half =
-                deciding().stream().filter(DecisionRotation::isHalfUsed).toList();
-        if (!half.isEmpty()) {
-            return new RotationStep.OutOfOrder("the next decision key is not in use yet in " + shown(half)
+        List<CredentialsDirectory> interrupted =
+                failoverServices().stream().filter(DecisionRotation::isInterrupted).toList();
+        if (!interrupted.isEmpty()) {
+            return new RotationStep.OutOfOrder("the next decision key is not in use yet in " + joinPaths(interrupted)
                     + ": run `pgbaton security rotate decisions use` to complete the interrupted step");
         }
-        List<CredentialsFolder> all =
-                deciding().stream().filter(part -> !older(part).isEmpty()).toList();
+        List<CredentialsDirectory> all =
+                failoverServices().stream().filter(component -> !older(component).isEmpty()).toList();
         return all.isEmpty()
                 ? new RotationStep.Done("all older decision keys are revoked")
                 : new RotationStep.Due(
                         "revoke the older decision keys; decisions that they have already signed remain valid",
-                        KeyRotation.writing(() -> {
-                            Authority authority = Authority.open(fleet.authority(), clock);
-                            awaitTheNewKey(all);
-                            for (CredentialsFolder part : all) {
-                                authority.revoke(older(part));
-                                Files.deleteIfExists(former(part));
+                        KeyRotation.unchecked(() -> {
+                            CertificateAuthority authority = CertificateAuthority.open(fleet.authority(), clock);
+                            awaitReload(all);
+                            for (CredentialsDirectory component : all) {
+                                authority.revoke(older(component));
+                                Files.deleteIfExists(former(component));
                             }
-                            fleet.tellParts();
+                            fleet.refreshComponents();
                         }));
     }
 
     /// Returns the keys replaced by [#use] or by renewals. They are valid until they expire and may have been
     /// stolen.
-    private List<BigInteger> older(CredentialsFolder part) {
-        List<BigInteger> older = new ArrayList<>(Files.exists(former(part)) ? serials(former(part)) : List.of());
+    private List<BigInteger> older(CredentialsDirectory component) {
+        List<BigInteger> older = new ArrayList<>(Files.exists(former(component)) ? serials(former(component)) : List.of());
         if (Files.isDirectory(fleet.authority().issued())) {
-            X509Certificate present =
-                    PemFile.certificates(part.decisions().certificate()).getFirst();
-            List<BigInteger> next = hasNext(part) ? serials(part.nextDecisions().certificate()) : List.of();
-            Identity.of(present).stream()
-                    .flatMap(own -> new IssuedCertificates(fleet.authority()).notRevoked(own).stream())
-                    .filter(one -> FreshKeys.isForDecisions(one.getPublicKey()))
+            X509Certificate current =
+                    PemFile.certificates(component.decisions().certificate()).getFirst();
+            List<BigInteger> next = hasNext(component) ? serials(component.nextDecisions().certificate()) : List.of();
+            Identity.of(current).stream()
+                    .flatMap(owner -> new IssuedCertificates(fleet.authority()).notRevoked(owner).stream())
+                    .filter(certificate -> KeyPairs.isForDecisions(certificate.getPublicKey()))
                     // a newer certificate belongs to a renewal in progress
-                    .filter(one -> one.getNotBefore()
+                    .filter(certificate -> certificate.getNotBefore()
                             .toInstant()
-                            .isBefore(present.getNotBefore().toInstant()))
+                            .isBefore(current.getNotBefore().toInstant()))
                     .map(X509Certificate::getSerialNumber)
                     .filter(serial -> !next.contains(serial))
                     .forEach(older::add);
@@ -136,8 +136,8 @@ public record DecisionRotation(SecurityFolder fleet, InstantSource clock) implem
         return older;
     }
 
-    private static Instant replacedAt(CredentialsFolder part) {
-        return Stream.of(former(part), part.decisions().certificate())
+    private static Instant replacedAt(CredentialsDirectory component) {
+        return Stream.of(former(component), component.decisions().certificate())
                 .filter(Files::exists)
                 .map(KeyRotation::writtenAt)
                 .max(Instant::compareTo)
@@ -145,16 +145,16 @@ public record DecisionRotation(SecurityFolder fleet, InstantSource clock) implem
     }
 
     /// Waits until the services have loaded the new key, so that no record signed with the old key is rejected.
-    private static void awaitTheNewKey(List<CredentialsFolder> parts) {
+    private static void awaitReload(List<CredentialsDirectory> components) {
         Instant now = Instant.now();
-        Duration left = parts.stream()
-                .map(part -> Duration.between(now, replacedAt(part).plus(NOTICED)))
+        Duration remaining = components.stream()
+                .map(component -> Duration.between(now, replacedAt(component).plus(RELOAD_DELAY)))
                 .max(Duration::compareTo)
-                .filter(wait -> wait.compareTo(NOTICED) <= 0)
-                .orElse(NOTICED);
-        long end = System.nanoTime() + left.toNanos();
-        while (System.nanoTime() < end) {
-            LockSupport.parkNanos(end - System.nanoTime());
+                .filter(wait -> wait.compareTo(RELOAD_DELAY) <= 0)
+                .orElse(RELOAD_DELAY);
+        long deadline = System.nanoTime() + remaining.toNanos();
+        while (System.nanoTime() < deadline) {
+            LockSupport.parkNanos(deadline - System.nanoTime());
         }
     }
 
@@ -164,17 +164,17 @@ public record DecisionRotation(SecurityFolder fleet, InstantSource clock) implem
                 .toList();
     }
 
-    private static String shown(List<CredentialsFolder> parts) {
+    private static String joinPaths(List<CredentialsDirectory> components) {
         return String.join(
-                ", ", parts.stream().map(part -> part.path().toString()).toList());
+                ", ", components.stream().map(component -> component.path().toString()).toList());
     }
 
     @Override
-    public Optional<String> underWay() {
-        if (deciding().stream().anyMatch(DecisionRotation::isHalfUsed)) {
+    public Optional<String> progress() {
+        if (failoverServices().stream().anyMatch(DecisionRotation::isInterrupted)) {
             return Optional.of("the switch to the next key was interrupted; next: use");
         }
-        return deciding().stream().anyMatch(part -> Files.exists(former(part)))
+        return failoverServices().stream().anyMatch(component -> Files.exists(former(component)))
                 ? Optional.of("decisions are signed with a new key; next: finish")
                 : Optional.empty();
     }

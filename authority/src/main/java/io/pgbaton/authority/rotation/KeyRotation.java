@@ -1,6 +1,6 @@
 package io.pgbaton.authority.rotation;
 
-import io.pgbaton.credentials.CredentialsProblem;
+import io.pgbaton.credentials.CredentialsException;
 import io.pgbaton.credentials.renewal.RenewalSchedule;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,7 +13,7 @@ import java.util.Optional;
 public interface KeyRotation {
 
     /// Twice the interval at which components poll for changes.
-    Duration SPREAD = RenewalSchedule.LOOK_EVERY.multipliedBy(2);
+    Duration PROPAGATION_TIME = RenewalSchedule.POLL_INTERVAL.multipliedBy(2);
 
     /// Creates the new key and distributes it.
     RotationStep prepare();
@@ -25,38 +25,38 @@ public interface KeyRotation {
     RotationStep finish();
 
     /// Describes the state of the rotation, or returns empty if none is in progress.
-    Optional<String> underWay();
+    Optional<String> progress();
 
     /// Returns the time by which all components have received the last change to `file`.
-    static Instant knownFrom(Path file) {
-        return writtenAt(file).plus(SPREAD);
+    static Instant propagatedAt(Path file) {
+        return writtenAt(file).plus(PROPAGATION_TIME);
     }
 
     static Instant writtenAt(Path file) {
         try {
             return Files.getLastModifiedTime(file).toInstant();
         } catch (IOException e) {
-            throw new CredentialsProblem("failed to read " + file + ": " + e.getMessage());
+            throw new CredentialsException("failed to read " + file + ": " + e.getMessage());
         }
     }
 
     /// Returns a step that may run at `when` or later.
-    static RotationStep from(Instant when, Instant now, String says, Runnable deed) {
+    static RotationStep notBefore(Instant when, Instant now, String message, Runnable action) {
         return now.isBefore(when)
-                ? new RotationStep.TooEarly("components poll for new keys every few minutes: run this step after " + when, deed)
-                : new RotationStep.Due(says, deed);
+                ? new RotationStep.TooEarly("components poll for new keys every few minutes: run this step after " + when, action)
+                : new RotationStep.Due(message, action);
     }
 
-    interface Writing {
+    interface FileOperation {
         void run() throws IOException;
     }
 
-    static Runnable writing(Writing work) {
+    static Runnable unchecked(FileOperation work) {
         return () -> {
             try {
                 work.run();
             } catch (IOException e) {
-                throw new CredentialsProblem("failed to rotate the key; repeat this step: " + e);
+                throw new CredentialsException("failed to rotate the key; repeat this step: " + e);
             }
         };
     }

@@ -1,10 +1,10 @@
 package io.pgbaton.authority.rotation;
 
-import io.pgbaton.authority.Authority;
+import io.pgbaton.authority.CertificateAuthority;
 import io.pgbaton.authority.IssuedCertificates;
-import io.pgbaton.authority.SecurityFolder;
+import io.pgbaton.authority.SecurityDirectory;
 import io.pgbaton.authority.TokenIssuer;
-import io.pgbaton.credentials.CredentialsProblem;
+import io.pgbaton.credentials.CredentialsException;
 import io.pgbaton.credentials.PemFile;
 import io.pgbaton.credentials.PrivateFile;
 import java.io.IOException;
@@ -19,10 +19,10 @@ import java.util.Optional;
 
 /// Rotates the key that signs login tokens. Each token carries its signing certificate, so the key needs no
 /// distribution.
-public record TokenRotation(SecurityFolder fleet, InstantSource clock) implements KeyRotation {
+public record TokenRotation(SecurityDirectory fleet, InstantSource clock) implements KeyRotation {
 
     private TokenIssuer issuer() {
-        return new TokenIssuer(Authority.open(fleet.authority(), clock));
+        return new TokenIssuer(CertificateAuthority.open(fleet.authority(), clock));
     }
 
     /// Returns the serial numbers of token keys that are out of use but still valid.
@@ -30,29 +30,29 @@ public record TokenRotation(SecurityFolder fleet, InstantSource clock) implement
         if (!Files.exists(fleet.authority().tokenCertificate())) {
             return List.of();
         }
-        BigInteger present = PemFile.certificates(fleet.authority().tokenCertificate())
+        BigInteger current = PemFile.certificates(fleet.authority().tokenCertificate())
                 .getFirst()
                 .getSerialNumber();
         return new IssuedCertificates(fleet.authority())
-                .inForce(issuer().identity(), clock.instant()).stream()
+                .valid(issuer().identity(), clock.instant()).stream()
                         .map(X509Certificate::getSerialNumber)
-                        .filter(serial -> !serial.equals(present))
+                        .filter(serial -> !serial.equals(current))
                         .toList();
     }
 
     /// Whether a rotation created the current key. A key is also replaced automatically when a token would outlive
     /// it, but that is no response to a compromise.
     private boolean isReplaced() {
-        Path made = fleet.authority().tokenRotation();
+        Path marker = fleet.authority().tokenRotation();
         try {
-            return Files.exists(made)
-                    && Files.readString(made)
+            return Files.exists(marker)
+                    && Files.readString(marker)
                             .equals(IssuedCertificates.hex(
                                     PemFile.certificates(fleet.authority().tokenCertificate())
                                             .getFirst()
                                             .getSerialNumber()));
         } catch (IOException e) {
-            throw new CredentialsProblem("failed to read " + made + ": " + e.getMessage());
+            throw new CredentialsException("failed to read " + marker + ": " + e.getMessage());
         }
     }
 
@@ -67,10 +67,10 @@ public record TokenRotation(SecurityFolder fleet, InstantSource clock) implement
                 ? new RotationStep.Done("new tokens are signed with a new key")
                 : new RotationStep.Due(
                         "sign new tokens with a new key; existing tokens remain valid",
-                        KeyRotation.writing(() -> {
-                            String made = IssuedCertificates.hex(issuer().replaceKey());
+                        KeyRotation.unchecked(() -> {
+                            String marker = IssuedCertificates.hex(issuer().replaceKey());
                             PrivateFile.write(
-                                    fleet.authority().tokenRotation(), made.getBytes(StandardCharsets.US_ASCII));
+                                    fleet.authority().tokenRotation(), marker.getBytes(StandardCharsets.US_ASCII));
                         }));
     }
 
@@ -82,17 +82,17 @@ public record TokenRotation(SecurityFolder fleet, InstantSource clock) implement
         }
         return Files.exists(fleet.authority().tokenRotation())
                 ? new RotationStep.Due(
-                        "revoke all tokens signed with an older key", KeyRotation.writing(() -> {
-                            Authority.open(fleet.authority(), clock).revoke(former);
+                        "revoke all tokens signed with an older key", KeyRotation.unchecked(() -> {
+                            CertificateAuthority.open(fleet.authority(), clock).revoke(former);
                             Files.delete(fleet.authority().tokenRotation());
-                            fleet.tellParts();
+                            fleet.refreshComponents();
                         }))
                 : new RotationStep.OutOfOrder("the token key has not been replaced yet: "
                         + "run `pgbaton security rotate tokens use` first");
     }
 
     @Override
-    public Optional<String> underWay() {
+    public Optional<String> progress() {
         return Files.exists(fleet.authority().tokenRotation()) && !former().isEmpty()
                 ? Optional.of("tokens are signed with a new key; next: finish")
                 : Optional.empty();

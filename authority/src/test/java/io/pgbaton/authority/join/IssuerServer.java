@@ -3,9 +3,9 @@ package io.pgbaton.authority.join;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
-import io.pgbaton.authority.NewFleet;
+import io.pgbaton.authority.TestCa;
 import io.pgbaton.contracts.json.JsonCodec;
-import io.pgbaton.credentials.CredentialsFolder;
+import io.pgbaton.credentials.CredentialsDirectory;
 import io.pgbaton.credentials.LiveCredentials;
 import io.pgbaton.credentials.renewal.JoinRequest;
 import io.pgbaton.credentials.renewal.RenewalRequest;
@@ -21,35 +21,35 @@ final class IssuerServer implements AutoCloseable {
     private final HttpsServer server;
     private final CredentialsIssuer issuer;
 
-    IssuerServer(NewFleet fleet) throws IOException {
-        this(fleet, fleet.part(NewFleet.FAILOVER));
+    IssuerServer(TestCa fleet) throws IOException {
+        this(fleet, fleet.credentialsFor(TestCa.FAILOVER));
     }
 
     /// Uses the certificate in `serverCredentials` instead of a failover service's.
-    IssuerServer(NewFleet fleet, CredentialsFolder shown) throws IOException {
-        issuer = new CredentialsIssuer(fleet.folder.authority(), fleet);
+    IssuerServer(TestCa fleet, CredentialsDirectory serverCredentials) throws IOException {
+        issuer = new CredentialsIssuer(fleet.directory.authority(), fleet);
         server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.setHttpsConfigurator(new HttpsConfigurator(new LiveCredentials(shown).context()));
-        server.createContext("/api/v1/credentials/", this::answer);
+        server.setHttpsConfigurator(new HttpsConfigurator(new LiveCredentials(serverCredentials).context()));
+        server.createContext("/api/v1/credentials/", this::response);
         server.start();
-        Files.writeString(fleet.folder.authority().issuer(), url() + "\n");
+        Files.writeString(fleet.directory.authority().issuer(), url() + "\n");
     }
 
     String url() {
         return "https://localhost:" + server.getAddress().getPort();
     }
 
-    private void answer(HttpExchange exchange) throws IOException {
+    private void response(HttpExchange exchange) throws IOException {
         byte[] body = exchange.getRequestBody().readAllBytes();
         String path = exchange.getRequestURI().getPath();
-        CredentialsIssuer.Answer answer = path.endsWith("/trust")
+        CredentialsIssuer.Result response = path.endsWith("/trust")
                 ? new CredentialsIssuer.Issued(issuer.trusted())
                 : path.endsWith("/join")
                         ? issuer.join(read(body, JoinRequest.class))
                         : issuer.renew(read(body, RenewalRequest.class));
-        switch (answer) {
+        switch (response) {
             case CredentialsIssuer.Issued(var credentials) -> send(exchange, 200, credentials);
-            case CredentialsIssuer.Refused(String why) -> send(exchange, 403, Map.of("error", why));
+            case CredentialsIssuer.Refused(String reason) -> send(exchange, 403, Map.of("error", reason));
         }
     }
 

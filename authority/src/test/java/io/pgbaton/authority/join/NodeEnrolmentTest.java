@@ -2,19 +2,19 @@ package io.pgbaton.authority.join;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.authority.AuthorityJournal;
-import io.pgbaton.authority.NewFleet;
+import io.pgbaton.authority.CaJournal;
+import io.pgbaton.authority.TestCa;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.credentials.Credentials;
-import io.pgbaton.credentials.CredentialsFolder;
+import io.pgbaton.credentials.CredentialsDirectory;
 import io.pgbaton.credentials.LiveCredentials;
 import io.pgbaton.credentials.PemFile;
 import io.pgbaton.credentials.renewal.CertificateHosts;
-import io.pgbaton.credentials.renewal.CredentialsFetch;
-import io.pgbaton.credentials.renewal.FreshKeys;
+import io.pgbaton.credentials.renewal.CredentialsFetcher;
+import io.pgbaton.credentials.renewal.KeyPairs;
 import io.pgbaton.credentials.renewal.JoinRequest;
 import io.pgbaton.credentials.renewal.JoinToken;
-import io.pgbaton.credentials.renewal.NodeEnrolment;
+import io.pgbaton.credentials.renewal.NodeEnrollment;
 import io.pgbaton.credentials.renewal.SigningRequest;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -35,24 +35,24 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests enrollment and renewal over real TLS.
-class NodeEnrolmentTest {
+class NodeEnrollmentTest {
 
     private static final List<String> DB1 = List.of("db1.example.org");
 
     @TempDir
     private Path temporary;
 
-    private NewFleet fleet;
+    private TestCa fleet;
     private JoinTokens tokens;
     private IssuerServer server;
-    private CredentialsFolder host;
+    private CredentialsDirectory host;
 
     @BeforeEach
     void start() throws Exception {
-        fleet = new NewFleet(temporary.resolve("fleet"));
-        tokens = new JoinTokens(fleet.folder.authority(), fleet);
+        fleet = new TestCa(temporary.resolve("fleet"));
+        tokens = new JoinTokens(fleet.directory.authority(), fleet);
         server = new IssuerServer(fleet);
-        host = new CredentialsFolder(temporary.resolve("host/credentials"));
+        host = new CredentialsDirectory(temporary.resolve("host/credentials"));
     }
 
     @AfterEach
@@ -61,54 +61,54 @@ class NodeEnrolmentTest {
     }
 
     private JoinToken token(int node, String... hosts) {
-        return tokens.create(NewFleet.ORDERS, new NodeId(node), List.of(hosts), JoinTokens.USUAL_LIFE);
+        return tokens.create(TestCa.ORDERS, new NodeId(node), List.of(hosts), JoinTokens.DEFAULT_VALIDITY);
     }
 
-    private NodeEnrolment.Outcome enrol(JoinToken token, int node, List<String> hosts) {
-        return new NodeEnrolment(JoinToken.parse(token.written()))
-                .join(Optional.of(new NodeEnrolment.Place(NewFleet.ORDERS, new NodeId(node))), hosts, host);
+    private NodeEnrollment.Outcome enroll(JoinToken token, int node, List<String> hosts) {
+        return new NodeEnrollment(JoinToken.parse(token.encoded()))
+                .join(Optional.of(new NodeEnrollment.ConfiguredNode(TestCa.ORDERS, new NodeId(node))), hosts, host);
     }
 
-    private static void assertRefused(NodeEnrolment.Outcome outcome, String why) {
+    private static void assertRefused(NodeEnrollment.Outcome outcome, String reason) {
         assertThat(outcome)
-                .isInstanceOf(NodeEnrolment.NotEnrolled.class)
+                .isInstanceOf(NodeEnrollment.NotEnrolled.class)
                 .asString()
-                .contains(why);
+                .contains(reason);
     }
 
     @Test
     void enrollmentWritesCompleteCredentials() throws Exception {
         JoinToken token = token(1);
 
-        assertThat(enrol(token, 1, DB1)).isInstanceOf(NodeEnrolment.Enrolled.class);
+        assertThat(enroll(token, 1, DB1)).isInstanceOf(NodeEnrollment.Enrolled.class);
 
-        Credentials own = Credentials.read(host);
-        assertThat(own.identity()).isEqualTo(NewFleet.node(1));
-        assertThat(CertificateHosts.of(own.tls().certificate())).containsExactly("db1.example.org");
-        assertThat(own.heartbeats().keys()).hasSize(2);
+        Credentials enrolled = Credentials.read(host);
+        assertThat(enrolled.identity()).isEqualTo(TestCa.node(1));
+        assertThat(CertificateHosts.of(enrolled.tls().certificate())).containsExactly("db1.example.org");
+        assertThat(enrolled.heartbeats().keys()).hasSize(2);
         assertThat(Files.readString(host.issuer())).isEqualTo(server.url() + "\n");
-        assertThat(new AuthorityJournal(fleet.folder.authority(), fleet).from(0).entries())
+        assertThat(new CaJournal(fleet.directory.authority(), fleet).from(0).entries())
                 .singleElement()
                 .satisfies(entry -> assertThat(entry.kind()).isEqualTo("node_enrolled"));
-        assertThat(Files.readString(fleet.folder.authority().journal())).doesNotContain(token.secret());
+        assertThat(Files.readString(fleet.directory.authority().journal())).doesNotContain(token.secret());
     }
 
     @Test
     void tokenCanBeUsedOnlyOnce() {
         JoinToken token = token(1);
-        enrol(token, 1, DB1);
+        enroll(token, 1, DB1);
 
-        assertRefused(enrol(token, 1, DB1), "has already been used");
+        assertRefused(enroll(token, 1, DB1), "has already been used");
     }
 
     @Test
     void onlyOneConcurrentJoinSucceeds() throws Exception {
         JoinToken token = token(1);
-        CredentialsIssuer issuer = new CredentialsIssuer(fleet.folder.authority(), fleet);
-        Callable<CredentialsIssuer.Answer> join = () -> issuer.join(
-                new JoinRequest(token.id(), token.secret(), null, null, SigningRequest.of(FreshKeys.forTls(), DB1)));
-        try (ExecutorService crowd = Executors.newVirtualThreadPerTaskExecutor()) {
-            assertThat(crowd.invokeAll(Collections.nCopies(16, join)))
+        CredentialsIssuer issuer = new CredentialsIssuer(fleet.directory.authority(), fleet);
+        Callable<CredentialsIssuer.Result> join = () -> issuer.join(
+                new JoinRequest(token.id(), token.secret(), null, null, SigningRequest.of(KeyPairs.forTls(), DB1)));
+        try (ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor()) {
+            assertThat(executor.invokeAll(Collections.nCopies(16, join)))
                     .extracting(Future::resultNow)
                     .filteredOn(CredentialsIssuer.Issued.class::isInstance)
                     .hasSize(1);
@@ -119,22 +119,22 @@ class NodeEnrolmentTest {
     void tokenIsBoundToOneNode() {
         JoinToken token = token(1);
 
-        assertRefused(enrol(token, 2, DB1), "is for node 1 of cluster orders, but this is node 2");
-        assertThat(enrol(token, 1, DB1)).as("the token is still valid").isInstanceOf(NodeEnrolment.Enrolled.class);
+        assertRefused(enroll(token, 2, DB1), "is for node 1 of cluster orders, but this is node 2");
+        assertThat(enroll(token, 1, DB1)).as("the token is still valid").isInstanceOf(NodeEnrollment.Enrolled.class);
     }
 
     @Test
     void matchesTokenAddressInAnyNotation() {
-        assertThat(enrol(token(1, "2001:db8::5"), 1, List.of("2001:db8:0:0::5")))
-                .isInstanceOf(NodeEnrolment.Enrolled.class);
+        assertThat(enroll(token(1, "2001:db8::5"), 1, List.of("2001:db8:0:0::5")))
+                .isInstanceOf(NodeEnrollment.Enrolled.class);
     }
 
     @Test
     void tokenExpiresAfterOneHour() {
         JoinToken token = token(1);
-        fleet.later(Duration.ofMinutes(61));
+        fleet.advance(Duration.ofMinutes(61));
 
-        assertRefused(enrol(token, 1, DB1), "expired at");
+        assertRefused(enroll(token, 1, DB1), "expired at");
         assertThat(tokens.open()).isEmpty();
     }
 
@@ -142,10 +142,10 @@ class NodeEnrolmentTest {
     void wrongSecretLooksLikeUnknownToken() {
         JoinToken token = token(1);
         JoinToken guessed = new JoinToken(token.issuer(), token.authority(), token.id(), "0".repeat(64));
-        JoinToken climbing = new JoinToken(token.issuer(), token.authority(), "../fleet.key", "");
+        JoinToken pathTraversal = new JoinToken(token.issuer(), token.authority(), "../fleet.key", "");
 
-        assertRefused(enrol(guessed, 1, DB1), "unknown join token");
-        assertRefused(enrol(climbing, 1, DB1), "unknown join token");
+        assertRefused(enroll(guessed, 1, DB1), "unknown join token");
+        assertRefused(enroll(pathTraversal, 1, DB1), "unknown join token");
     }
 
     @Test
@@ -153,7 +153,7 @@ class NodeEnrolmentTest {
         JoinToken token = token(1);
         JoinToken other = new JoinToken(token.issuer(), "0".repeat(64), token.id(), token.secret());
 
-        assertRefused(enrol(other, 1, DB1), "its CA does not match");
+        assertRefused(enroll(other, 1, DB1), "its CA does not match");
         assertThat(tokens.open()).as("the token is unused").hasSize(1);
     }
 
@@ -163,20 +163,20 @@ class NodeEnrolmentTest {
         JoinToken plain =
                 new JoinToken("http://services.example.org:8741", token.authority(), token.id(), token.secret());
 
-        assertRefused(enrol(plain, 1, DB1), "must start with https://");
+        assertRefused(enroll(plain, 1, DB1), "must start with https://");
     }
 
     @Test
     void rejectsHostNameOfAnotherIdentity() {
-        assertThat(enrol(token(1), 1, DB1)).isInstanceOf(NodeEnrolment.Enrolled.class);
+        assertThat(enroll(token(1), 1, DB1)).isInstanceOf(NodeEnrollment.Enrolled.class);
 
         assertRefused(
-                enrol(token(2), 2, DB1), "db1.example.org is already in the certificate of pgbaton://prod/node/orders/1");
+                enroll(token(2), 2, DB1), "db1.example.org is already in the certificate of pgbaton://prod/node/orders/1");
         assertRefused(
-                enrol(token(3, "*.db.example.org"), 3, DB1), "is valid for *.db.example.org, but not for db1.example.org");
-        assertThat(enrol(token(2, "db1.*"), 2, DB1))
+                enroll(token(3, "*.db.example.org"), 3, DB1), "is valid for *.db.example.org, but not for db1.example.org");
+        assertThat(enroll(token(2, "db1.*"), 2, DB1))
                 .as("the token explicitly allows a second node on this host")
-                .isInstanceOf(NodeEnrolment.Enrolled.class);
+                .isInstanceOf(NodeEnrollment.Enrolled.class);
     }
 
     /// Creates a signing request with OpenSSL, with arbitrary subject alternative names.
@@ -198,10 +198,10 @@ class NodeEnrolmentTest {
             strings = {"IP:10.0.0.5", "DNS:010.0.0.5", "IP:2001:db8::5", "DNS:2001:DB8:0::5", "DNS:S1.example.org"})
     void detectsTakenAddressInAnyNotation(String name) throws Exception {
         List<String> services = List.of("10.0.0.5", "2001:db8::5", "s1.example.org");
-        fleet.authority().issue(NewFleet.FAILOVER, FreshKeys.forTls().getPublic(), services, Duration.ofDays(1));
+        fleet.authority().issue(TestCa.FAILOVER, KeyPairs.forTls().getPublic(), services, Duration.ofDays(1));
         JoinToken token = token(1);
 
-        assertThat(new CredentialsIssuer(fleet.folder.authority(), fleet)
+        assertThat(new CredentialsIssuer(fleet.directory.authority(), fleet)
                         .join(new JoinRequest(token.id(), token.secret(), null, null, requestFor(name))))
                 .isInstanceOf(CredentialsIssuer.Refused.class);
     }
@@ -209,19 +209,19 @@ class NodeEnrolmentTest {
     @Test
     void limitsJournalEntriesForRepeatedRefusals() {
         JoinToken token = token(1);
-        CredentialsIssuer issuer = new CredentialsIssuer(fleet.folder.authority(), fleet);
-        JoinRequest wrong = new JoinRequest(token.id(), token.secret(), NewFleet.ORDERS, new NodeId(2), new byte[0]);
+        CredentialsIssuer issuer = new CredentialsIssuer(fleet.directory.authority(), fleet);
+        JoinRequest wrong = new JoinRequest(token.id(), token.secret(), TestCa.ORDERS, new NodeId(2), new byte[0]);
         for (int time = 0; time < 30; time++) {
             assertThat(issuer.join(wrong)).isInstanceOf(CredentialsIssuer.Refused.class);
         }
 
-        assertThat(fleet.folder.authority().journal()).content().hasLineCount(10);
+        assertThat(fleet.directory.authority().journal()).content().hasLineCount(10);
     }
 
     @Test
     void rejectsInvalidSigningRequests() throws Exception {
         JoinToken token = token(1);
-        CredentialsIssuer issuer = new CredentialsIssuer(fleet.folder.authority(), fleet);
+        CredentialsIssuer issuer = new CredentialsIssuer(fleet.directory.authority(), fleet);
 
         assertThat(issuer.join(new JoinRequest(
                         token.id(), token.secret(), null, null, requestFor("URI:pgbaton://prod/service/failover/s1"))))
@@ -231,7 +231,7 @@ class NodeEnrolmentTest {
                         token.id(), token.secret(), null, null, "nonsense".getBytes(StandardCharsets.UTF_8))))
                 .asString()
                 .contains("invalid signing request");
-        byte[] forged = SigningRequest.of(FreshKeys.forTls(), DB1);
+        byte[] forged = SigningRequest.of(KeyPairs.forTls(), DB1);
         forged[forged.length - 1] ^= 1;
         assertThat(issuer.join(new JoinRequest(token.id(), token.secret(), null, null, forged)))
                 .isInstanceOf(CredentialsIssuer.Refused.class);
@@ -239,14 +239,14 @@ class NodeEnrolmentTest {
 
     @Test
     void componentRenewsWithCurrentCertificate() throws Exception {
-        enrol(token(1), 1, DB1);
+        enroll(token(1), 1, DB1);
         LiveCredentials credentials = new LiveCredentials(host);
         Credentials before = credentials.current();
 
-        assertThat(new CredentialsFetch(credentials, fleet).run(false)).isEmpty();
+        assertThat(new CredentialsFetcher(credentials, fleet).run(false)).isEmpty();
         assertThat(Credentials.read(host).tls().certificate())
                 .isEqualTo(before.tls().certificate());
-        assertThat(new CredentialsFetch(credentials, fleet).run(true)).isEmpty();
+        assertThat(new CredentialsFetcher(credentials, fleet).run(true)).isEmpty();
 
         Credentials after = Credentials.read(host);
         assertThat(after.identity()).isEqualTo(before.identity());
@@ -257,10 +257,10 @@ class NodeEnrolmentTest {
 
     @Test
     void failoverServiceRenewsDecisionKeys() {
-        CredentialsFolder service = fleet.part(NewFleet.FAILOVER);
+        CredentialsDirectory service = fleet.credentialsFor(TestCa.FAILOVER);
         var decisions = PemFile.certificates(service.decisionCertificate());
 
-        assertThat(new CredentialsFetch(new LiveCredentials(service), fleet).run(true))
+        assertThat(new CredentialsFetcher(new LiveCredentials(service), fleet).run(true))
                 .isEmpty();
 
         assertThat(PemFile.certificates(service.decisionCertificate())).isNotEqualTo(decisions);
@@ -274,21 +274,21 @@ class NodeEnrolmentTest {
 
     @Test
     void refusesToRenewRevokedOrExpiredCertificate() {
-        enrol(token(1), 1, DB1);
+        enroll(token(1), 1, DB1);
         LiveCredentials credentials = new LiveCredentials(host);
-        CredentialsFetch fetch = new CredentialsFetch(credentials, fleet);
-        fleet.later(Duration.ofDays(91));
+        CredentialsFetcher fetch = new CredentialsFetcher(credentials, fleet);
+        fleet.advance(Duration.ofDays(91));
         assertThat(fetch.run(true))
                 .get()
                 .asString()
                 .contains("it is valid only from")
                 .contains("Enroll this component again");
 
-        new Readmission(fleet.folder.authority(), fleet).open(Duration.ofHours(2));
+        new Readmission(fleet.directory.authority(), fleet).open(Duration.ofHours(2));
         assertThat(fetch.run(true)).as("during the readmission window").isEmpty();
-        fleet.later(Duration.ofDays(91));
+        fleet.advance(Duration.ofDays(91));
         assertThat(fetch.run(true)).get().asString().contains("--readmit");
-        fleet.later(Duration.ofDays(-182));
+        fleet.advance(Duration.ofDays(-182));
         fleet.authority()
                 .revoke(List.of(credentials.current().tls().certificate().getSerialNumber()));
         assertThat(fetch.run(true)).get().asString().contains("it is revoked");

@@ -11,24 +11,24 @@ import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.security.ssl.SslPrincipalMapper;
 import org.junit.jupiter.api.Test;
 
-class KafkaRightsTest {
+class KafkaAclsTest {
 
     @Test
     void printsKafkaAclsCommands() {
-        String at = " --bootstrap-server kafka-1:9093 --command-config admin.properties --add --allow-principal ";
+        String common = " --bootstrap-server kafka-1:9093 --command-config admin.properties --add --allow-principal ";
 
-        assertThat(KafkaRights.commands(KafkaRights.all(List.of("alerts")), "kafka-1:9093", "admin.properties"))
+        assertThat(KafkaAcls.commands(KafkaAcls.all(List.of("alerts")), "kafka-1:9093", "admin.properties"))
                 .contains(
-                        "kafka-acls.sh" + at + "User:failover --topic pgbaton. --resource-pattern-type prefixed"
+                        "kafka-acls.sh" + common + "User:failover --topic pgbaton. --resource-pattern-type prefixed"
                                 + " --operation Read --operation Write --operation Create --operation Alter"
                                 + " --operation DescribeConfigs",
-                        "kafka-acls.sh" + at + "User:failover --transactional-id pgbaton-failover-"
+                        "kafka-acls.sh" + common + "User:failover --transactional-id pgbaton-failover-"
                                 + " --resource-pattern-type prefixed --operation Write",
-                        "kafka-acls.sh" + at + "User:failover --cluster --operation DescribeConfigs",
-                        "kafka-acls.sh" + at
+                        "kafka-acls.sh" + common + "User:failover --cluster --operation DescribeConfigs",
+                        "kafka-acls.sh" + common
                                 + "User:agent --topic pgbaton.decisions --operation Read --operation Write",
-                        "kafka-acls.sh" + at + "User:notifier --group pgbaton-notifier --operation Read",
-                        "kafka-acls.sh" + at + "User:notifier --topic alerts --operation Write")
+                        "kafka-acls.sh" + common + "User:notifier --group pgbaton-notifier --operation Read",
+                        "kafka-acls.sh" + common + "User:notifier --topic alerts --operation Write")
                 .last()
                 .asString()
                 .endsWith("--entity-name agent --entity-type clients --entity-default --add-config"
@@ -40,7 +40,7 @@ class KafkaRightsTest {
     void namePrefixDoesNotMapToBrokerPrincipal() throws IOException {
         String name = "ssl.principal.mapping.rules";
         Properties file = new Properties();
-        file.load(new StringReader(name + "=" + KafkaRights.brokerSettings().get(name)));
+        file.load(new StringReader(name + "=" + KafkaAcls.brokerSettings().get(name)));
 
         SslPrincipalMapper principals = SslPrincipalMapper.fromRules(file.getProperty(name));
 
@@ -51,7 +51,7 @@ class KafkaRightsTest {
     @Test
     void noComponentMayDeleteOrAlterConfigs() {
         List<AclBinding> all =
-                KafkaRights.all().stream().flatMap(KafkaRight::bindings).toList();
+                KafkaAcls.all().stream().flatMap(KafkaAcl::bindings).toList();
 
         assertThat(all)
                 .extracting(binding -> binding.entry().operation())

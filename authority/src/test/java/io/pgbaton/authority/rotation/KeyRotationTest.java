@@ -3,20 +3,20 @@ package io.pgbaton.authority.rotation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.pgbaton.authority.NewFleet;
+import io.pgbaton.authority.TestCa;
 import io.pgbaton.authority.TokenIssuer;
 import io.pgbaton.contracts.Topic;
 import io.pgbaton.credentials.Credentials;
-import io.pgbaton.credentials.CredentialsFolder;
+import io.pgbaton.credentials.CredentialsDirectory;
 import io.pgbaton.credentials.LiveCredentials;
 import io.pgbaton.credentials.PemFile;
 import io.pgbaton.credentials.TrustedAuthorities;
 import io.pgbaton.credentials.access.AccessRole;
 import io.pgbaton.credentials.access.Grant;
-import io.pgbaton.credentials.record.BusClock;
+import io.pgbaton.credentials.record.KafkaClock;
 import io.pgbaton.credentials.record.RecordSigner;
 import io.pgbaton.credentials.record.RecordVerifier;
-import io.pgbaton.credentials.record.RefusedRecord;
+import io.pgbaton.credentials.record.SignatureViolation;
 import io.pgbaton.credentials.record.SignatureRules;
 import io.pgbaton.credentials.record.SignedRecord;
 import java.io.IOException;
@@ -49,32 +49,32 @@ class KeyRotationTest {
     @TempDir
     private Path elsewhere;
 
-    private NewFleet fleet;
-    private Part agent;
-    private Part service;
-    private final List<RefusedRecord> refused = new ArrayList<>();
+    private TestCa fleet;
+    private Component agent;
+    private Component service;
+    private final List<SignatureViolation> refused = new ArrayList<>();
     private long offset;
 
-    private record Part(LiveCredentials credentials, RecordSigner signer, RecordVerifier verifier) {}
+    private record Component(LiveCredentials credentials, RecordSigner signer, RecordVerifier verifier) {}
 
     @BeforeEach
     void start() throws Exception {
-        fleet = new NewFleet(temporary);
-        agent = start(fleet.part(NewFleet.node(1)));
-        service = start(fleet.part(NewFleet.FAILOVER));
-        assertTheyHearEachOther("before");
+        fleet = new TestCa(temporary);
+        agent = start(fleet.credentialsFor(TestCa.node(1)));
+        service = start(fleet.credentialsFor(TestCa.FAILOVER));
+        assertRecordsAccepted("before");
     }
 
-    private Part start(CredentialsFolder folder) {
-        LiveCredentials credentials = new LiveCredentials(folder);
-        BusClock clock = new BusClock(InstantSource.system());
-        return new Part(
+    private Component start(CredentialsDirectory directory) {
+        LiveCredentials credentials = new LiveCredentials(directory);
+        KafkaClock clock = new KafkaClock(InstantSource.system());
+        return new Component(
                 credentials,
                 new RecordSigner(credentials, clock),
                 new RecordVerifier(credentials, SignatureRules.all(SignatureRules.Mode.REQUIRE), clock, refused::add));
     }
 
-    private SignedRecord signed(Part speaker, Topic topic, String value) {
+    private SignedRecord signed(Component sender, Topic topic, String value) {
         byte[] bytes = value.getBytes(StandardCharsets.UTF_8);
         return new SignedRecord(
                 topic.topicName(),
@@ -83,10 +83,10 @@ class KeyRotationTest {
                 Instant.now(),
                 ORDERS,
                 bytes,
-                speaker.signer().sign(topic.topicName(), 0, ORDERS, bytes));
+                sender.signer().sign(topic.topicName(), 0, ORDERS, bytes));
     }
 
-    private void assertTheyHearEachOther(String when) {
+    private void assertRecordsAccepted(String when) {
         assertThat(service.verifier().accepts(signed(agent, Topic.HEARTBEATS, HEARTBEAT)))
                 .as("heartbeat " + when + ": " + refused)
                 .isTrue();
@@ -98,24 +98,24 @@ class KeyRotationTest {
                 .isTrue();
     }
 
-    private void due(RotationStep step, Part seen) {
+    private void runDueStep(RotationStep step, Component reloading) {
         assertThat(step).isInstanceOf(RotationStep.Due.class);
-        doAndGoOn(((RotationStep.Due) step).deed(), step.says(), seen);
+        runWhileExchangingRecords(((RotationStep.Due) step).action(), step.message(), reloading);
     }
 
     /// Runs `action` and keeps exchanging records until all of `reloading` have loaded the new files.
-    private void doAndGoOn(Runnable deed, String says, Part... seen) {
+    private void runWhileExchangingRecords(Runnable action, String description, Component... reloading) {
         List<Credentials> before =
-                Stream.of(seen).map(part -> part.credentials().current()).toList();
-        deed.run();
-        Instant patience = Instant.now().plusSeconds(10);
+                Stream.of(reloading).map(component -> component.credentials().current()).toList();
+        action.run();
+        Instant deadline = Instant.now().plusSeconds(10);
         do {
-            assertTheyHearEachOther("after: " + says);
-            assertThat(Instant.now()).isBefore(patience);
-        } while (Stream.of(seen)
-                .anyMatch(part -> before.stream()
-                        .anyMatch(old -> isSame(old, part.credentials().current()))));
-        assertTheyHearEachOther("after reload: " + says);
+            assertRecordsAccepted("after: " + description);
+            assertThat(Instant.now()).isBefore(deadline);
+        } while (Stream.of(reloading)
+                .anyMatch(component -> before.stream()
+                        .anyMatch(old -> isSame(old, component.credentials().current()))));
+        assertRecordsAccepted("after reload: " + description);
     }
 
     @SuppressWarnings("ReferenceEquality") // every reload creates a new instance
@@ -123,144 +123,144 @@ class KeyRotationTest {
         return one == other;
     }
 
-    private void renewParts() {
-        fleet.part(NewFleet.node(1));
-        fleet.part(NewFleet.FAILOVER);
+    private void renewComponents() {
+        fleet.credentialsFor(TestCa.node(1));
+        fleet.credentialsFor(TestCa.FAILOVER);
     }
 
     @Test
     void rotatesCaWithoutInterruption() {
-        AuthorityRotation rotation = new AuthorityRotation(fleet.folder, fleet);
+        CaRotation rotation = new CaRotation(fleet.directory, fleet);
         new TokenIssuer(fleet.authority()).issue("alice", Grant.everywhere(AccessRole.VIEWER), Duration.ofDays(1));
         var old = fleet.authority().certificate();
         assertThat(rotation.use()).isInstanceOf(RotationStep.OutOfOrder.class);
 
-        due(rotation.prepare(), agent);
+        runDueStep(rotation.prepare(), agent);
         assertThat(rotation.prepare()).isInstanceOf(RotationStep.Done.class);
         assertThat(fleet.authority().certificate()).isEqualTo(old);
         assertThat(rotation.use()).isInstanceOf(RotationStep.TooEarly.class);
 
-        fleet.later(KeyRotation.SPREAD);
-        due(rotation.use(), agent);
+        fleet.advance(KeyRotation.PROPAGATION_TIME);
+        runDueStep(rotation.use(), agent);
         assertThat(fleet.authority().certificate()).isNotEqualTo(old);
         assertThat(rotation.use()).isInstanceOf(RotationStep.Done.class);
         assertThat(rotation.finish()).isInstanceOf(RotationStep.TooEarly.class);
-        assertThat(rotation.finish().says())
+        assertThat(rotation.finish().message())
                 .contains("pgbaton://prod/node/orders/1")
                 .doesNotContain("tokens");
 
-        doAndGoOn(this::renewParts, "new certificates", agent, service);
+        runWhileExchangingRecords(this::renewComponents, "new certificates", agent, service);
         assertThat(rotation.finish()).isInstanceOf(RotationStep.TooEarly.class);
-        assertThat(rotation.finish().says()).contains("once a day");
-        doAndGoOn(((RotationStep.TooEarly) rotation.finish()).deed(), "forced finish", agent, service);
-        assertThat(rotation.underWay()).isEmpty();
-        assertThat(PemFile.certificates(fleet.folder.part(NewFleet.node(1)).authorities()))
+        assertThat(rotation.finish().message()).contains("once a day");
+        runWhileExchangingRecords(((RotationStep.TooEarly) rotation.finish()).action(), "forced finish", agent, service);
+        assertThat(rotation.progress()).isEmpty();
+        assertThat(PemFile.certificates(fleet.directory.component(TestCa.node(1)).authorities()))
                 .containsExactly(fleet.authority().certificate());
     }
 
     @Test
     void rotatesCaWhoseKeyIsLost() throws IOException {
-        AuthorityRotation rotation = new AuthorityRotation(fleet.folder, fleet);
+        CaRotation rotation = new CaRotation(fleet.directory, fleet);
         BigInteger stolen = BigInteger.valueOf(4_711);
         fleet.authority().revoke(List.of(stolen));
-        Files.delete(fleet.folder.authority().key());
+        Files.delete(fleet.directory.authority().key());
         assertThatThrownBy(fleet::authority).hasMessageContaining("If the key is lost, run `pgbaton security rotate authority");
 
-        due(rotation.prepare(), agent);
-        fleet.later(KeyRotation.SPREAD);
-        due(rotation.use(), agent);
+        runDueStep(rotation.prepare(), agent);
+        fleet.advance(KeyRotation.PROPAGATION_TIME);
+        runDueStep(rotation.use(), agent);
         // PostgreSQL rejects all clients if a CA has no revocation list
         assertThat(agent.credentials().current().trusted().revocations())
                 .hasSize(2)
                 .allSatisfy(
                         list -> assertThat(list.getRevokedCertificate(stolen)).isNotNull());
         // the old CA's own list cannot be updated without its key
-        var taken = PemFile.certificates(fleet.folder.part(NewFleet.node(1)).certificate())
+        var compromised = PemFile.certificates(fleet.directory.component(TestCa.node(1)).certificate())
                 .getFirst();
-        fleet.authority().revoke(List.of(taken.getSerialNumber()));
+        fleet.authority().revoke(List.of(compromised.getSerialNumber()));
         assertThat(new TrustedAuthorities(
-                                PemFile.certificates(fleet.folder.authority().certificates()),
-                                fleet.folder.authority().revocations())
-                        .problem(taken, Instant.now(), Duration.ZERO))
+                                PemFile.certificates(fleet.directory.authority().certificates()),
+                                fleet.directory.authority().revocations())
+                        .problem(compromised, Instant.now(), Duration.ZERO))
                 .contains("it is revoked");
-        doAndGoOn(this::renewParts, "new certificates", agent, service);
-        doAndGoOn(((RotationStep.TooEarly) rotation.finish()).deed(), "forced finish", agent, service);
-        assertThat(rotation.underWay()).isEmpty();
+        runWhileExchangingRecords(this::renewComponents, "new certificates", agent, service);
+        runWhileExchangingRecords(((RotationStep.TooEarly) rotation.finish()).action(), "forced finish", agent, service);
+        assertThat(rotation.progress()).isEmpty();
     }
 
     @Test
     void prepareCompletesInterruptedCaCreation() throws IOException {
-        AuthorityRotation rotation = new AuthorityRotation(fleet.folder, fleet);
-        String before = Files.readString(fleet.folder.authority().revoked());
-        ((RotationStep.Due) rotation.prepare()).deed().run();
+        CaRotation rotation = new CaRotation(fleet.directory, fleet);
+        String before = Files.readString(fleet.directory.authority().revoked());
+        ((RotationStep.Due) rotation.prepare()).action().run();
         // simulate a full disk while the revocation list was being written
-        Files.writeString(fleet.folder.authority().revoked(), before);
-        var both = PemFile.certificates(fleet.folder.authority().certificates());
+        Files.writeString(fleet.directory.authority().revoked(), before);
+        var both = PemFile.certificates(fleet.directory.authority().certificates());
 
-        ((RotationStep.Due) rotation.prepare()).deed().run();
+        ((RotationStep.Due) rotation.prepare()).action().run();
 
         assertThat(rotation.prepare()).isInstanceOf(RotationStep.Done.class);
-        assertThat(fleet.folder.authority().revocations()).hasSize(2);
-        assertThat(PemFile.certificates(fleet.folder.authority().certificates()))
+        assertThat(fleet.directory.authority().revocations()).hasSize(2);
+        assertThat(PemFile.certificates(fleet.directory.authority().certificates()))
                 .isEqualTo(both);
     }
 
     @Test
     void rotatesHeartbeatKeyWithoutInterruption() {
-        HeartbeatRotation rotation = new HeartbeatRotation(fleet.folder, fleet);
+        HeartbeatRotation rotation = new HeartbeatRotation(fleet.directory, fleet);
 
-        due(rotation.prepare(), agent);
+        runDueStep(rotation.prepare(), agent);
         assertThat(rotation.prepare()).isInstanceOf(RotationStep.Done.class);
         assertThat(rotation.use()).isInstanceOf(RotationStep.TooEarly.class);
-        fleet.later(KeyRotation.SPREAD);
-        due(rotation.use(), agent);
+        fleet.advance(KeyRotation.PROPAGATION_TIME);
+        runDueStep(rotation.use(), agent);
         assertThat(rotation.use()).isInstanceOf(RotationStep.Done.class);
-        fleet.later(KeyRotation.SPREAD.negated());
+        fleet.advance(KeyRotation.PROPAGATION_TIME.negated());
         assertThat(rotation.finish()).isInstanceOf(RotationStep.TooEarly.class);
-        fleet.later(KeyRotation.SPREAD);
-        due(rotation.finish(), agent);
+        fleet.advance(KeyRotation.PROPAGATION_TIME);
+        runDueStep(rotation.finish(), agent);
         assertThat(rotation.finish()).isInstanceOf(RotationStep.Done.class);
     }
 
     @Test
     void decisionsSignedBeforeRotationRemainValid() throws IOException {
-        DecisionRotation rotation = new DecisionRotation(fleet.folder, fleet);
-        Part thief = start(copyOf(fleet.folder.part(NewFleet.FAILOVER)));
+        DecisionRotation rotation = new DecisionRotation(fleet.directory, fleet);
+        Component thief = start(copyOf(fleet.directory.component(TestCa.FAILOVER)));
         SignedRecord before = signed(service, Topic.DECISIONS, VIEW);
         assertThat(rotation.prepare()).as("created in advance").isInstanceOf(RotationStep.Done.class);
 
-        due(rotation.use(), service);
+        runDueStep(rotation.use(), service);
         SignedRecord after = signed(service, Topic.DECISIONS, VIEW);
         assertThat(after.signature()).isNotEqualTo(before.signature());
-        due(rotation.finish(), agent);
+        runDueStep(rotation.finish(), agent);
 
         // a restarted agent reads the decision log from the beginning
-        Part restarted = start(fleet.folder.part(NewFleet.node(1)));
+        Component restarted = start(fleet.directory.component(TestCa.node(1)));
         assertThat(restarted.verifier().accepts(before)).as("" + refused).isTrue();
         assertThat(restarted.verifier().accepts(after)).as("" + refused).isTrue();
         assertThat(restarted.verifier().accepts(signed(thief, Topic.DECISIONS, VIEW)))
                 .as("signed with the old key")
                 .isFalse();
-        assertThat(refused).last().extracting(RefusedRecord::reason).isEqualTo(RefusedRecord.Reason.UNTRUSTED);
+        assertThat(refused).last().extracting(SignatureViolation::reason).isEqualTo(SignatureViolation.Reason.UNTRUSTED);
         assertThat(rotation.prepare()).as("the next key").isInstanceOf(RotationStep.Due.class);
     }
 
     @Test
     void revokesDecisionKeysReplacedByRenewal() throws IOException {
-        DecisionRotation rotation = new DecisionRotation(fleet.folder, fleet);
-        CredentialsFolder stolen = copyOf(fleet.folder.part(NewFleet.FAILOVER));
-        fleet.later(Duration.ofMinutes(1));
-        CredentialsFolder renewed = fleet.part(NewFleet.FAILOVER);
+        DecisionRotation rotation = new DecisionRotation(fleet.directory, fleet);
+        CredentialsDirectory stolen = copyOf(fleet.directory.component(TestCa.FAILOVER));
+        fleet.advance(Duration.ofMinutes(1));
+        CredentialsDirectory renewed = fleet.credentialsFor(TestCa.FAILOVER);
 
-        due(rotation.use(), service);
-        due(rotation.finish(), agent);
+        runDueStep(rotation.use(), service);
+        runDueStep(rotation.finish(), agent);
 
         assertThat(List.of(stolen.decisions(), stolen.nextDecisions())).allMatch(this::isRevoked);
         assertThat(List.of(renewed.decisions(), renewed.tls(), stolen.tls())).noneMatch(this::isRevoked);
         assertThat(rotation.finish()).isInstanceOf(RotationStep.Done.class);
     }
 
-    private boolean isRevoked(CredentialsFolder.KeyFiles pair) {
+    private boolean isRevoked(CredentialsDirectory.KeyFiles pair) {
         return agent.credentials()
                 .current()
                 .trusted()
@@ -270,59 +270,59 @@ class KeyRotationTest {
     /// Otherwise the signing key would be revoked and all decisions would be rejected.
     @Test
     void doesNotRevokeDecisionKeyStillInUse() throws IOException {
-        DecisionRotation rotation = new DecisionRotation(fleet.folder, fleet);
-        CredentialsFolder part = fleet.folder.part(NewFleet.FAILOVER);
-        String signing = Files.readString(part.decisions().certificate());
-        String next = Files.readString(part.nextDecisions().certificate());
+        DecisionRotation rotation = new DecisionRotation(fleet.directory, fleet);
+        CredentialsDirectory component = fleet.directory.component(TestCa.FAILOVER);
+        String signing = Files.readString(component.decisions().certificate());
+        String next = Files.readString(component.nextDecisions().certificate());
         // the new key has been moved into place, but its certificate has not
-        Files.writeString(part.path().resolve("decision-former.crt"), signing);
-        Files.move(part.nextDecisions().key(), part.decisions().key(), StandardCopyOption.REPLACE_EXISTING);
+        Files.writeString(component.path().resolve("decision-former.crt"), signing);
+        Files.move(component.nextDecisions().key(), component.decisions().key(), StandardCopyOption.REPLACE_EXISTING);
 
-        assertThat(rotation.underWay()).get().asString().endsWith("next: use");
+        assertThat(rotation.progress()).get().asString().endsWith("next: use");
         assertThat(rotation.finish()).isInstanceOf(RotationStep.OutOfOrder.class);
-        due(rotation.use(), service);
+        runDueStep(rotation.use(), service);
 
-        assertThat(Files.readString(part.decisions().certificate())).isEqualTo(next);
-        due(rotation.finish(), agent);
+        assertThat(Files.readString(component.decisions().certificate())).isEqualTo(next);
+        runDueStep(rotation.finish(), agent);
     }
 
-    private CredentialsFolder copyOf(CredentialsFolder folder) throws IOException {
-        try (Stream<Path> files = Files.list(folder.path())) {
+    private CredentialsDirectory copyOf(CredentialsDirectory directory) throws IOException {
+        try (Stream<Path> files = Files.list(directory.path())) {
             for (Path file : files.toList()) {
                 Files.copy(file, elsewhere.resolve(file.getFileName()), StandardCopyOption.COPY_ATTRIBUTES);
             }
         }
-        return new CredentialsFolder(elsewhere);
+        return new CredentialsDirectory(elsewhere);
     }
 
     @Test
     void oldTokenKeyIsValidUntilFinish() {
-        TokenRotation rotation = new TokenRotation(fleet.folder, fleet);
+        TokenRotation rotation = new TokenRotation(fleet.directory, fleet);
         new TokenIssuer(fleet.authority()).issue("alice", Grant.everywhere(AccessRole.VIEWER), Duration.ofDays(1));
-        var old = PemFile.certificates(fleet.folder.authority().tokenCertificate())
+        var old = PemFile.certificates(fleet.directory.authority().tokenCertificate())
                 .getFirst();
 
-        ((RotationStep.Due) rotation.use()).deed().run();
+        ((RotationStep.Due) rotation.use()).action().run();
         assertThat(rotation.use()).isInstanceOf(RotationStep.Done.class);
         assertThat(agent.credentials().current().trusted().isRevoked(old)).isFalse();
-        due(rotation.finish(), agent);
+        runDueStep(rotation.finish(), agent);
         assertThat(agent.credentials().current().trusted().isRevoked(old)).isTrue();
     }
 
     @Test
     void rotatesTokenKeyAfterAutomaticReplacement() {
-        TokenRotation rotation = new TokenRotation(fleet.folder, fleet);
+        TokenRotation rotation = new TokenRotation(fleet.directory, fleet);
         TokenIssuer issuer = new TokenIssuer(fleet.authority());
         issuer.issue("alice", Grant.everywhere(AccessRole.VIEWER), Duration.ofDays(1));
         // an automatic replacement, as when a token would outlive the key
         var _ = issuer.replaceKey();
-        var stolen = PemFile.certificates(fleet.folder.authority().tokenCertificate())
+        var stolen = PemFile.certificates(fleet.directory.authority().tokenCertificate())
                 .getFirst();
-        assertThat(rotation.underWay()).isEmpty();
+        assertThat(rotation.progress()).isEmpty();
         assertThat(rotation.finish()).isInstanceOf(RotationStep.OutOfOrder.class);
 
-        ((RotationStep.Due) rotation.use()).deed().run();
-        due(rotation.finish(), agent);
+        ((RotationStep.Due) rotation.use()).action().run();
+        runDueStep(rotation.finish(), agent);
 
         assertThat(agent.credentials().current().trusted().isRevoked(stolen)).isTrue();
     }

@@ -94,7 +94,7 @@ public final class AdoptCommand implements Verb {
     }
 
     @Override
-    public List<ExitCode> endings() {
+    public List<ExitCode> exitCodes() {
         return List.of(ExitCode.PROMOTION_FAIL, ExitCode.ISSUES_FOUND);
     }
 
@@ -105,15 +105,15 @@ public final class AdoptCommand implements Verb {
         }
         AdoptedNode adopted = AdoptedNode.of(session, output);
         if (undo) {
-            return new Undoing(session, adopted, options, force).call();
+            return new UndoAdoption(session, adopted, options, force).call();
         }
         return finish
-                ? new Finishing(session, adopted, options).call()
-                : new Preparing(
+                ? new FinishAdoption(session, adopted, options).call()
+                : new PrepareAdoption(
                                 session,
                                 adopted,
                                 options,
-                                new Preparing.Wishes(bus, busConf, httpListen, secretFile, join, insecure, force))
+                                new PrepareAdoption.Arguments(bus, busConf, httpListen, secretFile, join, insecure, force))
                         .call();
     }
 }

@@ -12,7 +12,7 @@ record AdoptedNode(ConfLines repmgr, ConfLines agent, AgentProgram program) {
     static AdoptedNode of(Session session, Path agentConf) {
         return new AdoptedNode(
                 ConfLines.read(session.repmgrConf()),
-                ConfLines.readIfThere(agentConf),
+                ConfLines.readIfExists(agentConf),
                 AgentProgram.of(session.environment()));
     }
 

@@ -16,36 +16,36 @@ record AgentConfFile(Path file) {
     /// Writes the file, readable only by its owner and the data directory's group because it may contain the
     /// cluster secret. `check` validates the temporary file before it is moved into place.
     void write(String text, String dataDirectory, Consumer<Path> check) {
-        Path beside = file.resolveSibling(file.getFileName() + ".new");
+        Path temporary = file.resolveSibling(file.getFileName() + ".new");
         try {
-            Path folder = file.toAbsolutePath().getParent();
-            if (folder != null) {
-                Files.createDirectories(folder);
+            Path directory = file.toAbsolutePath().getParent();
+            if (directory != null) {
+                Files.createDirectories(directory);
             }
-            Files.deleteIfExists(beside);
+            Files.deleteIfExists(temporary);
             Files.createFile(
-                    beside, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-r-----")));
-            giveTo(beside, dataDirectory);
-            Files.writeString(beside, text);
-            check.accept(beside);
-            Files.move(beside, file, StandardCopyOption.ATOMIC_MOVE);
+                    temporary, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-r-----")));
+            copyGroup(temporary, dataDirectory);
+            Files.writeString(temporary, text);
+            check.accept(temporary);
+            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
             throw CommandFailed.badConfig(
                     "cannot write " + file + " (" + e + "): run as root, or choose another path with --output");
         } finally {
-            removeIfThere(beside);
+            deleteQuietly(temporary);
         }
     }
 
-    private static void removeIfThere(Path beside) {
+    private static void deleteQuietly(Path temporary) {
         try {
-            Files.deleteIfExists(beside);
+            Files.deleteIfExists(temporary);
         } catch (IOException e) {
             // The directory is not writable, which has already been reported.
         }
     }
 
-    private static void giveTo(Path written, String dataDirectory) {
+    private static void copyGroup(Path written, String dataDirectory) {
         if (dataDirectory.isEmpty()) {
             return;
         }

@@ -5,12 +5,12 @@ import io.pgbaton.credentials.renewal.CertificateHosts;
 import java.nio.file.Path;
 
 /// Renders the agent.conf that `adopt` writes for a node.
-record AgentConfText(Place place, Survey survey) {
+record AgentConfText(Deployment deployment, Survey survey) {
 
     static final String MARK = "# Made by pgbaton adopt";
 
     /// The settings that repmgr.conf has no equivalent for.
-    record Place(Path repmgrConf, String cluster, Kafka kafka, String httpListen, AgentProof proof) {
+    record Deployment(Path repmgrConf, String cluster, Kafka kafka, String httpListen, AgentSecurity security) {
 
         /// Whether the agent is reachable only from this host.
         boolean isLoopback() {
@@ -22,33 +22,33 @@ record AgentConfText(Place place, Survey survey) {
     record Kafka(String bus, String conf) {}
 
     String text() {
-        return write(place.proof().secret());
+        return write(deployment.security().secret());
     }
 
     /// Returns the text with the secret masked, for display.
-    String shown() {
-        return write(place.proof().secret().isEmpty() ? "" : "…");
+    String redacted() {
+        return write(deployment.security().secret().isEmpty() ? "" : "…");
     }
 
     private String write(String secret) {
         StringBuilder text = new StringBuilder();
-        text.append(MARK).append(" from ").append(place.repmgrConf()).append("; see conf/agent.conf for all settings\n\n");
-        setting(text, "cluster", place.cluster(), "");
-        setting(text, "bus", place.kafka().bus(), "");
-        if (!place.kafka().conf().isEmpty()) {
-            setting(text, "include", place.kafka().conf(), "");
+        text.append(MARK).append(" from ").append(deployment.repmgrConf()).append("; see conf/agent.conf for all settings\n\n");
+        setting(text, "cluster", deployment.cluster(), "");
+        setting(text, "bus", deployment.kafka().bus(), "");
+        if (!deployment.kafka().conf().isEmpty()) {
+            setting(text, "include", deployment.kafka().conf(), "");
         }
-        setting(text, "http_listen", place.httpListen(), "");
-        AgentProof proof = place.proof();
-        proof.credentials()
+        setting(text, "http_listen", deployment.httpListen(), "");
+        AgentSecurity security = deployment.security();
+        security.credentials()
                 .ifPresent(
-                        folder -> setting(text, "credentials", folder.toString(), proof.made() ? AgentProof.MADE : ""));
-        if (proof.insecure()) {
+                        folder -> setting(text, "credentials", folder.toString(), security.createdByJoin() ? AgentSecurity.CREATED_MARKER : ""));
+        if (security.insecure()) {
             setting(text, "insecure", "yes", "  # allows remote access to this agent without certificates");
         }
         if (!secret.isEmpty()) {
             setting(text, "cluster_secret", secret, "");
-        } else if (proof.credentials().isEmpty()) {
+        } else if (security.credentials().isEmpty()) {
             text.append("# Must be the same on every node and at least 16 characters long\n#cluster_secret=''\n");
         }
         text.append('\n');
@@ -58,8 +58,8 @@ record AgentConfText(Place place, Survey survey) {
 
     /// Whether the node will verify other servers' certificates. It does so if it has credentials, unless conninfo
     /// sets `sslmode`.
-    boolean wantsServersCertificates() {
-        return place.proof().credentials().isPresent()
+    boolean requiresServerCertificates() {
+        return deployment.security().credentials().isPresent()
                 && survey.settings().taken().stream()
                         .anyMatch(one ->
                                 one.name().equals("conninfo") && !one.value().contains("sslmode"));

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// Runs `pgbaton-agent` from the same installation, because only the agent can query PostgreSQL.
 final class AgentProgram {
 
-    private static final long PATIENCE_SECONDS = 120;
+    private static final long TIMEOUT_SECONDS = 120;
 
     private final Path program;
 
@@ -37,8 +37,8 @@ final class AgentProgram {
     /// Inspects the node of `repmgrConf`. Root runs the agent as the owner of `dataDirectory`, so that it uses that
     /// user's password file.
     Survey survey(Path repmgrConf, String dataDirectory) {
-        byte[] printed = run(dataDirectory, "--survey", "-f", repmgrConf.toString());
-        return switch (JsonCodec.read(printed, Survey.class)) {
+        byte[] json = run(dataDirectory, "--survey", "-f", repmgrConf.toString());
+        return switch (JsonCodec.read(json, Survey.class)) {
             case JsonCodec.Known<Survey>(Survey survey) -> survey;
             case JsonCodec.Unknown<Survey> _, JsonCodec.Malformed<Survey> _, JsonCodec.Misplaced<Survey> _ ->
                 throw new CommandFailed(
@@ -65,10 +65,10 @@ final class AgentProgram {
                     .redirectError(errors.toFile())
                     .start();
             process.getOutputStream().close();
-            if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+            if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 process.destroyForcibly();
                 throw new CommandFailed(
-                        ExitCode.CONNECTION, program + " did not respond within " + PATIENCE_SECONDS + " s");
+                        ExitCode.CONNECTION, program + " did not respond within " + TIMEOUT_SECONDS + " s");
             }
             if (process.exitValue() != 0) {
                 throw failed(process.exitValue(), Files.readString(errors));
@@ -90,8 +90,8 @@ final class AgentProgram {
                 .filter(one -> !one.isBlank())
                 .reduce((_, last) -> last)
                 .orElse("pgbaton-agent exited with status " + status);
-        String bare = line.startsWith("pgbaton-agent: ") ? line.substring("pgbaton-agent: ".length()) : line;
-        return new CommandFailed(status == 6 ? ExitCode.CONNECTION : ExitCode.BAD_CONFIG, bare);
+        String message = line.startsWith("pgbaton-agent: ") ? line.substring("pgbaton-agent: ".length()) : line;
+        return new CommandFailed(status == 6 ? ExitCode.CONNECTION : ExitCode.BAD_CONFIG, message);
     }
 
     private static List<String> asOwner(String dataDirectory) {

@@ -24,15 +24,15 @@ record ConfLines(Path file, List<String> lines) {
         }
     }
 
-    static ConfLines readIfThere(Path file) {
+    static ConfLines readIfExists(Path file) {
         return Files.isReadable(file) ? read(file) : new ConfLines(file, List.of());
     }
 
     Optional<String> get(String name) {
         Map<String, String> settings = new HashMap<>();
         for (String line : lines) {
-            if (ConfLine.parse(line) instanceof ConfLine.Setting(String written, String value)) {
-                settings.put(written, value);
+            if (ConfLine.parse(line) instanceof ConfLine.Setting(String key, String value)) {
+                settings.put(key, value);
             }
         }
         return Optional.ofNullable(settings.get(name)).filter(value -> !value.isEmpty());

@@ -21,16 +21,16 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /// Completes a migration: registers the primary and waits until the other repmgr nodes have joined the cluster.
-final class Finishing {
+final class FinishAdoption {
 
-    private static final Duration USUAL = Duration.ofSeconds(60);
-    private static final Duration STEP = Duration.ofMillis(300);
+    private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(300);
 
     private final Session session;
     private final AdoptedNode adopted;
     private final RequestOptions options;
 
-    Finishing(Session session, AdoptedNode adopted, RequestOptions options) {
+    FinishAdoption(Session session, AdoptedNode adopted, RequestOptions options) {
         this.session = session;
         this.adopted = adopted;
         this.options = options;
@@ -39,29 +39,29 @@ final class Finishing {
     ExitCode call() {
         ClusterId cluster = adopted.cluster(session);
         Survey survey = adopted.survey();
-        refuseUnfit(survey);
-        Survey.Registered primary = survey.primary().orElseThrow(() -> unfit("repmgr has no running primary"));
+        requireReady(survey);
+        Survey.Registered primary = survey.primary().orElseThrow(() -> notReady("repmgr has no running primary"));
         FailoverClient failover = session.failover();
         register(cluster, primary, failover);
         if (options.isDryRun()) {
-            conclude(new Finished(cluster, primary.id(), List.of(), true));
+            printResult(new Finished(cluster, primary.id(), List.of(), true));
             return ExitCode.SUCCESS;
         }
         String missing = awaitMembers(cluster, survey, failover);
         if (!missing.isEmpty()) {
-            throw unfit(primary.name() + " is primary of " + cluster + ", but these nodes have not joined yet: " + missing
+            throw notReady(primary.name() + " is primary of " + cluster + ", but these nodes have not joined yet: " + missing
                     + ". Start their agents; they join automatically");
         }
         List<NodeId> members =
                 active(survey).stream().map(Survey.Registered::id).toList();
-        conclude(new Finished(cluster, primary.id(), members, false));
+        printResult(new Finished(cluster, primary.id(), members, false));
         return ExitCode.SUCCESS;
     }
 
     /// The result for `--json`. `members` is empty after a dry run.
     record Finished(ClusterId cluster, NodeId primary, List<NodeId> members, boolean dryRun) {}
 
-    private void conclude(Finished finished) {
+    private void printResult(Finished finished) {
         if (options.isJson()) {
             session.screen().out().println(JsonText.of(finished));
         } else if (!finished.dryRun()) {
@@ -72,43 +72,43 @@ final class Finishing {
         }
     }
 
-    private static void refuseUnfit(Survey survey) {
+    private static void requireReady(Survey survey) {
         String daemons = survey.withDaemon().stream()
                 .map(node -> node.name() + " (" + node.host() + "), "
                         + (node.found() == null ? "" : node.found().repmgrd()))
                 .collect(Collectors.joining("; "));
         if (!daemons.isEmpty()) {
-            throw unfit("only one failover manager may run: stop repmgrd on " + daemons);
+            throw notReady("only one failover manager may run: stop repmgrd on " + daemons);
         }
-        List<Finding> faults = survey.mustBeMended();
-        if (!faults.isEmpty()) {
-            throw unfit(faults.getFirst().what() + ": " + faults.getFirst().value() + " ("
-                    + faults.getFirst().why() + ")");
+        List<Finding> blockers = survey.mustBeMended();
+        if (!blockers.isEmpty()) {
+            throw notReady(blockers.getFirst().what() + ": " + blockers.getFirst().value() + " ("
+                    + blockers.getFirst().why() + ")");
         }
     }
 
     private void register(ClusterId cluster, Survey.Registered primary, FailoverClient failover) {
-        Optional<NodeId> inOffice = failover.view(cluster).primary();
-        if (inOffice.filter(primary.id()::equals).isPresent()) {
+        Optional<NodeId> currentPrimary = failover.view(cluster).primary();
+        if (currentPrimary.filter(primary.id()::equals).isPresent()) {
             session.progress("node " + primary.id() + " is primary of " + cluster + " already");
             return;
         }
-        if (inOffice.isPresent()) {
-            throw unfit("pgbaton has node " + inOffice.get() + " as primary of " + cluster + ", but repmgr has node "
+        if (currentPrimary.isPresent()) {
+            throw notReady("pgbaton has node " + currentPrimary.get() + " as primary of " + cluster + ", but repmgr has node "
                     + primary.id() + ": check whether " + cluster + " is the name of another cluster");
         }
         OperatorRequest request = new OperatorRequest(
                 "registration of node " + primary.id() + " as primary of " + cluster,
                 cluster,
                 new Request.RegisterPrimary(primary.id()),
-                USUAL);
+                DEFAULT_TIMEOUT);
         new NodeRequest(request, ExitCode.PROMOTION_FAIL, "node " + primary.id() + " is primary of " + cluster)
                 .refusedWith(ExitCode.PROMOTION_FAIL)
-                .run(RequestRunner.asPartOfMore(session, failover, options));
+                .run(RequestRunner.nested(session, failover, options));
     }
 
     private String awaitMembers(ClusterId cluster, Survey survey, FailoverClient failover) {
-        long deadline = System.nanoTime() + options.patience(USUAL).toNanos();
+        long deadline = System.nanoTime() + options.timeout(DEFAULT_TIMEOUT).toNanos();
         List<Survey.Registered> missing = missing(failover.view(cluster), survey);
         while (!missing.isEmpty() && System.nanoTime() < deadline) {
             pause();
@@ -129,14 +129,14 @@ final class Finishing {
 
     private static void pause() {
         try {
-            Thread.sleep(STEP);
+            Thread.sleep(POLL_INTERVAL);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new CommandFailed(ExitCode.INTERNAL, "interrupted; the registration continues in the background");
         }
     }
 
-    private static CommandFailed unfit(String line) {
+    private static CommandFailed notReady(String line) {
         return new CommandFailed(ExitCode.ISSUES_FOUND, line);
     }
 }

@@ -2,7 +2,7 @@ package io.pgbaton.cli.adopt;
 
 import io.pgbaton.cli.enrol.PostgresTls;
 import io.pgbaton.contracts.adopt.Survey;
-import io.pgbaton.credentials.CredentialsFolder;
+import io.pgbaton.credentials.CredentialsDirectory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -14,8 +14,8 @@ final class NextSteps {
 
     /// Returns the steps that follow writing agent.conf.
     static List<String> afterWriting(Survey survey, AgentConfText conf) {
-        AgentConfText.Place place = conf.place();
-        AgentProof proof = place.proof();
+        AgentConfText.Deployment place = conf.deployment();
+        AgentSecurity proof = place.security();
         List<String> steps = new ArrayList<>();
         if (proof.credentials().isEmpty() && proof.secret().isEmpty() && !place.isLoopback()) {
             steps.add(
@@ -29,7 +29,7 @@ final class NextSteps {
         if (!others.isEmpty()) {
             steps.add("Run pgbaton adopt on " + others + ", if you have not done so");
         }
-        if (conf.wantsServersCertificates()) {
+        if (conf.requiresServerCertificates()) {
             steps.add("Configure every PostgreSQL server with its node's certificate, or standbys cannot follow a new primary."
                     + " Add these lines to postgresql.conf, then run SELECT pg_reload_conf()" + settings(proof));
         }
@@ -44,9 +44,9 @@ final class NextSteps {
         return steps;
     }
 
-    private static String settings(AgentProof proof) {
+    private static String settings(AgentSecurity proof) {
         return proof.credentials().stream()
-                .flatMap(folder -> new PostgresTls(new CredentialsFolder(folder), List.of()).settings().stream())
+                .flatMap(folder -> new PostgresTls(new CredentialsDirectory(folder), List.of()).settings().stream())
                 .map(line -> "\n     " + line)
                 .collect(Collectors.joining());
     }

@@ -1,7 +1,7 @@
 package io.pgbaton.cli.adopt;
 
 import io.pgbaton.cli.enrol.EnrolledNode;
-import io.pgbaton.cli.enrol.HostEnrolment;
+import io.pgbaton.cli.enrol.HostEnrollment;
 import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.cli.outcome.ExitCode;
 import io.pgbaton.cli.output.JsonText;
@@ -9,7 +9,7 @@ import io.pgbaton.cli.request.RequestOptions;
 import io.pgbaton.cli.session.AgentConf;
 import io.pgbaton.cli.session.Session;
 import io.pgbaton.contracts.adopt.Survey;
-import io.pgbaton.credentials.CredentialsFolder;
+import io.pgbaton.credentials.CredentialsDirectory;
 import io.pgbaton.credentials.renewal.JoinToken;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,18 +19,18 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Checks the node and, if nothing blocks the migration, writes its agent.conf. Running processes are not affected.
-final class Preparing {
+final class PrepareAdoption {
 
     private static final String PORT = ":8008";
 
     private final Session session;
     private final AdoptedNode adopted;
     private final RequestOptions options;
-    private final Wishes wishes;
+    private final Arguments arguments;
     private final SurveyText text;
 
     /// The command-line options that affect agent.conf.
-    record Wishes(
+    record Arguments(
             @Nullable String bus,
             @Nullable Path busConf,
             @Nullable String httpListen,
@@ -42,31 +42,31 @@ final class Preparing {
     /// The result for `--json`. `written` is true if `file` contains the configuration that this run generated.
     record Prepared(Survey survey, String file, boolean written, List<String> next) {}
 
-    Preparing(Session session, AdoptedNode adopted, RequestOptions options, Wishes wishes) {
+    PrepareAdoption(Session session, AdoptedNode adopted, RequestOptions options, Arguments arguments) {
         this.session = session;
         this.adopted = adopted;
         this.options = options;
-        this.wishes = wishes;
+        this.arguments = arguments;
         this.text = new SurveyText(session);
     }
 
     ExitCode call() {
-        Optional<JoinToken> join = Optional.ofNullable(wishes.join()).map(JoinToken::parse);
+        Optional<JoinToken> join = Optional.ofNullable(arguments.join()).map(JoinToken::parse);
         Survey survey = adopted.survey();
         if (!options.isJson()) {
             text.findings(survey);
         }
-        int faults = survey.mustBeMended().size();
+        int blockers = survey.mustBeMended().size();
         if (options.isDryRun()) {
-            return afterLooking(survey);
+            return reportDryRun(survey);
         }
-        if (faults > 0) {
-            conclude(survey, false, List.of("Fix the problems marked \"must\" (" + faults + "), then run this command again"));
+        if (blockers > 0) {
+            printResult(survey, false, List.of("Fix the problems marked \"must\" (" + blockers + "), then run this command again"));
             return ExitCode.ISSUES_FOUND;
         }
         AgentConfText conf =
                 new AgentConfText(place(survey, adopted.cluster(session).toString()), survey);
-        requireProof(conf.place(), survey);
+        requireCredentials(conf.deployment(), survey);
         boolean isNew = write(conf.text(), join);
         if (!options.isJson()) {
             text.line(adopted.agent().file() + (isNew ? " was written:" : " is up to date:"));
@@ -74,16 +74,16 @@ final class Preparing {
             text.dropped(survey);
         }
         List<String> next = NextSteps.afterWriting(survey, conf);
-        conclude(survey, true, next);
+        printResult(survey, true, next);
         return ExitCode.SUCCESS;
     }
 
-    private ExitCode afterLooking(Survey survey) {
+    private ExitCode reportDryRun(Survey survey) {
         if (options.isJson()) {
-            conclude(survey, false, List.of());
+            printResult(survey, false, List.of());
         } else {
             text.line(adopted.agent().file() + " would contain:");
-            String cluster = session.namedCluster().map(Object::toString).orElse(known("cluster", "NAME"));
+            String cluster = session.namedCluster().map(Object::toString).orElse(existingSetting("cluster", "NAME"));
             text.conf(new AgentConfText(place(survey, cluster), survey));
             text.dropped(survey);
             text.line("dry run: nothing was changed");
@@ -91,7 +91,7 @@ final class Preparing {
         return survey.mustBeMended().isEmpty() ? ExitCode.SUCCESS : ExitCode.ISSUES_FOUND;
     }
 
-    private void conclude(Survey survey, boolean written, List<String> next) {
+    private void printResult(Survey survey, boolean written, List<String> next) {
         if (options.isJson()) {
             Prepared all = new Prepared(survey, adopted.agent().file().toString(), written, next);
             session.screen().out().println(JsonText.of(all));
@@ -100,26 +100,26 @@ final class Preparing {
         }
     }
 
-    private AgentConfText.Place place(Survey survey, String cluster) {
-        String bus = wishes.bus() == null ? known("bus", options.isDryRun() ? "HOST:PORT" : "") : wishes.bus();
+    private AgentConfText.Deployment place(Survey survey, String cluster) {
+        String bus = arguments.bus() == null ? existingSetting("bus", options.isDryRun() ? "HOST:PORT" : "") : arguments.bus();
         if (bus.isEmpty()) {
             throw CommandFailed.badConfig("the Kafka bootstrap servers are required: specify --bus HOST:PORT[,HOST:PORT]");
         }
-        String listen = Optional.ofNullable(wishes.httpListen())
+        String listen = Optional.ofNullable(arguments.httpListen())
                 .or(() -> adopted.agent().get("http_listen"))
                 .orElse(survey.self().map(Survey.Registered::host).orElse("127.0.0.1") + PORT);
-        String busConf = Optional.ofNullable(wishes.busConf())
+        String busConf = Optional.ofNullable(arguments.busConf())
                 .map(file -> file.toAbsolutePath().toString())
-                .orElse(known("include", ""));
+                .orElse(existingSetting("include", ""));
         AgentConfText.Kafka kafka = new AgentConfText.Kafka(bus, busConf);
-        AgentProof proof = AgentProof.of(adopted.agent(), wishes.join() != null, wishes.insecure(), secret());
-        return new AgentConfText.Place(adopted.repmgr().file(), cluster, kafka, listen, proof);
+        AgentSecurity security = AgentSecurity.of(adopted.agent(), arguments.join() != null, arguments.insecure(), secret());
+        return new AgentConfText.Deployment(adopted.repmgr().file(), cluster, kafka, listen, security);
     }
 
     /// An agent that other hosts can reach refuses to start without credentials.
-    private static void requireProof(AgentConfText.Place place, Survey survey) {
-        AgentProof proof = place.proof();
-        if (proof.credentials().isEmpty() && !proof.insecure() && !place.isLoopback()) {
+    private static void requireCredentials(AgentConfText.Deployment place, Survey survey) {
+        AgentSecurity security = place.security();
+        if (security.credentials().isEmpty() && !security.insecure() && !place.isLoopback()) {
             throw CommandFailed.badConfig("other hosts can reach this agent at " + place.httpListen()
                     + ", but it has no credentials: run `pgbaton security join " + place.cluster()
                     + " " + survey.node() + "` on the CA host and pass the token with --join TOKEN. With --insecure instead, anyone on the"
@@ -127,14 +127,14 @@ final class Preparing {
         }
     }
 
-    private String known(String name, String otherwise) {
+    private String existingSetting(String name, String otherwise) {
         return adopted.agent().get(name).orElse(otherwise);
     }
 
     private String secret() {
-        Path file = wishes.secretFile();
+        Path file = arguments.secretFile();
         if (file == null) {
-            return known("cluster_secret", "");
+            return existingSetting("cluster_secret", "");
         }
         try {
             return Files.readString(file).strip();
@@ -144,24 +144,24 @@ final class Preparing {
     }
 
     /// Returns false if the file already has this content.
-    private boolean write(String wanted, Optional<JoinToken> join) {
-        ConfLines there = adopted.agent();
-        boolean isNew = !wanted.lines().toList().equals(there.lines());
-        if (isNew && Files.exists(there.file()) && !wishes.force()) {
-            throw CommandFailed.badConfig(there.file() + " already exists with different content: use --force to overwrite it,"
+    private boolean write(String content, Optional<JoinToken> join) {
+        ConfLines existing = adopted.agent();
+        boolean isNew = !content.lines().toList().equals(existing.lines());
+        if (isNew && Files.exists(existing.file()) && !arguments.force()) {
+            throw CommandFailed.badConfig(existing.file() + " already exists with different content: use --force to overwrite it,"
                     + " or --output FILE to write another file");
         }
         join.ifPresent(token -> enrol(
                 token,
-                new EnrolledNode(AgentConf.parse(there.file(), wanted.lines().toList()))));
+                new EnrolledNode(AgentConf.parse(existing.file(), content.lines().toList()))));
         if (isNew) {
-            new AgentConfFile(there.file()).write(wanted, adopted.dataDirectory(), adopted.program()::check);
+            new AgentConfFile(existing.file()).write(content, adopted.dataDirectory(), adopted.program()::check);
         }
         return isNew;
     }
 
     /// Runs before agent.conf is written, because validating that file requires the credentials.
     private static void enrol(JoinToken token, EnrolledNode node) {
-        new HostEnrolment(token, Optional.of(node), new CredentialsFolder(node.credentials())).run(node.hosts());
+        new HostEnrollment(token, Optional.of(node), new CredentialsDirectory(node.credentials())).run(node.hosts());
     }
 }

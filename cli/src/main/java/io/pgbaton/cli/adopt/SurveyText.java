@@ -1,6 +1,6 @@
 package io.pgbaton.cli.adopt;
 
-import io.pgbaton.cli.output.Colour;
+import io.pgbaton.cli.output.Color;
 import io.pgbaton.cli.output.Terminal;
 import io.pgbaton.cli.session.Session;
 import io.pgbaton.contracts.adopt.Finding;
@@ -38,17 +38,17 @@ final class SurveyText {
     private void finding(Finding finding) {
         String level = finding.level().name().toLowerCase(Locale.ROOT);
         String line = "  %-6s  %s: %s (%s)".formatted(level, finding.what(), finding.value(), finding.why());
-        out.println(terminal.line(colour(finding.level()), line));
+        out.println(terminal.line(color(finding.level()), line));
         if (finding.change() != null) {
             out.println("          " + finding.change() + (finding.restart() ? "  -- requires a restart" : ""));
         }
     }
 
-    private static Colour colour(Finding.Level level) {
+    private static Color color(Finding.Level level) {
         return switch (level) {
-            case MUST -> Colour.BAD;
-            case SHOULD -> Colour.WARNING;
-            case FINE -> Colour.NONE;
+            case MUST -> Color.BAD;
+            case SHOULD -> Color.WARNING;
+            case FINE -> Color.NONE;
         };
     }
 
@@ -66,7 +66,7 @@ final class SurveyText {
     }
 
     void conf(AgentConfText conf) {
-        conf.shown().lines().forEach(line -> out.println(("  " + line).stripTrailing()));
+        conf.redacted().lines().forEach(line -> out.println(("  " + line).stripTrailing()));
     }
 
     void steps(List<String> steps) {

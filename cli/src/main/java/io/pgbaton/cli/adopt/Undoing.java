@@ -16,14 +16,14 @@ import java.util.stream.Stream;
 
 /// Removes agent.conf and any file that the agent's guard left behind. Not possible after the cluster is
 /// registered.
-final class Undoing {
+final class UndoAdoption {
 
     private final Session session;
     private final AdoptedNode adopted;
     private final RequestOptions options;
     private final boolean force;
 
-    Undoing(Session session, AdoptedNode adopted, RequestOptions options, boolean force) {
+    UndoAdoption(Session session, AdoptedNode adopted, RequestOptions options, boolean force) {
         this.session = session;
         this.adopted = adopted;
         this.options = options;
@@ -33,24 +33,24 @@ final class Undoing {
     ExitCode call() {
         ConfLines agent = adopted.agent();
         if (!Files.exists(agent.file())) {
-            say(agent.file() + " does not exist: nothing to undo", false);
+            report(agent.file() + " does not exist: nothing to undo", false);
             return ExitCode.SUCCESS;
         }
         if (!agent.isAdopted() && !force) {
             throw CommandFailed.badConfig(agent.file() + " was not created by adopt: remove it manually, or use --force");
         }
         refuseAfterStart(agent);
-        Optional<Path> credentials = AgentProof.madeIn(agent);
-        String both = agent.file() + credentials.map(folder -> " and " + folder).orElse("");
+        Optional<Path> credentials = AgentSecurity.createdDirectory(agent);
+        String paths = agent.file() + credentials.map(folder -> " and " + folder).orElse("");
         if (options.isDryRun()) {
-            say(both + " would be removed; dry run: nothing was changed", false);
+            report(paths + " would be removed; dry run: nothing was changed", false);
             return ExitCode.SUCCESS;
         }
         keepWritable();
         new AgentConfFile(agent.file()).remove();
-        credentials.ifPresent(Undoing::remove);
-        say(
-                both + (credentials.isPresent() ? " were" : " was")
+        credentials.ifPresent(UndoAdoption::remove);
+        report(
+                paths + (credentials.isPresent() ? " were" : " was")
                         + " removed. repmgr manages this node: restart repmgrd wherever you stopped it",
                 true);
         return ExitCode.SUCCESS;
@@ -91,9 +91,9 @@ final class Undoing {
     }
 
     private void refuseAfterStart(ConfLines agent) {
-        AgentHealthProbe pages = AgentHealthProbe.of(AgentConf.read(agent.file()));
-        if (pages.isThere()) {
-            throw CommandFailed.badConfig("the agent of this node is running at " + pages.address()
+        AgentHealthProbe probe = AgentHealthProbe.of(AgentConf.read(agent.file()));
+        if (probe.isListening()) {
+            throw CommandFailed.badConfig("the agent of this node is running at " + probe.address()
                     + ": stop it first with systemctl disable --now"
                     + " pgbaton-agent. Before --finish, this does not stop PostgreSQL");
         }
@@ -109,7 +109,7 @@ final class Undoing {
     /// The result for `--json`. `file` is the agent.conf that `adopt` wrote.
     record Undone(String file, boolean removed) {}
 
-    private void say(String line, boolean removed) {
+    private void report(String line, boolean removed) {
         session.screen()
                 .out()
                 .println(

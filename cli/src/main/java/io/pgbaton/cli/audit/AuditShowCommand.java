@@ -2,7 +2,7 @@ package io.pgbaton.cli.audit;
 
 import io.pgbaton.cli.option.NumberRange;
 import io.pgbaton.cli.outcome.ExitCode;
-import io.pgbaton.cli.output.Colour;
+import io.pgbaton.cli.output.Color;
 import io.pgbaton.cli.output.JsonText;
 import io.pgbaton.cli.output.Table;
 import io.pgbaton.cli.session.Session;
@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
         footer = {"", "Examples:", "  pgbaton audit show --limit 100", "  pgbaton audit show --json"})
 public final class AuditShowCommand implements Verb {
 
-    private static final int MOST = 5_000;
+    private static final int MAX_LIMIT = 5_000;
 
     private final Session session;
 
@@ -41,57 +41,57 @@ public final class AuditShowCommand implements Verb {
     }
 
     /// An entry whose event could be parsed.
-    record Shown(long position, ClusterEvent event, String hash) {
+    record ParsedEntry(long position, ClusterEvent event, String hash) {
 
-        static Optional<Shown> of(AuditEntry entry) {
+        static Optional<ParsedEntry> of(AuditEntry entry) {
             return JsonCodec.read(entry.event().getBytes(StandardCharsets.UTF_8), ClusterEvent.class)
                             instanceof JsonCodec.Known<ClusterEvent>(ClusterEvent event)
-                    ? Optional.of(new Shown(entry.position(), event, entry.hash()))
+                    ? Optional.of(new ParsedEntry(entry.position(), event, entry.hash()))
                     : Optional.empty();
         }
     }
 
     @Override
-    public List<ExitCode> endings() {
+    public List<ExitCode> exitCodes() {
         return List.of(ExitCode.ISSUES_FOUND);
     }
 
     @Override
     public ExitCode call() {
-        NumberRange.within("--limit", limit, 1, MOST);
+        NumberRange.within("--limit", limit, 1, MAX_LIMIT);
         List<AuditEntry> entries = session.monitor().newestAudit(limit);
-        List<Shown> shown =
-                entries.stream().flatMap(entry -> Shown.of(entry).stream()).toList();
+        List<ParsedEntry> parsed =
+                entries.stream().flatMap(entry -> ParsedEntry.of(entry).stream()).toList();
         if (json) {
-            session.screen().out().println(JsonText.of(shown));
+            session.screen().out().println(JsonText.of(parsed));
         } else {
-            table(shown).print(session.screen().out(), session.screen().terminal());
+            table(parsed).print(session.screen().out(), session.screen().terminal());
         }
-        if (shown.size() < entries.size()) {
-            session.progress((entries.size() - shown.size()) + " entries are unreadable: run pgbaton audit verify");
+        if (parsed.size() < entries.size()) {
+            session.progress((entries.size() - parsed.size()) + " entries are unreadable: run pgbaton audit verify");
             return ExitCode.ISSUES_FOUND;
         }
         return ExitCode.SUCCESS;
     }
 
     /// Shows both addresses of a proxied request, because any caller can claim to act for a client.
-    private static String from(Map<String, String> facts) {
+    private static String clientAddress(Map<String, String> facts) {
         String address = facts.getOrDefault("address", "");
         return facts.containsKey("client") ? address + " for " + facts.get("client") : address;
     }
 
-    private Table table(List<Shown> entries) {
+    private Table table(List<ParsedEntry> entries) {
         Table table = new Table("No.", "Timestamp", "Who", "From", "Cluster", "Event", "Details");
-        for (Shown entry : entries) {
+        for (ParsedEntry entry : entries) {
             ClusterEvent event = entry.event();
             Map<String, String> facts = event.outcome().data();
             table.row(
-                    event.outcome().successful() ? Colour.NONE : Colour.WARNING,
+                    event.outcome().successful() ? Color.NONE : Color.WARNING,
                     Stream.of(
                                     Long.toString(entry.position()),
                                     session.screen().times().second(event.at()),
                                     facts.getOrDefault("principal", ""),
-                                    from(facts),
+                                    clientAddress(facts),
                                     event.cluster().name(),
                                     event.subject().kind(),
                                     event.outcome().details())

@@ -48,7 +48,7 @@ public final class AuditVerifyCommand implements Verb {
     record Verified(long entries, String end, @Nullable String problem) {}
 
     @Override
-    public List<ExitCode> endings() {
+    public List<ExitCode> exitCodes() {
         return List.of(ExitCode.ISSUES_FOUND);
     }
 
@@ -71,7 +71,7 @@ public final class AuditVerifyCommand implements Verb {
 
     private Verified verify(MonitorClient monitor) {
         AuditEntry last = AuditEntry.NONE;
-        boolean met = known == null;
+        boolean foundKnown = known == null;
         for (List<AuditEntry> next = monitor.auditAfter(0);
                 !next.isEmpty();
                 next = monitor.auditAfter(last.position())) {
@@ -82,11 +82,11 @@ public final class AuditVerifyCommand implements Verb {
                             "audit log entry " + entry.position() + " does not match the hash chain after entry "
                                     + last.position() + ": later entries cannot be trusted");
                 }
-                met |= nameOf(entry).equals(known);
+                foundKnown |= nameOf(entry).equals(known);
                 last = entry;
             }
         }
-        return met
+        return foundKnown
                 ? new Verified(last.position(), nameOf(last), null)
                 : broken(last, "the audit log has no entry " + known + ": it was rewritten or truncated");
     }

@@ -1,6 +1,6 @@
 package io.pgbaton.cli.automation;
 
-import io.pgbaton.cli.output.Colour;
+import io.pgbaton.cli.output.Color;
 import io.pgbaton.cli.output.Table;
 import io.pgbaton.contracts.decision.Explanation;
 import java.util.List;
@@ -14,7 +14,7 @@ final class CandidateTable {
         Table table = new Table("Candidate", "End of WAL", "Chosen", "Why");
         for (Explanation.Weighed one : candidates) {
             table.row(
-                    one.chosen() ? Colour.GOOD : Colour.NONE,
+                    one.chosen() ? Color.GOOD : Color.NONE,
                     List.of(
                             one.name(),
                             one.end() == null ? "?" : one.end().toString(),

@@ -5,7 +5,7 @@ import io.pgbaton.cli.request.NodeRequest;
 import io.pgbaton.cli.request.OperatorRequest;
 import io.pgbaton.cli.request.RequestOptions;
 import io.pgbaton.cli.request.RequestRunner;
-import io.pgbaton.cli.session.ClusterChoice;
+import io.pgbaton.cli.session.ClusterSelector;
 import io.pgbaton.cli.session.Session;
 import io.pgbaton.cli.session.Verb;
 import io.pgbaton.contracts.id.ClusterId;
@@ -34,13 +34,13 @@ public final class ClusterAcceptLossCommand implements Verb {
     private final Session session;
 
     @Mixin
-    private ClusterChoice cluster = new ClusterChoice();
+    private ClusterSelector cluster = new ClusterSelector();
 
     @Option(
             names = "--to-node-id",
             paramLabel = "N",
             description = "Node to promote (default: the best reachable candidate)")
-    private @Nullable Integer to;
+    private @Nullable Integer toNodeId;
 
     @Option(
             names = "--unreachable-stopped",
@@ -57,15 +57,15 @@ public final class ClusterAcceptLossCommand implements Verb {
 
     @Override
     public ExitCode call() {
-        ClusterId meant = cluster.in(session);
+        ClusterId clusterId = cluster.required(session);
         OperatorRequest request = new OperatorRequest(
-                "acceptance of data loss in " + meant,
-                meant,
+                "acceptance of data loss in " + clusterId,
+                clusterId,
                 new Request.AcceptLoss(
-                        to == null ? null : Session.parseNode("--to-node-id", to),
+                        toNodeId == null ? null : Session.parseNode("--to-node-id", toNodeId),
                         unreachableStopped ? Boolean.TRUE : null),
                 Duration.ofSeconds(15));
-        return new NodeRequest(request, ExitCode.BAD_CONFIG, "the election in " + meant + " continues with the reachable nodes")
+        return new NodeRequest(request, ExitCode.BAD_CONFIG, "the election in " + clusterId + " continues with the reachable nodes")
                 .run(new RequestRunner(session, session.failover(), options));
     }
 }

@@ -5,7 +5,7 @@ import io.pgbaton.cli.request.NodeRequest;
 import io.pgbaton.cli.request.OperatorRequest;
 import io.pgbaton.cli.request.RequestOptions;
 import io.pgbaton.cli.request.RequestRunner;
-import io.pgbaton.cli.session.ClusterChoice;
+import io.pgbaton.cli.session.ClusterSelector;
 import io.pgbaton.cli.session.Session;
 import io.pgbaton.cli.session.Verb;
 import io.pgbaton.contracts.id.ClusterId;
@@ -27,7 +27,7 @@ public final class ClusterAcknowledgeCommand implements Verb {
     private final Session session;
 
     @Mixin
-    private ClusterChoice cluster = new ClusterChoice();
+    private ClusterSelector cluster = new ClusterSelector();
 
     @Mixin
     private RequestOptions options = new RequestOptions();
@@ -38,13 +38,13 @@ public final class ClusterAcknowledgeCommand implements Verb {
 
     @Override
     public ExitCode call() {
-        ClusterId meant = cluster.in(session);
+        ClusterId clusterId = cluster.required(session);
         OperatorRequest request = new OperatorRequest(
-                "acknowledgement of the last failover of " + meant,
-                meant,
+                "acknowledgement of the last failover of " + clusterId,
+                clusterId,
                 new Request.Acknowledge(),
                 Duration.ofSeconds(15));
-        return new NodeRequest(request, ExitCode.BAD_CONFIG, "the next failover of " + meant + " will not be delayed")
+        return new NodeRequest(request, ExitCode.BAD_CONFIG, "the next failover of " + clusterId + " will not be delayed")
                 .run(new RequestRunner(session, session.failover(), options));
     }
 }

@@ -3,10 +3,10 @@ package io.pgbaton.cli.automation;
 import io.pgbaton.cli.option.NumberRange;
 import io.pgbaton.cli.outcome.ExitCode;
 import io.pgbaton.cli.output.Amounts;
-import io.pgbaton.cli.output.Colour;
+import io.pgbaton.cli.output.Color;
 import io.pgbaton.cli.output.JsonText;
 import io.pgbaton.cli.output.Table;
-import io.pgbaton.cli.session.ClusterChoice;
+import io.pgbaton.cli.session.ClusterSelector;
 import io.pgbaton.cli.session.Session;
 import io.pgbaton.cli.session.Verb;
 import io.pgbaton.contracts.decision.Explanation;
@@ -36,12 +36,12 @@ import picocli.CommandLine.Option;
         })
 public final class ClusterExplainCommand implements Verb {
 
-    private static final int MOST = 100;
+    private static final int MAX_LIMIT = 100;
 
     private final Session session;
 
     @Mixin
-    private ClusterChoice cluster = new ClusterChoice();
+    private ClusterSelector cluster = new ClusterSelector();
 
     @Option(names = "--limit", paramLabel = "N", description = "Number of decisions to show, newest first (default: ${DEFAULT-VALUE})")
     private int limit = 1;
@@ -55,9 +55,9 @@ public final class ClusterExplainCommand implements Verb {
 
     @Override
     public ExitCode call() {
-        NumberRange.within("--limit", limit, 1, MOST);
-        ClusterId meant = cluster.in(session);
-        List<Explanation> found = session.failover().explanations(meant).stream()
+        NumberRange.within("--limit", limit, 1, MAX_LIMIT);
+        ClusterId clusterId = cluster.required(session);
+        List<Explanation> found = session.failover().explanations(clusterId).stream()
                 .sorted(Comparator.comparing(Explanation::at).reversed())
                 .limit(limit)
                 .toList();
@@ -65,16 +65,16 @@ public final class ClusterExplainCommand implements Verb {
         if (json) {
             out.println(JsonText.of(found));
         } else if (found.isEmpty()) {
-            out.println("Nothing to explain: " + meant + " has had no recent failover, switchover, refusal or halt");
+            out.println("Nothing to explain: " + clusterId + " has had no recent failover, switchover, refusal or halt");
         } else {
             found.forEach(one -> print(one, out));
         }
         return ExitCode.SUCCESS;
     }
 
-    private void print(Explanation explained, PrintWriter out) {
-        Explanation.Decided decided = explained.decided();
-        out.println(session.screen().times().second(explained.at()) + "  "
+    private void print(Explanation explanation, PrintWriter out) {
+        Explanation.Decided decided = explanation.decided();
+        out.println(session.screen().times().second(explanation.at()) + "  "
                 + decided.kind().name().toLowerCase(Locale.ROOT) + ": " + decided.summary());
         out.println("  cause        " + decided.cause() + ": " + decided.cause().meaning());
         out.println(
@@ -83,26 +83,26 @@ public final class ClusterExplainCommand implements Verb {
         Long gap = decided.change().gapBytes();
         out.println("  missing      "
                 + (gap == null ? "unknown" : Amounts.bytes(gap) + " of the WAL that the old primary is known to have written"));
-        if (!explained.phases().isEmpty()) {
-            out.println("  took         " + phases(explained.phases()));
+        if (!explanation.phases().isEmpty()) {
+            out.println("  took         " + phases(explanation.phases()));
         } else if (decided.change().chosen() != null) {
             out.println("  took         unknown: the failover service did not observe the start of the outage");
         }
-        if (explained.waitedFor() != null) {
-            out.println("  waited for   " + explained.waitedFor());
+        if (explanation.waitedFor() != null) {
+            out.println("  waited for   " + explanation.waitedFor());
         }
-        if (!explained.evidence().isEmpty()) {
+        if (!explanation.evidence().isEmpty()) {
             out.println();
-            evidence(explained.evidence()).print(out, session.screen().terminal());
+            evidence(explanation.evidence()).print(out, session.screen().terminal());
         }
-        if (!explained.candidates().isEmpty()) {
+        if (!explanation.candidates().isEmpty()) {
             out.println();
-            CandidateTable.table(explained.candidates())
+            CandidateTable.table(explanation.candidates())
                     .print(out, session.screen().terminal());
         }
-        if (!explained.answers().isEmpty()) {
+        if (!explanation.answers().isEmpty()) {
             out.println();
-            answers(explained.answers()).print(out, session.screen().terminal());
+            answers(explanation.answers()).print(out, session.screen().terminal());
         }
         out.println();
     }
@@ -125,7 +125,7 @@ public final class ClusterExplainCommand implements Verb {
                     .map(step -> step.getKey() + " " + step.getValue())
                     .collect(Collectors.joining(", "));
             table.row(
-                    Colour.NONE, List.of(one.name(), Amounts.millis(one.readMillis()), steps.isEmpty() ? "?" : steps));
+                    Color.NONE, List.of(one.name(), Amounts.millis(one.readMillis()), steps.isEmpty() ? "?" : steps));
         }
         return table;
     }
@@ -134,7 +134,7 @@ public final class ClusterExplainCommand implements Verb {
         Table table = new Table("Observer", "Report", "Age");
         for (Explanation.Observation one : evidence) {
             table.row(
-                    Colour.NONE,
+                    Color.NONE,
                     List.of(
                             one.name(),
                             one.says(),

@@ -58,7 +58,7 @@ public final class ClusterLabelCommand implements Verb {
     @Override
     public ExitCode call() {
         boolean named = !words.isEmpty() && !words.getFirst().contains("=");
-        ClusterId cluster = named ? session.onlyCluster(words.getFirst()) : session.requiredCluster();
+        ClusterId cluster = named ? session.clusterArgument(words.getFirst()) : session.requiredCluster();
         Map<String, String> labels = labels(named ? words.subList(1, words.size()) : words);
         if (labels.isEmpty() && removed.isEmpty()) {
             throw CommandFailed.badConfig("no label specified: use NAME=VALUE, such as team=payments, or --remove NAME");

@@ -52,7 +52,7 @@ public final class ClusterWhatIfCommand implements Verb {
     }
 
     @Override
-    public List<ExitCode> endings() {
+    public List<ExitCode> exitCodes() {
         return List.of(ExitCode.ISSUES_FOUND);
     }
 
@@ -60,45 +60,45 @@ public final class ClusterWhatIfCommand implements Verb {
     public ExitCode call() {
         FailoverClient failover = session.failover();
         boolean namesCluster = words.size() == 2 || (words.size() == 1 && !isNode(words.getFirst(), failover));
-        ClusterId cluster = namesCluster ? session.onlyCluster(words.getFirst()) : session.requiredCluster();
+        ClusterId cluster = namesCluster ? session.clusterArgument(words.getFirst()) : session.requiredCluster();
         ClusterView view = failover.view(cluster);
         List<String> node = namesCluster ? words.subList(1, words.size()) : words;
-        WhatIf answer = failover.whatIf(cluster, node.isEmpty() ? primary(view) : node(view, node.getFirst()));
+        WhatIf prediction = failover.whatIf(cluster, node.isEmpty() ? primary(view) : node(view, node.getFirst()));
         PrintWriter out = session.screen().out();
         if (json) {
-            out.println(JsonText.of(answer));
+            out.println(JsonText.of(prediction));
         } else {
-            print(answer, out);
+            print(prediction, out);
         }
-        return answer.blockers().isEmpty() ? ExitCode.SUCCESS : ExitCode.ISSUES_FOUND;
+        return prediction.blockers().isEmpty() ? ExitCode.SUCCESS : ExitCode.ISSUES_FOUND;
     }
 
     /// Whether a single argument names a node of the default cluster. Otherwise it is a cluster name.
     private boolean isNode(String word, FailoverClient failover) {
         return session.cluster()
-                .filter(meant -> !meant.name().equals(word))
-                .filter(meant -> session.namedCluster().isPresent()
-                        || find(failover.view(meant), word).isPresent())
+                .filter(clusterId -> !clusterId.name().equals(word))
+                .filter(clusterId -> session.namedCluster().isPresent()
+                        || find(failover.view(clusterId), word).isPresent())
                 .isPresent();
     }
 
-    private void print(WhatIf answer, PrintWriter out) {
-        WhatIf.Outcome outcome = answer.outcome();
+    private void print(WhatIf prediction, PrintWriter out) {
+        WhatIf.Outcome outcome = prediction.outcome();
         out.println(outcome.summary());
         out.println("  reason     " + outcome.reason() + ": " + outcome.reason().meaning());
         if (outcome.lossBytes() != null) {
             out.println(
                     "  loss       " + Amounts.bytes(outcome.lossBytes()) + " of WAL (estimated)");
         }
-        if (!answer.candidates().isEmpty()) {
+        if (!prediction.candidates().isEmpty()) {
             out.println();
-            CandidateTable.table(answer.candidates())
+            CandidateTable.table(prediction.candidates())
                     .print(out, session.screen().terminal());
         }
-        if (!answer.blockers().isEmpty()) {
+        if (!prediction.blockers().isEmpty()) {
             out.println();
             out.println("WARNING: the following problems block recovery");
-            answer.blockers().forEach(blocker -> out.println("  - " + blocker));
+            prediction.blockers().forEach(blocker -> out.println("  - " + blocker));
         }
     }
 

@@ -6,7 +6,7 @@ import io.pgbaton.cli.request.NodeRequest;
 import io.pgbaton.cli.request.OperatorRequest;
 import io.pgbaton.cli.request.RequestOptions;
 import io.pgbaton.cli.request.RequestRunner;
-import io.pgbaton.cli.session.ClusterChoice;
+import io.pgbaton.cli.session.ClusterSelector;
 import io.pgbaton.cli.session.Session;
 import io.pgbaton.cli.session.Verb;
 import io.pgbaton.contracts.id.ClusterId;
@@ -38,7 +38,7 @@ public final class ServicePauseCommand implements Verb {
     private final Session session;
 
     @Mixin
-    private ClusterChoice cluster = new ClusterChoice();
+    private ClusterSelector cluster = new ClusterSelector();
 
     @Option(
             names = "--for",
@@ -58,17 +58,17 @@ public final class ServicePauseCommand implements Verb {
 
     @Override
     public ExitCode call() {
-        ClusterId meant = cluster.in(session);
+        ClusterId clusterId = cluster.required(session);
         Instant until = length == null
                 ? null
                 : Instant.now().truncatedTo(ChronoUnit.SECONDS).plus(TimeSpan.parse("--for", length));
-        String end = until == null
-                ? "automatic failover of " + meant + " is paused until you run pgbaton service unpause"
-                : "automatic failover of " + meant + " is paused until "
+        String message = until == null
+                ? "automatic failover of " + clusterId + " is paused until you run pgbaton service unpause"
+                : "automatic failover of " + clusterId + " is paused until "
                         + session.screen().times().second(until);
         OperatorRequest request = new OperatorRequest(
-                "pause of " + meant, meant, new Request.Pause(reason, until), Duration.ofSeconds(15));
-        return new NodeRequest(request, ExitCode.BAD_CONFIG, end)
+                "pause of " + clusterId, clusterId, new Request.Pause(reason, until), Duration.ofSeconds(15));
+        return new NodeRequest(request, ExitCode.BAD_CONFIG, message)
                 .run(new RequestRunner(session, session.failover(), options));
     }
 }

@@ -16,7 +16,7 @@ import java.util.Set;
 /// Formats `service status`: one table row per cluster, or one repmgr-compatible CSV line per node.
 final class ServiceRows {
 
-    static final List<String> NAMES = List.of(
+    static final List<String> COLUMNS = List.of(
             "Cluster",
             "Term",
             "Phase",
@@ -27,10 +27,10 @@ final class ServiceRows {
             "Switchover");
 
     /// Columns that `--compact` omits.
-    static final Set<String> LESSER = Set.of("Reason", "Last failover", "Commits wait for");
+    static final Set<String> DETAIL_COLUMNS = Set.of("Reason", "Last failover", "Commits wait for");
 
     /// An agent with no heartbeat for this long is reported as not running.
-    private static final long SILENT_MILLIS = 10_000;
+    private static final long AGENT_TIMEOUT_MILLIS = 10_000;
 
     private ServiceRows() {}
 
@@ -45,7 +45,7 @@ final class ServiceRows {
                 "Reason", pause.map(ClusterPolicy.Pause::reason).orElse(""),
                 "Last failover", lastFailover(policy, times),
                 "Commits wait for",
-                        policy.commitsWaitFor().map(set -> waitedFor(set, view)).orElse("no standby"),
+                        policy.commitsWaitFor().map(set -> synchronousStandbys(set, view)).orElse("no standby"),
                 "Switchover",
                         policy.standingOrders()
                                 .plannedSwitchover()
@@ -59,7 +59,7 @@ final class ServiceRows {
                 .orElse("never");
     }
 
-    private static String waitedFor(ClusterPolicy.Synchronous set, ClusterView view) {
+    private static String synchronousStandbys(ClusterPolicy.Synchronous set, ClusterView view) {
         return set.required() + " of "
                 + String.join(", ", set.standbys().stream().map(view::nameOf).toList());
     }
@@ -79,14 +79,14 @@ final class ServiceRows {
 
     private static String csv(NodeStatus node, int paused) {
         long age = node.reported().ageMillis();
-        boolean heard = age >= 0 && age < SILENT_MILLIS;
-        boolean running = heard && node.reported().state() == ServerState.RUNNING;
+        boolean agentAlive = age >= 0 && age < AGENT_TIMEOUT_MILLIS;
+        boolean running = agentAlive && node.reported().state() == ServerState.RUNNING;
         return Csv.line(
                 node.node().toString(),
                 node.profile().name(),
                 node.role().name().toLowerCase(Locale.ROOT),
                 running ? "1" : "0",
-                heard ? "1" : "0",
+                agentAlive ? "1" : "0",
                 "-1",
                 Integer.toString(paused),
                 Integer.toString(node.profile().election().priority()),

@@ -4,10 +4,10 @@ import io.pgbaton.cli.client.FailoverClient;
 import io.pgbaton.cli.client.MonitorClient;
 import io.pgbaton.cli.client.PartialList;
 import io.pgbaton.cli.outcome.ExitCode;
-import io.pgbaton.cli.output.Colour;
+import io.pgbaton.cli.output.Color;
 import io.pgbaton.cli.output.JsonText;
 import io.pgbaton.cli.output.Table;
-import io.pgbaton.cli.session.ClusterChoice;
+import io.pgbaton.cli.session.ClusterSelector;
 import io.pgbaton.cli.session.Session;
 import io.pgbaton.cli.session.Verb;
 import io.pgbaton.contracts.decision.ClusterView;
@@ -40,7 +40,7 @@ public final class ServiceStatusCommand implements Verb {
     private final Session session;
 
     @Mixin
-    private ClusterChoice cluster = new ClusterChoice();
+    private ClusterSelector cluster = new ClusterSelector();
 
     @Option(names = "--compact", description = "Omit the reason, the last failover and the synchronous standbys")
     private boolean compact;
@@ -49,9 +49,9 @@ public final class ServiceStatusCommand implements Verb {
     private boolean detail;
 
     @ArgGroup
-    private Form form = new Form();
+    private Format format = new Format();
 
-    static final class Form {
+    static final class Format {
         @Option(names = "--csv", description = "Print one line per node in repmgr's CSV format, prefixed with the cluster name if all clusters are shown")
         boolean csv;
 
@@ -64,17 +64,17 @@ public final class ServiceStatusCommand implements Verb {
     }
 
     @Override
-    public List<ExitCode> endings() {
+    public List<ExitCode> exitCodes() {
         return List.of(ExitCode.ISSUES_FOUND);
     }
 
     @Override
     public ExitCode call() {
-        Optional<ClusterId> meant = cluster.orFleet(session);
+        Optional<ClusterId> clusterId = cluster.optional(session);
         FailoverClient failover = session.failover();
-        FailoverClient.BusReport bus = failover.bus();
+        FailoverClient.KafkaReport bus = failover.kafkaReport();
         try {
-            return printViews(failover, meant) && bus.problems().isEmpty() ? ExitCode.SUCCESS : ExitCode.ISSUES_FOUND;
+            return printViews(failover, clusterId) && bus.problems().isEmpty() ? ExitCode.SUCCESS : ExitCode.ISSUES_FOUND;
         } finally {
             // Print these after a failure too: data loss in Kafka explains why a cluster is unknown.
             bus.problems().forEach(session::progress);
@@ -83,61 +83,61 @@ public final class ServiceStatusCommand implements Verb {
     }
 
     /// Returns whether every requested view was printed.
-    private boolean printViews(FailoverClient failover, Optional<ClusterId> meant) {
-        PartialList<ClusterView> answered = meant.map(one -> new PartialList<>(List.of(failover.view(one)), List.of()))
+    private boolean printViews(FailoverClient failover, Optional<ClusterId> clusterId) {
+        PartialList<ClusterView> response = clusterId.map(one -> new PartialList<>(List.of(failover.view(one)), List.of()))
                 .orElseGet(() -> failover.views(session.monitor().names()));
-        List<ClusterView> views = answered.all();
-        answered.odd().forEach(odd -> session.progress(odd.line()));
-        boolean whole = answered.odd().isEmpty();
+        List<ClusterView> views = response.all();
+        response.unreadable().forEach(unreadable -> session.progress(unreadable.line()));
+        boolean complete = response.unreadable().isEmpty();
         if (detail) {
             session.progress("--detail is ignored: pgbaton cluster show lists location and priority");
         }
-        if (form.csv) {
-            whole &= csv(views, meant.isEmpty());
-        } else if (form.json) {
+        if (format.csv) {
+            complete &= csv(views, clusterId.isEmpty());
+        } else if (format.json) {
             session.screen().out().println(JsonText.of(views));
         } else {
-            table(answered).print(session.screen().out(), session.screen().terminal());
+            table(response).print(session.screen().out(), session.screen().terminal());
         }
-        return whole;
+        return complete;
     }
 
     /// Returns whether every cluster's status was readable.
     private boolean csv(List<ClusterView> views, boolean namesClusters) {
         MonitorClient monitor = session.monitor();
-        boolean whole = true;
+        boolean complete = true;
         for (ClusterView view : views) {
             String first = namesClusters ? view.cluster() + "," : "";
             PartialList<ClusterStatus> status = monitor.only(view.cluster());
-            status.odd().forEach(odd -> session.progress(odd.line()));
-            whole &= status.odd().isEmpty();
+            status.unreadable().forEach(unreadable -> session.progress(unreadable.line()));
+            complete &= status.unreadable().isEmpty();
             status.all().stream()
                     .flatMap(cluster -> ServiceRows.csv(cluster, view).stream())
                     .forEach(line -> session.screen().out().println(first + line));
         }
-        return whole;
+        return complete;
     }
 
     private Table table(PartialList<ClusterView> views) {
-        List<String> names = ServiceRows.NAMES.stream().filter(this::isShown).toList();
+        List<String> names = ServiceRows.COLUMNS.stream().filter(this::isShown).toList();
         Table table = new Table(names.toArray(String[]::new));
-        for (PartialList.Odd odd : views.odd()) {
+        for (PartialList.Unreadable unreadable : views.unreadable()) {
             table.row(
-                    Colour.BAD,
+                    Color.BAD,
                     names.stream()
-                            .map(name -> name.equals("Cluster") ? odd.cluster() : "?")
+                            .map(name -> name.equals("Cluster") ? unreadable.cluster() : "?")
                             .toList());
         }
         for (ClusterView view : views.all()) {
             Map<String, String> cells = ServiceRows.cells(view, session.screen().times());
             table.row(
-                    view.policy().paused().isPresent() ? Colour.WARNING : Colour.NONE,
+                    view.policy().paused().isPresent() ? Color.WARNING : Color.NONE,
                     names.stream().map(name -> cells.getOrDefault(name, "")).toList());
         }
         return table;
     }
 
     private boolean isShown(String name) {
-        return !compact || !ServiceRows.LESSER.contains(name);
+        return !compact || !ServiceRows.DETAIL_COLUMNS.contains(name);
     }
 }

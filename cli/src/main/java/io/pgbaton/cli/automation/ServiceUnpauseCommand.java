@@ -5,7 +5,7 @@ import io.pgbaton.cli.request.NodeRequest;
 import io.pgbaton.cli.request.OperatorRequest;
 import io.pgbaton.cli.request.RequestOptions;
 import io.pgbaton.cli.request.RequestRunner;
-import io.pgbaton.cli.session.ClusterChoice;
+import io.pgbaton.cli.session.ClusterSelector;
 import io.pgbaton.cli.session.Session;
 import io.pgbaton.cli.session.Verb;
 import io.pgbaton.contracts.id.ClusterId;
@@ -27,7 +27,7 @@ public final class ServiceUnpauseCommand implements Verb {
     private final Session session;
 
     @Mixin
-    private ClusterChoice cluster = new ClusterChoice();
+    private ClusterSelector cluster = new ClusterSelector();
 
     @Mixin
     private RequestOptions options = new RequestOptions();
@@ -38,10 +38,10 @@ public final class ServiceUnpauseCommand implements Verb {
 
     @Override
     public ExitCode call() {
-        ClusterId meant = cluster.in(session);
+        ClusterId clusterId = cluster.required(session);
         OperatorRequest request = new OperatorRequest(
-                "unpause of " + meant, meant, new Request.Resume(), Duration.ofSeconds(15));
-        return new NodeRequest(request, ExitCode.BAD_CONFIG, "automatic failover of " + meant + " is on again")
+                "unpause of " + clusterId, clusterId, new Request.Resume(), Duration.ofSeconds(15));
+        return new NodeRequest(request, ExitCode.BAD_CONFIG, "automatic failover of " + clusterId + " is on again")
                 .run(new RequestRunner(session, session.failover(), options));
     }
 }

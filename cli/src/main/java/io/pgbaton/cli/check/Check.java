@@ -12,18 +12,18 @@ public enum Check {
     LEASE("Lease", "--lease", "LEASE"),
     AGENT("Agent", "--repmgrd", "AGENT");
 
-    private final String words;
+    private final String title;
     private final String option;
     private final String label;
 
-    Check(String words, String option, String label) {
-        this.words = words;
+    Check(String title, String option, String label) {
+        this.title = title;
         this.option = option;
         this.label = label;
     }
 
-    public String words() {
-        return words;
+    public String title() {
+        return title;
     }
 
     public String option() {

@@ -14,14 +14,14 @@ public record CheckResult(Level level, String details, List<Measure> measured) {
         CRITICAL(ExitCode.CHECK_CRITICAL),
         UNKNOWN(ExitCode.CHECK_UNKNOWN);
 
-        private final ExitCode end;
+        private final ExitCode exitCode;
 
-        Level(ExitCode end) {
-            this.end = end;
+        Level(ExitCode exitCode) {
+            this.exitCode = exitCode;
         }
 
-        public ExitCode end() {
-            return end;
+        public ExitCode exitCode() {
+            return exitCode;
         }
     }
 

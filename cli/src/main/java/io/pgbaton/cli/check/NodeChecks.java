@@ -33,7 +33,7 @@ public final class NodeChecks {
         this.thresholds = thresholds;
     }
 
-    public CheckResult look(Check check) {
+    public CheckResult run(Check check) {
         return switch (check) {
             case ROLE -> role();
             case REPLICATION_LAG -> lag();
@@ -53,21 +53,21 @@ public final class NodeChecks {
             return CheckResult.ok("node is witness");
         }
         if (node.reported().state() != ServerState.RUNNING || reported == null) {
-            return CheckResult.critical("node is registered as " + word(node.role()) + " but PostgreSQL is not running");
+            return CheckResult.critical("node is registered as " + roleName(node.role()) + " but PostgreSQL is not running");
         }
         return reported == node.role()
-                ? CheckResult.ok("node is " + word(reported))
+                ? CheckResult.ok("node is " + roleName(reported))
                 : CheckResult.critical(
-                        "node is registered as " + word(node.role()) + " but running as " + word(reported));
+                        "node is registered as " + roleName(node.role()) + " but running as " + roleName(reported));
     }
 
     private CheckResult lag() {
         if (node.role() != Role.STANDBY) {
-            return CheckResult.ok("N/A - node is " + word(node.role())).with("lag", 0, limits(thresholds.lag()));
+            return CheckResult.ok("N/A - node is " + roleName(node.role())).with("lag", 0, limits(thresholds.lag()));
         }
-        Optional<String> ended = issue(node.profile().name() + ": Replay has stopped:");
-        if (ended.isPresent()) {
-            return CheckResult.critical(ended.get());
+        Optional<String> replayStopped = issue(node.profile().name() + ": Replay has stopped:");
+        if (replayStopped.isPresent()) {
+            return CheckResult.critical(replayStopped.get());
         }
         NodeStatus.Position position = node.reported().position();
         Long millis = position == null ? null : position.lagMillis();
@@ -77,19 +77,19 @@ public final class NodeChecks {
         }
         long seconds = millis == null ? 0 : millis / 1_000;
         String details = seconds + " seconds" + (bytes == null ? "" : ", " + Amounts.bytes(bytes));
-        return limited(seconds, thresholds.lag(), details).with("lag", seconds, limits(thresholds.lag()));
+        return againstThresholds(seconds, thresholds.lag(), details).with("lag", seconds, limits(thresholds.lag()));
     }
 
     private CheckResult archive() {
         return agent.map(AgentClient.Node::archiveReady)
-                .map(files -> limited(files, thresholds.archive(), files + " pending archive ready files")
+                .map(files -> againstThresholds(files, thresholds.archive(), files + " pending archive ready files")
                         .with("files", files, limits(thresholds.archive())))
                 .orElseGet(() -> CheckResult.unknown("no data from the node's agent"));
     }
 
     private CheckResult upstream() {
         if (node.role() != Role.STANDBY) {
-            return CheckResult.ok("N/A - node is " + word(node.role()));
+            return CheckResult.ok("N/A - node is " + roleName(node.role()));
         }
         return Topology.upstream(node)
                 .map(upstream -> CheckResult.ok("node is attached to " + name(upstream) + " (ID: " + upstream + ")"))
@@ -98,9 +98,9 @@ public final class NodeChecks {
 
     /// A standby without an upstream is reported as missing from the primary.
     private CheckResult downstream() {
-        Optional<String> uncommitted = uncommitted();
-        if (uncommitted.isPresent()) {
-            return CheckResult.critical(uncommitted.get());
+        Optional<String> blockedCommits = blockedCommits();
+        if (blockedCommits.isPresent()) {
+            return CheckResult.critical(blockedCommits.get());
         }
         List<NodeStatus> standbys = cluster.nodes().stream()
                 .filter(other -> other.role() == Role.STANDBY && !other.node().equals(node.node()))
@@ -122,30 +122,30 @@ public final class NodeChecks {
     }
 
     /// Returns the monitor's issue about commits that are blocked waiting for a synchronous standby.
-    private Optional<String> uncommitted() {
+    private Optional<String> blockedCommits() {
         return node.node().equals(cluster.primary())
                 ? issue("Commits on " + node.profile().name() + " are blocked:")
                 : Optional.empty();
     }
 
-    private Optional<String> issue(String begin) {
+    private Optional<String> issue(String prefix) {
         return cluster.standing().issues().stream()
-                .filter(issue -> issue.startsWith(begin))
+                .filter(issue -> issue.startsWith(prefix))
                 .findFirst();
     }
 
     private CheckResult slots() {
-        return agent.map(said -> {
-                    int all = said.slots().size();
-                    return slots(said).with("slots", all, said.idleSlots().size());
+        return agent.map(report -> {
+                    int all = report.slots().size();
+                    return slots(report).with("slots", all, report.idleSlots().size());
                 })
                 .orElseGet(() -> CheckResult.unknown("no data from the node's agent"));
     }
 
-    private static CheckResult slots(AgentClient.Node said) {
-        List<String> idle = said.idleSlots();
-        int all = said.slots().size();
-        Map<String, Long> unused = new TreeMap<>(said.unusedSlots());
+    private static CheckResult slots(AgentClient.Node report) {
+        List<String> idle = report.idleSlots();
+        int all = report.slots().size();
+        Map<String, Long> unused = new TreeMap<>(report.unusedSlots());
         if (!unused.isEmpty()) {
             return CheckResult.critical("unused replication slots on this standby: "
                     + unused.entrySet().stream()
@@ -167,13 +167,13 @@ public final class NodeChecks {
         if (agent.isEmpty()) {
             return CheckResult.unknown("no data from the node's agent");
         }
-        List<String> there = List.copyOf(agent.get().slots().keySet());
-        boolean used = there.stream().anyMatch(slot -> slot.startsWith(SLOT));
+        List<String> existing = List.copyOf(agent.get().slots().keySet());
+        boolean used = existing.stream().anyMatch(slot -> slot.startsWith(SLOT));
         List<String> missing = cluster.nodes().stream()
                 .filter(other ->
                         Topology.upstream(other).filter(node.node()::equals).isPresent())
                 .map(other -> SLOT + other.node())
-                .filter(slot -> used && !there.contains(slot))
+                .filter(slot -> used && !existing.contains(slot))
                 .toList();
         CheckResult result = missing.isEmpty()
                 ? CheckResult.ok("node has no missing physical replication slots")
@@ -190,7 +190,7 @@ public final class NodeChecks {
         if (!node.node().equals(cluster.primary())) {
             return "held".equals(lease)
                     ? CheckResult.critical("node holds a lease but is not the primary in the current view")
-                    : CheckResult.ok("N/A - node is " + word(node.role()));
+                    : CheckResult.ok("N/A - node is " + roleName(node.role()));
         }
         return "held".equals(lease)
                 ? CheckResult.ok("held")
@@ -200,11 +200,11 @@ public final class NodeChecks {
     private CheckResult agent() {
         long age = node.reported().ageMillis();
         boolean silent = age < 0 || node.status().contains("unreachable");
-        String heard = age < 0 ? "no heartbeat received from the agent" : "last heartbeat " + Amounts.millis(age) + " ago";
-        return silent ? CheckResult.critical(heard) : CheckResult.ok(heard);
+        String details = age < 0 ? "no heartbeat received from the agent" : "last heartbeat " + Amounts.millis(age) + " ago";
+        return silent ? CheckResult.critical(details) : CheckResult.ok(details);
     }
 
-    private static CheckResult limited(long value, Thresholds.Limits limits, String details) {
+    private static CheckResult againstThresholds(long value, Thresholds.Limits limits, String details) {
         if (value >= limits.critical()) {
             return CheckResult.critical(details + ", critical threshold: " + limits.critical());
         }
@@ -232,7 +232,7 @@ public final class NodeChecks {
                 .collect(Collectors.joining(", "));
     }
 
-    private static String word(Role role) {
+    private static String roleName(Role role) {
         return role.name().toLowerCase(Locale.ROOT);
     }
 }

@@ -67,14 +67,14 @@ public final class AgentClient {
     }
 
     /// Agents authenticate clients by certificate only, not by token.
-    private ServiceResponse get(String page) {
-        ServiceResponse answer =
-                new ServiceClient(ServiceAddresses.parse("agent", "advertised_url", url), login).get(page);
-        if (answer.status() == HttpURLConnection.HTTP_FORBIDDEN) {
+    private ServiceResponse get(String path) {
+        ServiceResponse response =
+                new ServiceClient(ServiceAddresses.parse("agent", "advertised_url", url), login).get(path);
+        if (response.status() == HttpURLConnection.HTTP_FORBIDDEN) {
             throw CommandFailed.badConfig("the agent at " + url + " requires a client certificate:"
                     + " create one with `pgbaton security issue person/NAME/viewer/*` and pass its directory with"
                     + " --credentials");
         }
-        return answer.orRefusal();
+        return response.orThrow();
     }
 }

@@ -24,27 +24,27 @@ public final class FailoverClient {
     }
 
     /// The body of `POST /api/v1/clusters/{cluster}/requests`.
-    public record Ask(RequestId id, String by, boolean dryRun, Request.Wish wish) {}
+    public record Submission(RequestId id, String by, boolean dryRun, Request.Wish wish) {}
 
-    public RequestStatus ask(ClusterId cluster, Ask ask) {
-        return service.post("/api/v1/clusters/" + cluster + "/requests", ask)
-                .orRefusal()
+    public RequestStatus submit(ClusterId cluster, Submission submit) {
+        return service.post("/api/v1/clusters/" + cluster + "/requests", submit)
+                .orThrow()
                 .as(RequestStatus.class);
     }
 
     /// Returns empty if the service does not know the request, as when it is still replaying its topics after a
     /// restart.
     public Optional<RequestStatus> status(RequestId id) {
-        ServiceResponse answer = service.get("/api/v1/requests/" + id);
-        return answer.status() == 404
+        ServiceResponse response = service.get("/api/v1/requests/" + id);
+        return response.status() == 404
                 ? Optional.empty()
-                : Optional.of(answer.orRefusal().as(RequestStatus.class));
+                : Optional.of(response.orThrow().as(RequestStatus.class));
     }
 
     /// Kafka problems and safety warnings, one line each.
-    public record BusReport(List<String> problems, List<String> warnings) {
+    public record KafkaReport(List<String> problems, List<String> warnings) {
 
-        public BusReport {
+        public KafkaReport {
             // Older services omit these fields.
             problems = List.copyOf(Objects.requireNonNullElse(problems, List.of()));
             warnings = List.copyOf(Objects.requireNonNullElse(warnings, List.of()));
@@ -52,50 +52,50 @@ public final class FailoverClient {
     }
 
     /// Returns an empty report if the service does not provide one.
-    public BusReport bus() {
-        ServiceResponse answer = service.get("/api/v1/ownership");
-        return answer.isGood() ? answer.as(BusReport.class) : new BusReport(List.of(), List.of());
+    public KafkaReport kafkaReport() {
+        ServiceResponse response = service.get("/api/v1/ownership");
+        return response.isSuccess() ? response.as(KafkaReport.class) : new KafkaReport(List.of(), List.of());
     }
 
     /// Returns the explanations of recent decisions about a cluster.
     public List<Explanation> explanations(ClusterId cluster) {
         return List.of(service.get("/api/v1/clusters/" + cluster + "/explanations")
-                .orRefusal()
+                .orThrow()
                 .as(Explanation[].class));
     }
 
     /// Predicts what would happen if `node` failed now.
     public WhatIf whatIf(ClusterId cluster, NodeId node) {
         return service.get("/api/v1/clusters/" + cluster + "/what-if?node=" + node)
-                .orRefusal()
+                .orThrow()
                 .as(WhatIf.class);
     }
 
     public ClusterView view(ClusterId cluster) {
-        return viewIn(answerOn(cluster));
+        return parseView(fetchView(cluster));
     }
 
     /// Returns the views, and an error entry for each cluster that is unknown or unreadable. Fails if the service
     /// is unreachable.
     public PartialList<ClusterView> views(List<ClusterId> clusters) {
         List<ClusterView> all = new ArrayList<>();
-        List<PartialList.Odd> odd = new ArrayList<>();
+        List<PartialList.Unreadable> unreadable = new ArrayList<>();
         for (ClusterId cluster : clusters) {
-            ServiceResponse answer = answerOn(cluster);
+            ServiceResponse response = fetchView(cluster);
             try {
-                all.add(viewIn(answer));
+                all.add(parseView(response));
             } catch (CommandFailed e) {
-                odd.add(new PartialList.Odd(cluster.name(), e.line()));
+                unreadable.add(new PartialList.Unreadable(cluster.name(), e.line()));
             }
         }
-        return new PartialList<>(all, odd);
+        return new PartialList<>(all, unreadable);
     }
 
-    private ServiceResponse answerOn(ClusterId cluster) {
+    private ServiceResponse fetchView(ClusterId cluster) {
         return service.get("/api/v1/clusters/" + cluster + "/view");
     }
 
-    private static ClusterView viewIn(ServiceResponse answer) {
-        return answer.orRefusal().as(ClusterView.class);
+    private static ClusterView parseView(ServiceResponse response) {
+        return response.orThrow().as(ClusterView.class);
     }
 }

@@ -19,9 +19,9 @@ import java.util.Optional;
 /// Client for the monitor service: cluster status, events, history and the audit log.
 public final class MonitorClient {
 
-    private static final int AUDIT_AT_ONCE = 1_000;
-    private static final int CLUSTERS_AT_ONCE = 1_000;
-    private static final int MOST_PAGES = 1_000;
+    private static final int AUDIT_PAGE_SIZE = 1_000;
+    private static final int CLUSTER_PAGE_SIZE = 1_000;
+    private static final int MAX_PAGES = 1_000;
     private static final String LINK = "/api/v1/session/link";
 
     private final ServiceClient service;
@@ -35,17 +35,17 @@ public final class MonitorClient {
         return service.warnings();
     }
 
-    private record Lent(String code) {}
+    private record LoginCode(String code) {}
 
     /// Returns a single-use link that logs a browser in as the caller. It expires within minutes and works only on
     /// the instance that issued it. The argument is the web UI's public URL, and defaults to the address of this
     /// request.
-    public String loginLink(Optional<String> page) {
-        ServiceResponse answer = service.post(LINK, Map.of()).orRefusal();
+    public String loginLink(Optional<String> webUrl) {
+        ServiceResponse response = service.post(LINK, Map.of()).orThrow();
         String base =
-                page.orElseGet(() -> answer.from().substring(0, answer.from().length() - LINK.length()));
+                webUrl.orElseGet(() -> response.from().substring(0, response.from().length() - LINK.length()));
         return base.replaceFirst("/$", "") + "/login#code="
-                + answer.as(Lent.class).code();
+                + response.as(LoginCode.class).code();
     }
 
     public PartialList<ClusterStatus> fleet() {
@@ -60,43 +60,43 @@ public final class MonitorClient {
     /// Fetches all pages.
     private <T> PartialList<T> clusters(Class<T> type) {
         List<T> all = new ArrayList<>();
-        List<PartialList.Odd> odd = new ArrayList<>();
-        Optional<String> next = Optional.of("/api/v1/clusters?limit=" + CLUSTERS_AT_ONCE);
-        for (int page = 0; next.isPresent() && page < MOST_PAGES; page++) {
-            ServiceResponse answer = service.get(next.get()).orRefusal();
-            PartialList<T> read = answer.each(type);
+        List<PartialList.Unreadable> unreadable = new ArrayList<>();
+        Optional<String> next = Optional.of("/api/v1/clusters?limit=" + CLUSTER_PAGE_SIZE);
+        for (int webUrl = 0; next.isPresent() && webUrl < MAX_PAGES; webUrl++) {
+            ServiceResponse response = service.get(next.get()).orThrow();
+            PartialList<T> read = response.each(type);
             all.addAll(read.all());
-            odd.addAll(read.odd());
-            next = answer.nextPage();
+            unreadable.addAll(read.unreadable());
+            next = response.nextPage();
         }
-        return new PartialList<>(all, odd);
+        return new PartialList<>(all, unreadable);
     }
 
     private record Named(ClusterId cluster) {}
 
     public ClusterStatus cluster(ClusterId cluster) {
-        return service.get("/api/v1/clusters/" + cluster).orRefusal().as(ClusterStatus.class);
+        return service.get("/api/v1/clusters/" + cluster).orThrow().as(ClusterStatus.class);
     }
 
     /// Returns one cluster as a list, so that an unreadable status does not fail the whole command.
     public PartialList<ClusterStatus> only(ClusterId cluster) {
-        ServiceResponse answer = service.get("/api/v1/clusters/" + cluster).orRefusal();
+        ServiceResponse response = service.get("/api/v1/clusters/" + cluster).orThrow();
         try {
-            return new PartialList<>(List.of(answer.as(ClusterStatus.class)), List.of());
+            return new PartialList<>(List.of(response.as(ClusterStatus.class)), List.of());
         } catch (CommandFailed e) {
-            return new PartialList<>(List.of(), List.of(new PartialList.Odd(cluster.name(), e.line())));
+            return new PartialList<>(List.of(), List.of(new PartialList.Unreadable(cluster.name(), e.line())));
         }
     }
 
     /// Returns matching events, newest first.
     public PartialList<ClusterEvent> events(EventFilter filter) {
-        return service.get("/api/v1/events?" + filter.query()).orRefusal().each(ClusterEvent.class);
+        return service.get("/api/v1/events?" + filter.query()).orThrow().each(ClusterEvent.class);
     }
 
     /// Returns matching samples, oldest first.
     public List<HistorySample> history(HistoryFilter filter) {
         return List.of(
-                service.get("/api/v1/history?" + filter.query()).orRefusal().as(HistorySample[].class));
+                service.get("/api/v1/history?" + filter.query()).orThrow().as(HistorySample[].class));
     }
 
     public List<AuditEntry> newestAudit(int limit) {
@@ -105,25 +105,25 @@ public final class MonitorClient {
 
     /// Returns the next entries after a position, oldest first, or an empty list at the end.
     public List<AuditEntry> auditAfter(long position) {
-        return audit("after=" + position + "&limit=" + AUDIT_AT_ONCE);
+        return audit("after=" + position + "&limit=" + AUDIT_PAGE_SIZE);
     }
 
     private List<AuditEntry> audit(String query) {
-        return List.of(service.get("/api/v1/audit?" + query).orRefusal().as(AuditEntry[].class));
+        return List.of(service.get("/api/v1/audit?" + query).orThrow().as(AuditEntry[].class));
     }
 
     /// Deletes samples for a few seconds. The response indicates whether any remain.
     public HistoryCleanup.Done cleanUp(HistoryCleanup wanted) {
-        return service.post("/api/v1/history/cleanup", wanted).orRefusal().as(HistoryCleanup.Done.class);
+        return service.post("/api/v1/history/cleanup", wanted).orThrow().as(HistoryCleanup.Done.class);
     }
 
     /// Selects the samples since `from`, for one standby or for all.
     public record HistoryFilter(ClusterId cluster, Optional<NodeId> node, Instant from) {
 
-        private static final int MOST = 50_000;
+        private static final int MAX_SAMPLES = 50_000;
 
         String query() {
-            return "cluster=" + cluster + node.map(id -> "&node=" + id).orElse("") + "&from=" + from + "&limit=" + MOST;
+            return "cluster=" + cluster + node.map(id -> "&node=" + id).orElse("") + "&from=" + from + "&limit=" + MAX_SAMPLES;
         }
     }
 

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 public final class NotifierClient {
 
     private static final String SUBSCRIPTIONS = "/api/v1/subscriptions";
-    private static final int ROWS_AT_ONCE = 1_000;
-    private static final int MOST_PAGES = 1_000;
+    private static final int PAGE_SIZE = 1_000;
+    private static final int MAX_PAGES = 1_000;
 
     private final ServiceClient service;
 
@@ -26,13 +26,13 @@ public final class NotifierClient {
 
     /// A row of the delivery log. `turn` is the transition that the event caused in its `incident`. `state` is
     /// pending, delivered, dead or withheld.
-    public record LoggedMessage(String id, About about, To addressed, Standing state, List<Tried> attempts) {
+    public record LoggedMessage(String id, EventSummary about, Recipient addressed, DeliveryState state, List<Attempt> attempts) {
 
         public LoggedMessage {
             attempts = attempts == null ? List.of() : List.copyOf(attempts);
         }
 
-        public record About(
+        public record EventSummary(
                 String event,
                 String kind,
                 String cluster,
@@ -41,17 +41,17 @@ public final class NotifierClient {
                 @Nullable String incident,
                 @Nullable String turn) {}
 
-        public record To(String subscription, String kind, String target) {}
+        public record Recipient(String subscription, String kind, String target) {}
 
         @JsonInclude(JsonInclude.Include.NON_EMPTY)
-        public record Standing(
+        public record DeliveryState(
                 String state,
                 Instant since,
                 @Nullable Instant due,
                 @Nullable Instant finishedAt,
                 @Nullable String why) {}
 
-        public record Tried(int number, Instant at, String result, String reply, long millis) {}
+        public record Attempt(int number, Instant at, String result, String reply, long millis) {}
     }
 
     /// Selects delivery log rows. `event` is an event ID or type. An empty component matches everything.
@@ -60,78 +60,78 @@ public final class NotifierClient {
 
         private String query() {
             return "&event=" + URLEncoder.encode(event, StandardCharsets.UTF_8)
-                    + given("cluster", cluster.map(ClusterId::name).orElse(""))
-                    + given("state", state)
-                    + given("target", target)
-                    + given("since", since.map(Instant::toString).orElse(""));
+                    + parameter("cluster", cluster.map(ClusterId::name).orElse(""))
+                    + parameter("state", state)
+                    + parameter("target", target)
+                    + parameter("since", since.map(Instant::toString).orElse(""));
         }
 
-        private static String given(String name, String value) {
+        private static String parameter(String name, String value) {
             return value.isEmpty() ? "" : "&" + name + "=" + URLEncoder.encode(value, StandardCharsets.UTF_8);
         }
     }
 
     /// Returns matching rows, newest first.
     public PartialList<LoggedMessage> log(int limit, LogFilter filter) {
-        String first = "/api/v1/deliveries?limit=" + Math.min(limit, ROWS_AT_ONCE) + filter.query();
+        String first = "/api/v1/deliveries?limit=" + Math.min(limit, PAGE_SIZE) + filter.query();
         return pages(first, limit, LoggedMessage.class);
     }
 
     /// Fetches pages until the limit is reached.
     private <T> PartialList<T> pages(String first, int most, Class<T> type) {
         List<T> all = new ArrayList<>();
-        List<PartialList.Odd> odd = new ArrayList<>();
+        List<PartialList.Unreadable> unreadable = new ArrayList<>();
         Optional<String> next = Optional.of(first);
-        for (int page = 0; next.isPresent() && all.size() < most && page < MOST_PAGES; page++) {
-            ServiceResponse answer = service.get(next.get()).orRefusal();
-            PartialList<T> read = answer.each(type);
+        for (int page = 0; next.isPresent() && all.size() < most && page < MAX_PAGES; page++) {
+            ServiceResponse response = service.get(next.get()).orThrow();
+            PartialList<T> read = response.each(type);
             all.addAll(read.all());
-            odd.addAll(read.odd());
-            next = answer.nextPage();
+            unreadable.addAll(read.unreadable());
+            next = response.nextPage();
         }
-        return new PartialList<>(all.subList(0, Math.min(most, all.size())), odd);
+        return new PartialList<>(all.subList(0, Math.min(most, all.size())), unreadable);
     }
 
-    public record Checked(int subscriptions, int receivers) {}
+    public record CheckSummary(int subscriptions, int receivers) {}
 
     /// Validates the text of a subscriptions file, and fails with the first error.
-    public Checked check(String yaml) {
+    public CheckSummary check(String yaml) {
         return service.post("/api/v1/subscriptions/check", Map.of("yaml", yaml))
-                .orRefusal()
-                .as(Checked.class);
+                .orThrow()
+                .as(CheckSummary.class);
     }
 
     /// Returns the JSON Schema of the subscriptions file.
     public Map<?, ?> schema() {
-        return service.get("/api/v1/subscriptions/schema").orRefusal().as(Map.class);
+        return service.get("/api/v1/subscriptions/schema").orThrow().as(Map.class);
     }
 
     /// A subscription. `from` is `file` or `rest`. `subscription` is the definition of one that was created through
     /// the REST API.
-    public record Subscribed(
+    public record SubscriptionEntry(
             String name,
             String from,
             List<String> to,
             @Nullable Map<String, Object> subscription) {}
 
     /// `complaints` describe subscriptions that are defined but not in effect.
-    public record Subscribers(long edition, List<Subscribed> subscriptions, List<String> complaints) {}
+    public record SubscriptionList(long edition, List<SubscriptionEntry> subscriptions, List<String> complaints) {}
 
-    public Subscribers subscribers() {
-        return service.get(SUBSCRIPTIONS).orRefusal().as(Subscribers.class);
+    public SubscriptionList listSubscriptions() {
+        return service.get(SUBSCRIPTIONS).orThrow().as(SubscriptionList.class);
     }
 
     /// The result of a change or dry run. `previews` are the messages that receivers would get.
-    public record Resubscribed(
+    public record SubscriptionChange(
             long edition,
             @Nullable List<String> subscriptions,
-            @Nullable List<Told> previews) {
+            @Nullable List<MessagePreview> previews) {
 
-        public record Told(String target, @Nullable Map<String, String> head, String body) {}
+        public record MessagePreview(String target, @Nullable Map<String, String> head, String body) {}
     }
 
     /// The options of a change. It applies only if the subscriptions are still at this `edition`.
-    public record Terms(long edition, String by, boolean dryRun) {
+    public record ChangeOptions(long edition, String by, boolean dryRun) {
 
         private String query() {
             return "?dryRun=" + dryRun + "&by=" + URLEncoder.encode(by, StandardCharsets.UTF_8);
@@ -144,30 +144,30 @@ public final class NotifierClient {
 
     /// Creates or updates a subscription. With an empty name, the list in `yaml` replaces all subscriptions created
     /// through the REST API.
-    public Resubscribed subscribe(String name, String yaml, Terms terms) {
+    public SubscriptionChange subscribe(String name, String yaml, ChangeOptions options) {
         String path = name.isEmpty() ? SUBSCRIPTIONS : pathOf(name);
-        return service.put(path + terms.query(), Map.of("yaml", yaml), terms.tag())
-                .orRefusal()
-                .as(Resubscribed.class);
+        return service.put(path + options.query(), Map.of("yaml", yaml), options.tag())
+                .orThrow()
+                .as(SubscriptionChange.class);
     }
 
-    public Resubscribed unsubscribe(String name, Terms terms) {
-        return service.delete(pathOf(name) + terms.query(), terms.tag())
-                .orRefusal()
-                .as(Resubscribed.class);
+    public SubscriptionChange unsubscribe(String name, ChangeOptions options) {
+        return service.delete(pathOf(name) + options.query(), options.tag())
+                .orThrow()
+                .as(SubscriptionChange.class);
     }
 
     private static String pathOf(String name) {
         return SUBSCRIPTIONS + "/" + URLEncoder.encode(name, StandardCharsets.UTF_8);
     }
 
-    public record Trial(String target, String result, String reply, long millis) {}
+    public record TestResult(String target, String result, String reply, long millis) {}
 
     /// Sends a test message.
-    public Trial test(String target, String by) {
+    public TestResult test(String target, String by) {
         return service.post("/api/v1/targets/test", Map.of("target", target, "by", by))
-                .orRefusal()
-                .as(Trial.class);
+                .orThrow()
+                .as(TestResult.class);
     }
 
     /// The message that a receiver would get. `head` contains its headers.
@@ -176,7 +176,7 @@ public final class NotifierClient {
     public Preview preview(String target, String event) {
         return service.get("/api/v1/targets/preview?target=" + URLEncoder.encode(target, StandardCharsets.UTF_8)
                         + "&event=" + URLEncoder.encode(event, StandardCharsets.UTF_8))
-                .orRefusal()
+                .orThrow()
                 .as(Preview.class);
     }
 
@@ -193,7 +193,7 @@ public final class NotifierClient {
 
     public int replay(Replay wanted) {
         return service.post("/api/v1/deliveries/replay", wanted)
-                .orRefusal()
+                .orThrow()
                 .as(Replayed.class)
                 .replayed();
     }
@@ -222,14 +222,14 @@ public final class NotifierClient {
         act(incident, "resolve", by);
     }
 
-    private void act(String incident, String deed, String by) {
-        String path = "/api/v1/incidents/" + URLEncoder.encode(incident, StandardCharsets.UTF_8) + "/" + deed;
-        service.post(path, Map.of("by", by)).orRefusal();
+    private void act(String incident, String action, String by) {
+        String path = "/api/v1/incidents/" + URLEncoder.encode(incident, StandardCharsets.UTF_8) + "/" + action;
+        service.post(path, Map.of("by", by)).orThrow();
     }
 
     /// A silence. `labels` are the label matchers of a silence that was created in Alertmanager.
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    public record Quiet(
+    public record Silence(
             @Nullable String id,
             String clusters,
             @Nullable String what,
@@ -239,16 +239,16 @@ public final class NotifierClient {
             String reason,
             @Nullable String labels) {}
 
-    public List<Quiet> silences() {
-        return List.of(service.get("/api/v1/silences").orRefusal().as(Quiet[].class));
+    public List<Silence> silences() {
+        return List.of(service.get("/api/v1/silences").orThrow().as(Silence[].class));
     }
 
-    public Quiet silence(Quiet wanted) {
-        return service.post("/api/v1/silences", wanted).orRefusal().as(Quiet.class);
+    public Silence silence(Silence wanted) {
+        return service.post("/api/v1/silences", wanted).orThrow().as(Silence.class);
     }
 
     public void endSilence(String id) {
         service.post("/api/v1/silences/" + URLEncoder.encode(id, StandardCharsets.UTF_8) + "/end", Map.of())
-                .orRefusal();
+                .orThrow();
     }
 }

@@ -4,18 +4,18 @@ import java.util.List;
 
 /// The records of a response, split into readable and unreadable ones so that one bad record does not hide the
 /// rest.
-public record PartialList<T>(List<T> all, List<Odd> odd) {
+public record PartialList<T>(List<T> all, List<Unreadable> unreadable) {
 
     public PartialList {
         all = List.copyOf(all);
-        odd = List.copyOf(odd);
+        unreadable = List.copyOf(unreadable);
     }
 
     /// A record that could not be read. `cluster` is `?` if even the cluster name is unknown.
-    public record Odd(String cluster, String why) {
+    public record Unreadable(String cluster, String reason) {
 
         public String line() {
-            return cluster + ": " + why;
+            return cluster + ": " + reason;
         }
     }
 }

@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
 /// would dominate the CLI's startup time.
 final class ServiceClient {
 
-    private static final Duration TO_CONNECT = Duration.ofSeconds(2);
-    private static final Duration TO_ANSWER = Duration.ofSeconds(10);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration READ_TIMEOUT = Duration.ofSeconds(10);
     private static final int CHUNK = 16 * 1024;
 
     private static final int UNAUTHORIZED = 401;
@@ -45,26 +45,26 @@ final class ServiceClient {
     }
 
     /// `edition` is the `If-Match` value, or empty for none.
-    private record Question(
+    private record ApiRequest(
             String method, String path, @Nullable Object record, String edition) {}
 
     ServiceResponse get(String path) {
-        return firstAnswer(new Question("GET", path, null, ""));
+        return sendToFirstAvailable(new ApiRequest("GET", path, null, ""));
     }
 
     /// The record carries an ID, so retrying at a second address is idempotent.
     ServiceResponse post(String path, Object record) {
-        return firstAnswer(new Question("POST", path, record, ""));
+        return sendToFirstAvailable(new ApiRequest("POST", path, record, ""));
     }
 
     /// Replaces the resource unless it has changed since this `edition`.
     ServiceResponse put(String path, Object record, String edition) {
-        return firstAnswer(new Question("PUT", path, record, edition));
+        return sendToFirstAvailable(new ApiRequest("PUT", path, record, edition));
     }
 
     /// Deletes the resource unless it has changed since this `edition`.
     ServiceResponse delete(String path, String edition) {
-        return firstAnswer(new Question("DELETE", path, null, edition));
+        return sendToFirstAvailable(new ApiRequest("DELETE", path, null, edition));
     }
 
     /// Returns the security warnings that the service has sent so far.
@@ -72,20 +72,20 @@ final class ServiceClient {
         return List.copyOf(warnings);
     }
 
-    private ServiceResponse firstAnswer(Question question) {
+    private ServiceResponse sendToFirstAvailable(ApiRequest request) {
         List<String> failures = new ArrayList<>();
         for (URI address : addresses.all()) {
             try {
-                ServiceResponse answer = ask(address, question);
-                if (answer.status() == UNAUTHORIZED) {
-                    throw login.refused(addresses.service(), address, answer.error());
+                ServiceResponse response = send(address, request);
+                if (response.status() == UNAUTHORIZED) {
+                    throw login.unauthorized(addresses.service(), address, response.error());
                 }
-                if (!answer.isOutOfOrder()) {
-                    return answer;
+                if (!response.isServerError()) {
+                    return response;
                 }
-                failures.add(address + " (" + answer.error() + ")");
+                failures.add(address + " (" + response.error() + ")");
             } catch (IOException e) {
-                failures.add(address + " (" + why(e) + ")");
+                failures.add(address + " (" + describe(e) + ")");
             }
         }
         throw new CommandFailed(
@@ -94,21 +94,21 @@ final class ServiceClient {
                         + ": start it, or specify its address with " + addresses.option());
     }
 
-    private ServiceResponse ask(URI address, Question question) throws IOException {
-        byte @Nullable [] sent = question.record() == null ? null : JsonCodec.write(question.record());
+    private ServiceResponse send(URI address, ApiRequest request) throws IOException {
+        byte @Nullable [] sent = request.record() == null ? null : JsonCodec.write(request.record());
         String base = address.toString();
-        URI target = URI.create((base.endsWith("/") ? base.substring(0, base.length() - 1) : base) + question.path());
+        URI target = URI.create((base.endsWith("/") ? base.substring(0, base.length() - 1) : base) + request.path());
         HttpURLConnection http = (HttpURLConnection) target.toURL().openConnection();
-        http.setConnectTimeout((int) TO_CONNECT.toMillis());
-        http.setReadTimeout((int) TO_ANSWER.toMillis());
+        http.setConnectTimeout((int) CONNECT_TIMEOUT.toMillis());
+        http.setReadTimeout((int) READ_TIMEOUT.toMillis());
         http.setInstanceFollowRedirects(false);
-        http.setRequestMethod(question.method());
+        http.setRequestMethod(request.method());
         try {
-            login.prove(http, address);
-            if (!question.edition().isEmpty()) {
-                http.setRequestProperty("If-Match", question.edition());
+            login.authenticate(http, address);
+            if (!request.edition().isEmpty()) {
+                http.setRequestProperty("If-Match", request.edition());
             }
-            if (!question.method().equals("GET")) {
+            if (!request.method().equals("GET")) {
                 http.setRequestProperty("Content-Type", "application/json");
             }
             if (sent != null) {
@@ -131,7 +131,7 @@ final class ServiceClient {
     }
 
     private static byte[] bodyOf(HttpURLConnection http) throws IOException {
-        long deadline = System.nanoTime() + TO_ANSWER.toNanos();
+        long deadline = System.nanoTime() + READ_TIMEOUT.toNanos();
         ByteArrayOutputStream read = new ByteArrayOutputStream();
         try (InputStream body = http.getResponseCode() < 400 ? http.getInputStream() : http.getErrorStream()) {
             byte[] chunk = new byte[CHUNK];
@@ -145,7 +145,7 @@ final class ServiceClient {
         return read.toByteArray();
     }
 
-    private static String why(IOException e) {
+    private static String describe(IOException e) {
         return switch (e) {
             case SocketTimeoutException _ -> "timed out";
             case UnknownHostException _ -> "unknown host";

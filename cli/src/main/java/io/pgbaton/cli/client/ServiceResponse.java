@@ -46,18 +46,18 @@ final class ServiceResponse {
         return status;
     }
 
-    boolean isGood() {
+    boolean isSuccess() {
         return status / 100 == 2;
     }
 
     /// Whether the service or a proxy returned a 5xx status, in which case another address may work.
-    boolean isOutOfOrder() {
+    boolean isServerError() {
         return status >= 500;
     }
 
     /// Returns this response if it is successful, and otherwise fails with the service's error message.
-    ServiceResponse orRefusal() {
-        if (!isGood()) {
+    ServiceResponse orThrow() {
+        if (!isSuccess()) {
             throw CommandFailed.badConfig(error());
         }
         return this;
@@ -70,32 +70,32 @@ final class ServiceResponse {
         }
         throw new CommandFailed(
                 ExitCode.CONNECTION,
-                from + " returned " + oddity(read, type) + ": check that the address belongs to a pgbaton service of the same version");
+                from + " returned " + describeMismatch(read, type) + ": check that the address belongs to a pgbaton service of the same version");
     }
 
     /// Parses a list element by element.
     <T> PartialList<T> each(Class<T> type) {
         List<T> all = new ArrayList<>();
-        List<PartialList.Odd> odd = new ArrayList<>();
+        List<PartialList.Unreadable> unreadable = new ArrayList<>();
         for (JsonNode element : as(JsonNode[].class)) {
             JsonCodec.Read<T> read = JsonCodec.read(JsonCodec.write(element), type);
             if (read instanceof JsonCodec.Known<T>(T value)) {
                 all.add(value);
             } else {
                 String cluster = PrintableText.of(element.path("cluster").asText("?"));
-                odd.add(new PartialList.Odd(cluster, "unreadable, " + oddity(read, type)));
+                unreadable.add(new PartialList.Unreadable(cluster, "unreadable, " + describeMismatch(read, type)));
             }
         }
-        return new PartialList<>(all, odd);
+        return new PartialList<>(all, unreadable);
     }
 
-    private static <T> String oddity(JsonCodec.Read<T> read, Class<T> type) {
-        String no = "an invalid " + type.getSimpleName();
+    private static <T> String describeMismatch(JsonCodec.Read<T> read, Class<T> type) {
+        String invalid = "an invalid " + type.getSimpleName();
         return switch (read) {
             case JsonCodec.Known<T> _ -> "a " + type.getSimpleName();
             case JsonCodec.Unknown<T>(String kind) -> "a " + kind + " from another version of pgbaton";
-            case JsonCodec.Malformed<T>(String why) -> no + " (" + why + ")";
-            case JsonCodec.Misplaced<T>(String why) -> no + " (" + why + ")";
+            case JsonCodec.Malformed<T>(String why) -> invalid + " (" + why + ")";
+            case JsonCodec.Misplaced<T>(String why) -> invalid + " (" + why + ")";
         };
     }
 

@@ -1,8 +1,8 @@
 package io.pgbaton.cli.client;
 
 import io.pgbaton.cli.outcome.CommandFailed;
-import io.pgbaton.credentials.CredentialsFolder;
-import io.pgbaton.credentials.CredentialsProblem;
+import io.pgbaton.credentials.CredentialsDirectory;
+import io.pgbaton.credentials.CredentialsException;
 import io.pgbaton.credentials.PemFile;
 import io.pgbaton.credentials.PrivateFile;
 import io.pgbaton.credentials.TrustedAuthorities;
@@ -26,46 +26,46 @@ public final class ServiceTls {
 
     private final Optional<SSLContext> context;
 
-    public ServiceTls(Optional<CredentialsFolder> folder) {
+    public ServiceTls(Optional<CredentialsDirectory> directory) {
         try {
-            this.context = folder.isEmpty() ? Optional.empty() : Optional.of(context(folder.get()));
-        } catch (CredentialsProblem e) {
+            this.context = directory.isEmpty() ? Optional.empty() : Optional.of(context(directory.get()));
+        } catch (CredentialsException e) {
             throw CommandFailed.badConfig(String.valueOf(e.getMessage()));
         } catch (GeneralSecurityException | IOException e) {
             throw CommandFailed.badConfig("cannot load the credentials: " + e.getMessage());
         }
     }
 
-    private static SSLContext context(CredentialsFolder files) throws GeneralSecurityException, IOException {
+    private static SSLContext context(CredentialsDirectory files) throws GeneralSecurityException, IOException {
         TrustedAuthorities trusted =
                 new TrustedAuthorities(PemFile.certificates(files.authorities()), PemFile.revocations(files.revoked()));
-        SSLContext made = SSLContext.getInstance("TLS");
-        made.init(keys(files), new TrustManager[] {trusted.forTls()}, null);
-        return made;
+        SSLContext sslContext = SSLContext.getInstance("TLS");
+        sslContext.init(keys(files), new TrustManager[] {trusted.forTls()}, null);
+        return sslContext;
     }
 
     /// Returns no key managers if there is no client certificate. A token then authenticates the caller.
-    private static KeyManager[] keys(CredentialsFolder files) throws GeneralSecurityException, IOException {
+    private static KeyManager[] keys(CredentialsDirectory files) throws GeneralSecurityException, IOException {
         if (!Files.exists(files.certificate())) {
             return new KeyManager[0];
         }
         PrivateFile.problem(files.key()).ifPresent(problem -> {
-            throw new CredentialsProblem(problem);
+            throw new CredentialsException(problem);
         });
-        KeyStore own = KeyStore.getInstance("PKCS12");
-        own.load(null, null);
-        own.setKeyEntry(
+        KeyStore keyStore = KeyStore.getInstance("PKCS12");
+        keyStore.load(null, null);
+        keyStore.setKeyEntry(
                 "own",
                 PemFile.key(files.key()),
                 NO_PASSWORD,
                 PemFile.certificates(files.certificate()).toArray(Certificate[]::new));
-        KeyManagerFactory shown = KeyManagerFactory.getInstance("PKIX");
-        shown.init(own, NO_PASSWORD);
-        return shown.getKeyManagers();
+        KeyManagerFactory keyManagers = KeyManagerFactory.getInstance("PKIX");
+        keyManagers.init(keyStore, NO_PASSWORD);
+        return keyManagers.getKeyManagers();
     }
 
     void secure(HttpsURLConnection http) {
-        context.ifPresent(fleets -> http.setSSLSocketFactory(fleets.getSocketFactory()));
+        context.ifPresent(tls -> http.setSSLSocketFactory(tls.getSocketFactory()));
     }
 
     /// Secures a connection to the local host. Any certificate from the fleet's CA is accepted, regardless of host

@@ -5,7 +5,7 @@ import io.pgbaton.cli.option.NumberRange;
 import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.cli.outcome.ExitCode;
 import io.pgbaton.cli.output.JsonText;
-import io.pgbaton.cli.session.ClusterChoice;
+import io.pgbaton.cli.session.ClusterSelector;
 import io.pgbaton.cli.session.Session;
 import io.pgbaton.cli.session.Verb;
 import io.pgbaton.contracts.fleet.HistoryCleanup;
@@ -33,15 +33,15 @@ import picocli.CommandLine.Option;
 public final class ClusterCleanupCommand implements Verb {
 
     /// Each call takes a few seconds.
-    private static final int MOST_CALLS = 1_000;
+    private static final int MAX_CALLS = 1_000;
 
     /// A hundred years, in days.
-    private static final int LONGEST_KEPT = 36_500;
+    private static final int MAX_KEEP_DAYS = 36_500;
 
     private final Session session;
 
     @Mixin
-    private ClusterChoice cluster = new ClusterChoice();
+    private ClusterSelector cluster = new ClusterSelector();
 
     @Option(
             names = {"-k", "--keep-history"},
@@ -64,28 +64,28 @@ public final class ClusterCleanupCommand implements Verb {
 
     @Override
     public ExitCode call() {
-        NumberRange.within("--keep-history", keepDays, 0, LONGEST_KEPT);
-        ClusterId meant = cluster.in(session);
+        NumberRange.within("--keep-history", keepDays, 0, MAX_KEEP_DAYS);
+        ClusterId clusterId = cluster.required(session);
         NodeId node = nodeId == null ? null : Session.parseNode("--node-id", nodeId);
         HistoryCleanup.Asked asked = new HistoryCleanup.Asked(session.operator(), dryRun);
         MonitorClient monitor = session.monitor();
         long samples = 0;
-        for (int call = 0; call < MOST_CALLS; call++) {
-            HistoryCleanup.Done done = monitor.cleanUp(new HistoryCleanup(meant, node, keepDays, asked, samples));
+        for (int call = 0; call < MAX_CALLS; call++) {
+            HistoryCleanup.Done done = monitor.cleanUp(new HistoryCleanup(clusterId, node, keepDays, asked, samples));
             samples += done.samples();
             if (done.complete()) {
-                conclude(meant, samples);
+                printResult(clusterId, samples);
                 return ExitCode.SUCCESS;
             }
             session.progress(samples + " samples deleted");
         }
         throw new CommandFailed(
-                ExitCode.CONNECTION, samples + " samples of " + meant + " deleted, but more remain: run the command again");
+                ExitCode.CONNECTION, samples + " samples of " + clusterId + " deleted, but more remain: run the command again");
     }
 
     record Cleaned(long samples, boolean dryRun) {}
 
-    private void conclude(ClusterId cluster, long samples) {
+    private void printResult(ClusterId cluster, long samples) {
         if (json) {
             session.screen().out().println(JsonText.of(new Cleaned(samples, dryRun)));
             return;

@@ -6,7 +6,7 @@ import io.pgbaton.cli.option.NumberRange;
 import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.cli.outcome.ExitCode;
 import io.pgbaton.cli.output.JsonText;
-import io.pgbaton.cli.session.ClusterChoice;
+import io.pgbaton.cli.session.ClusterSelector;
 import io.pgbaton.cli.session.Session;
 import io.pgbaton.cli.session.Verb;
 import io.pgbaton.contracts.ClusterEvent;
@@ -42,14 +42,14 @@ import picocli.CommandLine.Option;
 public final class ClusterEventCommand implements Verb {
 
     /// More than a terminal or script needs at once. Older events can be queried in the history database.
-    private static final int MOST = 10_000;
+    private static final int MAX_LIMIT = 10_000;
 
-    private static final int USUAL = 20;
+    private static final int DEFAULT_LIMIT = 20;
 
     private final Session session;
 
     @Mixin
-    private ClusterChoice cluster = new ClusterChoice();
+    private ClusterSelector cluster = new ClusterSelector();
 
     @Option(names = "--node-id", paramLabel = "N", description = "Show only events of the node with this ID")
     private @Nullable Integer nodeId;
@@ -60,19 +60,19 @@ public final class ClusterEventCommand implements Verb {
     @Option(names = "--event", paramLabel = "NAME", description = "Show only events of this type (repmgr's event names are accepted)")
     private @Nullable String kind;
 
-    @Option(names = "--limit", paramLabel = "N", description = "Maximum number of events (default: " + USUAL + ")")
+    @Option(names = "--limit", paramLabel = "N", description = "Maximum number of events (default: " + DEFAULT_LIMIT + ")")
     private @Nullable Integer limit;
 
-    @Option(names = "--all", description = "Show all events, up to " + MOST)
+    @Option(names = "--all", description = "Show all events, up to " + MAX_LIMIT)
     private boolean all;
 
     @Option(names = "--compact", description = "Omit the details column")
     private boolean compact;
 
     @ArgGroup
-    private Form form = new Form();
+    private Format format = new Format();
 
-    static final class Form {
+    static final class Format {
         @Option(names = "--csv", description = "Print repmgr-compatible CSV: node ID, name, event, t or f, local time")
         boolean csv;
 
@@ -85,7 +85,7 @@ public final class ClusterEventCommand implements Verb {
     }
 
     @Override
-    public List<ExitCode> endings() {
+    public List<ExitCode> exitCodes() {
         return List.of(ExitCode.ISSUES_FOUND);
     }
 
@@ -94,28 +94,28 @@ public final class ClusterEventCommand implements Verb {
         if (limit != null && all) {
             throw CommandFailed.badConfig("--limit " + limit + " and --all cannot be used together");
         }
-        int most = NumberRange.within("--limit", all ? MOST : Objects.requireNonNullElse(limit, USUAL), 1, MOST);
+        int effectiveLimit = NumberRange.within("--limit", all ? MAX_LIMIT : Objects.requireNonNullElse(limit, DEFAULT_LIMIT), 1, MAX_LIMIT);
         MonitorClient monitor = session.monitor();
-        Optional<ClusterId> meant = cluster.orFleet(session);
+        Optional<ClusterId> clusterId = cluster.optional(session);
         // Events carry only node IDs, so node names come from the cluster status.
-        PartialList<ClusterStatus> answered = meant.map(monitor::only).orElseGet(monitor::fleet);
-        List<ClusterStatus> fleet = answered.all();
-        answered.odd().forEach(odd -> session.progress(odd.line()));
+        PartialList<ClusterStatus> response = clusterId.map(monitor::only).orElseGet(monitor::fleet);
+        List<ClusterStatus> fleet = response.all();
+        response.unreadable().forEach(unreadable -> session.progress(unreadable.line()));
         PartialList<ClusterEvent> events = monitor.events(new MonitorClient.EventFilter(
-                meant.or(() -> onlyClusterWithNode(fleet)),
+                clusterId.or(() -> onlyClusterWithNode(fleet)),
                 node(fleet),
                 Optional.ofNullable(kind).map(ClusterEventCommand::wireName),
-                most));
-        events.odd().forEach(odd -> session.progress("skipped an event of " + odd.line()));
+                effectiveLimit));
+        events.unreadable().forEach(unreadable -> session.progress("skipped an event of " + unreadable.line()));
         print(new EventRows(fleet, session.screen().times()), events.all());
-        return events.odd().isEmpty() ? ExitCode.SUCCESS : ExitCode.ISSUES_FOUND;
+        return events.unreadable().isEmpty() ? ExitCode.SUCCESS : ExitCode.ISSUES_FOUND;
     }
 
     private void print(EventRows rows, List<ClusterEvent> events) {
         PrintWriter out = session.screen().out();
-        if (form.json) {
+        if (format.json) {
             out.println(JsonText.of(events));
-        } else if (form.csv) {
+        } else if (format.csv) {
             events.forEach(event -> out.println(rows.csv(event)));
         } else {
             rows.table(events, compact).print(out, session.screen().terminal());
@@ -124,7 +124,7 @@ public final class ClusterEventCommand implements Verb {
 
     private Optional<NodeId> node(List<ClusterStatus> fleet) {
         if (nodeId != null) {
-            return Optional.of(Session.onlyNumber(nodeId, nodeName));
+            return Optional.of(Session.nodeIdWithoutName(nodeId, nodeName));
         }
         return nodeName == null ? Optional.empty() : Optional.of(nodeNamed(fleet, nodeName));
     }

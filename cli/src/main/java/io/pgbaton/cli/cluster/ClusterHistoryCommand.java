@@ -4,12 +4,12 @@ import io.pgbaton.cli.client.MonitorClient;
 import io.pgbaton.cli.option.TimeSpan;
 import io.pgbaton.cli.outcome.ExitCode;
 import io.pgbaton.cli.output.Amounts;
-import io.pgbaton.cli.output.Colour;
+import io.pgbaton.cli.output.Color;
 import io.pgbaton.cli.output.Csv;
 import io.pgbaton.cli.output.JsonText;
 import io.pgbaton.cli.output.Sparkline;
 import io.pgbaton.cli.output.Table;
-import io.pgbaton.cli.session.ClusterChoice;
+import io.pgbaton.cli.session.ClusterSelector;
 import io.pgbaton.cli.session.Session;
 import io.pgbaton.cli.session.Verb;
 import io.pgbaton.contracts.fleet.ClusterStatus;
@@ -45,14 +45,14 @@ import picocli.CommandLine.Option;
         })
 public final class ClusterHistoryCommand implements Verb {
 
-    private static final int CHART = 60;
+    private static final int CHART_WIDTH = 60;
     /// Terminal width taken by the columns other than the chart.
-    private static final int BESIDE = 70;
+    private static final int OTHER_COLUMNS_WIDTH = 70;
 
     private final Session session;
 
     @Mixin
-    private ClusterChoice cluster = new ClusterChoice();
+    private ClusterSelector cluster = new ClusterSelector();
 
     @Option(names = "--node-id", paramLabel = "N", description = "Show only this standby")
     private @Nullable Integer node;
@@ -61,9 +61,9 @@ public final class ClusterHistoryCommand implements Verb {
     private String length = "15min";
 
     @ArgGroup
-    private Form form = new Form();
+    private Format format = new Format();
 
-    static final class Form {
+    static final class Format {
         @Option(names = "--csv", description = "Print CSV: time, standby, primary, bytes not received, bytes not replayed")
         boolean csv;
 
@@ -78,20 +78,20 @@ public final class ClusterHistoryCommand implements Verb {
     @Override
     public ExitCode call() {
         Duration span = TimeSpan.parse("--last", length);
-        ClusterId meant = cluster.in(session);
+        ClusterId clusterId = cluster.required(session);
         Instant begin = Instant.now().truncatedTo(ChronoUnit.SECONDS).minus(span);
         List<HistorySample> samples = session.monitor()
                 .history(new MonitorClient.HistoryFilter(
-                        meant, Optional.ofNullable(node).map(one -> Session.parseNode("--node-id", one)), begin));
+                        clusterId, Optional.ofNullable(node).map(one -> Session.parseNode("--node-id", one)), begin));
         PrintWriter out = session.screen().out();
-        if (form.json) {
+        if (format.json) {
             out.println(JsonText.of(samples));
-        } else if (form.csv) {
+        } else if (format.csv) {
             samples.forEach(sample -> out.println(csv(sample)));
         } else if (samples.isEmpty()) {
-            out.println("No samples of " + meant + " in the last " + length);
+            out.println("No samples of " + clusterId + " in the last " + length);
         } else {
-            chart(LagHistory.of(samples), session.monitor().cluster(meant), begin, span)
+            chart(LagHistory.of(samples), session.monitor().cluster(clusterId), begin, span)
                     .print(out, session.screen().terminal());
         }
         return ExitCode.SUCCESS;
@@ -99,23 +99,23 @@ public final class ClusterHistoryCommand implements Verb {
 
     private Table chart(List<LagHistory> standbys, ClusterStatus status, Instant begin, Duration span) {
         Table table = new Table("Standby", "Current", "Peak", "Peak at", "Last " + length);
-        int width = session.screen().terminal().widthBeside(BESIDE, CHART);
+        int width = session.screen().terminal().remainingWidth(OTHER_COLUMNS_WIDTH, CHART_WIDTH);
         for (LagHistory standby : standbys) {
-            HistorySample worst = standby.worst();
+            HistorySample worst = standby.peak();
             table.row(
-                    Colour.NONE,
+                    Color.NONE,
                     List.of(
                             ClusterRows.nameOf(status, standby.standby()),
-                            now(status, standby.standby()),
-                            Amounts.bytes(LagHistory.behind(worst)),
+                            currentLag(status, standby.standby()),
+                            Amounts.bytes(LagHistory.lagBytes(worst)),
                             session.screen().times().second(worst.at()),
-                            Sparkline.of(standby.parts(begin, span, width))));
+                            Sparkline.of(standby.buckets(begin, span, width))));
         }
         return table;
     }
 
     /// Reads the lag from the live status, because the last sample of a long period is the peak of a past hour.
-    private static String now(ClusterStatus status, NodeId standby) {
+    private static String currentLag(ClusterStatus status, NodeId standby) {
         return standby.equals(status.primary())
                 ? "primary"
                 : status.nodes().stream()

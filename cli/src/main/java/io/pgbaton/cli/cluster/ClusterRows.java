@@ -1,7 +1,7 @@
 package io.pgbaton.cli.cluster;
 
 import io.pgbaton.cli.output.Amounts;
-import io.pgbaton.cli.output.Colour;
+import io.pgbaton.cli.output.Color;
 import io.pgbaton.cli.output.Table;
 import io.pgbaton.contracts.fleet.ClusterStatus;
 import io.pgbaton.contracts.fleet.NodeStatus;
@@ -54,7 +54,7 @@ final class ClusterRows {
                 if (!compact) {
                     cells.add(node.profile().address().conninfo());
                 }
-                table.row(colour(node), cells);
+                table.row(color(node), cells);
             }
         }
         return table;
@@ -95,11 +95,11 @@ final class ClusterRows {
         if (from != null && isAvailable(node)) {
             return nameOf(cluster, from);
         }
-        NodeId meant = from == null ? cluster.primary() : from;
-        if (meant == null || meant.equals(node.node())) {
+        NodeId expected = from == null ? cluster.primary() : from;
+        if (expected == null || expected.equals(node.node())) {
             return isAvailable(node) ? "!" : "?";
         }
-        return (isAvailable(node) ? "! " : "? ") + nameOf(cluster, meant);
+        return (isAvailable(node) ? "! " : "? ") + nameOf(cluster, expected);
     }
 
     static String nameOf(ClusterStatus cluster, NodeId node) {
@@ -134,12 +134,12 @@ final class ClusterRows {
         };
     }
 
-    static Colour colour(NodeStatus node) {
+    static Color color(NodeStatus node) {
         return switch (node.status().isEmpty() ? ' ' : node.status().charAt(0)) {
-            case '*' -> Colour.GOOD;
-            case '!', '?' -> Colour.WARNING;
-            case '-' -> Colour.BAD;
-            default -> Colour.NONE;
+            case '*' -> Color.GOOD;
+            case '!', '?' -> Color.WARNING;
+            case '-' -> Color.BAD;
+            default -> Color.NONE;
         };
     }
 }

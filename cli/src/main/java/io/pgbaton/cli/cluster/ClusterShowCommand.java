@@ -52,9 +52,9 @@ public final class ClusterShowCommand implements Verb {
     private boolean compact;
 
     @ArgGroup
-    private Form form = new Form();
+    private Format format = new Format();
 
-    static final class Form {
+    static final class Format {
         @Option(names = "--csv", description = "Print node_id,availability,recovery, prefixed with the cluster name if all clusters are shown")
         boolean csv;
 
@@ -67,7 +67,7 @@ public final class ClusterShowCommand implements Verb {
     }
 
     @Override
-    public List<ExitCode> endings() {
+    public List<ExitCode> exitCodes() {
         return List.of(ExitCode.ISSUES_FOUND);
     }
 
@@ -75,9 +75,9 @@ public final class ClusterShowCommand implements Verb {
     public ExitCode call() {
         Optional<ClusterId> chosen = chosen();
         MonitorClient monitor = session.monitor();
-        ExitCode end = chosen.isPresent() ? showOne(monitor.cluster(chosen.get())) : showFleet(monitor.fleet());
+        ExitCode exitCode = chosen.isPresent() ? showOne(monitor.cluster(chosen.get())) : showFleet(monitor.fleet());
         monitor.warnings().forEach(warning -> session.progress("warning: " + warning));
-        return end;
+        return exitCode;
     }
 
     private Optional<ClusterId> chosen() {
@@ -87,34 +87,34 @@ public final class ClusterShowCommand implements Verb {
             }
             return Optional.empty();
         }
-        return cluster == null ? session.cluster() : Optional.of(session.onlyCluster(cluster));
+        return cluster == null ? session.cluster() : Optional.of(session.clusterArgument(cluster));
     }
 
     private ExitCode showOne(ClusterStatus status) {
-        if (form.json) {
+        if (format.json) {
             out().println(JsonText.of(status));
-        } else if (form.csv) {
+        } else if (format.csv) {
             ClusterRows.csv(status).forEach(out()::println);
         } else {
             printTable(List.of(status));
             printIssues(ClusterIssues.of(status));
         }
-        return ending(List.of(status));
+        return exitCodeFor(List.of(status));
     }
 
-    private ExitCode showFleet(PartialList<ClusterStatus> answered) {
-        List<ClusterStatus> fleet = answered.all();
-        answered.odd().forEach(odd -> session.progress(odd.line()));
-        if (form.json) {
+    private ExitCode showFleet(PartialList<ClusterStatus> response) {
+        List<ClusterStatus> fleet = response.all();
+        response.unreadable().forEach(unreadable -> session.progress(unreadable.line()));
+        if (format.json) {
             out().println(JsonText.of(fleet));
-        } else if (form.csv) {
+        } else if (format.csv) {
             fleet.forEach(
                     status -> ClusterRows.csv(status).forEach(line -> out().println(status.cluster() + "," + line)));
         } else {
             printTable(fleet);
-            printIssues(fleet.stream().flatMap(status -> named(status).stream()).toList());
+            printIssues(fleet.stream().flatMap(status -> prefixedIssues(status).stream()).toList());
         }
-        return answered.odd().isEmpty() ? ending(fleet) : ExitCode.ISSUES_FOUND;
+        return response.unreadable().isEmpty() ? exitCodeFor(fleet) : ExitCode.ISSUES_FOUND;
     }
 
     private void printTable(List<ClusterStatus> clusters) {
@@ -130,13 +130,13 @@ public final class ClusterShowCommand implements Verb {
         }
     }
 
-    private static List<String> named(ClusterStatus status) {
+    private static List<String> prefixedIssues(ClusterStatus status) {
         return ClusterIssues.of(status).stream()
                 .map(issue -> status.cluster() + ": " + issue)
                 .toList();
     }
 
-    private static ExitCode ending(List<ClusterStatus> clusters) {
+    private static ExitCode exitCodeFor(List<ClusterStatus> clusters) {
         return clusters.stream().allMatch(status -> ClusterIssues.of(status).isEmpty())
                 ? ExitCode.SUCCESS
                 : ExitCode.ISSUES_FOUND;

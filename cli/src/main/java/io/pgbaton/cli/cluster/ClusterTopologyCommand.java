@@ -2,7 +2,7 @@ package io.pgbaton.cli.cluster;
 
 import io.pgbaton.cli.outcome.ExitCode;
 import io.pgbaton.cli.output.JsonText;
-import io.pgbaton.cli.session.ClusterChoice;
+import io.pgbaton.cli.session.ClusterSelector;
 import io.pgbaton.cli.session.Session;
 import io.pgbaton.cli.session.Verb;
 import io.pgbaton.contracts.fleet.ClusterStatus;
@@ -31,7 +31,7 @@ public final class ClusterTopologyCommand implements Verb {
     private final Session session;
 
     @Mixin
-    private ClusterChoice cluster = new ClusterChoice();
+    private ClusterSelector cluster = new ClusterSelector();
 
     @Option(names = "--json", description = "Print the tree as JSON: the cluster, then the root nodes with their standbys")
     private boolean json;
@@ -41,13 +41,13 @@ public final class ClusterTopologyCommand implements Verb {
     }
 
     @Override
-    public List<ExitCode> endings() {
+    public List<ExitCode> exitCodes() {
         return List.of(ExitCode.ISSUES_FOUND);
     }
 
     @Override
     public ExitCode call() {
-        ClusterStatus status = session.monitor().cluster(cluster.in(session));
+        ClusterStatus status = session.monitor().cluster(cluster.required(session));
         PrintWriter out = session.screen().out();
         if (json) {
             out.println(JsonText.of(Topology.of(status)));

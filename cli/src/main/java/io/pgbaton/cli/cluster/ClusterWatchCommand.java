@@ -3,7 +3,7 @@ package io.pgbaton.cli.cluster;
 import io.pgbaton.cli.client.MonitorClient;
 import io.pgbaton.cli.outcome.ExitCode;
 import io.pgbaton.cli.output.Terminal;
-import io.pgbaton.cli.session.ClusterChoice;
+import io.pgbaton.cli.session.ClusterSelector;
 import io.pgbaton.cli.session.Session;
 import io.pgbaton.cli.session.Verb;
 import io.pgbaton.cli.session.WatchLoop;
@@ -36,10 +36,10 @@ public final class ClusterWatchCommand implements Verb {
     private final Session session;
 
     @Mixin
-    private ClusterChoice cluster = new ClusterChoice();
+    private ClusterSelector cluster = new ClusterSelector();
 
     @Mixin
-    private WatchLoop watching = new WatchLoop();
+    private WatchLoop watchLoop = new WatchLoop();
 
     public ClusterWatchCommand(Session session) {
         this.session = session;
@@ -47,15 +47,15 @@ public final class ClusterWatchCommand implements Verb {
 
     @Override
     public ExitCode call() {
-        ClusterId meant = cluster.in(session);
-        return watching.run(session.screen(), out -> draw(meant, out));
+        ClusterId clusterId = cluster.required(session);
+        return watchLoop.run(session.screen(), out -> draw(clusterId, out));
     }
 
-    private void draw(ClusterId meant, PrintWriter out) {
+    private void draw(ClusterId clusterId, PrintWriter out) {
         MonitorClient monitor = session.monitor();
-        ClusterStatus status = monitor.cluster(meant);
+        ClusterStatus status = monitor.cluster(clusterId);
         List<ClusterEvent> events = monitor.events(
-                        new MonitorClient.EventFilter(Optional.of(meant), Optional.empty(), Optional.empty(), EVENTS))
+                        new MonitorClient.EventFilter(Optional.of(clusterId), Optional.empty(), Optional.empty(), EVENTS))
                 .all();
         Terminal terminal = session.screen().terminal();
         new TopologyText(out, terminal).print(status);

@@ -1,6 +1,6 @@
 package io.pgbaton.cli.cluster;
 
-import io.pgbaton.cli.output.Colour;
+import io.pgbaton.cli.output.Color;
 import io.pgbaton.cli.output.Csv;
 import io.pgbaton.cli.output.Table;
 import io.pgbaton.cli.output.Times;
@@ -36,14 +36,14 @@ final class EventRows {
             if (!compact) {
                 cells.add(event.outcome().details());
             }
-            table.row(colour(event), cells);
+            table.row(color(event), cells);
         }
         return table;
     }
 
     /// Returns a line in repmgr's CSV format, which has no details column.
     String csv(ClusterEvent event) {
-        return Csv.line(nodeOf(event), nameOf(event), event.subject().kind(), ok(event), times.bare(event.at()));
+        return Csv.line(nodeOf(event), nameOf(event), event.subject().kind(), ok(event), times.withoutOffset(event.at()));
     }
 
     private static String nodeOf(ClusterEvent event) {
@@ -67,11 +67,11 @@ final class EventRows {
         return event.outcome().successful() ? "t" : "f";
     }
 
-    private static Colour colour(ClusterEvent event) {
+    private static Color color(ClusterEvent event) {
         return switch (event.outcome().severity()) {
-            case INFO, NOTICE -> Colour.NONE;
-            case WARNING -> Colour.WARNING;
-            case ERROR, CRITICAL -> Colour.BAD;
+            case INFO, NOTICE -> Color.NONE;
+            case WARNING -> Color.WARNING;
+            case ERROR, CRITICAL -> Color.BAD;
         };
     }
 }

@@ -29,28 +29,28 @@ record LagHistory(NodeId standby, List<HistorySample> samples) {
                 .toList();
     }
 
-    static long behind(HistorySample sample) {
+    static long lagBytes(HistorySample sample) {
         return Objects.requireNonNullElse(sample.replicationLag(), 0L)
                 + Objects.requireNonNullElse(sample.applyLag(), 0L);
     }
 
     /// Returns the sample with the largest lag. The latest one wins a tie.
-    HistorySample worst() {
+    HistorySample peak() {
         return samples.stream()
-                .max(Comparator.comparing(LagHistory::behind).thenComparing(HistorySample::at))
+                .max(Comparator.comparing(LagHistory::lagBytes).thenComparing(HistorySample::at))
                 .orElseThrow();
     }
 
     /// Splits the period into `count` buckets and returns the peak lag of each, or [Sparkline#UNKNOWN] for a bucket
     /// without samples.
-    long[] parts(Instant begin, Duration length, int count) {
-        long[] parts = new long[count];
-        Arrays.fill(parts, Sparkline.UNKNOWN);
+    long[] buckets(Instant begin, Duration length, int count) {
+        long[] buckets = new long[count];
+        Arrays.fill(buckets, Sparkline.UNKNOWN);
         for (HistorySample sample : samples) {
             long since = Duration.between(begin, sample.at()).toMillis();
-            int part = Math.clamp(since * count / Math.max(1, length.toMillis()), 0, count - 1);
-            parts[part] = Math.max(parts[part], behind(sample));
+            int bucket = Math.clamp(since * count / Math.max(1, length.toMillis()), 0, count - 1);
+            buckets[bucket] = Math.max(buckets[bucket], lagBytes(sample));
         }
-        return parts;
+        return buckets;
     }
 }

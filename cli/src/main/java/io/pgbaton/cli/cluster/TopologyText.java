@@ -17,25 +17,25 @@ record TopologyText(PrintWriter out, Terminal terminal) {
     }
 
     /// Prints a node after `prefix`, and its downstream nodes after `childPrefix`.
-    private void print(Topology.Branch branch, String here, String below) {
+    private void print(Topology.Branch branch, String prefix, String childPrefix) {
         NodeStatus node = branch.node();
-        out.println(terminal.line(ClusterRows.colour(node), here + words(node)));
+        out.println(terminal.line(ClusterRows.color(node), prefix + describe(node)));
         for (int each = 0; each < branch.standbys().size(); each++) {
             boolean last = each == branch.standbys().size() - 1;
-            print(branch.standbys().get(each), below + (last ? "└── " : "├── "), below + (last ? "    " : "│   "));
+            print(branch.standbys().get(each), childPrefix + (last ? "└── " : "├── "), childPrefix + (last ? "    " : "│   "));
         }
     }
 
-    private static String words(NodeStatus node) {
-        String standing = node.status().strip() + " " + node.profile().name() + " (ID " + node.node() + ")";
+    private static String describe(NodeStatus node) {
+        String summary = node.status().strip() + " " + node.profile().name() + " (ID " + node.node() + ")";
         return switch (node.role()) {
-            case PRIMARY -> standing + ", primary";
-            case STANDBY -> standing + ", " + behind(node);
-            case WITNESS -> standing + ", witness";
+            case PRIMARY -> summary + ", primary";
+            case STANDBY -> summary + ", " + lagText(node);
+            case WITNESS -> summary + ", witness";
         };
     }
 
-    private static String behind(NodeStatus node) {
+    private static String lagText(NodeStatus node) {
         String lag = ClusterRows.lag(node.reported().position());
         return lag.equals("?") ? "lag unknown" : lag + " behind";
     }

@@ -13,12 +13,12 @@ import picocli.CommandLine.Command;
         footer = {"", "Example:", "  pgbaton completion bash > /etc/bash_completion.d/pgbaton"})
 public final class BashCompletionCommand extends Completion {
 
-    public BashCompletionCommand(Session session, Supplier<CommandLine> grammar) {
-        super(session, grammar);
+    public BashCompletionCommand(Session session, Supplier<CommandLine> commandTree) {
+        super(session, commandTree);
     }
 
     @Override
-    String script(CommandLine whole) {
-        return AutoComplete.bash("pgbaton", whole);
+    String script(CommandLine root) {
+        return AutoComplete.bash("pgbaton", root);
     }
 }

@@ -11,24 +11,24 @@ import picocli.CommandLine;
 abstract class Completion implements Verb {
 
     private final Session session;
-    private final Supplier<CommandLine> grammar;
+    private final Supplier<CommandLine> commandTree;
 
     /// The supplier builds the full command tree.
-    Completion(Session session, Supplier<CommandLine> grammar) {
+    Completion(Session session, Supplier<CommandLine> commandTree) {
         this.session = session;
-        this.grammar = grammar;
+        this.commandTree = commandTree;
     }
 
-    abstract String script(CommandLine whole);
+    abstract String script(CommandLine root);
 
     @Override
-    public List<ExitCode> endings() {
+    public List<ExitCode> exitCodes() {
         return List.of();
     }
 
     @Override
     public ExitCode call() {
-        session.screen().out().println(script(grammar.get()));
+        session.screen().out().println(script(commandTree.get()));
         return ExitCode.SUCCESS;
     }
 }

@@ -12,12 +12,12 @@ import picocli.CommandLine.Command;
         footer = {"", "Example:", "  pgbaton completion fish > ~/.config/fish/completions/pgbaton.fish"})
 public final class FishCompletionCommand extends Completion {
 
-    public FishCompletionCommand(Session session, Supplier<CommandLine> grammar) {
-        super(session, grammar);
+    public FishCompletionCommand(Session session, Supplier<CommandLine> commandTree) {
+        super(session, commandTree);
     }
 
     @Override
-    String script(CommandLine whole) {
-        return FishScript.of(whole);
+    String script(CommandLine root) {
+        return FishScript.of(root);
     }
 }

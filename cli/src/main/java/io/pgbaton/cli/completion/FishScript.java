@@ -13,10 +13,10 @@ final class FishScript {
 
     private FishScript() {}
 
-    static String of(CommandLine grammar) {
+    static String of(CommandLine root) {
         FishScript script = new FishScript();
-        script.subcommands(grammar, "__fish_use_subcommand");
-        grammar.getSubcommands().forEach((object, verbs) -> {
+        script.subcommands(root, "__fish_use_subcommand");
+        root.getSubcommands().forEach((object, verbs) -> {
             String any = String.join(" ", verbs.getSubcommands().keySet());
             script.subcommands(
                     verbs, "__fish_seen_subcommand_from " + object + "; and not __fish_seen_subcommand_from " + any);

@@ -17,14 +17,14 @@ import picocli.CommandLine.Command;
         })
 public final class ZshCompletionCommand extends Completion {
 
-    public ZshCompletionCommand(Session session, Supplier<CommandLine> grammar) {
-        super(session, grammar);
+    public ZshCompletionCommand(Session session, Supplier<CommandLine> commandTree) {
+        super(session, commandTree);
     }
 
     @Override
-    String script(CommandLine whole) {
+    String script(CommandLine root) {
         // With bashcompinit, zsh can use the bash script.
         return "autoload -U +X compinit && compinit\nautoload -U +X bashcompinit && bashcompinit\n"
-                + AutoComplete.bash("pgbaton", whole);
+                + AutoComplete.bash("pgbaton", root);
     }
 }

@@ -2,7 +2,7 @@ package io.pgbaton.cli.daemon;
 
 import io.pgbaton.cli.client.ServiceTls;
 import io.pgbaton.cli.session.AgentConf;
-import io.pgbaton.credentials.CredentialsFolder;
+import io.pgbaton.credentials.CredentialsDirectory;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.HttpURLConnection;
@@ -17,9 +17,9 @@ import javax.net.ssl.HttpsURLConnection;
 /// Probes the local agent through the status codes of its health endpoints, which need no authentication.
 public final class AgentHealthProbe {
 
-    private static final int NOBODY = -1;
-    private static final Duration TO_ANSWER = Duration.ofSeconds(2);
-    private static final Duration BETWEEN = Duration.ofMillis(200);
+    private static final int NOT_LISTENING = -1;
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
     private final String address;
     private final ServiceTls tls;
@@ -34,7 +34,7 @@ public final class AgentHealthProbe {
     public static AgentHealthProbe of(AgentConf conf) {
         return new AgentHealthProbe(
                 AgentService.of(conf).address(),
-                new ServiceTls(conf.setting("credentials").map(Path::of).map(CredentialsFolder::new)));
+                new ServiceTls(conf.setting("credentials").map(Path::of).map(CredentialsDirectory::new)));
     }
 
     public String address() {
@@ -42,8 +42,8 @@ public final class AgentHealthProbe {
     }
 
     /// Whether anything is listening, even a hung agent.
-    public boolean isThere() {
-        return status("/liveness") != NOBODY;
+    public boolean isListening() {
+        return status("/liveness") != NOT_LISTENING;
     }
 
     public boolean isAlive() {
@@ -56,8 +56,8 @@ public final class AgentHealthProbe {
     }
 
     /// Returns whether the condition became true before `deadline`, a `System.nanoTime()` value.
-    static boolean await(BooleanSupplier wanted, long deadline) {
-        while (!wanted.getAsBoolean()) {
+    static boolean await(BooleanSupplier condition, long deadline) {
+        while (!condition.getAsBoolean()) {
             if (System.nanoTime() > deadline || !slept()) {
                 return false;
             }
@@ -67,7 +67,7 @@ public final class AgentHealthProbe {
 
     private static boolean slept() {
         try {
-            Thread.sleep(BETWEEN);
+            Thread.sleep(POLL_INTERVAL);
             return true;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -75,12 +75,12 @@ public final class AgentHealthProbe {
         }
     }
 
-    private int status(String page) {
+    private int status(String path) {
         try {
             HttpURLConnection http =
-                    (HttpURLConnection) URI.create(address + page).toURL().openConnection();
-            http.setConnectTimeout((int) TO_ANSWER.toMillis());
-            http.setReadTimeout((int) TO_ANSWER.toMillis());
+                    (HttpURLConnection) URI.create(address + path).toURL().openConnection();
+            http.setConnectTimeout((int) TIMEOUT.toMillis());
+            http.setReadTimeout((int) TIMEOUT.toMillis());
             if (http instanceof HttpsURLConnection secure) {
                 tls.secureOnThisHost(secure);
             }
@@ -90,7 +90,7 @@ public final class AgentHealthProbe {
                 http.disconnect();
             }
         } catch (ConnectException | NoRouteToHostException | UnknownHostException e) {
-            return NOBODY;
+            return NOT_LISTENING;
         } catch (IOException e) {
             // The connection was accepted or the host is hung. Something is listening, even if it does not use
             // HTTP or has a certificate from another fleet.

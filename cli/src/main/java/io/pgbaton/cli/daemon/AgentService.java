@@ -9,7 +9,7 @@ import java.nio.file.Path;
 /// The start command, stop command and HTTP address of the agent that an agent.conf configures.
 record AgentService(String name, String startCommand, String stopCommand, String address) {
 
-    private static final String USUAL = "agent";
+    private static final String DEFAULT_FILE_NAME = "agent";
 
     static AgentService of(AgentConf conf) {
         String unit = unit(conf.file());
@@ -35,7 +35,7 @@ record AgentService(String name, String startCommand, String stopCommand, String
     /// named after the file.
     private static String unit(Path file) {
         String name = String.valueOf(file.getFileName()).replaceFirst("\\.conf$", "");
-        boolean isInstance = file.toAbsolutePath().startsWith("/etc/pgbaton") && !name.equals(USUAL);
+        boolean isInstance = file.toAbsolutePath().startsWith("/etc/pgbaton") && !name.equals(DEFAULT_FILE_NAME);
         return isInstance ? "pgbaton-agent@" + name : "pgbaton-agent";
     }
 

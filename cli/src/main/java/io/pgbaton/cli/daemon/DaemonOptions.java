@@ -20,7 +20,7 @@ final class DaemonOptions {
             names = {"-w", "--wait"},
             paramLabel = "SECONDS",
             arity = "0..1",
-            fallbackValue = WaitSeconds.AS_USUAL,
+            fallbackValue = WaitSeconds.USE_DEFAULT,
             converter = WaitSeconds.class,
             description = "Maximum time to wait (default: 15 to start, 90 to stop)")
     private @Nullable Integer waitSeconds;
@@ -33,19 +33,19 @@ final class DaemonOptions {
     @Option(names = "--json", description = "Print the result as JSON")
     private boolean json;
 
-    record Ended(String agent, String command, boolean dryRun, long millis) {}
+    record Result(String agent, String command, boolean dryRun, long millis) {}
 
     boolean isDryRun() {
         return dryRun;
     }
 
-    boolean isToWait() {
+    boolean shouldWait() {
         return !noWait;
     }
 
-    Duration patience(Duration usual) {
+    Duration timeout(Duration defaultTimeout) {
         if (waitSeconds == null || waitSeconds < 0) {
-            return usual;
+            return defaultTimeout;
         }
         if (noWait) {
             throw CommandFailed.badConfig("--wait " + waitSeconds + " and --no-wait cannot be used together");
@@ -54,16 +54,16 @@ final class DaemonOptions {
     }
 
     /// Prints the result. `agent` is the agent's resulting state.
-    void conclude(Session session, String agent, AgentService service, String command, Duration took) {
+    void printResult(Session session, String agent, AgentService service, String command, Duration elapsed) {
         if (json) {
-            session.screen().out().println(JsonText.of(new Ended(agent, command, dryRun, took.toMillis())));
+            session.screen().out().println(JsonText.of(new Result(agent, command, dryRun, elapsed.toMillis())));
         } else if (dryRun) {
             session.screen().out().println("would run: " + command);
             session.screen().out().println("dry run: nothing was changed");
         } else {
             session.screen()
                     .out()
-                    .println("done in " + Amounts.millis(took.toMillis()) + ": " + service.name() + " is " + agent);
+                    .println("done in " + Amounts.millis(elapsed.toMillis()) + ": " + service.name() + " is " + agent);
         }
     }
 }

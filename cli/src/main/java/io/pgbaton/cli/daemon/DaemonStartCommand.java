@@ -35,7 +35,7 @@ public final class DaemonStartCommand implements Verb {
     }
 
     @Override
-    public List<ExitCode> endings() {
+    public List<ExitCode> exitCodes() {
         return List.of(ExitCode.AGENT_SERVICE);
     }
 
@@ -43,23 +43,23 @@ public final class DaemonStartCommand implements Verb {
     public ExitCode call() {
         AgentConf conf = session.requiredAgentConf();
         AgentService service = AgentService.of(conf);
-        AgentHealthProbe pages = AgentHealthProbe.of(conf);
-        Duration patience = options.patience(Duration.ofSeconds(15));
+        AgentHealthProbe probe = AgentHealthProbe.of(conf);
+        Duration timeout = options.timeout(Duration.ofSeconds(15));
         long begin = System.nanoTime();
-        if (pages.isThere()) {
+        if (probe.isListening()) {
             throw service.failed(service.name() + " is already running at " + service.address());
         }
         if (options.isDryRun()) {
-            options.conclude(session, "stopped", service, service.startCommand(), Duration.ZERO);
+            options.printResult(session, "stopped", service, service.startCommand(), Duration.ZERO);
             return ExitCode.SUCCESS;
         }
-        new ShellCommand(service.startCommand()).run(patience);
-        if (options.isToWait() && !AgentHealthProbe.await(pages::isAlive, begin + patience.toNanos())) {
+        new ShellCommand(service.startCommand()).run(timeout);
+        if (options.shouldWait() && !AgentHealthProbe.await(probe::isAlive, begin + timeout.toNanos())) {
             throw service.failed(service.name() + " did not respond at " + service.address() + " within "
-                    + patience.toSeconds() + " s: check the agent's log (journalctl -u pgbaton-agent, or log_file)");
+                    + timeout.toSeconds() + " s: check the agent's log (journalctl -u pgbaton-agent, or log_file)");
         }
         Duration took = Duration.ofNanos(System.nanoTime() - begin);
-        options.conclude(session, options.isToWait() ? "running" : "starting", service, service.startCommand(), took);
+        options.printResult(session, options.shouldWait() ? "running" : "starting", service, service.startCommand(), took);
         return ExitCode.SUCCESS;
     }
 }

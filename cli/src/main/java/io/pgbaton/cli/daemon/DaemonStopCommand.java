@@ -37,7 +37,7 @@ public final class DaemonStopCommand implements Verb {
     }
 
     @Override
-    public List<ExitCode> endings() {
+    public List<ExitCode> exitCodes() {
         return List.of(ExitCode.AGENT_SERVICE);
     }
 
@@ -45,27 +45,27 @@ public final class DaemonStopCommand implements Verb {
     public ExitCode call() {
         AgentConf conf = session.requiredAgentConf();
         AgentService service = AgentService.of(conf);
-        AgentHealthProbe pages = AgentHealthProbe.of(conf);
-        Duration patience = options.patience(Duration.ofSeconds(90));
-        long begin = System.nanoTime();
-        if (!pages.isThere()) {
+        AgentHealthProbe probe = AgentHealthProbe.of(conf);
+        Duration timeout = options.timeout(Duration.ofSeconds(90));
+        long start = System.nanoTime();
+        if (!probe.isListening()) {
             throw service.failed(service.name() + " is not running: no response from " + service.address());
         }
-        if (!force && pages.isPrimary()) {
+        if (!force && probe.isPrimary()) {
             throw CommandFailed.badConfig(service.name() + " manages the primary, so stopping it would cause a"
                     + " failover: run pgbaton standby switchover first, or use --force");
         }
         if (options.isDryRun()) {
-            options.conclude(session, "running", service, service.stopCommand(), Duration.ZERO);
+            options.printResult(session, "running", service, service.stopCommand(), Duration.ZERO);
             return ExitCode.SUCCESS;
         }
-        new ShellCommand(service.stopCommand()).run(patience);
-        if (options.isToWait() && !AgentHealthProbe.await(() -> !pages.isThere(), begin + patience.toNanos())) {
+        new ShellCommand(service.stopCommand()).run(timeout);
+        if (options.shouldWait() && !AgentHealthProbe.await(() -> !probe.isListening(), start + timeout.toNanos())) {
             throw service.failed(service.name() + " is still running at " + service.address() + " after "
-                    + patience.toSeconds() + " s: check the agent's log for the reason");
+                    + timeout.toSeconds() + " s: check the agent's log for the reason");
         }
-        Duration took = Duration.ofNanos(System.nanoTime() - begin);
-        options.conclude(session, options.isToWait() ? "stopped" : "stopping", service, service.stopCommand(), took);
+        Duration took = Duration.ofNanos(System.nanoTime() - start);
+        options.printResult(session, options.shouldWait() ? "stopped" : "stopping", service, service.stopCommand(), took);
         return ExitCode.SUCCESS;
     }
 }

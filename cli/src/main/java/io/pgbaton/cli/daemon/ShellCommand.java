@@ -16,11 +16,11 @@ import java.util.concurrent.TimeUnit;
 record ShellCommand(String command) {
 
     /// Runs the command. If it exits with an error, the failure includes its last line of output.
-    void run(Duration patience) {
+    void run(Duration timeout) {
         try {
             Path output = Files.createTempFile("pgbaton-service", ".out");
             try {
-                finish(start(output), output, patience);
+                finish(start(output), output, timeout);
             } finally {
                 Files.deleteIfExists(output);
             }
@@ -37,11 +37,11 @@ record ShellCommand(String command) {
                 .start();
     }
 
-    private void finish(Process process, Path output, Duration patience) throws IOException {
+    private void finish(Process process, Path output, Duration timeout) throws IOException {
         try {
-            if (!process.waitFor(patience.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (!process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
                 process.destroy();
-                throw failed("did not finish within " + patience.toSeconds() + " s");
+                throw failed("did not finish within " + timeout.toSeconds() + " s");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -59,7 +59,7 @@ record ShellCommand(String command) {
         }
     }
 
-    private CommandFailed failed(String how) {
-        return new CommandFailed(ExitCode.AGENT_SERVICE, "\"" + command + "\" " + how);
+    private CommandFailed failed(String reason) {
+        return new CommandFailed(ExitCode.AGENT_SERVICE, "\"" + command + "\" " + reason);
     }
 }

@@ -1,9 +1,9 @@
 package io.pgbaton.cli.enrol;
 
-import io.pgbaton.cli.roles.ConninfoWords;
+import io.pgbaton.cli.roles.ConninfoParser;
 import io.pgbaton.cli.session.AgentConf;
 import io.pgbaton.credentials.renewal.CertificateHosts;
-import io.pgbaton.credentials.renewal.NodeEnrolment;
+import io.pgbaton.credentials.renewal.NodeEnrollment;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -14,16 +14,16 @@ import java.util.stream.Stream;
 public record EnrolledNode(AgentConf conf) {
 
     /// Listen addresses that clients cannot connect to.
-    private static final List<String> ANYWHERE = List.of("0.0.0.0", "*", "::", "0:0:0:0:0:0:0:0");
+    private static final List<String> WILDCARD_ADDRESSES = List.of("0.0.0.0", "*", "::", "0:0:0:0:0:0:0:0");
 
     private Map<String, String> conninfo() {
         return conf.setting("conninfo")
-                .map(text -> ConninfoWords.of(conf, text))
+                .map(text -> ConninfoParser.of(conf, text))
                 .orElse(Map.of());
     }
 
-    Optional<NodeEnrolment.Place> place() {
-        return conf.cluster().flatMap(cluster -> conf.node().map(node -> new NodeEnrolment.Place(cluster, node)));
+    Optional<NodeEnrollment.ConfiguredNode> place() {
+        return conf.cluster().flatMap(cluster -> conf.node().map(node -> new NodeEnrollment.ConfiguredNode(cluster, node)));
     }
 
     /// Returns the host names and addresses that clients use to reach the node's server and agent.
@@ -32,7 +32,7 @@ public record EnrolledNode(AgentConf conf) {
                 .flatMap(name -> conf.setting(name).stream())
                 .map(EnrolledNode::hostOf);
         return Stream.concat(Stream.ofNullable(conninfo().get("host")), urls)
-                .filter(host -> !ANYWHERE.contains(host) && CertificateHosts.isHost(host))
+                .filter(host -> !WILDCARD_ADDRESSES.contains(host) && CertificateHosts.isHost(host))
                 .distinct()
                 .toList();
     }
@@ -58,12 +58,12 @@ public record EnrolledNode(AgentConf conf) {
 
     /// Returns the credentials directory, which may not exist yet.
     public Path credentials() {
-        return conf.setting("credentials").map(Path::of).orElseGet(() -> folderBeside(conf.file()));
+        return conf.setting("credentials").map(Path::of).orElseGet(() -> defaultCredentialsDirectory(conf.file()));
     }
 
     /// Returns `credentials` next to `agent.conf`, or `NAME-credentials` next to `NAME.conf`, so that two nodes on
     /// one host do not share a directory.
-    public static Path folderBeside(Path agentConf) {
+    public static Path defaultCredentialsDirectory(Path agentConf) {
         return agentConf
                 .toAbsolutePath()
                 .resolveSibling((agentConf.getFileName() + "-credentials")

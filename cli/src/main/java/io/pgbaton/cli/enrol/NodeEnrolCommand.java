@@ -3,11 +3,11 @@ package io.pgbaton.cli.enrol;
 import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.cli.outcome.ExitCode;
 import io.pgbaton.cli.security.ChangeOptions;
-import io.pgbaton.cli.security.Changes;
+import io.pgbaton.cli.security.ChangeReport;
 import io.pgbaton.cli.session.AgentConf;
 import io.pgbaton.cli.session.Session;
 import io.pgbaton.cli.session.Verb;
-import io.pgbaton.credentials.CredentialsFolder;
+import io.pgbaton.credentials.CredentialsDirectory;
 import io.pgbaton.credentials.renewal.JoinToken;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -82,28 +82,28 @@ public final class NodeEnrolCommand implements Verb {
                     "no agent.conf found: specify it with -f, or choose the credentials directory with --output");
         }
         Path path = output == null ? node.orElseThrow().credentials() : output.toAbsolutePath();
-        List<String> known = hosts.isEmpty() ? node.map(EnrolledNode::hosts).orElse(List.of()) : hosts;
-        if (known.isEmpty()) {
+        List<String> hostNames = hosts.isEmpty() ? node.map(EnrolledNode::hosts).orElse(List.of()) : hosts;
+        if (hostNames.isEmpty()) {
             throw CommandFailed.badConfig("cannot determine the host name of this node: specify it with --hosts");
         }
-        CredentialsFolder folder = new CredentialsFolder(path);
-        Changes changes = new Changes(session, options);
-        changes.make(
-                "create credentials for " + String.join(", ", known) + " in " + path,
-                () -> new HostEnrolment(join, node, folder).run(known));
+        CredentialsDirectory directory = new CredentialsDirectory(path);
+        ChangeReport changes = new ChangeReport(session, options);
+        changes.apply(
+                "create credentials for " + String.join(", ", hostNames) + " in " + path,
+                () -> new HostEnrollment(join, node, directory).run(hostNames));
         node.map(EnrolledNode::conf)
                 .filter(conf -> conf.setting("credentials").isEmpty())
-                .ifPresent(conf -> changes.make("add the credentials setting to " + conf.file(), () -> name(conf, path)));
+                .ifPresent(conf -> changes.apply("add the credentials setting to " + conf.file(), () -> appendCredentialsSetting(conf, path)));
         if (postgres) {
-            tellPostgres(
+            addPostgresSteps(
                     changes,
-                    new PostgresTls(folder, node.map(EnrolledNode::roles).orElse(List.of("pgbaton"))));
+                    new PostgresTls(directory, node.map(EnrolledNode::roles).orElse(List.of("pgbaton"))));
         }
-        changes.then("Start the agent, or reload it if it is running: systemctl reload pgbaton-agent");
-        return changes.end();
+        changes.addNextStep("Start the agent, or reload it if it is running: systemctl reload pgbaton-agent");
+        return changes.finish();
     }
 
-    private static void name(AgentConf conf, Path path) {
+    private static void appendCredentialsSetting(AgentConf conf, Path path) {
         try {
             String before = Files.readString(conf.file(), StandardCharsets.ISO_8859_1);
             Files.writeString(
@@ -117,9 +117,9 @@ public final class NodeEnrolCommand implements Verb {
         }
     }
 
-    private static void tellPostgres(Changes changes, PostgresTls tls) {
-        changes.then("Add to postgresql.conf:" + lines(tls.settings()));
-        changes.then("Add at the top of pg_hba.conf:" + lines(tls.hba()));
+    private static void addPostgresSteps(ChangeReport changes, PostgresTls tls) {
+        changes.addNextStep("Add to postgresql.conf:" + lines(tls.settings()));
+        changes.addNextStep("Add at the top of pg_hba.conf:" + lines(tls.hba()));
     }
 
     private static String lines(List<String> all) {

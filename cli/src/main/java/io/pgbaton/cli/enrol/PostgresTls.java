@@ -1,21 +1,21 @@
 package io.pgbaton.cli.enrol;
 
-import io.pgbaton.credentials.CredentialsFolder;
+import io.pgbaton.credentials.CredentialsDirectory;
 import java.util.List;
 import java.util.stream.Stream;
 
 /// The settings that make PostgreSQL use the node's certificate. They point to the files that the agent renews,
 /// because every clone would carry a copy in the data directory to a standby.
-public record PostgresTls(CredentialsFolder folder, List<String> roles) {
+public record PostgresTls(CredentialsDirectory directory, List<String> roles) {
 
     /// Returns the lines for postgresql.conf.
     public List<String> settings() {
         return List.of(
                 "ssl = on",
-                "ssl_cert_file = '" + folder.certificate() + "'",
-                "ssl_key_file = '" + folder.key() + "'",
-                "ssl_ca_file = '" + folder.authorities() + "'",
-                "ssl_crl_file = '" + folder.revoked() + "'");
+                "ssl_cert_file = '" + directory.certificate() + "'",
+                "ssl_key_file = '" + directory.key() + "'",
+                "ssl_ca_file = '" + directory.authorities() + "'",
+                "ssl_crl_file = '" + directory.revoked() + "'");
     }
 
     /// Returns the lines for pg_hba.conf, which must precede all other lines for these roles. They require a

@@ -3,7 +3,7 @@ package io.pgbaton.cli.fleet;
 import io.pgbaton.cli.client.PartialList;
 import io.pgbaton.cli.cluster.ClusterIssues;
 import io.pgbaton.cli.output.Amounts;
-import io.pgbaton.cli.output.Colour;
+import io.pgbaton.cli.output.Color;
 import io.pgbaton.cli.output.Csv;
 import io.pgbaton.cli.output.Table;
 import io.pgbaton.contracts.fleet.ClusterStatus;
@@ -44,9 +44,9 @@ final class FleetRows {
 
     static Table table(PartialList<ClusterStatus> clusters) {
         Table table = new Table("Cluster", "Health", "Primary", "Standbys", "Term", "Max lag", "Issue");
-        clusters.odd()
-                .forEach(odd -> table.row(Colour.BAD, List.of(odd.cluster(), "?", "?", "?", "?", "?", odd.why())));
-        clusters.all().forEach(cluster -> table.row(colour(cluster.health()), cells(cluster)));
+        clusters.unreadable()
+                .forEach(unreadable -> table.row(Color.BAD, List.of(unreadable.cluster(), "?", "?", "?", "?", "?", unreadable.reason())));
+        clusters.all().forEach(cluster -> table.row(color(cluster.health()), cells(cluster)));
         return table;
     }
 
@@ -55,7 +55,7 @@ final class FleetRows {
     static String csv(ClusterStatus cluster) {
         return Csv.line(
                 cluster.cluster().name(),
-                word(cluster.health()),
+                healthText(cluster.health()),
                 Objects.toString(cluster.primary(), "-1"),
                 Long.toString(running(cluster)),
                 Long.toString(standbys(cluster)),
@@ -63,8 +63,8 @@ final class FleetRows {
                 Long.toString(worstLag(cluster)));
     }
 
-    static String csv(PartialList.Odd odd) {
-        return Csv.line(odd.cluster(), "unreadable", "-1", "-1", "-1", "-1", "-1");
+    static String csv(PartialList.Unreadable unreadable) {
+        return Csv.line(unreadable.cluster(), "unreadable", "-1", "-1", "-1", "-1", "-1");
     }
 
     private static List<String> cells(ClusterStatus cluster) {
@@ -73,7 +73,7 @@ final class FleetRows {
         String more = issues.size() > 1 ? " (and " + (issues.size() - 1) + " more)" : "";
         return List.of(
                 cluster.cluster().name(),
-                word(cluster.health()),
+                healthText(cluster.health()),
                 primary(cluster).orElse("none"),
                 running(cluster) + " of " + standbys(cluster),
                 cluster.standing().term().toString(),
@@ -81,7 +81,7 @@ final class FleetRows {
                 issues.isEmpty() ? "" : issues.getFirst() + more);
     }
 
-    private static String word(ClusterStatus.Health health) {
+    private static String healthText(ClusterStatus.Health health) {
         return health.name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
 
@@ -118,11 +118,11 @@ final class FleetRows {
                 .orElse(-1L);
     }
 
-    private static Colour colour(ClusterStatus.Health health) {
+    private static Color color(ClusterStatus.Health health) {
         return switch (health) {
-            case OK -> Colour.GOOD;
-            case DEGRADED, FAILING_OVER -> Colour.WARNING;
-            case DOWN, HALTED -> Colour.BAD;
+            case OK -> Color.GOOD;
+            case DEGRADED, FAILING_OVER -> Color.WARNING;
+            case DOWN, HALTED -> Color.BAD;
         };
     }
 }

@@ -28,23 +28,23 @@ final class FleetSelection {
     @Option(names = "--limit", paramLabel = "N", description = "Maximum number of clusters to show (default: all)")
     private @Nullable Integer limit;
 
-    PartialList<ClusterStatus> meant(PartialList<ClusterStatus> fleet) {
+    PartialList<ClusterStatus> filter(PartialList<ClusterStatus> fleet) {
         return new PartialList<>(
                 fleet.all().stream()
-                        .filter(cluster -> isNamed(cluster.cluster().name()) && !(sick && isOk(cluster)))
+                        .filter(cluster -> matchesName(cluster.cluster().name()) && !(sick && isOk(cluster)))
                         .toList(),
-                fleet.odd().stream().filter(odd -> isNamed(odd.cluster())).toList());
+                fleet.unreadable().stream().filter(unreadable -> matchesName(unreadable.cluster())).toList());
     }
 
     /// Sorts and limits the clusters. Unreadable clusters come first, because their health is unknown.
-    PartialList<ClusterStatus> shown(PartialList<ClusterStatus> meant) {
-        int most = limit == null ? Integer.MAX_VALUE : NumberRange.within("--limit", limit, 1, Integer.MAX_VALUE);
-        List<PartialList.Odd> odd = meant.odd().stream().limit(most).toList();
+    PartialList<ClusterStatus> sortAndLimit(PartialList<ClusterStatus> filter) {
+        int maxRows = limit == null ? Integer.MAX_VALUE : NumberRange.within("--limit", limit, 1, Integer.MAX_VALUE);
+        List<PartialList.Unreadable> unreadable = filter.unreadable().stream().limit(maxRows).toList();
         return new PartialList<>(
-                order.sorted(meant.all()).stream().limit(most - odd.size()).toList(), odd);
+                order.sorted(filter.all()).stream().limit(maxRows - unreadable.size()).toList(), unreadable);
     }
 
-    private boolean isNamed(String cluster) {
+    private boolean matchesName(String cluster) {
         return name == null || pattern(name).matcher(cluster).matches();
     }
 
@@ -57,13 +57,13 @@ final class FleetSelection {
         return cluster.health() == ClusterStatus.Health.OK;
     }
 
-    static boolean areOk(PartialList<ClusterStatus> clusters) {
-        return clusters.odd().isEmpty() && clusters.all().stream().allMatch(FleetSelection::isOk);
+    static boolean allHealthy(PartialList<ClusterStatus> clusters) {
+        return clusters.unreadable().isEmpty() && clusters.all().stream().allMatch(FleetSelection::isOk);
     }
 
-    static String counted(PartialList<ClusterStatus> clusters) {
+    static String summary(PartialList<ClusterStatus> clusters) {
         long ok = clusters.all().stream().filter(FleetSelection::isOk).count();
-        int count = clusters.all().size() + clusters.odd().size();
+        int count = clusters.all().size() + clusters.unreadable().size();
         return count + (count == 1 ? " cluster, " : " clusters, ") + ok + " healthy, " + (count - ok) + " unhealthy";
     }
 }

@@ -36,9 +36,9 @@ public final class FleetShowCommand implements Verb {
     private FleetSelection selection = new FleetSelection();
 
     @ArgGroup
-    private Form form = new Form();
+    private Format format = new Format();
 
-    static final class Form {
+    static final class Format {
         @Option(names = "--csv", description = "Print CSV: cluster,health,primary,running standbys,standbys,term,max lag")
         boolean csv;
 
@@ -51,26 +51,26 @@ public final class FleetShowCommand implements Verb {
     }
 
     @Override
-    public List<ExitCode> endings() {
+    public List<ExitCode> exitCodes() {
         return List.of(ExitCode.ISSUES_FOUND);
     }
 
     @Override
     public ExitCode call() {
-        PartialList<ClusterStatus> meant = selection.meant(session.monitor().fleet());
-        PartialList<ClusterStatus> shown = selection.shown(meant);
+        PartialList<ClusterStatus> selected = selection.filter(session.monitor().fleet());
+        PartialList<ClusterStatus> shown = selection.sortAndLimit(selected);
         PrintWriter out = session.screen().out();
-        if (form.json) {
-            shown.odd().forEach(odd -> session.progress(odd.line()));
+        if (format.json) {
+            shown.unreadable().forEach(unreadable -> session.progress(unreadable.line()));
             out.println(JsonText.of(shown.all()));
-        } else if (form.csv) {
-            shown.odd().forEach(odd -> out.println(FleetRows.csv(odd)));
+        } else if (format.csv) {
+            shown.unreadable().forEach(unreadable -> out.println(FleetRows.csv(unreadable)));
             shown.all().forEach(cluster -> out.println(FleetRows.csv(cluster)));
         } else {
             FleetRows.table(shown).print(out, session.screen().terminal());
             out.println();
-            out.println(FleetSelection.counted(meant));
+            out.println(FleetSelection.summary(selected));
         }
-        return FleetSelection.areOk(meant) ? ExitCode.SUCCESS : ExitCode.ISSUES_FOUND;
+        return FleetSelection.allHealthy(selected) ? ExitCode.SUCCESS : ExitCode.ISSUES_FOUND;
     }
 }

@@ -31,7 +31,7 @@ public final class FleetWatchCommand implements Verb {
     private FleetSelection selection = new FleetSelection();
 
     @Mixin
-    private WatchLoop watching = new WatchLoop();
+    private WatchLoop watchLoop = new WatchLoop();
 
     public FleetWatchCommand(Session session) {
         this.session = session;
@@ -39,13 +39,13 @@ public final class FleetWatchCommand implements Verb {
 
     @Override
     public ExitCode call() {
-        return watching.run(session.screen(), this::draw);
+        return watchLoop.run(session.screen(), this::draw);
     }
 
     private void draw(PrintWriter out) {
-        PartialList<ClusterStatus> meant = selection.meant(session.monitor().fleet());
-        out.println(FleetSelection.counted(meant));
+        PartialList<ClusterStatus> selected = selection.filter(session.monitor().fleet());
+        out.println(FleetSelection.summary(selected));
         out.println();
-        FleetRows.table(selection.shown(meant)).print(out, session.screen().terminal());
+        FleetRows.table(selection.sortAndLimit(selected)).print(out, session.screen().terminal());
     }
 }

@@ -17,12 +17,12 @@ public final class ManPage {
     private static final String EXAMPLES = "Examples?:";
 
     private final CommandSpec command;
-    private final String words;
+    private final String commandName;
     private final Roff roff = new Roff();
 
     private ManPage(CommandLine command) {
         this.command = command.getCommandSpec();
-        this.words = this.command.qualifiedName(" ");
+        this.commandName = this.command.qualifiedName(" ");
     }
 
     /// Returns the pages of `root` and all its subcommands by file name. `version` appears in each page's footer.
@@ -40,7 +40,7 @@ public final class ManPage {
     }
 
     /// Returns the subcommands that are not hidden. A command with aliases is returned once.
-    private static Stream<CommandLine> below(CommandSpec command) {
+    private static Stream<CommandLine> visibleSubcommands(CommandSpec command) {
         return command.subcommands().values().stream()
                 .distinct()
                 .filter(line -> !line.getCommandSpec().usageMessage().hidden());
@@ -55,17 +55,17 @@ public final class ManPage {
         Arrays.stream(description).forEach(roff::paragraph);
         subcommands();
         arguments();
-        options("OPTIONS", command.options().stream().filter(option -> !isOfEveryCommand(option)));
-        options("GLOBAL OPTIONS", command.options().stream().filter(this::isOfEveryCommand));
+        options("OPTIONS", command.options().stream().filter(option -> !isGlobal(option)));
+        options("GLOBAL OPTIONS", command.options().stream().filter(this::isGlobal));
         examples();
         exitStatus();
-        surroundings();
+        environmentAndFiles();
         seeAlso();
         return roff.page();
     }
 
     /// Whether the option is declared on the root command, and therefore applies to every command.
-    private boolean isOfEveryCommand(OptionSpec option) {
+    private boolean isGlobal(OptionSpec option) {
         return option.inherited() || command.parent() == null;
     }
 
@@ -76,12 +76,12 @@ public final class ManPage {
     }
 
     private void synopsis() {
-        roff.section("SYNOPSIS").bold(words);
+        roff.section("SYNOPSIS").bold(commandName);
         if (!command.subcommands().isEmpty()) {
             roff.text(command.parent() == null ? "OBJECT VERB [OPTION...]" : "VERB [OPTION...]");
         }
         command.positionalParameters().forEach(parameter -> roff.text("[" + parameter.paramLabel() + "]"));
-        shown(command.options().stream().filter(option -> !isOfEveryCommand(option)))
+        visible(command.options().stream().filter(option -> !isGlobal(option)))
                 .forEach(option -> roff.text("[" + option.longestName() + value(option) + "]"));
     }
 
@@ -90,10 +90,10 @@ public final class ManPage {
             return;
         }
         roff.section("COMMANDS");
-        below(command).forEach(line -> {
+        visibleSubcommands(command).forEach(line -> {
             CommandSpec one = line.getCommandSpec();
             roff.item(
-                    words + " " + String.join(", ", one.names()),
+                    commandName + " " + String.join(", ", one.names()),
                     brief(one.usageMessage().description()[0]));
         });
     }
@@ -109,7 +109,7 @@ public final class ManPage {
     }
 
     private void options(String heading, Stream<OptionSpec> all) {
-        List<OptionSpec> options = shown(all).toList();
+        List<OptionSpec> options = visible(all).toList();
         if (options.isEmpty()) {
             return;
         }
@@ -119,7 +119,7 @@ public final class ManPage {
         }
     }
 
-    private static Stream<OptionSpec> shown(Stream<OptionSpec> options) {
+    private static Stream<OptionSpec> visible(Stream<OptionSpec> options) {
         return options.filter(option -> !option.hidden());
     }
 
@@ -137,11 +137,11 @@ public final class ManPage {
 
     private void examples() {
         List<String> footer = Arrays.asList(command.usageMessage().footer());
-        List<String> kept = footer.stream()
+        List<String> examples = footer.stream()
                 .filter(line -> !line.isBlank() && !line.matches(EXAMPLES))
                 .toList();
-        if (!kept.isEmpty()) {
-            roff.section("EXAMPLES").verbatim(kept);
+        if (!examples.isEmpty()) {
+            roff.section("EXAMPLES").verbatim(examples);
         }
     }
 
@@ -153,7 +153,7 @@ public final class ManPage {
         }
     }
 
-    private void surroundings() {
+    private void environmentAndFiles() {
         roff.section("ENVIRONMENT")
                 .item("PGBATON_MONITOR_URL, PGBATON_FAILOVER_URL", "Service URLs, used if the corresponding option is not specified")
                 .item("NO_COLOR", "Disables colored output if set")
@@ -163,13 +163,13 @@ public final class ManPage {
 
     private void seeAlso() {
         CommandSpec parent = command.parent();
-        Stream<String> above = parent == null ? Stream.empty() : Stream.of(parent.qualifiedName("-"));
-        CommandSpec among = parent == null || parent.parent() == null ? command : parent;
-        Stream<String> beside = below(among)
+        Stream<String> parentPage = parent == null ? Stream.empty() : Stream.of(parent.qualifiedName("-"));
+        CommandSpec group = parent == null || parent.parent() == null ? command : parent;
+        Stream<String> related = visibleSubcommands(group)
                 .map(CommandLine::getCommandSpec)
                 .filter(one -> one != command)
                 .map(one -> one.qualifiedName("-"));
         roff.section("SEE ALSO")
-                .text(Stream.concat(above, beside).map(name -> name + "(1)").collect(Collectors.joining(", ")));
+                .text(Stream.concat(parentPage, related).map(name -> name + "(1)").collect(Collectors.joining(", ")));
     }
 }

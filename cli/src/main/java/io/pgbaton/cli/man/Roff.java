@@ -47,10 +47,10 @@ final class Roff {
     }
 
     /// Writes lines with their line breaks and spaces preserved.
-    Roff verbatim(List<String> kept) {
+    Roff verbatim(List<String> content) {
         lines.add(".PP");
         lines.add(".nf");
-        kept.forEach(this::text);
+        content.forEach(this::text);
         lines.add(".fi");
         return this;
     }

@@ -1,7 +1,7 @@
 package io.pgbaton.cli.member;
 
 import io.pgbaton.cli.outcome.ExitCode;
-import io.pgbaton.cli.request.NodeChoice;
+import io.pgbaton.cli.request.NodeSelector;
 import io.pgbaton.cli.request.NodeRequest;
 import io.pgbaton.cli.request.OperatorRequest;
 import io.pgbaton.cli.request.RequestOptions;
@@ -36,13 +36,13 @@ public final class PrimaryRegisterCommand implements Verb {
     private final Session session;
 
     @Mixin
-    private NodeChoice choice = new NodeChoice();
+    private NodeSelector choice = new NodeSelector();
 
     @Mixin
     private RoleOptions roles = new RoleOptions();
 
     @Mixin
-    private RepmgrRegisterOptions repmgrs = new RepmgrRegisterOptions();
+    private RepmgrRegisterOptions repmgrOptions = new RepmgrRegisterOptions();
 
     @Mixin
     private RequestOptions options = new RequestOptions();
@@ -52,18 +52,18 @@ public final class PrimaryRegisterCommand implements Verb {
     }
 
     @Override
-    public List<ExitCode> endings() {
+    public List<ExitCode> exitCodes() {
         return List.of(ExitCode.QUERY, ExitCode.PROMOTION_FAIL);
     }
 
     @Override
     public ExitCode call() {
-        if (roles.isAsked()) {
+        if (roles.isRequested()) {
             return roles.create(session, options);
         }
-        repmgrs.remark(session);
+        repmgrOptions.warnIfIgnored(session);
         ClusterId cluster = session.requiredCluster();
-        NodeId node = choice.of(session);
+        NodeId node = choice.resolve(session);
         OperatorRequest request = new OperatorRequest(
                 "registration of node " + node + " as primary of " + cluster,
                 cluster,

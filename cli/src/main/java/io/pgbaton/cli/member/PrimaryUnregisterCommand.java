@@ -20,7 +20,7 @@ public final class PrimaryUnregisterCommand implements Verb {
     private final Session session;
 
     @Mixin
-    private Unregistering unregistering = new Unregistering();
+    private NodeRemoval removal = new NodeRemoval();
 
     public PrimaryUnregisterCommand(Session session) {
         this.session = session;
@@ -28,6 +28,6 @@ public final class PrimaryUnregisterCommand implements Verb {
 
     @Override
     public ExitCode call() {
-        return unregistering.run(session, NodeProfile.Kind.SERVER);
+        return removal.run(session, NodeProfile.Kind.SERVER);
     }
 }

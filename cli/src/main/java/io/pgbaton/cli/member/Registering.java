@@ -1,7 +1,7 @@
 package io.pgbaton.cli.member;
 
 import io.pgbaton.cli.outcome.ExitCode;
-import io.pgbaton.cli.request.NodeChoice;
+import io.pgbaton.cli.request.NodeSelector;
 import io.pgbaton.cli.request.NodeRequest;
 import io.pgbaton.cli.request.OperatorRequest;
 import io.pgbaton.cli.request.RequestOptions;
@@ -14,21 +14,21 @@ import java.time.Duration;
 import picocli.CommandLine.Mixin;
 
 /// The shared options and implementation of `standby register` and `witness register`.
-final class Registering {
+final class NodeRegistration {
 
     @Mixin
-    private NodeChoice node = new NodeChoice();
+    private NodeSelector node = new NodeSelector();
 
     @Mixin
-    private RepmgrRegisterOptions repmgrs = new RepmgrRegisterOptions();
+    private RepmgrRegisterOptions repmgrOptions = new RepmgrRegisterOptions();
 
     @Mixin
     private RequestOptions options = new RequestOptions();
 
     ExitCode run(Session session) {
-        repmgrs.remark(session);
+        repmgrOptions.warnIfIgnored(session);
         ClusterId cluster = session.requiredCluster();
-        NodeId member = node.of(session);
+        NodeId member = node.resolve(session);
         OperatorRequest request = new OperatorRequest(
                 "registering node " + member + " of " + cluster,
                 cluster,

@@ -30,7 +30,7 @@ public final class RepmgrRegisterOptions {
     @Option(names = "--upstream-node-id", hidden = true, description = "Not supported; use standby follow")
     private @Nullable Integer upstream;
 
-    public void remark(Session session) {
+    public void warnIfIgnored(Session session) {
         if (upstream != null) {
             throw CommandFailed.badConfig("--upstream-node-id " + upstream + " is not supported here: set upstream_node_id in agent.conf, or"
                     + " register the node and then run pgbaton standby follow --upstream-node-id " + upstream);

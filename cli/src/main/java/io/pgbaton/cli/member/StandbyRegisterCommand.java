@@ -24,7 +24,7 @@ public final class StandbyRegisterCommand implements Verb {
     private final Session session;
 
     @Mixin
-    private Registering registering = new Registering();
+    private NodeRegistration registration = new NodeRegistration();
 
     public StandbyRegisterCommand(Session session) {
         this.session = session;
@@ -32,6 +32,6 @@ public final class StandbyRegisterCommand implements Verb {
 
     @Override
     public ExitCode call() {
-        return registering.run(session);
+        return registration.run(session);
     }
 }

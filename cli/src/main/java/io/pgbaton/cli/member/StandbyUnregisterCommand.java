@@ -25,7 +25,7 @@ public final class StandbyUnregisterCommand implements Verb {
     private final Session session;
 
     @Mixin
-    private Unregistering unregistering = new Unregistering();
+    private NodeRemoval removal = new NodeRemoval();
 
     public StandbyUnregisterCommand(Session session) {
         this.session = session;
@@ -33,6 +33,6 @@ public final class StandbyUnregisterCommand implements Verb {
 
     @Override
     public ExitCode call() {
-        return unregistering.run(session, NodeProfile.Kind.SERVER);
+        return removal.run(session, NodeProfile.Kind.SERVER);
     }
 }

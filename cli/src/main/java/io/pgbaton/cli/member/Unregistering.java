@@ -2,7 +2,7 @@ package io.pgbaton.cli.member;
 
 import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.cli.outcome.ExitCode;
-import io.pgbaton.cli.request.NodeChoice;
+import io.pgbaton.cli.request.NodeSelector;
 import io.pgbaton.cli.request.NodeRequest;
 import io.pgbaton.cli.request.OperatorRequest;
 import io.pgbaton.cli.request.RequestOptions;
@@ -18,10 +18,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /// The shared options and implementation of `primary unregister`, `standby unregister` and `witness unregister`.
-final class Unregistering {
+final class NodeRemoval {
 
     @Mixin
-    private NodeChoice node = new NodeChoice();
+    private NodeSelector node = new NodeSelector();
 
     @Option(
             names = {"-F", "--force"},
@@ -34,29 +34,29 @@ final class Unregistering {
     /// Unregisters the node if it is of the given `kind`. The check guards against a mistyped node ID.
     ExitCode run(Session session, NodeProfile.Kind kind) {
         ClusterId cluster = session.requiredCluster();
-        NodeId gone = node.of(session);
+        NodeId nodeId = node.resolve(session);
         session.failover()
                 .view(cluster)
-                .member(gone)
+                .member(nodeId)
                 .filter(member -> member.profile().kind() != kind)
                 .ifPresent(member -> {
-                    throw CommandFailed.badConfig(otherKind(member));
+                    throw CommandFailed.badConfig(wrongKindMessage(member));
                 });
         OperatorRequest request = new OperatorRequest(
-                "unregistering node " + gone + " of " + cluster,
+                "unregistering node " + nodeId + " of " + cluster,
                 cluster,
-                new Request.UnregisterNode(gone, force),
+                new Request.UnregisterNode(nodeId, force),
                 Duration.ofSeconds(60));
         return new NodeRequest(
-                        request, ExitCode.BAD_CONFIG, "node " + gone + " was removed from " + cluster)
+                        request, ExitCode.BAD_CONFIG, "node " + nodeId + " was removed from " + cluster)
                 .run(new RequestRunner(session, session.failover(), options));
     }
 
-    private static String otherKind(ClusterView.Member member) {
-        String named = "node " + member.node() + " (" + member.profile().name() + ")";
+    private static String wrongKindMessage(ClusterView.Member member) {
+        String label = "node " + member.node() + " (" + member.profile().name() + ")";
         return switch (member.profile().kind()) {
-            case WITNESS -> named + " is a witness: use pgbaton witness unregister";
-            case SERVER -> named + " is not a witness: use pgbaton standby unregister";
+            case WITNESS -> label + " is a witness: use pgbaton witness unregister";
+            case SERVER -> label + " is not a witness: use pgbaton standby unregister";
         };
     }
 }

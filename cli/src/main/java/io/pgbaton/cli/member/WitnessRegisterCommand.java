@@ -19,7 +19,7 @@ public final class WitnessRegisterCommand implements Verb {
     private final Session session;
 
     @Mixin
-    private Registering registering = new Registering();
+    private NodeRegistration registration = new NodeRegistration();
 
     public WitnessRegisterCommand(Session session) {
         this.session = session;
@@ -27,6 +27,6 @@ public final class WitnessRegisterCommand implements Verb {
 
     @Override
     public ExitCode call() {
-        return registering.run(session);
+        return registration.run(session);
     }
 }

@@ -42,15 +42,15 @@ public final class NodeCheckCommand implements Verb {
     private final Session session;
 
     @Mixin
-    private NodeStatusChoice node = new NodeStatusChoice();
+    private NodeStatusSelector node = new NodeStatusSelector();
 
     @ArgGroup
-    private Single single = new Single();
+    private SingleCheck single = new SingleCheck();
 
     @ArgGroup
-    private Form form = new Form();
+    private Format format = new Format();
 
-    static final class Single {
+    static final class SingleCheck {
         @Option(names = "--role", description = "Check that the server runs in its registered role")
         boolean role;
 
@@ -81,24 +81,24 @@ public final class NodeCheckCommand implements Verb {
         boolean agent;
 
         Optional<Check> chosen() {
-            Map<Check, Boolean> asked = new EnumMap<>(Check.class);
-            asked.put(Check.ROLE, role);
-            asked.put(Check.REPLICATION_LAG, lag);
-            asked.put(Check.ARCHIVE_READY, archive);
-            asked.put(Check.UPSTREAM, upstream);
-            asked.put(Check.DOWNSTREAM, downstream);
-            asked.put(Check.SLOTS, slots);
-            asked.put(Check.MISSING_SLOTS, missingSlots);
-            asked.put(Check.LEASE, lease);
-            asked.put(Check.AGENT, agent);
-            return asked.entrySet().stream()
+            Map<Check, Boolean> selected = new EnumMap<>(Check.class);
+            selected.put(Check.ROLE, role);
+            selected.put(Check.REPLICATION_LAG, lag);
+            selected.put(Check.ARCHIVE_READY, archive);
+            selected.put(Check.UPSTREAM, upstream);
+            selected.put(Check.DOWNSTREAM, downstream);
+            selected.put(Check.SLOTS, slots);
+            selected.put(Check.MISSING_SLOTS, missingSlots);
+            selected.put(Check.LEASE, lease);
+            selected.put(Check.AGENT, agent);
+            return selected.entrySet().stream()
                     .filter(Map.Entry::getValue)
                     .map(Map.Entry::getKey)
                     .findFirst();
         }
     }
 
-    static final class Form {
+    static final class Format {
         @Option(names = "--csv", description = "Print \"item\",\"STATUS\",\"details\" lines in repmgr's CSV format")
         boolean csv;
 
@@ -114,44 +114,44 @@ public final class NodeCheckCommand implements Verb {
     }
 
     @Override
-    public List<ExitCode> endings() {
+    public List<ExitCode> exitCodes() {
         return List.of(ExitCode.CHECK_WARNING, ExitCode.CHECK_CRITICAL, ExitCode.CHECK_UNKNOWN, ExitCode.ISSUES_FOUND);
     }
 
     @Override
     public ExitCode call() {
         Optional<Check> chosen = single.chosen();
-        if (form.nagios && chosen.isEmpty()) {
+        if (format.nagios && chosen.isEmpty()) {
             throw CommandFailed.badConfig("--nagios requires a single check: " + Check.ROLE.option() + ", "
                     + Check.REPLICATION_LAG.option() + ", ... (see pgbaton node check --help)");
         }
-        if (form.csv && chosen.isPresent()) {
+        if (format.csv && chosen.isPresent()) {
             throw CommandFailed.badConfig("--csv cannot be used with a single check: omit "
                     + chosen.get().option() + ", or use --nagios or --json");
         }
         ClusterStatus cluster = session.monitor().cluster(session.requiredCluster());
-        NodeStatus status = node.in(cluster, session);
+        NodeStatus status = node.select(cluster, session);
         NodeChecks checks = new NodeChecks(
                 cluster,
                 status,
-                NodeStatusChoice.saidBy(session.agent(status.profile()), session),
+                NodeStatusSelector.queryAgent(session.agent(status.profile()), session),
                 session.thresholds());
-        return chosen.map(check -> one(check, checks.look(check))).orElseGet(() -> all(status, checks));
+        return chosen.map(check -> reportOne(check, checks.run(check))).orElseGet(() -> reportAll(status, checks));
     }
 
-    private ExitCode one(Check check, CheckResult result) {
-        if (form.json) {
+    private ExitCode reportOne(Check check, CheckResult result) {
+        if (format.json) {
             out().println(JsonText.of(Line.of(check, result)));
         } else {
-            out().println(form.nagios ? result.nagios(check) : result.text());
+            out().println(format.nagios ? result.nagios(check) : result.text());
         }
-        return result.level().end();
+        return result.level().exitCode();
     }
 
-    private ExitCode all(NodeStatus status, NodeChecks checks) {
+    private ExitCode reportAll(NodeStatus status, NodeChecks checks) {
         Map<Check, CheckResult> results = new EnumMap<>(Check.class);
         for (Check check : Check.values()) {
-            results.put(check, checks.look(check));
+            results.put(check, checks.run(check));
         }
         print(status, results);
         return results.values().stream().allMatch(result -> result.level() == CheckResult.Level.OK)
@@ -160,21 +160,21 @@ public final class NodeCheckCommand implements Verb {
     }
 
     private void print(NodeStatus status, Map<Check, CheckResult> results) {
-        if (form.json) {
+        if (format.json) {
             List<Line> lines = new ArrayList<>();
             results.forEach((check, result) -> lines.add(Line.of(check, result)));
             out().println(JsonText.of(lines));
             return;
         }
-        if (!form.csv) {
+        if (!format.csv) {
             out().println("Node \"" + status.profile().name() + "\":");
         }
         results.forEach((check, result) ->
-                out().println(form.csv ? csv(check, result) : "\t" + check.words() + ": " + result.text()));
+                out().println(format.csv ? csv(check, result) : "\t" + check.title() + ": " + result.text()));
     }
 
     private static String csv(Check check, CheckResult result) {
-        return Csv.quotedLine(check.words(), result.level(), result.details());
+        return Csv.quotedLine(check.title(), result.level(), result.details());
     }
 
     /// One result for `--json`, such as `{"check": "REPLICATION_LAG", "status": "OK", "details": "0 seconds",

@@ -1,7 +1,7 @@
 package io.pgbaton.cli.node;
 
 import io.pgbaton.cli.outcome.ExitCode;
-import io.pgbaton.cli.request.NodeChoice;
+import io.pgbaton.cli.request.NodeSelector;
 import io.pgbaton.cli.request.NodeRequest;
 import io.pgbaton.cli.request.OperatorRequest;
 import io.pgbaton.cli.request.RequestOptions;
@@ -36,7 +36,7 @@ public final class NodeRejoinCommand implements Verb {
     private final Session session;
 
     @Mixin
-    private NodeChoice choice = new NodeChoice();
+    private NodeSelector choice = new NodeSelector();
 
     @Option(
             names = {"--force-rewind", "--config-files", "--config-archive-dir"},
@@ -59,7 +59,7 @@ public final class NodeRejoinCommand implements Verb {
     }
 
     @Override
-    public List<ExitCode> endings() {
+    public List<ExitCode> exitCodes() {
         return List.of(ExitCode.REJOIN_FAIL);
     }
 
@@ -69,7 +69,7 @@ public final class NodeRejoinCommand implements Verb {
             session.progress("repmgr's rewind and wait options are ignored: the node is rewound if necessary, its configuration files and a copy of the discarded data are kept, and the command always waits");
         }
         ClusterId cluster = session.requiredCluster();
-        NodeId node = choice.of(session);
+        NodeId node = choice.resolve(session);
         OperatorRequest request = new OperatorRequest(
                 "rejoin of node " + node + " of " + cluster,
                 cluster,

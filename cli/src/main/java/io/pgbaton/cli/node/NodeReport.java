@@ -43,7 +43,7 @@ final class NodeReport {
         lines.add(new Line("Status", node.status().strip()));
         lines.add(new Line("Lease", Objects.toString(node.reported().lease(), "n/a")));
         position(lines, node.reported().position());
-        agent.ifPresent(said -> server(lines, said.heartbeat().server()));
+        agent.ifPresent(report -> server(lines, report.heartbeat().server()));
         lines.add(new Line("Agent", agent(agentUrl, agent)));
         return lines;
     }
@@ -91,8 +91,8 @@ final class NodeReport {
 
     private String agent(String url, Optional<AgentClient.Node> agent) {
         long age = node.reported().ageMillis();
-        String heard = age < 0 ? "no heartbeat received" : "last heartbeat " + Amounts.millis(age) + " ago";
-        return node.profile().software().agent() + " at " + url + ", " + heard
+        String lastHeartbeat = age < 0 ? "no heartbeat received" : "last heartbeat " + Amounts.millis(age) + " ago";
+        return node.profile().software().agent() + " at " + url + ", " + lastHeartbeat
                 + (agent.isPresent() ? "" : ", not reachable from this host (use --verbose for the reason)");
     }
 

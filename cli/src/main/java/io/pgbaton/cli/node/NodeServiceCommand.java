@@ -2,7 +2,7 @@ package io.pgbaton.cli.node;
 
 import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.cli.outcome.ExitCode;
-import io.pgbaton.cli.request.NodeChoice;
+import io.pgbaton.cli.request.NodeSelector;
 import io.pgbaton.cli.request.NodeRequest;
 import io.pgbaton.cli.request.OperatorRequest;
 import io.pgbaton.cli.request.RequestOptions;
@@ -42,7 +42,7 @@ public final class NodeServiceCommand implements Verb {
     private final Session session;
 
     @Mixin
-    private NodeChoice node = new NodeChoice();
+    private NodeSelector node = new NodeSelector();
 
     @Option(names = "--action", paramLabel = "ACTION", description = "Action to perform: start, stop, restart, reload or checkpoint")
     private @Nullable String action;
@@ -61,7 +61,7 @@ public final class NodeServiceCommand implements Verb {
     }
 
     @Override
-    public List<ExitCode> endings() {
+    public List<ExitCode> exitCodes() {
         return List.of(ExitCode.LOCAL_COMMAND);
     }
 
@@ -69,44 +69,44 @@ public final class NodeServiceCommand implements Verb {
     public ExitCode call() {
         if (list) {
             Arrays.stream(ServiceAction.values())
-                    .forEach(one -> session.screen().out().printf("%-10s  %s%n", one.word(), meaning(one)));
+                    .forEach(one -> session.screen().out().printf("%-10s  %s%n", one.word(), describe(one)));
             return ExitCode.SUCCESS;
         }
-        ServiceAction wanted = action();
-        if (checkpoint && (wanted == ServiceAction.STOP || wanted == ServiceAction.RESTART)) {
+        ServiceAction requested = action();
+        if (checkpoint && (requested == ServiceAction.STOP || requested == ServiceAction.RESTART)) {
             ExitCode first =
-                    run(ServiceAction.CHECKPOINT, RequestRunner.asPartOfMore(session, session.failover(), options));
+                    run(ServiceAction.CHECKPOINT, RequestRunner.nested(session, session.failover(), options));
             if (first != ExitCode.SUCCESS) {
                 return first;
             }
         }
-        return run(wanted, new RequestRunner(session, session.failover(), options));
+        return run(requested, new RequestRunner(session, session.failover(), options));
     }
 
     private ServiceAction action() {
-        Optional<ServiceAction> wanted = Arrays.stream(ServiceAction.values())
+        Optional<ServiceAction> requested = Arrays.stream(ServiceAction.values())
                 .filter(one -> one.word().equals(action))
                 .findFirst();
         if ("promote".equals(action)) {
             throw CommandFailed.badConfig(
                     "--action=promote is not supported: use pgbaton standby switchover, or pgbaton standby promote if the primary has failed");
         }
-        return wanted.orElseThrow(() -> CommandFailed.badConfig("--action must be one of "
+        return requested.orElseThrow(() -> CommandFailed.badConfig("--action must be one of "
                 + Arrays.stream(ServiceAction.values()).map(ServiceAction::word).collect(Collectors.joining(", "))));
     }
 
-    private ExitCode run(ServiceAction wanted, RequestRunner runner) {
+    private ExitCode run(ServiceAction requested, RequestRunner runner) {
         ClusterId cluster = session.requiredCluster();
-        NodeId server = node.of(session);
+        NodeId server = node.resolve(session);
         OperatorRequest request = new OperatorRequest(
-                wanted.word() + " of node " + server + " of " + cluster,
+                requested.word() + " of node " + server + " of " + cluster,
                 cluster,
-                new Request.ServeNode(server, wanted),
+                new Request.ServeNode(server, requested),
                 Duration.ofMinutes(2));
-        return new NodeRequest(request, ExitCode.LOCAL_COMMAND, wanted.word() + " of node " + server).run(runner);
+        return new NodeRequest(request, ExitCode.LOCAL_COMMAND, requested.word() + " of node " + server).run(runner);
     }
 
-    private static String meaning(ServiceAction action) {
+    private static String describe(ServiceAction action) {
         return switch (action) {
             case START -> "Start a stopped standby";
             case STOP -> "Shut down a standby and keep it down until it is started";

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /// Selects a node from a cluster's status by name or ID. The default is the node on this host.
-final class NodeStatusChoice {
+final class NodeStatusSelector {
 
     @Option(names = "--node-id", paramLabel = "N", description = "Node ID (default: node_id in agent.conf)")
     private @Nullable Integer nodeId;
@@ -20,19 +20,19 @@ final class NodeStatusChoice {
     @Option(names = "--node-name", paramLabel = "NAME", description = "Node name")
     private @Nullable String nodeName;
 
-    NodeStatus in(ClusterStatus cluster, Session session) {
+    NodeStatus select(ClusterStatus cluster, Session session) {
         if (nodeId != null) {
-            Session.onlyNumber(nodeId, nodeName);
+            Session.nodeIdWithoutName(nodeId, nodeName);
         } else if (nodeName != null) {
-            return only(cluster, node -> node.profile().name().equals(nodeName), "node \"" + nodeName + "\"");
+            return find(cluster, node -> node.profile().name().equals(nodeName), "node \"" + nodeName + "\"");
         }
-        NodeId id = session.nodeOrOwn(nodeId);
-        return only(cluster, node -> node.node().equals(id), "node " + id);
+        NodeId id = session.nodeOrLocal(nodeId);
+        return find(cluster, node -> node.node().equals(id), "node " + id);
     }
 
     /// Returns the agent's report, or empty if the agent is unreachable. That is not an error, because the monitor
     /// service's status is usable without it.
-    static Optional<AgentClient.Node> saidBy(AgentClient agent, Session session) {
+    static Optional<AgentClient.Node> queryAgent(AgentClient agent, Session session) {
         try {
             return Optional.of(agent.node());
         } catch (CommandFailed e) {
@@ -41,11 +41,11 @@ final class NodeStatusChoice {
         }
     }
 
-    private static NodeStatus only(ClusterStatus cluster, Predicate<NodeStatus> meant, String words) {
+    private static NodeStatus find(ClusterStatus cluster, Predicate<NodeStatus> matches, String label) {
         return cluster.nodes().stream()
-                .filter(meant)
+                .filter(matches)
                 .findFirst()
-                .orElseThrow(() -> CommandFailed.badConfig("cluster " + cluster.cluster() + " has no " + words
+                .orElseThrow(() -> CommandFailed.badConfig("cluster " + cluster.cluster() + " has no " + label
                         + ": run pgbaton cluster show " + cluster.cluster() + " to list its nodes"));
     }
 }

@@ -34,12 +34,12 @@ public final class NodeStatusCommand implements Verb {
     private final Session session;
 
     @Mixin
-    private NodeStatusChoice one = new NodeStatusChoice();
+    private NodeStatusSelector selector = new NodeStatusSelector();
 
     @ArgGroup
-    private Form form = new Form();
+    private Format format = new Format();
 
-    static final class Form {
+    static final class Format {
         @Option(names = "--csv", description = "Print \"key\",\"value\" lines in repmgr's CSV format")
         boolean csv;
 
@@ -52,14 +52,14 @@ public final class NodeStatusCommand implements Verb {
     }
 
     @Override
-    public List<ExitCode> endings() {
+    public List<ExitCode> exitCodes() {
         return List.of(ExitCode.ISSUES_FOUND);
     }
 
     @Override
     public ExitCode call() {
         ClusterStatus cluster = session.monitor().cluster(session.requiredCluster());
-        NodeStatus node = one.in(cluster, session);
+        NodeStatus node = selector.select(cluster, session);
         NodeReport report = new NodeReport(cluster, node);
         print(report, node);
         return report.issues().isEmpty() ? ExitCode.SUCCESS : ExitCode.ISSUES_FOUND;
@@ -67,13 +67,13 @@ public final class NodeStatusCommand implements Verb {
 
     private void print(NodeReport report, NodeStatus node) {
         PrintWriter out = session.screen().out();
-        if (form.json) {
+        if (format.json) {
             out.println(JsonText.of(node));
             return;
         }
         AgentClient agent = session.agent(node.profile());
-        List<NodeReport.Line> lines = report.lines(agent.url(), NodeStatusChoice.saidBy(agent, session));
-        if (form.csv) {
+        List<NodeReport.Line> lines = report.lines(agent.url(), NodeStatusSelector.queryAgent(agent, session));
+        if (format.csv) {
             out.println(Csv.quotedLine("Node name", node.profile().name()));
             out.println(Csv.quotedLine("Node ID", node.node()));
             lines.forEach(line -> out.println(line.csv()));

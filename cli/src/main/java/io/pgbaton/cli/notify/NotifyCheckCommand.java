@@ -50,8 +50,8 @@ public final class NotifyCheckCommand implements Verb {
             throw CommandFailed.badConfig("no file specified: for example, pgbaton notify check subscriptions.yaml");
         }
         try {
-            NotifierClient.Checked checked = session.notifier().check(Files.readString(file));
-            session.result(file + " is valid: " + checked.subscriptions() + " subscriptions, " + checked.receivers()
+            NotifierClient.CheckSummary summary = session.notifier().check(Files.readString(file));
+            session.result(file + " is valid: " + summary.subscriptions() + " subscriptions, " + summary.receivers()
                     + " receivers");
             return ExitCode.SUCCESS;
         } catch (IOException e) {

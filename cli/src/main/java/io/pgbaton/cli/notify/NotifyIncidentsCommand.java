@@ -4,7 +4,7 @@ import io.pgbaton.cli.client.NotifierClient.OpenIncident;
 import io.pgbaton.cli.client.PartialList;
 import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.cli.outcome.ExitCode;
-import io.pgbaton.cli.output.Colour;
+import io.pgbaton.cli.output.Color;
 import io.pgbaton.cli.output.Table;
 import io.pgbaton.cli.session.Session;
 import io.pgbaton.cli.session.Verb;
@@ -33,10 +33,10 @@ public final class NotifyIncidentsCommand implements Verb {
     private boolean all;
 
     @Option(names = "--acknowledge", paramLabel = "ID", description = "Acknowledge this incident")
-    private @Nullable String taken;
+    private @Nullable String acknowledgeId;
 
     @Option(names = "--resolve", paramLabel = "ID", description = "Resolve this incident manually")
-    private @Nullable String over;
+    private @Nullable String resolveId;
 
     public NotifyIncidentsCommand(Session session) {
         this.session = session;
@@ -44,25 +44,25 @@ public final class NotifyIncidentsCommand implements Verb {
 
     @Override
     public ExitCode call() {
-        if (taken != null && over != null) {
+        if (acknowledgeId != null && resolveId != null) {
             throw CommandFailed.badConfig("--acknowledge and --resolve cannot be used together");
         }
-        if (over != null) {
-            session.notifier().resolve(over, session.operator());
-            session.result("incident " + over + " resolved by " + session.operator());
+        if (resolveId != null) {
+            session.notifier().resolve(resolveId, session.operator());
+            session.result("incident " + resolveId + " resolved by " + session.operator());
             return ExitCode.SUCCESS;
         }
-        if (taken != null) {
-            session.notifier().acknowledge(taken, session.operator());
-            session.result("incident " + taken + " acknowledged by " + session.operator());
+        if (acknowledgeId != null) {
+            session.notifier().acknowledge(acknowledgeId, session.operator());
+            session.result("incident " + acknowledgeId + " acknowledged by " + session.operator());
             return ExitCode.SUCCESS;
         }
         Table table = new Table("ID", "Cluster", "Type", "Subject", "Status", "Count", "Since", "Details");
         PartialList<OpenIncident> incidents = session.notifier().incidents(all);
-        incidents.odd().forEach(odd -> session.progress("skipped an incident of " + odd.line()));
+        incidents.unreadable().forEach(unreadable -> session.progress("skipped an incident of " + unreadable.line()));
         for (OpenIncident each : incidents.all()) {
             table.row(
-                    each.status().equals("open") ? Colour.BAD : Colour.NONE,
+                    each.status().equals("open") ? Color.BAD : Color.NONE,
                     List.of(
                             each.id(),
                             each.cluster(),

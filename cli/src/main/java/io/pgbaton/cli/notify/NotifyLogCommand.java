@@ -5,7 +5,7 @@ import io.pgbaton.cli.client.NotifierClient.LoggedMessage;
 import io.pgbaton.cli.client.PartialList;
 import io.pgbaton.cli.option.NumberRange;
 import io.pgbaton.cli.outcome.ExitCode;
-import io.pgbaton.cli.output.Colour;
+import io.pgbaton.cli.output.Color;
 import io.pgbaton.cli.output.JsonText;
 import io.pgbaton.cli.output.Table;
 import io.pgbaton.cli.session.Session;
@@ -32,7 +32,7 @@ import picocli.CommandLine.Option;
         })
 public final class NotifyLogCommand implements Verb {
 
-    private static final int MOST = 10_000;
+    private static final int MAX_LIMIT = 10_000;
 
     private final Session session;
 
@@ -71,21 +71,21 @@ public final class NotifyLogCommand implements Verb {
                 session.namedCluster(),
                 state,
                 target,
-                Optional.ofNullable(since).map(NotifyReplayCommand::from));
-        PartialList<LoggedMessage> log = session.notifier().log(NumberRange.within("--limit", limit, 1, MOST), filter);
-        log.odd().forEach(odd -> session.progress("skipped a message of " + odd.line()));
+                Optional.ofNullable(since).map(NotifyReplayCommand::parseSince));
+        PartialList<LoggedMessage> log = session.notifier().log(NumberRange.within("--limit", limit, 1, MAX_LIMIT), filter);
+        log.unreadable().forEach(unreadable -> session.progress("skipped a message of " + unreadable.line()));
         if (json) {
             session.screen().out().println(JsonText.of(log.all()));
             return ExitCode.SUCCESS;
         }
         Table table = new Table("ID", "Cluster", "Event", "Target", "State", "Attempts", "Since", "Response");
-        log.all().forEach(each -> table.row(colour(each.state().state()), cells(each)));
+        log.all().forEach(each -> table.row(color(each.state().state()), cells(each)));
         table.print(session.screen().out(), session.screen().terminal());
         return ExitCode.SUCCESS;
     }
 
     private List<String> cells(LoggedMessage message) {
-        String answer =
+        String response =
                 message.attempts().isEmpty() ? "" : message.attempts().getLast().reply();
         return List.of(
                 message.id(),
@@ -95,14 +95,14 @@ public final class NotifyLogCommand implements Verb {
                 message.state().state(),
                 Integer.toString(message.attempts().size()),
                 session.screen().times().second(message.state().since()),
-                Objects.requireNonNullElse(message.state().why(), answer));
+                Objects.requireNonNullElse(message.state().why(), response));
     }
 
-    private static Colour colour(String state) {
+    private static Color color(String state) {
         return switch (state) {
-            case "dead" -> Colour.BAD;
-            case "pending" -> Colour.WARNING;
-            default -> Colour.NONE;
+            case "dead" -> Color.BAD;
+            case "pending" -> Color.WARNING;
+            default -> Color.NONE;
         };
     }
 }

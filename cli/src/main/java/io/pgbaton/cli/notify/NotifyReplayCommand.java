@@ -58,21 +58,21 @@ public final class NotifyReplayCommand implements Verb {
             throw CommandFailed.badConfig("no messages selected: specify an ID, --target, --cluster or --since");
         }
         int replayed = session.notifier()
-                .replay(new NotifierClient.Replay(id, target, cluster, since == null ? null : from(since), delivered));
+                .replay(new NotifierClient.Replay(id, target, cluster, since == null ? null : parseSince(since), delivered));
         session.result(replayed + (replayed == 1 ? " message" : " messages") + " queued for redelivery");
         return ExitCode.SUCCESS;
     }
 
     /// Parses `--since`, which is either a duration before now or a point in time.
-    static Instant from(String written) {
+    static Instant parseSince(String text) {
         Instant now = Instant.now();
-        return written.matches("\\d+(s|min|h|d)")
-                ? now.minus(TimeSpan.parse("--since", written))
-                : past(PointInTime.parse("--since", written, now, ZoneId.systemDefault()), now);
+        return text.matches("\\d+(s|min|h|d)")
+                ? now.minus(TimeSpan.parse("--since", text))
+                : past(PointInTime.parse("--since", text, now, ZoneId.systemDefault()), now);
     }
 
     /// Interprets a time of day without a date as its most recent occurrence.
-    private static Instant past(Instant meant, Instant now) {
-        return meant.isAfter(now) ? meant.minus(TimeSpan.parse("--since", "1d")) : meant;
+    private static Instant past(Instant time, Instant now) {
+        return time.isAfter(now) ? time.minus(TimeSpan.parse("--since", "1d")) : time;
     }
 }

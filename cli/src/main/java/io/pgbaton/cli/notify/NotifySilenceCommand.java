@@ -1,11 +1,11 @@
 package io.pgbaton.cli.notify;
 
-import io.pgbaton.cli.client.NotifierClient.Quiet;
+import io.pgbaton.cli.client.NotifierClient.Silence;
 import io.pgbaton.cli.option.PointInTime;
 import io.pgbaton.cli.option.TimeSpan;
 import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.cli.outcome.ExitCode;
-import io.pgbaton.cli.output.Colour;
+import io.pgbaton.cli.output.Color;
 import io.pgbaton.cli.output.Table;
 import io.pgbaton.cli.session.Session;
 import io.pgbaton.cli.session.Verb;
@@ -41,7 +41,7 @@ public final class NotifySilenceCommand implements Verb {
     private @Nullable String clusters;
 
     @Option(names = "--for", paramLabel = "LENGTH", description = "Duration, such as 90s, 30min, 2h or 1d (default: 1h)")
-    private @Nullable String length;
+    private @Nullable String duration;
 
     @Option(names = "--from", paramLabel = "TIME", description = "Start time, such as 22:00 (default: now)")
     private @Nullable String from;
@@ -53,7 +53,7 @@ public final class NotifySilenceCommand implements Verb {
     private @Nullable String what;
 
     @Option(names = "--end", paramLabel = "ID", description = "End this silence immediately")
-    private @Nullable String ended;
+    private @Nullable String endId;
 
     public NotifySilenceCommand(Session session) {
         this.session = session;
@@ -61,37 +61,37 @@ public final class NotifySilenceCommand implements Verb {
 
     @Override
     public ExitCode call() {
-        boolean begins = length != null || from != null || reason != null || what != null;
-        if (clusters == null && ended == null && begins) {
+        boolean hasCreateOptions = duration != null || from != null || reason != null || what != null;
+        if (clusters == null && endId == null && hasCreateOptions) {
             throw CommandFailed.badConfig("no clusters specified: use a name, a pattern, or \"*\" for all clusters");
         }
-        if (ended != null && clusters != null) {
-            throw CommandFailed.badConfig(clusters + " and --end " + ended + " cannot be used together");
+        if (endId != null && clusters != null) {
+            throw CommandFailed.badConfig(clusters + " and --end " + endId + " cannot be used together");
         }
-        if (ended != null && begins) {
-            throw CommandFailed.badConfig("--end " + ended + " cannot be combined with options that create a silence");
+        if (endId != null && hasCreateOptions) {
+            throw CommandFailed.badConfig("--end " + endId + " cannot be combined with options that create a silence");
         }
-        if (ended != null) {
-            session.notifier().endSilence(ended);
-            session.result("silence " + ended + " ended");
+        if (endId != null) {
+            session.notifier().endSilence(endId);
+            session.result("silence " + endId + " ended");
         } else if (clusters != null) {
             Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
-            Instant begin = from == null ? null : PointInTime.parse("--from", from, now, ZoneId.systemDefault());
-            Instant until = (begin == null ? now : begin)
-                    .plus(TimeSpan.parse("--for", Objects.requireNonNullElse(length, "1h")));
-            Quiet begun = session.notifier()
-                    .silence(new Quiet(
+            Instant start = from == null ? null : PointInTime.parse("--from", from, now, ZoneId.systemDefault());
+            Instant until = (start == null ? now : start)
+                    .plus(TimeSpan.parse("--for", Objects.requireNonNullElse(duration, "1h")));
+            Silence created = session.notifier()
+                    .silence(new Silence(
                             null,
                             clusters,
                             what,
-                            begin,
+                            start,
                             until,
                             session.operator(),
                             Objects.requireNonNullElse(reason, "maintenance"),
                             null));
             session.result("silenced " + clusters
-                    + (begin == null ? "" : " from " + session.screen().times().second(begin)) + " until "
-                    + session.screen().times().second(until) + "; to end it early, run pgbaton notify silence --end " + begun.id());
+                    + (start == null ? "" : " from " + session.screen().times().second(start)) + " until "
+                    + session.screen().times().second(until) + "; to end it early, run pgbaton notify silence --end " + created.id());
         } else {
             list();
         }
@@ -100,9 +100,9 @@ public final class NotifySilenceCommand implements Verb {
 
     private void list() {
         Table table = new Table("ID", "Clusters", "Matches", "Until", "By", "Reason");
-        for (Quiet each : session.notifier().silences()) {
+        for (Silence each : session.notifier().silences()) {
             table.row(
-                    Colour.NONE,
+                    Color.NONE,
                     List.of(
                             Objects.requireNonNullElse(each.id(), ""),
                             each.clusters(),

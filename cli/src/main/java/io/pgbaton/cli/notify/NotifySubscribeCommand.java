@@ -56,17 +56,17 @@ public final class NotifySubscribeCommand implements Verb {
             throw CommandFailed.badConfig("specify either --as NAME for one subscription, or --all to replace all of them");
         }
         String text = text();
-        long edition = session.notifier().subscribers().edition();
+        long edition = session.notifier().listSubscriptions().edition();
         try {
-            NotifierClient.Resubscribed made = session.notifier()
+            NotifierClient.SubscriptionChange change = session.notifier()
                     .subscribe(
                             Objects.requireNonNullElse(name, ""),
                             text,
-                            new NotifierClient.Terms(edition, session.operator(), dryRun));
-            Objects.requireNonNullElse(made.previews(), List.<NotifierClient.Resubscribed.Told>of())
+                            new NotifierClient.ChangeOptions(edition, session.operator(), dryRun));
+            Objects.requireNonNullElse(change.previews(), List.<NotifierClient.SubscriptionChange.MessagePreview>of())
                     .forEach(this::show);
-            String names = String.join(", ", Objects.requireNonNullElse(made.subscriptions(), List.of("none")));
-            session.result(dryRun ? "would subscribe: " + names : "subscribed: " + names + " (edition " + made.edition() + ")");
+            String names = String.join(", ", Objects.requireNonNullElse(change.subscriptions(), List.of("none")));
+            session.result(dryRun ? "would subscribe: " + names : "subscribed: " + names + " (edition " + change.edition() + ")");
             return ExitCode.SUCCESS;
         } catch (CommandFailed e) {
             throw e.exitCode() == ExitCode.BAD_CONFIG ? CommandFailed.badConfig(file + ": " + e.line()) : e;
@@ -81,12 +81,12 @@ public final class NotifySubscribeCommand implements Verb {
         }
     }
 
-    private void show(NotifierClient.Resubscribed.Told told) {
+    private void show(NotifierClient.SubscriptionChange.MessagePreview preview) {
         var out = session.screen().out();
-        out.println("--- " + told.target());
-        new TreeMap<>(Objects.requireNonNullElse(told.head(), Map.<String, String>of()))
+        out.println("--- " + preview.target());
+        new TreeMap<>(Objects.requireNonNullElse(preview.head(), Map.<String, String>of()))
                 .forEach((header, value) -> out.println(header + ": " + value));
         out.println();
-        out.println(told.body().stripTrailing());
+        out.println(preview.body().stripTrailing());
     }
 }

@@ -3,7 +3,7 @@ package io.pgbaton.cli.notify;
 import io.pgbaton.cli.client.NotifierClient;
 import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.cli.outcome.ExitCode;
-import io.pgbaton.cli.output.Colour;
+import io.pgbaton.cli.output.Color;
 import io.pgbaton.cli.output.JsonText;
 import io.pgbaton.cli.output.Table;
 import io.pgbaton.cli.session.Session;
@@ -38,16 +38,16 @@ public final class NotifySubscriptionsCommand implements Verb {
 
     @Override
     public ExitCode call() {
-        NotifierClient.Subscribers known = session.notifier().subscribers();
-        known.complaints().forEach(session::progress);
+        NotifierClient.SubscriptionList list = session.notifier().listSubscriptions();
+        list.complaints().forEach(session::progress);
         if (name != null) {
-            session.screen().out().println(JsonText.of(written(known, name)));
+            session.screen().out().println(JsonText.of(definition(list, name)));
             return ExitCode.SUCCESS;
         }
         Table table = new Table("Name", "Source", "Receivers");
-        known.subscriptions()
+        list.subscriptions()
                 .forEach(each -> table.row(
-                        Colour.NONE,
+                        Color.NONE,
                         List.of(
                                 each.name(),
                                 each.from().equals("rest") ? "notify subscribe" : "subscriptions file",
@@ -56,10 +56,10 @@ public final class NotifySubscriptionsCommand implements Verb {
         return ExitCode.SUCCESS;
     }
 
-    private static Object written(NotifierClient.Subscribers known, String name) {
-        return known.subscriptions().stream()
+    private static Object definition(NotifierClient.SubscriptionList list, String name) {
+        return list.subscriptions().stream()
                 .filter(each -> each.name().equals(name) && each.subscription() != null)
-                .<Object>map(NotifierClient.Subscribed::subscription)
+                .<Object>map(NotifierClient.SubscriptionEntry::subscription)
                 .findFirst()
                 .orElseThrow(() -> CommandFailed.badConfig("no shared subscription named \"" + name
                         + "\": run pgbaton notify subscriptions to list them"));

@@ -31,12 +31,12 @@ public final class NotifyTestCommand implements Verb {
 
     @Override
     public ExitCode call() {
-        NotifierClient.Trial trial = session.notifier().test(target, session.operator());
-        String answer = target + ": " + trial.result() + " after " + trial.millis() + " ms: " + trial.reply();
-        if (!trial.result().equals("delivered")) {
-            throw CommandFailed.badConfig(answer);
+        NotifierClient.TestResult result = session.notifier().test(target, session.operator());
+        String message = target + ": " + result.result() + " after " + result.millis() + " ms: " + result.reply();
+        if (!result.result().equals("delivered")) {
+            throw CommandFailed.badConfig(message);
         }
-        session.result(answer);
+        session.result(message);
         return ExitCode.SUCCESS;
     }
 }

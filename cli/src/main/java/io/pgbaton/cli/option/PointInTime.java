@@ -15,8 +15,8 @@ public final class PointInTime {
     private PointInTime() {}
 
     /// Returns the instant, or fails with a usage error that names `option`.
-    public static Instant parse(String option, String written, Instant now, ZoneId zone) {
-        String text = written.strip().replace(' ', 'T');
+    public static Instant parse(String option, String value, Instant now, ZoneId zone) {
+        String text = value.strip().replace(' ', 'T');
         try {
             if (text.length() <= "03:00:00".length()) {
                 return next(LocalTime.parse(text), now.atZone(zone)).toInstant();
@@ -26,7 +26,7 @@ public final class PointInTime {
                     ? OffsetDateTime.parse(text).toInstant()
                     : LocalDateTime.parse(text).atZone(zone).toInstant();
         } catch (DateTimeException e) {
-            throw CommandFailed.badConfig(option + " " + written
+            throw CommandFailed.badConfig(option + " " + value
                     + ": expected a time such as 03:00, 2026-11-27T03:00 or 2026-11-27T03:00:00Z");
         }
     }

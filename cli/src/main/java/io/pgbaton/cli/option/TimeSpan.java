@@ -8,18 +8,18 @@ import java.util.regex.Pattern;
 /// Parses a duration option, such as `90s`, `30min`, `2h` or `1d`.
 public final class TimeSpan {
 
-    private static final Pattern LENGTH = Pattern.compile("(\\d{1,6})(s|min|h|d)");
+    private static final Pattern DURATION = Pattern.compile("(\\d{1,6})(s|min|h|d)");
 
-    private static final Duration LONGEST = Duration.ofDays(3650);
+    private static final Duration MAX_DURATION = Duration.ofDays(3650);
 
     private TimeSpan() {}
 
     /// Returns the duration, or fails with a usage error that names `option`.
-    public static Duration parse(String option, String length) {
-        Matcher matcher = LENGTH.matcher(length);
+    public static Duration parse(String option, String value) {
+        Matcher matcher = DURATION.matcher(value);
         if (!matcher.matches() || Long.parseLong(matcher.group(1)) == 0) {
             throw CommandFailed.badConfig(
-                    option + " " + length + ": expected a positive number followed by s, min, h or d, such as 2h");
+                    option + " " + value + ": expected a positive number followed by s, min, h or d, such as 2h");
         }
         long number = Long.parseLong(matcher.group(1));
         Duration parsed = switch (matcher.group(2)) {
@@ -28,8 +28,8 @@ public final class TimeSpan {
             case "h" -> Duration.ofHours(number);
             default -> Duration.ofDays(number);
         };
-        if (parsed.compareTo(LONGEST) > 0) {
-            throw CommandFailed.badConfig(option + " " + length + " is out of range: must be between 1s and " + LONGEST.toDays() + "d");
+        if (parsed.compareTo(MAX_DURATION) > 0) {
+            throw CommandFailed.badConfig(option + " " + value + " is out of range: must be between 1s and " + MAX_DURATION.toDays() + "d");
         }
         return parsed;
     }

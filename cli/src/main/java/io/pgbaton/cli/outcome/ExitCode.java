@@ -23,18 +23,18 @@ public enum ExitCode {
     AGENT_SERVICE(27, "Failed to start or stop the agent on this host");
 
     private final int code;
-    private final String meaning;
+    private final String description;
 
-    ExitCode(int code, String meaning) {
+    ExitCode(int code, String description) {
         this.code = code;
-        this.meaning = meaning;
+        this.description = description;
     }
 
     public int code() {
         return code;
     }
 
-    public String meaning() {
-        return meaning;
+    public String description() {
+        return description;
     }
 }

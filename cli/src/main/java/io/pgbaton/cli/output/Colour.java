@@ -1,19 +1,19 @@
 package io.pgbaton.cli.output;
 
 /// The ANSI color that highlights a line by severity.
-public enum Colour {
+public enum Color {
     NONE(""),
     GOOD("\u001b[32m"),
     WARNING("\u001b[33m"),
     BAD("\u001b[31m");
 
-    private final String start;
+    private final String escapeSequence;
 
-    Colour(String start) {
-        this.start = start;
+    Color(String escapeSequence) {
+        this.escapeSequence = escapeSequence;
     }
 
-    String start() {
-        return start;
+    String escapeSequence() {
+        return escapeSequence;
     }
 }

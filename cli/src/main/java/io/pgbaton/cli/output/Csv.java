@@ -22,7 +22,7 @@ public final class Csv {
     }
 
     private static boolean isPlain(String field) {
-        return field.chars().noneMatch(letter -> letter == '"' || letter == ',' || letter == '\n' || letter == '\r');
+        return field.chars().noneMatch(c -> c == '"' || c == ',' || c == '\n' || c == '\r');
     }
 
     private static String quoted(String field) {

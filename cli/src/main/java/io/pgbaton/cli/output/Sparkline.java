@@ -13,18 +13,18 @@ public final class Sparkline {
     private Sparkline() {}
 
     public static String of(long... numbers) {
-        long most = Arrays.stream(numbers).max().orElse(0);
+        long max = Arrays.stream(numbers).max().orElse(0);
         StringBuilder line = new StringBuilder();
-        Arrays.stream(numbers).forEach(number -> line.append(bar(number, most)));
+        Arrays.stream(numbers).forEach(number -> line.append(bar(number, max)));
         return line.toString();
     }
 
     /// The lowest bar is reserved for zero.
-    private static char bar(long number, long most) {
+    private static char bar(long number, long max) {
         if (number <= 0) {
             return number == UNKNOWN ? ' ' : BARS.charAt(0);
         }
-        double height = number * (BARS.length() - 1.0) / most;
+        double height = number * (BARS.length() - 1.0) / max;
         return BARS.charAt(Math.clamp(Math.round(height), 1, BARS.length() - 1));
     }
 }

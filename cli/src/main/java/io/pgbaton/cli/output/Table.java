@@ -10,17 +10,17 @@ public final class Table {
     private final List<String> names;
     private final List<Row> rows = new ArrayList<>();
 
-    private record Row(Colour colour, List<String> cells) {}
+    private record Row(Color color, List<String> cells) {}
 
     public Table(String... names) {
         this.names = List.of(names);
     }
 
-    public void row(Colour colour, List<String> cells) {
+    public void row(Color color, List<String> cells) {
         if (cells.size() != names.size()) {
             throw new IllegalArgumentException(cells.size() + " cells for " + names.size() + " columns");
         }
-        rows.add(new Row(colour, List.copyOf(cells)));
+        rows.add(new Row(color, List.copyOf(cells)));
     }
 
     public void print(PrintWriter out, Terminal terminal) {
@@ -28,7 +28,7 @@ public final class Table {
         out.println(terminal.fit(line(names, widths)));
         out.println(terminal.fit(rule(widths)));
         for (Row row : rows) {
-            out.println(terminal.paint(row.colour(), terminal.fit(line(row.cells(), widths))));
+            out.println(terminal.colorize(row.color(), terminal.fit(line(row.cells(), widths))));
         }
     }
 

@@ -28,7 +28,7 @@ public final class Times {
     }
 
     /// `2026-11-23 05:04:05`, without an offset, as in repmgr's CSV output.
-    public String bare(Instant at) {
+    public String withoutOffset(Instant at) {
         return plain(at.atZone(zone));
     }
 
@@ -52,7 +52,7 @@ public final class Times {
     }
 
     private static StringBuilder pad(StringBuilder text, int number, int digits) {
-        String written = Integer.toString(number);
-        return text.repeat('0', Math.max(0, digits - written.length())).append(written);
+        String value = Integer.toString(number);
+        return text.repeat('0', Math.max(0, digits - value.length())).append(value);
     }
 }

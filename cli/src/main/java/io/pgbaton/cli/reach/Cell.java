@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Whether the host of node `from` can reach the server and the agent of node `to`. If no result is available,
 /// `server` and `agent` are null and `why` gives the reason.
-record Cell(
+record ConnectivityResult(
         NodeId from,
         NodeId to,
         Mark status,
@@ -20,16 +20,16 @@ record Cell(
         FAILED("x", -1),
         UNKNOWN("?", -2);
 
-        private final String sign;
+        private final String symbol;
         private final int number;
 
-        Mark(String sign, int number) {
-            this.sign = sign;
+        Mark(String symbol, int number) {
+            this.symbol = symbol;
             this.number = number;
         }
 
-        String sign() {
-            return sign;
+        String symbol() {
+            return symbol;
         }
 
         int number() {
@@ -37,17 +37,17 @@ record Cell(
         }
     }
 
-    static Cell unknown(NodeId from, NodeId to, String why) {
-        return new Cell(from, to, Mark.UNKNOWN, null, null, why);
+    static ConnectivityResult unknown(NodeId from, NodeId to, String why) {
+        return new ConnectivityResult(from, to, Mark.UNKNOWN, null, null, why);
     }
 
     /// Extracts the result for node `to`. A node is missing from the response if the agent's view does not contain
     /// it yet.
-    static Cell of(Reach reach, NodeId to) {
+    static ConnectivityResult of(Reach reach, NodeId to) {
         return reach.targets().stream()
                 .filter(target -> target.node().equals(to))
                 .findFirst()
-                .map(target -> new Cell(
+                .map(target -> new ConnectivityResult(
                         reach.from(),
                         to,
                         target.isWhole() ? Mark.REACHED : Mark.FAILED,
@@ -60,7 +60,7 @@ record Cell(
                         "the agent of node " + reach.from() + " does not know node " + to + " because its view is out of date"));
     }
 
-    Cell better(Cell other) {
+    ConnectivityResult better(ConnectivityResult other) {
         return other.status.compareTo(status) < 0 ? other : this;
     }
 }

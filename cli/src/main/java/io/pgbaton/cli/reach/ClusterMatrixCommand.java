@@ -1,7 +1,7 @@
 package io.pgbaton.cli.reach;
 
 import io.pgbaton.cli.outcome.ExitCode;
-import io.pgbaton.cli.session.ClusterChoice;
+import io.pgbaton.cli.session.ClusterSelector;
 import io.pgbaton.cli.session.Session;
 import io.pgbaton.cli.session.Verb;
 import io.pgbaton.contracts.id.ClusterId;
@@ -29,24 +29,24 @@ public final class ClusterMatrixCommand implements Verb {
     private final Session session;
 
     @Mixin
-    private ClusterChoice cluster = new ClusterChoice();
+    private ClusterSelector cluster = new ClusterSelector();
 
     @ArgGroup
-    private Matrix.Form form = new Matrix.Form();
+    private ConnectivityMatrix.Format format = new ConnectivityMatrix.Format();
 
     public ClusterMatrixCommand(Session session) {
         this.session = session;
     }
 
     @Override
-    public List<ExitCode> endings() {
+    public List<ExitCode> exitCodes() {
         return List.of(ExitCode.ISSUES_FOUND);
     }
 
     @Override
     public ExitCode call() {
-        ClusterId meant = cluster.in(session);
-        List<Member> members = Member.of(meant, session);
-        return new Matrix(members, new ReachQuery(meant, members).direct()).show(form, session);
+        ClusterId clusterId = cluster.required(session);
+        List<ProbedNode> members = ProbedNode.of(clusterId, session);
+        return new ConnectivityMatrix(members, new ConnectivityQuery(clusterId, members).direct()).show(format, session);
     }
 }

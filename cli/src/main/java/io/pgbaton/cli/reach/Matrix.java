@@ -1,7 +1,7 @@
 package io.pgbaton.cli.reach;
 
 import io.pgbaton.cli.outcome.ExitCode;
-import io.pgbaton.cli.output.Colour;
+import io.pgbaton.cli.output.Color;
 import io.pgbaton.cli.output.JsonText;
 import io.pgbaton.cli.output.Table;
 import io.pgbaton.cli.session.Session;
@@ -17,17 +17,17 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /// Prints connectivity results as a table of source rows and target columns, followed by the issues.
-final class Matrix {
+final class ConnectivityMatrix {
 
-    private final List<Member> members;
-    private final List<Cell> cells;
+    private final List<ProbedNode> members;
+    private final List<ConnectivityResult> cells;
 
-    Matrix(List<Member> members, List<Cell> cells) {
+    ConnectivityMatrix(List<ProbedNode> members, List<ConnectivityResult> cells) {
         this.members = members;
         this.cells = cells;
     }
 
-    static final class Form {
+    static final class Format {
         @Option(names = "--csv", description = "Print from,to,status in repmgr's CSV format: 0 is reachable, -1 unreachable, -2 unknown")
         boolean csv;
 
@@ -36,11 +36,11 @@ final class Matrix {
     }
 
     /// Prints the matrix. Every failed or unknown connection is an issue.
-    ExitCode show(Form form, Session session) {
+    ExitCode show(Format format, Session session) {
         PrintWriter out = session.screen().out();
-        if (form.json) {
+        if (format.json) {
             out.println(JsonText.of(cells));
-        } else if (form.csv) {
+        } else if (format.csv) {
             cells.forEach(cell -> out.println(
                     cell.from() + "," + cell.to() + "," + cell.status().number()));
         } else {
@@ -54,11 +54,11 @@ final class Matrix {
                         Stream.of("Name", "ID"),
                         members.stream().map(member -> member.node().toString()))
                 .toArray(String[]::new));
-        for (Member from : members) {
+        for (ProbedNode from : members) {
             List<String> row = new ArrayList<>(List.of(from.name(), from.node().toString()));
-            of(from).map(cell -> cell.status().sign()).forEach(row::add);
-            boolean whole = of(from).allMatch(cell -> cell.status() == Cell.Mark.REACHED);
-            table.row(whole ? Colour.NONE : Colour.BAD, row);
+            row(from).map(cell -> cell.status().symbol()).forEach(row::add);
+            boolean allReached = row(from).allMatch(cell -> cell.status() == ConnectivityResult.Mark.REACHED);
+            table.row(allReached ? Color.NONE : Color.BAD, row);
         }
         table.print(out, session.screen().terminal());
         if (!issues().isEmpty() && !session.isTerse()) {
@@ -68,7 +68,7 @@ final class Matrix {
         }
     }
 
-    private Stream<Cell> of(Member from) {
+    private Stream<ConnectivityResult> row(ProbedNode from) {
         return cells.stream().filter(cell -> cell.from().equals(from.node()));
     }
 
@@ -77,28 +77,28 @@ final class Matrix {
     }
 
     /// Returns the issues of one row. A reason that applies to several cells is reported once.
-    private Stream<String> issuesOf(Member from) {
-        Stream<String> unknown = of(from).map(Cell::why)
+    private Stream<String> issuesOf(ProbedNode from) {
+        Stream<String> unknown = row(from).map(ConnectivityResult::why)
                 .filter(Objects::nonNull)
                 .distinct()
                 .map(why -> "no connectivity results from " + from.name() + ": " + why);
-        Stream<String> failed = of(from).flatMap(
-                        cell -> Stream.of(blocked(cell, "server", cell.server()), blocked(cell, "agent", cell.agent()))
+        Stream<String> failed = row(from).flatMap(
+                        cell -> Stream.of(describeFailure(cell, "server", cell.server()), describeFailure(cell, "agent", cell.agent()))
                                 .filter(Predicate.not(String::isEmpty)));
         return Stream.concat(unknown, failed);
     }
 
-    private String blocked(Cell cell, String what, Reach.@Nullable Way way) {
-        return way == null || way.open()
+    private String describeFailure(ConnectivityResult cell, String what, Reach.@Nullable Way route) {
+        return route == null || route.open()
                 ? ""
                 : name(cell.from()) + " cannot reach the " + what + " of " + name(cell.to()) + ": "
-                        + Objects.requireNonNullElse(way.why(), "no reason was given");
+                        + Objects.requireNonNullElse(route.why(), "no reason was given");
     }
 
     private String name(NodeId node) {
         return members.stream()
                 .filter(member -> member.node().equals(node))
-                .map(Member::name)
+                .map(ProbedNode::name)
                 .findFirst()
                 .orElse("node " + node);
     }

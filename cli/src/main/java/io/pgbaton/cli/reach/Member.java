@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /// A node of the cluster and the client for its agent.
-record Member(NodeId node, NodeProfile profile, AgentClient agent) {
+record ProbedNode(NodeId node, NodeProfile profile, AgentClient agent) {
 
     String name() {
         return profile.name();
@@ -20,8 +20,8 @@ record Member(NodeId node, NodeProfile profile, AgentClient agent) {
 
     /// Returns the members of the current view. Falls back to the monitor service, because a network problem may
     /// also make the failover service unreachable.
-    static List<Member> of(ClusterId cluster, Session session) {
-        List<Member> members;
+    static List<ProbedNode> of(ClusterId cluster, Session session) {
+        List<ProbedNode> members;
         try {
             members = sorted(session.failover().view(cluster).members().stream()
                     .map(member -> of(member.node(), member.profile(), session)));
@@ -40,11 +40,11 @@ record Member(NodeId node, NodeProfile profile, AgentClient agent) {
         return members;
     }
 
-    private static Member of(NodeId node, NodeProfile profile, Session session) {
-        return new Member(node, profile, session.agent(profile));
+    private static ProbedNode of(NodeId node, NodeProfile profile, Session session) {
+        return new ProbedNode(node, profile, session.agent(profile));
     }
 
-    private static List<Member> sorted(Stream<Member> members) {
-        return members.sorted(Comparator.comparing(Member::node)).toList();
+    private static List<ProbedNode> sorted(Stream<ProbedNode> members) {
+        return members.sorted(Comparator.comparing(ProbedNode::node)).toList();
     }
 }

@@ -14,109 +14,109 @@ import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 
 /// Queries the agents of a cluster in parallel for their connectivity results.
-final class ReachQuery {
+final class ConnectivityQuery {
 
     private final ClusterId cluster;
-    private final List<Member> members;
+    private final List<ProbedNode> members;
 
-    ReachQuery(ClusterId cluster, List<Member> members) {
+    ConnectivityQuery(ClusterId cluster, List<ProbedNode> members) {
         this.cluster = cluster;
         this.members = members;
     }
 
     /// The connectivity report for one node, or the reason why there is none.
-    private sealed interface Said {}
+    private sealed interface Result {}
 
-    private record Heard(Reach reach) implements Said {}
+    private record Success(Reach reach) implements Result {}
 
-    private record Nothing(String why) implements Said {}
+    private record Failure(String reason) implements Result {}
 
     /// Queries each agent directly.
-    List<Cell> direct() {
-        return cells(ask(directly()));
+    List<ConnectivityResult> direct() {
+        return cells(runAll(directQueries()));
     }
 
     /// Queries each agent directly and through every other responsive agent, and keeps the best result.
-    List<Cell> crosswise() {
-        Map<NodeId, List<Said>> said = ask(directly());
-        List<Member> answering = members.stream()
+    List<ConnectivityResult> crosscheck() {
+        Map<NodeId, List<Result>> results = runAll(directQueries());
+        List<ProbedNode> responsive = members.stream()
                 .filter(member ->
-                        said.getOrDefault(member.node(), List.of()).stream().anyMatch(Heard.class::isInstance))
+                        results.getOrDefault(member.node(), List.of()).stream().anyMatch(Success.class::isInstance))
                 .toList();
-        Map<NodeId, List<Supplier<Said>>> relayed = new LinkedHashMap<>();
-        for (Member member : members) {
+        Map<NodeId, List<Supplier<Result>>> relayed = new LinkedHashMap<>();
+        for (ProbedNode member : members) {
             relayed.put(
                     member.node(),
-                    answering.stream()
+                    responsive.stream()
                             .filter(via -> !via.node().equals(member.node()))
-                            .<Supplier<Said>>map(via -> () -> relayed(member, via))
+                            .<Supplier<Result>>map(via -> () -> relayed(member, via))
                             .toList());
         }
-        ask(relayed).forEach((node, more) -> said.merge(node, more, ReachQuery::joined));
-        return cells(said);
+        runAll(relayed).forEach((node, more) -> results.merge(node, more, ConnectivityQuery::concat));
+        return cells(results);
     }
 
-    private Map<NodeId, List<Supplier<Said>>> directly() {
-        Map<NodeId, List<Supplier<Said>>> questions = new LinkedHashMap<>();
-        members.forEach(member -> questions.put(
+    private Map<NodeId, List<Supplier<Result>>> directQueries() {
+        Map<NodeId, List<Supplier<Result>>> queries = new LinkedHashMap<>();
+        members.forEach(member -> queries.put(
                 member.node(),
                 List.of(() -> checked(member, () -> member.agent().reach(), "the agent of " + member.name()))));
-        return questions;
+        return queries;
     }
 
-    private Said relayed(Member member, Member via) {
+    private Result relayed(ProbedNode member, ProbedNode via) {
         return checked(
                 member, () -> via.agent().reach(member.node()), "the agent of " + member.name() + " (via " + via.name() + ")");
     }
 
     /// Runs the query and verifies who responded, because a misconfigured URL can lead to another node's agent.
-    private Said checked(Member member, Supplier<Reach> question, String who) {
+    private Result checked(ProbedNode member, Supplier<Reach> query, String source) {
         try {
-            Reach reach = question.get();
+            Reach reach = query.get();
             return reach.cluster().equals(cluster) && reach.from().equals(member.node())
-                    ? new Heard(reach)
-                    : new Nothing(who + " responded as node " + reach.from() + " of cluster " + reach.cluster()
+                    ? new Success(reach)
+                    : new Failure(source + " responded as node " + reach.from() + " of cluster " + reach.cluster()
                             + ": correct its advertised_url");
         } catch (CommandFailed e) {
-            return new Nothing(e.line());
+            return new Failure(e.line());
         }
     }
 
-    private static Map<NodeId, List<Said>> ask(Map<NodeId, List<Supplier<Said>>> questions) {
+    private static Map<NodeId, List<Result>> runAll(Map<NodeId, List<Supplier<Result>>> queries) {
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            Map<NodeId, List<CompletableFuture<Said>>> asked = new LinkedHashMap<>();
-            questions.forEach((node, all) -> asked.put(
+            Map<NodeId, List<CompletableFuture<Result>>> futures = new LinkedHashMap<>();
+            queries.forEach((node, all) -> futures.put(
                     node,
                     all.stream()
-                            .map(question -> CompletableFuture.supplyAsync(question, threads))
+                            .map(query -> CompletableFuture.supplyAsync(query, threads))
                             .toList()));
-            Map<NodeId, List<Said>> said = new LinkedHashMap<>();
-            asked.forEach((node, all) ->
-                    said.put(node, all.stream().map(CompletableFuture::join).toList()));
-            return said;
+            Map<NodeId, List<Result>> results = new LinkedHashMap<>();
+            futures.forEach((node, all) ->
+                    results.put(node, all.stream().map(CompletableFuture::join).toList()));
+            return results;
         }
     }
 
-    private static List<Said> joined(List<Said> some, List<Said> more) {
-        List<Said> all = new ArrayList<>(some);
+    private static List<Result> concat(List<Result> some, List<Result> more) {
+        List<Result> all = new ArrayList<>(some);
         all.addAll(more);
         return all;
     }
 
-    private List<Cell> cells(Map<NodeId, List<Said>> said) {
+    private List<ConnectivityResult> cells(Map<NodeId, List<Result>> results) {
         return members.stream()
                 .flatMap(from -> members.stream()
-                        .map(to -> said.getOrDefault(from.node(), List.of()).stream()
+                        .map(to -> results.getOrDefault(from.node(), List.of()).stream()
                                 .map(one -> cell(from, to, one))
-                                .reduce(Cell::better)
+                                .reduce(ConnectivityResult::better)
                                 .orElseThrow()))
                 .toList();
     }
 
-    private static Cell cell(Member from, Member to, Said said) {
-        return switch (said) {
-            case Heard(Reach reach) -> Cell.of(reach, to.node());
-            case Nothing(String why) -> Cell.unknown(from.node(), to.node(), why);
+    private static ConnectivityResult cell(ProbedNode from, ProbedNode to, Result results) {
+        return switch (results) {
+            case Success(Reach reach) -> ConnectivityResult.of(reach, to.node());
+            case Failure(String reason) -> ConnectivityResult.unknown(from.node(), to.node(), reason);
         };
     }
 }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /// Selects a node by ID or name. The default is the node in this host's agent.conf.
-public final class NodeChoice {
+public final class NodeSelector {
 
     @Option(names = "--node-id", paramLabel = "N", description = "Node ID (default: node_id in agent.conf)")
     private @Nullable Integer nodeId;
@@ -18,25 +18,25 @@ public final class NodeChoice {
     private @Nullable String nodeName;
 
     /// Returns the selected node. Contacts the failover service only to resolve a name.
-    public NodeId of(Session session) {
+    public NodeId resolve(Session session) {
         if (nodeName == null) {
-            return session.nodeOrOwn(nodeId);
+            return session.nodeOrLocal(nodeId);
         }
         if (nodeId != null) {
-            return Session.onlyNumber(nodeId, nodeName);
+            return Session.nodeIdWithoutName(nodeId, nodeName);
         }
-        return named(nodeName, session.failover().view(session.requiredCluster()));
+        return find(nodeName, session.failover().view(session.requiredCluster()));
     }
 
     /// Returns the member with this name or ID.
-    public static NodeId named(String word, ClusterView view) {
+    public static NodeId find(String nameOrId, ClusterView view) {
         return view.members().stream()
-                .filter(member -> member.profile().name().equals(word)
-                        || member.node().toString().equals(word))
+                .filter(member -> member.profile().name().equals(nameOrId)
+                        || member.node().toString().equals(nameOrId))
                 .map(ClusterView.Member::node)
                 .findFirst()
                 .orElseThrow(() -> CommandFailed.badConfig(
-                        "cluster " + view.cluster() + " has no node \"" + word + "\"; known nodes: " + namesOf(view)));
+                        "cluster " + view.cluster() + " has no node \"" + nameOrId + "\"; known nodes: " + namesOf(view)));
     }
 
     private static String namesOf(ClusterView view) {

@@ -17,26 +17,26 @@ public record NodeRequest(OperatorRequest request, ExitCode whenFailed, ExitCode
     }
 
     public ExitCode run(RequestRunner runner) {
-        RequestRunner.Ended ended = runner.follow(request);
-        if (runner.isDryRun() && ended.status().state() != RequestStatus.State.REFUSED) {
-            runner.conclude("dry run: nothing was changed");
+        RequestRunner.Result result = runner.submitAndWait(request);
+        if (runner.isDryRun() && result.status().state() != RequestStatus.State.REFUSED) {
+            runner.printResult("dry run: nothing was changed");
             return ExitCode.SUCCESS;
         }
-        return switch (ended.status().state()) {
+        return switch (result.status().state()) {
             case DONE -> {
-                runner.conclude("done in " + Amounts.millis(ended.after().toMillis()) + ": " + whenDone);
+                runner.printResult("done in " + Amounts.millis(result.elapsed().toMillis()) + ": " + whenDone);
                 yield ExitCode.SUCCESS;
             }
             case REFUSED ->
                 throw new CommandFailed(
                         whenRefused,
-                        request.name() + (runner.isDryRun() ? " would be refused: " : ": ") + ended.lastStep());
-            case FAILED -> throw new CommandFailed(whenFailed, request.name() + " failed: " + ended.lastStep());
+                        request.name() + (runner.isDryRun() ? " would be refused: " : ": ") + result.lastStep());
+            case FAILED -> throw new CommandFailed(whenFailed, request.name() + " failed: " + result.lastStep());
             case RUNNING ->
                 throw new CommandFailed(
                         whenFailed,
                         request.name() + " is still running after "
-                                + Amounts.millis(ended.after().toMillis())
+                                + Amounts.millis(result.elapsed().toMillis())
                                 + ": follow its progress with pgbaton cluster event --cluster " + request.cluster());
         };
     }

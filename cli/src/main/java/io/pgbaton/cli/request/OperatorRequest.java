@@ -8,4 +8,4 @@ import java.time.Duration;
 ///
 /// @param name the description used in messages
 /// @param defaultTimeout how long to wait if `--wait` does not specify a value
-public record OperatorRequest(String name, ClusterId cluster, Request.Wish wish, Duration patience) {}
+public record OperatorRequest(String name, ClusterId cluster, Request.Wish action, Duration defaultTimeout) {}

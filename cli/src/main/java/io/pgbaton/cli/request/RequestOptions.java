@@ -15,7 +15,7 @@ public final class RequestOptions {
             names = {"-w", "--wait"},
             paramLabel = "SECONDS",
             arity = "0..1",
-            fallbackValue = WaitSeconds.AS_USUAL,
+            fallbackValue = WaitSeconds.USE_DEFAULT,
             converter = WaitSeconds.class,
             description = "Seconds to wait for completion; the request keeps running after that")
     private @Nullable Integer waitSeconds;
@@ -31,7 +31,7 @@ public final class RequestOptions {
         return json;
     }
 
-    public Duration patience(Duration usual) {
-        return waitSeconds == null || waitSeconds < 0 ? usual : Duration.ofSeconds(waitSeconds);
+    public Duration timeout(Duration defaultTimeout) {
+        return waitSeconds == null || waitSeconds < 0 ? defaultTimeout : Duration.ofSeconds(waitSeconds);
     }
 }

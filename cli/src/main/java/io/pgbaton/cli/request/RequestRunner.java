@@ -14,33 +14,33 @@ import java.util.UUID;
 /// Submits a request to the failover service, and prints each step until the request completes.
 public final class RequestRunner {
 
-    private static final Duration SOON = Duration.ofMillis(150);
-    private static final Duration LATER = Duration.ofSeconds(1);
+    private static final Duration FAST_POLL_INTERVAL = Duration.ofMillis(150);
+    private static final Duration SLOW_POLL_INTERVAL = Duration.ofSeconds(1);
 
     private final Session session;
     private final FailoverClient failover;
     private final RequestOptions options;
-    private final boolean partOfMore;
+    private final boolean nested;
 
     public RequestRunner(Session session, FailoverClient failover, RequestOptions options) {
         this(session, failover, options, false);
     }
 
-    private RequestRunner(Session session, FailoverClient failover, RequestOptions options, boolean partOfMore) {
+    private RequestRunner(Session session, FailoverClient failover, RequestOptions options, boolean nested) {
         this.session = session;
         this.failover = failover;
         this.options = options;
-        this.partOfMore = partOfMore;
+        this.nested = nested;
     }
 
     /// Creates a runner for one step of a larger command. With `--json` it prints nothing, because the command
     /// prints its own result.
-    public static RequestRunner asPartOfMore(Session session, FailoverClient failover, RequestOptions options) {
+    public static RequestRunner nested(Session session, FailoverClient failover, RequestOptions options) {
         return new RequestRunner(session, failover, options, true);
     }
 
     /// The final status of a request. Its state is RUNNING if the wait timed out.
-    public record Ended(RequestStatus status, Duration after) {
+    public record Result(RequestStatus status, Duration elapsed) {
 
         public String lastStep() {
             return status.steps().isEmpty()
@@ -53,23 +53,23 @@ public final class RequestRunner {
         }
     }
 
-    public Ended follow(OperatorRequest request) {
-        long begin = System.nanoTime();
+    public Result submitAndWait(OperatorRequest request) {
+        long start = System.nanoTime();
         StepPrinter steps = new StepPrinter(session, options.isJson());
         RequestId id = new RequestId(UUID.randomUUID().toString());
         session.detail("request " + id);
-        RequestStatus status = failover.ask(
-                request.cluster(), new FailoverClient.Ask(id, session.operator(), options.isDryRun(), request.wish()));
+        RequestStatus status = failover.submit(
+                request.cluster(), new FailoverClient.Submission(id, session.operator(), options.isDryRun(), request.action()));
         steps.show(status);
         if (status.state() == RequestStatus.State.RUNNING && !options.isDryRun()) {
-            status = untilItEnds(
-                    status, steps, begin + options.patience(request.patience()).toNanos());
+            status = awaitCompletion(
+                    status, steps, start + options.timeout(request.defaultTimeout()).toNanos());
         }
         steps.end();
-        if (options.isJson() && !partOfMore) {
+        if (options.isJson() && !nested) {
             session.screen().out().println(JsonText.of(status));
         }
-        return new Ended(status, Duration.ofNanos(System.nanoTime() - begin));
+        return new Result(status, Duration.ofNanos(System.nanoTime() - start));
     }
 
     public boolean isDryRun() {
@@ -77,23 +77,23 @@ public final class RequestRunner {
     }
 
     /// Prints the final line of human-readable output. Does nothing with `--json`.
-    public void conclude(String line) {
+    public void printResult(String line) {
         if (!options.isJson()) {
             session.screen().out().println(line);
         }
     }
 
-    private RequestStatus untilItEnds(RequestStatus first, StepPrinter steps, long deadline) {
+    private RequestStatus awaitCompletion(RequestStatus first, StepPrinter steps, long deadline) {
         RequestStatus status = first;
         boolean reachable = true;
-        long begin = System.nanoTime();
+        long start = System.nanoTime();
         while (status.state() == RequestStatus.State.RUNNING && System.nanoTime() < deadline) {
-            pause(System.nanoTime() - begin < Duration.ofSeconds(15).toNanos() ? SOON : LATER);
+            pause(System.nanoTime() - start < Duration.ofSeconds(15).toNanos() ? FAST_POLL_INTERVAL : SLOW_POLL_INTERVAL);
             try {
-                Optional<RequestStatus> now = failover.status(status.id());
+                Optional<RequestStatus> latest = failover.status(status.id());
                 reachable = true;
-                if (now.isPresent()) {
-                    status = now.get();
+                if (latest.isPresent()) {
+                    status = latest.get();
                     steps.show(status);
                 }
             } catch (CommandFailed e) {

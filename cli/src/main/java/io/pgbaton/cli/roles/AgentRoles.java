@@ -13,24 +13,24 @@ record AgentRoles(String login, String replication, String database, String port
         String conninfo = conf.setting("conninfo")
                 .orElseThrow(
                         () -> CommandFailed.badConfig(conf.file() + " has no conninfo, which specifies the role to create"));
-        Map<String, String> words = ConninfoWords.of(conf, conninfo);
-        String login = Optional.ofNullable(words.get("user"))
+        Map<String, String> parameters = ConninfoParser.of(conf, conninfo);
+        String login = Optional.ofNullable(parameters.get("user"))
                 .orElseThrow(() -> CommandFailed.badConfig(
                         conf.file() + ": conninfo has no user, which specifies the role to create"));
         return new AgentRoles(
                 login,
                 conf.setting("replication_user").orElse(login),
-                words.getOrDefault("dbname", login),
-                words.getOrDefault("port", "5432"));
+                parameters.getOrDefault("dbname", login),
+                parameters.getOrDefault("port", "5432"));
     }
 
     /// Returns a connection string for the local socket, as `superuser` or else as the current user.
     String localConninfo(Optional<String> superuser) {
-        return "dbname=" + value(database) + " port=" + value(port)
-                + superuser.map(user -> " user=" + value(user)).orElse("");
+        return "dbname=" + quote(database) + " port=" + quote(port)
+                + superuser.map(user -> " user=" + quote(user)).orElse("");
     }
 
-    private static String value(String text) {
+    private static String quote(String text) {
         return "'" + text.replace("\\", "\\\\").replace("'", "\\'") + "'";
     }
 }

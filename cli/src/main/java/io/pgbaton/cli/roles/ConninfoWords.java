@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Extracts `host`, `port`, `user` and `dbname` from `conninfo`, in libpq's keyword/value or URI format.
-public final class ConninfoWords {
+public final class ConninfoParser {
 
-    private ConninfoWords() {}
+    private ConninfoParser() {}
 
     public static Map<String, String> of(AgentConf conf, String conninfo) {
         return conninfo.startsWith("postgres") ? ofUri(conf, conninfo) : ofPairs(conninfo);
@@ -19,19 +19,19 @@ public final class ConninfoWords {
     /// Parses `keyword = value` pairs as libpq does: a quoted value may contain spaces, and a backslash escapes the
     /// next character.
     private static Map<String, String> ofPairs(String conninfo) {
-        Map<String, String> words = new HashMap<>();
-        int at = 0;
-        for (int equals = conninfo.indexOf('='); equals >= 0; equals = conninfo.indexOf('=', at)) {
-            String keyword = conninfo.substring(at, equals).strip();
+        Map<String, String> parameters = new HashMap<>();
+        int position = 0;
+        for (int equals = conninfo.indexOf('='); equals >= 0; equals = conninfo.indexOf('=', position)) {
+            String keyword = conninfo.substring(position, equals).strip();
             int from = equals + 1;
             while (from < conninfo.length() && Character.isWhitespace(conninfo.charAt(from))) {
                 from++;
             }
             StringBuilder value = new StringBuilder();
-            at = read(conninfo, from, value);
-            words.put(keyword, value.toString());
+            position = read(conninfo, from, value);
+            parameters.put(keyword, value.toString());
         }
-        return words;
+        return parameters;
     }
 
     /// Reads one value into `value` and returns the position after it.
@@ -52,16 +52,16 @@ public final class ConninfoWords {
     private static Map<String, String> ofUri(AgentConf conf, String conninfo) {
         try {
             URI uri = URI.create(conninfo);
-            Map<String, String> words = new HashMap<>();
-            Optional.ofNullable(uri.getUserInfo()).ifPresent(user -> words.put("user", user.replaceFirst(":.*", "")));
+            Map<String, String> parameters = new HashMap<>();
+            Optional.ofNullable(uri.getUserInfo()).ifPresent(user -> parameters.put("user", user.replaceFirst(":.*", "")));
             Optional.ofNullable(uri.getPath())
                     .filter(path -> path.length() > 1)
-                    .ifPresent(path -> words.put("dbname", path.substring(1)));
-            Optional.ofNullable(uri.getHost()).ifPresent(host -> words.put("host", host.replaceAll("[\\[\\]]", "")));
+                    .ifPresent(path -> parameters.put("dbname", path.substring(1)));
+            Optional.ofNullable(uri.getHost()).ifPresent(host -> parameters.put("host", host.replaceAll("[\\[\\]]", "")));
             if (uri.getPort() > 0) {
-                words.put("port", Integer.toString(uri.getPort()));
+                parameters.put("port", Integer.toString(uri.getPort()));
             }
-            return words;
+            return parameters;
         } catch (IllegalArgumentException e) {
             // Do not include the value in the message, because it may contain a password.
             throw CommandFailed.badConfig(conf.file() + ": conninfo is not a valid connection string");

@@ -13,8 +13,8 @@ import java.util.concurrent.TimeUnit;
 /// Runs a SQL script with `psql` in a single transaction.
 record Psql(String program, String conninfo) {
 
-    private static final int PATIENCE_SECONDS = 30;
-    private static final int NOT_CONNECTED = 2;
+    private static final int TIMEOUT_SECONDS = 30;
+    private static final int CONNECTION_FAILED = 2;
 
     void run(String script) {
         try {
@@ -44,9 +44,9 @@ record Psql(String program, String conninfo) {
 
     private void finish(Process psql, Path output) throws IOException {
         try {
-            if (!psql.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+            if (!psql.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 psql.destroyForcibly();
-                throw failed(ExitCode.CONNECTION, "psql did not finish within " + PATIENCE_SECONDS + " s");
+                throw failed(ExitCode.CONNECTION, "psql did not finish within " + TIMEOUT_SECONDS + " s");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -54,12 +54,12 @@ record Psql(String program, String conninfo) {
             throw failed(ExitCode.INTERNAL, "interrupted");
         }
         if (psql.exitValue() != 0) {
-            String said = firstError(new String(Files.readAllBytes(output), StandardCharsets.UTF_8));
-            throw psql.exitValue() == NOT_CONNECTED
+            String error = firstError(new String(Files.readAllBytes(output), StandardCharsets.UTF_8));
+            throw psql.exitValue() == CONNECTION_FAILED
                     ? failed(
                             ExitCode.CONNECTION,
-                            said + ": run as a database superuser (sudo -u postgres), or use --superuser-conninfo")
-                    : failed(ExitCode.QUERY, said);
+                            error + ": run as a database superuser (sudo -u postgres), or use --superuser-conninfo")
+                    : failed(ExitCode.QUERY, error);
         }
     }
 
@@ -72,7 +72,7 @@ record Psql(String program, String conninfo) {
                 .orElse(output.strip());
     }
 
-    private static CommandFailed failed(ExitCode code, String why) {
-        return new CommandFailed(code, "failed to create the roles: " + why);
+    private static CommandFailed failed(ExitCode code, String reason) {
+        return new CommandFailed(code, "failed to create the roles: " + reason);
     }
 }

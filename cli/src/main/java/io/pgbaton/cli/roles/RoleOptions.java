@@ -31,7 +31,7 @@ public final class RoleOptions {
             description = "Connection string for creating the roles. Omit the password; psql reads it from the password file")
     private @Nullable String conninfo;
 
-    public boolean isAsked() {
+    public boolean isRequested() {
         if (!createRoles && (superuser != null || conninfo != null)) {
             throw CommandFailed.badConfig("--superuser and --superuser-conninfo require --create-roles: no other operation connects to PostgreSQL");
         }
@@ -45,24 +45,24 @@ public final class RoleOptions {
         AgentConf conf = session.requiredAgentConf();
         AgentRoles roles = AgentRoles.of(conf);
         String script = new RoleScript(roles).sql();
-        Created record = new Created(roles.login(), roles.replication(), roles.database(), script, options.isDryRun());
+        Created result = new Created(roles.login(), roles.replication(), roles.database(), script, options.isDryRun());
         if (options.isDryRun()) {
-            session.screen().out().print(options.isJson() ? JsonText.of(record) + "\n" : script);
+            session.screen().out().print(options.isJson() ? JsonText.of(result) + "\n" : script);
             return ExitCode.SUCCESS;
         }
         String program = conf.setting("pg_bindir")
-                .map(folder -> Path.of(folder).resolve("psql").toString())
+                .map(directory -> Path.of(directory).resolve("psql").toString())
                 .orElse("psql");
         new Psql(program, conninfo == null ? roles.localConninfo(Optional.ofNullable(superuser)) : conninfo)
                 .run(script);
         if (options.isJson()) {
-            session.screen().out().println(JsonText.of(record));
+            session.screen().out().println(JsonText.of(result));
             return ExitCode.SUCCESS;
         }
-        String both = roles.login().equals(roles.replication()) ? "" : " and " + roles.replication();
+        String replicationRole = roles.login().equals(roles.replication()) ? "" : " and " + roles.replication();
         session.screen()
                 .out()
-                .println("done: created " + roles.login() + both + " with the privileges that the agent needs in " + roles.database()
+                .println("done: created " + roles.login() + replicationRole + " with the privileges that the agent needs in " + roles.database()
                         + ". Set a password (\\password in psql), add it to the password file on every node, then start the agent");
         return ExitCode.SUCCESS;
     }

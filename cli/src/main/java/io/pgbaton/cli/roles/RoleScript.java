@@ -25,17 +25,17 @@ record RoleScript(AgentRoles roles) {
     String sql() {
         List<String> lines = new ArrayList<>();
         lines.add("-- Run with psql as a superuser, in the database that conninfo specifies.");
-        lines.addAll(check());
-        lines.addAll(made(roles.login()));
+        lines.addAll(preconditions());
+        lines.addAll(createRole(roles.login()));
         lines.addAll(grants(identifier(roles.login())));
         if (!roles.replication().equals(roles.login())) {
-            lines.addAll(made(roles.replication()));
+            lines.addAll(createRole(roles.replication()));
         }
         return String.join("\n", lines) + "\n";
     }
 
     /// Rejects a standby, and versions before PostgreSQL 15, where ALTER SYSTEM and CHECKPOINT cannot be granted.
-    private static List<String> check() {
+    private static List<String> preconditions() {
         return List.of(
                 "DO $check$ BEGIN",
                 "    IF pg_catalog.pg_is_in_recovery() THEN",
@@ -48,7 +48,7 @@ record RoleScript(AgentRoles roles) {
                 "END $check$;");
     }
 
-    private static List<String> made(String role) {
+    private static List<String> createRole(String role) {
         return List.of(
                 "SELECT " + literal("CREATE ROLE " + identifier(role) + " LOGIN REPLICATION")
                         + " WHERE NOT EXISTS (SELECT FROM pg_catalog.pg_roles WHERE rolname = " + literal(role)

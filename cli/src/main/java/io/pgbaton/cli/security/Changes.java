@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// Applies the changes of a command and reports each on one line. In a dry run it only reports them.
-public final class Changes {
+public final class ChangeReport {
 
     private final Session session;
     private final ChangeOptions options;
@@ -15,33 +15,33 @@ public final class Changes {
     private final List<String> next = new ArrayList<>();
 
     /// The result for `--json`: the changes that were or would be made, and the remaining manual steps.
-    record Changed(List<String> done, List<String> next, boolean dryRun) {}
+    record Result(List<String> done, List<String> next, boolean dryRun) {}
 
-    public Changes(Session session, ChangeOptions options) {
+    public ChangeReport(Session session, ChangeOptions options) {
         this.session = session;
         this.options = options;
     }
 
     /// Runs `action`, unless this is a dry run, and reports `description`.
-    public void make(String says, Runnable deed) {
+    public void apply(String description, Runnable action) {
         if (!options.isDryRun()) {
-            deed.run();
+            action.run();
         }
-        done.add(says);
+        done.add(description);
         if (!options.isJson()) {
-            session.result((options.isDryRun() ? "would be done: " : "done: ") + says);
+            session.result((options.isDryRun() ? "would be done: " : "done: ") + description);
         }
     }
 
     /// Reports why no change was needed. The JSON output omits the reason.
-    void skip(String why) {
+    void skip(String reason) {
         if (!options.isJson()) {
-            session.result(why);
+            session.result(reason);
         }
     }
 
     /// Adds a manual step. Steps are printed in the order they were added.
-    public void then(String step) {
+    public void addNextStep(String step) {
         next.add(step);
     }
 
@@ -49,9 +49,9 @@ public final class Changes {
         return done.isEmpty();
     }
 
-    public ExitCode end() {
+    public ExitCode finish() {
         if (options.isJson()) {
-            session.screen().out().println(JsonText.of(new Changed(done, next, options.isDryRun())));
+            session.screen().out().println(JsonText.of(new Result(done, next, options.isDryRun())));
             return ExitCode.SUCCESS;
         }
         if (options.isDryRun()) {

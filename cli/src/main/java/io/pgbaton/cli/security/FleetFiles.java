@@ -1,6 +1,6 @@
 package io.pgbaton.cli.security;
 
-import io.pgbaton.credentials.CredentialsProblem;
+import io.pgbaton.credentials.CredentialsException;
 import io.pgbaton.credentials.Identity;
 import io.pgbaton.credentials.PemFile;
 import io.pgbaton.credentials.PrivateFile;
@@ -12,65 +12,65 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.nio.file.attribute.UserPrincipalNotFoundException;
 
 /// File operations on the CA directory and its subdirectories.
-final class FleetFiles {
+final class CaFiles {
 
     /// Each service runs as a dedicated user, such as `pgbaton-monitor`, as specified in its systemd unit.
-    private static final String USERS = "pgbaton-";
+    private static final String SERVICE_USER_PREFIX = "pgbaton-";
 
-    private FleetFiles() {}
+    private CaFiles() {}
 
     /// Creates the CA directory. If root owns it, services can traverse it to reach their own subdirectory, but
     /// cannot list it.
-    static void create(Path folder) {
-        make(folder, () -> {
-            PrivateFile.createFolder(folder);
-            if (isRoots(folder)) {
-                Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx--x--x"));
+    static void create(Path directory) {
+        createIfAbsent(directory, () -> {
+            PrivateFile.createDirectory(directory);
+            if (isOwnedByRoot(directory)) {
+                Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx--x--x"));
             }
         });
     }
 
     /// Creates a subdirectory owned by the service that renews the credentials in it.
-    static void createFor(Identity.Kind service, Path folder) {
-        make(folder, () -> {
-            PrivateFile.createFolder(folder);
-            if (isRoots(folder)) {
+    static void createFor(Identity.Kind service, Path directory) {
+        createIfAbsent(directory, () -> {
+            PrivateFile.createDirectory(directory);
+            if (isOwnedByRoot(directory)) {
                 Files.setOwner(
-                        folder,
-                        folder.getFileSystem()
+                        directory,
+                        directory.getFileSystem()
                                 .getUserPrincipalLookupService()
-                                .lookupPrincipalByName(USERS + service.word()));
+                                .lookupPrincipalByName(SERVICE_USER_PREFIX + service.word()));
             }
         });
     }
 
-    private interface Making {
+    private interface IoAction {
         void run() throws IOException;
     }
 
     /// An existing directory keeps its owner.
-    private static void make(Path folder, Making making) {
-        if (Files.isDirectory(folder)) {
+    private static void createIfAbsent(Path directory, IoAction action) {
+        if (Files.isDirectory(directory)) {
             return;
         }
         try {
-            making.run();
+            action.run();
         } catch (UserPrincipalNotFoundException _) {
             // The service runs on another host, so root remains the owner.
         } catch (IOException e) {
-            throw new CredentialsProblem("cannot create " + folder + ": " + e.getMessage());
+            throw new CredentialsException("cannot create " + directory + ": " + e.getMessage());
         }
     }
 
-    private static boolean isRoots(Path folder) throws IOException {
-        return Files.getOwner(folder).getName().equals("root");
+    private static boolean isOwnedByRoot(Path directory) throws IOException {
+        return Files.getOwner(directory).getName().equals("root");
     }
 
     static void write(Path file, String text) {
         try {
             PemFile.write(file, text);
         } catch (IOException e) {
-            throw new CredentialsProblem("cannot write " + file + ": " + e.getMessage());
+            throw new CredentialsException("cannot write " + file + ": " + e.getMessage());
         }
     }
 
@@ -78,7 +78,7 @@ final class FleetFiles {
         try {
             Files.deleteIfExists(file);
         } catch (IOException e) {
-            throw new CredentialsProblem("cannot remove " + file + ": " + e.getMessage());
+            throw new CredentialsException("cannot remove " + file + ": " + e.getMessage());
         }
     }
 
@@ -86,7 +86,7 @@ final class FleetFiles {
         try {
             PrivateFile.write(file, text.getBytes(StandardCharsets.US_ASCII));
         } catch (IOException e) {
-            throw new CredentialsProblem("cannot write " + file + ": " + e.getMessage());
+            throw new CredentialsException("cannot write " + file + ": " + e.getMessage());
         }
     }
 }

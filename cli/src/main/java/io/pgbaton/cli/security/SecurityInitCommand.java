@@ -1,8 +1,8 @@
 package io.pgbaton.cli.security;
 
-import io.pgbaton.authority.Authority;
-import io.pgbaton.authority.NewCredentials;
-import io.pgbaton.authority.SecurityFolder;
+import io.pgbaton.authority.CertificateAuthority;
+import io.pgbaton.authority.CredentialsWriter;
+import io.pgbaton.authority.SecurityDirectory;
 import io.pgbaton.authority.TokenIssuer;
 import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.cli.outcome.ExitCode;
@@ -43,7 +43,7 @@ import picocli.CommandLine.Parameters;
         })
 public final class SecurityInitCommand implements Verb {
 
-    private static final Duration FIRST_TOKEN = Duration.ofDays(30);
+    private static final Duration ADMIN_TOKEN_LIFETIME = Duration.ofDays(30);
 
     private final Session session;
 
@@ -75,8 +75,8 @@ public final class SecurityInitCommand implements Verb {
     @Parameters(
             arity = "0..1",
             paramLabel = "DIR",
-            description = "CA directory to create (default: PGBATON_SECURITY, or " + FleetOptions.USUAL + ")")
-    private @Nullable Path folder;
+            description = "CA directory to create (default: PGBATON_SECURITY, or " + CaDirectoryOptions.DEFAULT_DIRECTORY + ")")
+    private @Nullable Path directory;
 
     @Mixin
     private ChangeOptions options = new ChangeOptions();
@@ -87,62 +87,62 @@ public final class SecurityInitCommand implements Verb {
 
     @Override
     public ExitCode call() {
-        SecurityFolder fleet =
-                new SecurityFolder(Optional.ofNullable(folder).orElseGet(() -> FleetOptions.usual(session)));
-        boolean begun = Files.exists(unfinished(fleet));
-        if (!begun && Files.exists(fleet.authority().certificates())) {
+        SecurityDirectory fleet =
+                new SecurityDirectory(Optional.ofNullable(directory).orElseGet(() -> CaDirectoryOptions.defaultDirectory(session)));
+        boolean resuming = Files.exists(unfinishedMarker(fleet));
+        if (!resuming && Files.exists(fleet.authority().certificates())) {
             throw CommandFailed.badConfig(
                     fleet.path() + " already contains a CA: use `pgbaton security issue` to add components,"
                             + " or `pgbaton security rotate` to replace keys");
         }
         if (services.isEmpty()) {
-            services = List.of(ownName());
+            services = List.of(localHostName());
         }
         String address = issuer == null ? "https://" + services.getFirst() + ":8741" : issuer;
-        List<Identity> parts = parts();
-        requireReachable(address);
-        Changes changes = new Changes(session, options);
-        changes.make("create the CA of fleet " + name + " in " + fleet.authority().path(), () -> {
-            FleetFiles.create(fleet.path());
-            FleetFiles.write(unfinished(fleet), "`pgbaton security init` was interrupted: run it again\n");
+        List<Identity> components = components();
+        validateAddresses(address);
+        ChangeReport changes = new ChangeReport(session, options);
+        changes.apply("create the CA of fleet " + name + " in " + fleet.authority().path(), () -> {
+            CaFiles.create(fleet.path());
+            CaFiles.write(unfinishedMarker(fleet), "`pgbaton security init` was interrupted: run it again\n");
             // The failover service owns the CA's files, because it enrolls nodes.
-            FleetFiles.createFor(Identity.Kind.FAILOVER, fleet.authority().path());
-            if (!begun || !Files.exists(fleet.authority().revoked())) {
-                Authority.create(fleet.authority(), name, InstantSource.system());
+            CaFiles.createFor(Identity.Kind.FAILOVER, fleet.authority().path());
+            if (!resuming || !Files.exists(fleet.authority().revoked())) {
+                CertificateAuthority.create(fleet.authority(), name, InstantSource.system());
             } else if (!authority(fleet).fleet().equals(name)) {
                 throw CommandFailed.badConfig("the unfinished fleet in " + fleet.path() + " is named "
                         + authority(fleet).fleet() + ": specify --fleet "
                         + authority(fleet).fleet());
             }
-            FleetFiles.write(fleet.authority().issuer(), address + "\n");
+            CaFiles.write(fleet.authority().issuer(), address + "\n");
         });
-        for (Identity part : parts) {
-            changes.make(
-                    "create credentials for " + part.uri() + " in " + fleet.part(part).path(), () -> write(fleet, part));
+        for (Identity component : components) {
+            changes.apply(
+                    "create credentials for " + component.uri() + " in " + fleet.component(component).path(), () -> write(fleet, component));
         }
-        changes.make(
-                "create the first administrator's token, valid for " + FIRST_TOKEN.toDays() + " days, in " + fleet.adminToken(),
+        changes.apply(
+                "create the first administrator's token, valid for " + ADMIN_TOKEN_LIFETIME.toDays() + " days, in " + fleet.adminToken(),
                 () -> {
-                    FleetFiles.writeSecret(
+                    CaFiles.writeSecret(
                             fleet.adminToken(),
                             new TokenIssuer(authority(fleet))
-                                            .issue("admin", Grant.everywhere(AccessRole.ADMIN), FIRST_TOKEN)
+                                            .issue("admin", Grant.everywhere(AccessRole.ADMIN), ADMIN_TOKEN_LIFETIME)
                                             .text()
                                     + "\n");
-                    FleetFiles.remove(unfinished(fleet));
+                    CaFiles.remove(unfinishedMarker(fleet));
                 });
         nextSteps(changes, fleet);
-        return changes.end();
+        return changes.finish();
     }
 
     /// Returns the marker file that exists until initialization completes. No credentials have been distributed
     /// before then.
-    private static Path unfinished(SecurityFolder fleet) {
+    private static Path unfinishedMarker(SecurityDirectory fleet) {
         return fleet.path().resolve("init.unfinished");
     }
 
     /// Validates the addresses before anything is created, because a completed `init` cannot be repeated.
-    private void requireReachable(String issuers) {
+    private void validateAddresses(String issuers) {
         for (String host : services) {
             if (!CertificateHosts.isHost(host)) {
                 throw CommandFailed.badConfig(
@@ -157,24 +157,24 @@ public final class SecurityInitCommand implements Verb {
         }
     }
 
-    private static Authority authority(SecurityFolder fleet) {
-        return Authority.open(fleet.authority(), InstantSource.system());
+    private static CertificateAuthority authority(SecurityDirectory fleet) {
+        return CertificateAuthority.open(fleet.authority(), InstantSource.system());
     }
 
-    private List<Identity> parts() {
+    private List<Identity> components() {
         try {
-            List<Identity> parts = new ArrayList<>();
+            List<Identity> components = new ArrayList<>();
             for (String host : services) {
                 for (Identity.Kind kind : Identity.Kind.values()) {
-                    parts.add(new Identity.Service(name, kind, host));
+                    components.add(new Identity.Service(name, kind, host));
                 }
             }
             for (String broker : brokers) {
                 String host = hostOf(broker);
-                parts.add(new Identity.Server(name, host.startsWith("kafka") ? host : "kafka-" + host));
+                components.add(new Identity.Server(name, host.startsWith("kafka") ? host : "kafka-" + host));
             }
-            parts.add(new Identity.Person(name, "admin", AccessRole.ADMIN.word(), "*"));
-            return parts;
+            components.add(new Identity.Person(name, "admin", AccessRole.ADMIN.word(), "*"));
+            return components;
         } catch (IllegalArgumentException e) {
             throw CommandFailed.badConfig(String.valueOf(e.getMessage()));
         }
@@ -184,8 +184,8 @@ public final class SecurityInitCommand implements Verb {
         return broker.replaceFirst(":\\d+$", "");
     }
 
-    private void write(SecurityFolder fleet, Identity part) {
-        List<String> own = switch (part) {
+    private void write(SecurityDirectory fleet, Identity component) {
+        List<String> ownHosts = switch (component) {
             case Identity.Service service -> List.of(service.name());
             case Identity.Server server ->
                 brokers.stream()
@@ -195,23 +195,23 @@ public final class SecurityInitCommand implements Verb {
                         .toList();
             case Identity.Node _, Identity.Person _ -> List.of();
         };
-        List<String> hosts = own.isEmpty()
-                ? own
-                : Stream.concat(own.stream(), CertificateHosts.LOCAL.stream())
+        List<String> hosts = ownHosts.isEmpty()
+                ? ownHosts
+                : Stream.concat(ownHosts.stream(), CertificateHosts.LOCAL.stream())
                         .distinct()
                         .toList();
-        if (part instanceof Identity.Service service) {
-            FleetFiles.createFor(service.kind(), fleet.part(part).path());
+        if (component instanceof Identity.Service service) {
+            CaFiles.createFor(service.kind(), fleet.component(component).path());
         }
-        Path made = new NewCredentials(authority(fleet), NewCredentials.lifeOf(part))
-                .write(part, hosts, fleet.part(part).path())
+        Path created = new CredentialsWriter(authority(fleet), CredentialsWriter.validityOf(component))
+                .write(component, hosts, fleet.component(component).path())
                 .path();
-        if (part instanceof Identity.Person) {
-            FleetFiles.write(made.resolve("kafka.properties"), SecurityKafkaCommand.clientSettings(made));
+        if (component instanceof Identity.Person) {
+            CaFiles.write(created.resolve("kafka.properties"), SecurityKafkaCommand.clientSettings(created));
         }
     }
 
-    private static String ownName() {
+    private static String localHostName() {
         try {
             return InetAddress.getLocalHost().getHostName();
         } catch (UnknownHostException e) {
@@ -219,19 +219,19 @@ public final class SecurityInitCommand implements Verb {
         }
     }
 
-    private void nextSteps(Changes changes, SecurityFolder fleet) {
+    private void nextSteps(ChangeReport changes, SecurityDirectory fleet) {
         String first = services.getFirst();
-        changes.then(
+        changes.addNextStep(
                 "On " + first + ", set pgbaton.security.credentials=" + fleet.path() + "/failover-"
                         + first + " in failover.properties, and likewise monitor-" + first + " and notifier-" + first + " for the other services. In failover.properties, also set"
                         + " pgbaton.security.authority=" + fleet.authority().path()
                         + " and set quarkus.http.host to an address that the nodes can reach");
         if (services.size() > 1) {
-            changes.then("Copy the directories named after other hosts to those hosts, make each service's user the owner (chown -R pgbaton-monitor: ...), then delete them here");
+            changes.addNextStep("Copy the directories named after other hosts to those hosts, make each service's user the owner (chown -R pgbaton-monitor: ...), then delete them here");
         }
         if (!brokers.isEmpty()) {
-            changes.then("Copy each broker's directory to that broker, and apply the settings that `pgbaton security kafka` prints");
+            changes.addNextStep("Copy each broker's directory to that broker, and apply the settings that `pgbaton security kafka` prints");
         }
-        changes.then("For each node, run: pgbaton security join CLUSTER NODE");
+        changes.addNextStep("For each node, run: pgbaton security join CLUSTER NODE");
     }
 }

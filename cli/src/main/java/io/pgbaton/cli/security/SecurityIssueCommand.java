@@ -1,17 +1,17 @@
 package io.pgbaton.cli.security;
 
-import io.pgbaton.authority.Authority;
-import io.pgbaton.authority.AuthorityFolder;
-import io.pgbaton.authority.AuthorityJournal;
-import io.pgbaton.authority.NewCredentials;
-import io.pgbaton.authority.SecurityFolder;
+import io.pgbaton.authority.CertificateAuthority;
+import io.pgbaton.authority.CaDirectory;
+import io.pgbaton.authority.CaJournal;
+import io.pgbaton.authority.CredentialsWriter;
+import io.pgbaton.authority.SecurityDirectory;
 import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.cli.outcome.ExitCode;
 import io.pgbaton.cli.session.Session;
 import io.pgbaton.cli.session.Verb;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.id.ClusterId;
-import io.pgbaton.credentials.CredentialsFolder;
+import io.pgbaton.credentials.CredentialsDirectory;
 import io.pgbaton.credentials.Identity;
 import io.pgbaton.credentials.access.AccessRole;
 import io.pgbaton.credentials.access.Grant;
@@ -47,7 +47,7 @@ public final class SecurityIssueCommand implements Verb {
     @Parameters(
             paramLabel = "IDENTITY",
             description = "Identity to certify: node/CLUSTER/NUMBER, service/KIND/NAME, server/NAME or person/NAME/ROLE/CLUSTERS")
-    private String words = "";
+    private String identityText = "";
 
     @Option(
             names = "--hosts",
@@ -60,7 +60,7 @@ public final class SecurityIssueCommand implements Verb {
     private @Nullable Path output;
 
     @Mixin
-    private FleetOptions files = new FleetOptions();
+    private CaDirectoryOptions caDirectory = new CaDirectoryOptions();
 
     @Mixin
     private ChangeOptions options = new ChangeOptions();
@@ -71,57 +71,57 @@ public final class SecurityIssueCommand implements Verb {
 
     @Override
     public ExitCode call() {
-        Authority authority = files.authority(session);
-        Identity identity = FleetOptions.identity(authority.fleet(), words);
+        CertificateAuthority authority = caDirectory.authority(session);
+        Identity identity = CaDirectoryOptions.identity(authority.fleet(), identityText);
         if (identity instanceof Identity.Person person) {
-            requireGrant(person);
+            validateGrant(person);
         }
-        Path folder = Optional.ofNullable(output)
-                .orElseGet(() -> files.fleet(session).part(identity).path());
-        requireFree(new CredentialsFolder(folder), identity);
-        Changes changes = new Changes(session, options);
-        changes.make("create credentials for " + identity.uri() + " in " + folder, () -> {
+        Path directory = Optional.ofNullable(output)
+                .orElseGet(() -> caDirectory.fleet(session).component(identity).path());
+        requireUnused(new CredentialsDirectory(directory), identity);
+        ChangeReport changes = new ChangeReport(session, options);
+        changes.apply("create credentials for " + identity.uri() + " in " + directory, () -> {
             if (output == null && identity instanceof Identity.Service service) {
-                FleetFiles.createFor(service.kind(), folder);
+                CaFiles.createFor(service.kind(), directory);
             }
-            new NewCredentials(authority, NewCredentials.lifeOf(identity)).write(identity, hosts, folder);
-            new AuthorityJournal(authority.folder(), authority.clock())
+            new CredentialsWriter(authority, CredentialsWriter.validityOf(identity)).write(identity, hosts, directory);
+            new CaJournal(authority.directory(), authority.clock())
                     .add(
                             identity instanceof Identity.Node ? EventKind.NODE_ENROLLED : EventKind.ACCESS_GRANTED,
                             identity instanceof Identity.Node node ? node.cluster() : ClusterId.FLEET,
                             session.operator() + " issued credentials for " + identity.uri(),
                             Map.of("principal", session.operator(), "identity", identity.uri()));
         });
-        changes.then("Copy the directory to its host, change its owner to the user that will use it, then delete it here");
-        return changes.end();
+        changes.addNextStep("Copy the directory to its host, change its owner to the user that will use it, then delete it here");
+        return changes.finish();
     }
 
     /// Prevents overwriting the keys of another identity. For example, a server named `monitor-s1` has the same
     /// default directory as that service.
-    private static void requireFree(CredentialsFolder folder, Identity identity) {
-        if (Files.exists(new AuthorityFolder(folder.path()).key())) {
-            throw CommandFailed.badConfig(folder.path() + " contains the CA's key: choose another directory with --output");
+    private static void requireUnused(CredentialsDirectory directory, Identity identity) {
+        if (Files.exists(new CaDirectory(directory.path()).key())) {
+            throw CommandFailed.badConfig(directory.path() + " contains the CA's key: choose another directory with --output");
         }
-        if (!Files.exists(folder.certificate())) {
+        if (!Files.exists(directory.certificate())) {
             return;
         }
-        SecurityFolder.identityOf(folder)
-                .filter(owner -> !isSame(owner, identity))
+        SecurityDirectory.identityOf(directory)
+                .filter(owner -> !isSameOwner(owner, identity))
                 .ifPresent(owner -> {
                     throw CommandFailed.badConfig(
-                            folder.path() + " contains the keys of " + owner.uri() + ": choose another directory with --output");
+                            directory.path() + " contains the keys of " + owner.uri() + ": choose another directory with --output");
                 });
     }
 
     /// Users are compared by name only, so that a user can be issued a different role.
-    private static boolean isSame(Identity one, Identity other) {
+    private static boolean isSameOwner(Identity one, Identity other) {
         return one.equals(other)
                 || (one instanceof Identity.Person before
                         && other instanceof Identity.Person now
                         && before.name().equals(now.name()));
     }
 
-    private static void requireGrant(Identity.Person person) {
+    private static void validateGrant(Identity.Person person) {
         if (AccessRole.named(person.role()).isEmpty()) {
             throw CommandFailed.badConfig(
                     "unknown role \"" + person.role() + "\": expected viewer, operator or admin");

@@ -1,6 +1,6 @@
 package io.pgbaton.cli.security;
 
-import io.pgbaton.authority.AuthorityJournal;
+import io.pgbaton.authority.CaJournal;
 import io.pgbaton.authority.join.JoinTokens;
 import io.pgbaton.cli.option.TimeSpan;
 import io.pgbaton.cli.outcome.ExitCode;
@@ -54,16 +54,16 @@ public final class SecurityJoinCommand implements Verb {
     private List<String> hosts = new ArrayList<>();
 
     @Option(names = "--for", paramLabel = "LENGTH", description = "Lifetime of the token, such as 90s, 30min, 2h or 1d (default: 1h)")
-    private @Nullable String length;
+    private @Nullable String duration;
 
     @Mixin
-    private FleetOptions files = new FleetOptions();
+    private CaDirectoryOptions caDirectory = new CaDirectoryOptions();
 
     @Mixin
     private ChangeOptions options = new ChangeOptions();
 
     /// The result for `--json`. `token` is null in a dry run.
-    record Handed(
+    record CreatedJoinToken(
             ClusterId cluster,
             NodeId node,
             Instant until,
@@ -75,31 +75,31 @@ public final class SecurityJoinCommand implements Verb {
 
     @Override
     public ExitCode call() {
-        ClusterId joined = Session.parseCluster(cluster);
-        NodeId number = Session.parseNode("NODE", node);
-        Duration life = length == null ? JoinTokens.USUAL_LIFE : TimeSpan.parse("--for", length);
-        JoinTokens tokens = new JoinTokens(files.fleet(session).authority(), InstantSource.system());
-        Instant until = Instant.now().plus(life);
+        ClusterId clusterId = Session.parseCluster(cluster);
+        NodeId nodeId = Session.parseNode("NODE", node);
+        Duration lifetime = duration == null ? JoinTokens.DEFAULT_VALIDITY : TimeSpan.parse("--for", duration);
+        JoinTokens tokens = new JoinTokens(caDirectory.fleet(session).authority(), InstantSource.system());
+        Instant until = Instant.now().plus(lifetime);
         String token = null;
         if (!options.isDryRun()) {
-            token = tokens.create(joined, number, hosts, life).written();
-            new AuthorityJournal(tokens.folder(), tokens.clock())
+            token = tokens.create(clusterId, nodeId, hosts, lifetime).encoded();
+            new CaJournal(tokens.directory(), tokens.clock())
                     .add(
                             EventKind.ACCESS_GRANTED,
-                            joined,
-                            session.operator() + " created a join token for node " + number + " of " + joined + ", valid until "
+                            clusterId,
+                            session.operator() + " created a join token for node " + nodeId + " of " + clusterId + ", valid until "
                                     + until,
-                            Map.of("principal", session.operator(), "action", "join", "node", number.toString()));
+                            Map.of("principal", session.operator(), "action", "join", "node", nodeId.toString()));
         }
         if (options.isJson()) {
-            session.screen().out().println(JsonText.of(new Handed(joined, number, until, token)));
+            session.screen().out().println(JsonText.of(new CreatedJoinToken(clusterId, nodeId, until, token)));
             return ExitCode.SUCCESS;
         }
         if (token != null) {
             session.screen().out().println(token);
         }
         session.progress((token == null ? "dry run: a token would be" : "The token is") + " valid for one use until "
-                + session.screen().times().second(until) + ". On the host of node " + number + " of " + joined + ", run:"
+                + session.screen().times().second(until) + ". On the host of node " + nodeId + " of " + clusterId + ", run:"
                 + " pgbaton node enrol --join TOKEN -f /etc/pgbaton/agent.conf");
         return ExitCode.SUCCESS;
     }

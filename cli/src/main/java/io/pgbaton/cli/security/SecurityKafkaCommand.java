@@ -1,19 +1,19 @@
 package io.pgbaton.cli.security;
 
-import io.pgbaton.authority.kafka.KafkaRight;
-import io.pgbaton.authority.kafka.KafkaRights;
+import io.pgbaton.authority.kafka.KafkaAcl;
+import io.pgbaton.authority.kafka.KafkaAcls;
 import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.cli.outcome.ExitCode;
 import io.pgbaton.cli.output.JsonText;
 import io.pgbaton.cli.session.Session;
 import io.pgbaton.cli.session.Verb;
-import io.pgbaton.credentials.CredentialsFolder;
+import io.pgbaton.credentials.CredentialsDirectory;
 import io.pgbaton.credentials.Identity;
 import io.pgbaton.credentials.LiveCredentials;
 import io.pgbaton.credentials.access.AccessRole;
-import io.pgbaton.kafka.BusAddress;
-import io.pgbaton.kafka.BusProblem;
-import io.pgbaton.kafka.BusSecurity;
+import io.pgbaton.kafka.KafkaEndpoint;
+import io.pgbaton.kafka.KafkaErrors;
+import io.pgbaton.kafka.KafkaSecurity;
 import io.pgbaton.kafka.ClientSettings;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -67,88 +67,88 @@ public final class SecurityKafkaCommand implements Verb {
     private boolean json;
 
     @Mixin
-    private FleetOptions files = new FleetOptions();
+    private CaDirectoryOptions files = new CaDirectoryOptions();
 
     /// The result for `--json`. `brokerSettings` belong in each broker's `server.properties`. If `applied` is true,
     /// it lists only the settings that differ on a broker.
-    record Told(List<String> brokerSettings, List<String> commands, boolean applied) {}
+    record KafkaSetup(List<String> brokerSettings, List<String> commands, boolean applied) {}
 
     public SecurityKafkaCommand(Session session) {
         this.session = session;
     }
 
     /// Returns the client properties that let Kafka's command-line tools use the credentials in `folder`.
-    static String clientSettings(Path folder) {
-        return "security.protocol=SSL\n" + files(new CredentialsFolder(folder.toAbsolutePath()));
+    static String clientSettings(Path directory) {
+        return "security.protocol=SSL\n" + files(new CredentialsDirectory(directory.toAbsolutePath()));
     }
 
-    private static String files(CredentialsFolder folder) {
-        return "ssl.keystore.type=PEM\nssl.keystore.location=" + folder.keyStore()
-                + "\nssl.truststore.type=PEM\nssl.truststore.location=" + folder.authorities() + "\n";
+    private static String files(CredentialsDirectory directory) {
+        return "ssl.keystore.type=PEM\nssl.keystore.location=" + directory.keyStore()
+                + "\nssl.truststore.type=PEM\nssl.truststore.location=" + directory.authorities() + "\n";
     }
 
     /// Returns the ACLs. Topic names must be valid in Kafka, and the notifier must not write to pgbaton's internal
     /// topics.
-    private List<KafkaRight> rights() {
+    private List<KafkaAcl> acls() {
         for (String name : notifierTopics) {
             if (!name.matches("[A-Za-z0-9._-]{1,249}") || name.startsWith("pgbaton.")) {
                 throw CommandFailed.badConfig("--notifier-topic \"" + name
                         + "\" is invalid: use only A-Z, a-z, 0-9, ., _ and -, and do not use the reserved prefix \"pgbaton.\"");
             }
         }
-        return KafkaRights.all(notifierTopics);
+        return KafkaAcls.all(notifierTopics);
     }
 
     @Override
     public ExitCode call() {
-        CredentialsFolder admin =
-                files.fleet(session).part(new Identity.Person("any", "admin", AccessRole.ADMIN.word(), "*"));
-        Told told = apply ? applied(admin) : printed(admin);
+        CredentialsDirectory admin =
+                files.fleet(session).component(new Identity.Person("any", "admin", AccessRole.ADMIN.word(), "*"));
+        KafkaSetup setup = apply ? applied(admin) : describe(admin);
         if (json) {
-            session.screen().out().println(JsonText.of(told));
+            session.screen().out().println(JsonText.of(setup));
         } else {
-            print(told);
+            print(setup);
         }
         return ExitCode.SUCCESS;
     }
 
-    private Told printed(CredentialsFolder admin) {
+    private KafkaSetup describe(CredentialsDirectory admin) {
         List<String> settings = new ArrayList<>();
-        KafkaRights.brokerSettings().forEach((name, value) -> settings.add(name + "=" + value));
-        settings.addAll(files(new CredentialsFolder(Path.of("/etc/kafka/pgbaton")))
+        KafkaAcls.brokerSettings().forEach((name, value) -> settings.add(name + "=" + value));
+        settings.addAll(files(new CredentialsDirectory(Path.of("/etc/kafka/pgbaton")))
                 .lines()
                 .toList());
         String client = admin.path().resolve("kafka.properties").toString();
-        return new Told(settings, KafkaRights.commands(rights(), bus == null ? ANY_BROKER : bus, client), false);
+        return new KafkaSetup(settings, KafkaAcls.commands(acls(), bus == null ? ANY_BROKER : bus, client), false);
     }
 
-    private Told applied(CredentialsFolder admin) {
+    private KafkaSetup applied(CredentialsDirectory admin) {
         if (bus == null) {
             throw CommandFailed.badConfig("--apply requires --bus with the Kafka bootstrap servers");
         }
-        List<KafkaRight> rights = rights();
-        BusAddress address = new BusAddress(bus, BusSecurity.of(new LiveCredentials(admin)), Optional.empty());
+        List<KafkaAcl> acls = acls();
+        KafkaEndpoint address = new KafkaEndpoint(bus, KafkaSecurity.of(new LiveCredentials(admin)), Optional.empty());
         try (Admin client = Admin.create(ClientSettings.admin(address, "pgbaton-security"))) {
-            return new Told(KafkaRights.apply(rights, client), List.of(), true);
+            return new KafkaSetup(KafkaAcls.apply(acls, client), List.of(), true);
         } catch (ExecutionException | TimeoutException | KafkaException e) {
-            throw new CommandFailed(ExitCode.CONNECTION, "failed to configure Kafka at " + bus + ": " + BusProblem.of(e));
+            throw new CommandFailed(ExitCode.CONNECTION, "failed to configure Kafka at " + bus + ": " + KafkaErrors.describe(e));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new CommandFailed(ExitCode.INTERNAL, "interrupted");
         }
     }
 
-    private void print(Told told) {
+    private void print(KafkaSetup setup) {
         var out = session.screen().out();
-        if (told.applied()) {
+        if (setup.applied()) {
             out.println("done: ACLs and quotas are applied");
-            told.brokerSettings().forEach(line -> out.println("set in server.properties and restart the broker: " + line));
+            setup.brokerSettings().forEach(line -> out.println("set in server.properties and restart the broker: " + line));
             return;
         }
         out.println("# Add to each broker's server.properties, after copying its credentials to /etc/kafka/pgbaton");
-        told.brokerSettings().forEach(out::println);
+        setup.brokerSettings().forEach(out::println);
         out.println();
         out.println("# Run once, or use `pgbaton security kafka --apply`");
-        told.commands().forEach(out::println);
+        setup.commands().forEach(out::println);
     }
 }

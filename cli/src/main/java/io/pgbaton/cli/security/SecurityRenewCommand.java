@@ -1,9 +1,9 @@
 package io.pgbaton.cli.security;
 
-import io.pgbaton.authority.Authority;
-import io.pgbaton.authority.AuthorityJournal;
-import io.pgbaton.authority.NewCredentials;
-import io.pgbaton.authority.SecurityFolder;
+import io.pgbaton.authority.CertificateAuthority;
+import io.pgbaton.authority.CaJournal;
+import io.pgbaton.authority.CredentialsWriter;
+import io.pgbaton.authority.SecurityDirectory;
 import io.pgbaton.authority.join.Readmission;
 import io.pgbaton.cli.option.TimeSpan;
 import io.pgbaton.cli.outcome.CommandFailed;
@@ -12,13 +12,13 @@ import io.pgbaton.cli.session.Session;
 import io.pgbaton.cli.session.Verb;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.id.ClusterId;
-import io.pgbaton.credentials.CredentialsFolder;
+import io.pgbaton.credentials.CredentialsDirectory;
 import io.pgbaton.credentials.Identity;
 import io.pgbaton.credentials.LiveCredentials;
 import io.pgbaton.credentials.PemFile;
 import io.pgbaton.credentials.TrustedAuthorities;
 import io.pgbaton.credentials.renewal.CertificateHosts;
-import io.pgbaton.credentials.renewal.CredentialsFetch;
+import io.pgbaton.credentials.renewal.CredentialsFetcher;
 import io.pgbaton.credentials.renewal.RenewalSchedule;
 import java.nio.file.Files;
 import java.security.cert.X509Certificate;
@@ -68,7 +68,7 @@ public final class SecurityRenewCommand implements Verb {
     private @Nullable String readmit;
 
     @Mixin
-    private FleetOptions files = new FleetOptions();
+    private CaDirectoryOptions caDirectory = new CaDirectoryOptions();
 
     @Mixin
     private ChangeOptions options = new ChangeOptions();
@@ -79,72 +79,72 @@ public final class SecurityRenewCommand implements Verb {
 
     @Override
     public ExitCode call() {
-        SecurityFolder fleet = files.fleet(session);
-        List<CredentialsFolder> parts = fleet.parts();
+        SecurityDirectory fleet = caDirectory.fleet(session);
+        List<CredentialsDirectory> components = fleet.components();
         names.stream()
-                .filter(name -> parts.stream().noneMatch(part -> part.path().endsWith(name)))
+                .filter(name -> components.stream().noneMatch(component -> component.path().endsWith(name)))
                 .findFirst()
                 .ifPresent(name -> {
                     throw CommandFailed.badConfig("no credentials named " + name + " in " + fleet.path());
                 });
-        Changes changes = new Changes(session, options);
+        ChangeReport changes = new ChangeReport(session, options);
         if (readmit != null) {
             readmit(changes, TimeSpan.parse("--readmit", readmit));
         }
-        List<String> persons = new ArrayList<>();
-        for (CredentialsFolder part : parts) {
-            if (names.isEmpty() || names.stream().anyMatch(part.path()::endsWith)) {
-                renew(fleet, part, changes).ifPresent(persons::add);
+        List<String> users = new ArrayList<>();
+        for (CredentialsDirectory component : components) {
+            if (names.isEmpty() || names.stream().anyMatch(component.path()::endsWith)) {
+                renew(fleet, component, changes).ifPresent(users::add);
             }
         }
-        if (!persons.isEmpty()) {
-            changes.end();
+        if (!users.isEmpty()) {
+            changes.finish();
             throw CommandFailed.badConfig("a user's certificate can be renewed only on the CA host: run"
-                    + " `pgbaton security issue '" + persons.getFirst()
+                    + " `pgbaton security issue '" + users.getFirst()
                     + "' --output DIR` there, then copy the directory to this host");
         }
         if (changes.isEmpty() && !options.isJson()) {
             session.result("no certificates are due for renewal");
         }
-        return changes.end();
+        return changes.finish();
     }
 
-    private void readmit(Changes changes, Duration length) {
-        Authority authority = files.authority(session);
-        String what = "allow components to renew expired certificates until "
-                + session.screen().times().second(Instant.now().plus(length));
-        changes.make(what, () -> {
-            new Readmission(authority.folder(), authority.clock()).open(length);
-            new AuthorityJournal(authority.folder(), authority.clock())
+    private void readmit(ChangeReport changes, Duration duration) {
+        CertificateAuthority authority = caDirectory.authority(session);
+        String description = "allow components to renew expired certificates until "
+                + session.screen().times().second(Instant.now().plus(duration));
+        changes.apply(description, () -> {
+            new Readmission(authority.directory(), authority.clock()).open(duration);
+            new CaJournal(authority.directory(), authority.clock())
                     .add(
                             EventKind.ACCESS_GRANTED,
                             ClusterId.FLEET,
-                            session.operator() + ": " + what,
+                            session.operator() + ": " + description,
                             Map.of("principal", session.operator(), "action", "readmit"));
         });
     }
 
     /// Renews the certificate if it is due. If it belongs to a user and cannot be renewed on this host, returns the
     /// identity to pass to `security issue`.
-    private Optional<String> renew(SecurityFolder fleet, CredentialsFolder part, Changes changes) {
-        X509Certificate certificate = PemFile.certificates(part.certificate()).getFirst();
+    private Optional<String> renew(SecurityDirectory fleet, CredentialsDirectory component, ChangeReport changes) {
+        X509Certificate certificate = PemFile.certificates(component.certificate()).getFirst();
         Identity identity = Identity.of(certificate)
-                .orElseThrow(() -> CommandFailed.badConfig(part.certificate() + " is not a pgbaton certificate"));
-        boolean hasAuthority = Files.exists(fleet.authority().key());
+                .orElseThrow(() -> CommandFailed.badConfig(component.certificate() + " is not a pgbaton certificate"));
+        boolean hasCaKey = Files.exists(fleet.authority().key());
         TrustedAuthorities trusted = new TrustedAuthorities(
-                PemFile.certificates(hasAuthority ? fleet.authority().certificates() : part.authorities()), List.of());
+                PemFile.certificates(hasCaKey ? fleet.authority().certificates() : component.authorities()), List.of());
         if (!now && !RenewalSchedule.isDue(certificate, trusted, Instant.now())) {
             return Optional.empty();
         }
-        if (!hasAuthority && identity instanceof Identity.Person person) {
+        if (!hasCaKey && identity instanceof Identity.Person person) {
             return Optional.of("person/" + person.name() + "/" + person.role() + "/" + person.clusters());
         }
-        changes.make("renew the certificate of " + identity.uri() + " in " + part.path(), () -> {
-            if (hasAuthority) {
-                new NewCredentials(files.authority(session), NewCredentials.lifeOf(identity))
-                        .write(identity, CertificateHosts.of(certificate), part.path());
+        changes.apply("renew the certificate of " + identity.uri() + " in " + component.path(), () -> {
+            if (hasCaKey) {
+                new CredentialsWriter(caDirectory.authority(session), CredentialsWriter.validityOf(identity))
+                        .write(identity, CertificateHosts.of(certificate), component.path());
             } else {
-                new CredentialsFetch(new LiveCredentials(part), InstantSource.system())
+                new CredentialsFetcher(new LiveCredentials(component), InstantSource.system())
                         .run(true)
                         .ifPresent(problem -> {
                             throw new CommandFailed(ExitCode.CONNECTION, "renewal failed: " + problem);
@@ -152,8 +152,8 @@ public final class SecurityRenewCommand implements Verb {
             }
         });
         if (identity instanceof Identity.Server) {
-            changes.then(
-                    "Load the new certificate on " + part.path().getFileName() + ": restart the broker, or reload its keystore with"
+            changes.addNextStep(
+                    "Load the new certificate on " + component.path().getFileName() + ": restart the broker, or reload its keystore with"
                             + " kafka-configs.sh (see docs/security/key-rotation.md)");
         }
         return Optional.empty();

@@ -1,7 +1,7 @@
 package io.pgbaton.cli.security;
 
-import io.pgbaton.authority.Authority;
-import io.pgbaton.authority.AuthorityJournal;
+import io.pgbaton.authority.CertificateAuthority;
+import io.pgbaton.authority.CaJournal;
 import io.pgbaton.authority.IssuedCertificates;
 import io.pgbaton.authority.Revocation;
 import io.pgbaton.authority.TokenIssuer;
@@ -42,10 +42,10 @@ public final class SecurityRevokeCommand implements Verb {
     private final Session session;
 
     @Parameters(paramLabel = "IDENTITY|SERIAL", description = "Identity or serial number, as shown by `security status`")
-    private String who = "";
+    private String target = "";
 
     @Mixin
-    private FleetOptions files = new FleetOptions();
+    private CaDirectoryOptions caDirectory = new CaDirectoryOptions();
 
     @Mixin
     private ChangeOptions options = new ChangeOptions();
@@ -56,15 +56,15 @@ public final class SecurityRevokeCommand implements Verb {
 
     @Override
     public ExitCode call() {
-        Authority authority = files.authority(session);
-        Changes changes = new Changes(session, options);
-        if (who.matches("[0-9a-fA-F]{16,40}")) {
-            revoke(authority, changes, who, ClusterId.FLEET, () -> List.of(new BigInteger(who, 16)));
-            return changes.end();
+        CertificateAuthority authority = caDirectory.authority(session);
+        ChangeReport changes = new ChangeReport(session, options);
+        if (target.matches("[0-9a-fA-F]{16,40}")) {
+            revoke(authority, changes, target, ClusterId.FLEET, () -> List.of(new BigInteger(target, 16)));
+            return changes.finish();
         }
-        Identity identity = FleetOptions.identity(authority.fleet(), who);
+        Identity identity = CaDirectoryOptions.identity(authority.fleet(), target);
         if (identity instanceof Identity.Node node) {
-            withdraw(authority, changes, node);
+            withdrawJoinToken(authority, changes, node);
         }
         List<BigInteger> serials = notRevoked(authority, identity);
         if (serials.isEmpty() && changes.isEmpty()) {
@@ -77,17 +77,17 @@ public final class SecurityRevokeCommand implements Verb {
             // meantime.
             revoke(authority, changes, identity.uri(), cluster, () -> notRevoked(authority, identity));
         }
-        changes.then("Kafka does not check the revocation list or close existing connections. Restart the brokers if an attacker could flood Kafka (see docs/security/key-rotation.md)");
-        return changes.end();
+        changes.addNextStep("Kafka does not check the revocation list or close existing connections. Restart the brokers if an attacker could flood Kafka (see docs/security/key-rotation.md)");
+        return changes.finish();
     }
 
     /// Withdraws the node's join token. This must happen first, or the token could be used during the revocation.
-    private void withdraw(Authority authority, Changes changes, Identity.Node node) {
-        JoinTokens tokens = new JoinTokens(authority.folder(), authority.clock());
+    private void withdrawJoinToken(CertificateAuthority authority, ChangeReport changes, Identity.Node node) {
+        JoinTokens tokens = new JoinTokens(authority.directory(), authority.clock());
         if (tokens.isOpen(node.cluster(), node.node())) {
-            changes.make("withdraw the unused join token of " + node.uri(), () -> {
+            changes.apply("withdraw the unused join token of " + node.uri(), () -> {
                 tokens.withdraw(node.cluster(), node.node());
-                new AuthorityJournal(authority.folder(), authority.clock())
+                new CaJournal(authority.directory(), authority.clock())
                         .add(
                                 EventKind.CREDENTIALS_REVOKED,
                                 node.cluster(),
@@ -98,8 +98,8 @@ public final class SecurityRevokeCommand implements Verb {
     }
 
     /// Returns the serial numbers of the identity's unrevoked certificates and access tokens.
-    private static List<BigInteger> notRevoked(Authority authority, Identity identity) {
-        List<BigInteger> serials = new ArrayList<>(new IssuedCertificates(authority.folder())
+    private static List<BigInteger> notRevoked(CertificateAuthority authority, Identity identity) {
+        List<BigInteger> serials = new ArrayList<>(new IssuedCertificates(authority.directory())
                 .notRevoked(identity).stream()
                         .map(X509Certificate::getSerialNumber)
                         .toList());
@@ -113,10 +113,10 @@ public final class SecurityRevokeCommand implements Verb {
     }
 
     private void revoke(
-            Authority authority, Changes changes, String whose, ClusterId cluster, Supplier<List<BigInteger>> serials) {
-        changes.make(
-                "revoke " + whose + " (credentials affected: " + serials.get().size() + ")",
-                () -> new Revocation(authority, files.fleet(session), session.operator())
-                        .run(serials, cluster, "the certificates of " + whose, Map.of("identity", whose)));
+            CertificateAuthority authority, ChangeReport changes, String owner, ClusterId cluster, Supplier<List<BigInteger>> serials) {
+        changes.apply(
+                "revoke " + owner + " (credentials affected: " + serials.get().size() + ")",
+                () -> new Revocation(authority, caDirectory.fleet(session), session.operator())
+                        .run(serials, cluster, "the certificates of " + owner, Map.of("identity", owner)));
     }
 }

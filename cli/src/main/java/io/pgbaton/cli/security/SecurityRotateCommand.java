@@ -1,8 +1,8 @@
 package io.pgbaton.cli.security;
 
-import io.pgbaton.authority.AuthorityJournal;
-import io.pgbaton.authority.SecurityFolder;
-import io.pgbaton.authority.rotation.AuthorityRotation;
+import io.pgbaton.authority.CaJournal;
+import io.pgbaton.authority.SecurityDirectory;
+import io.pgbaton.authority.rotation.CaRotation;
 import io.pgbaton.authority.rotation.DecisionRotation;
 import io.pgbaton.authority.rotation.HeartbeatRotation;
 import io.pgbaton.authority.rotation.KeyRotation;
@@ -60,7 +60,7 @@ public final class SecurityRotateCommand implements Verb {
     private boolean now;
 
     @Mixin
-    private FleetOptions files = new FleetOptions();
+    private CaDirectoryOptions caDirectory = new CaDirectoryOptions();
 
     @Mixin
     private ChangeOptions options = new ChangeOptions();
@@ -73,7 +73,7 @@ public final class SecurityRotateCommand implements Verb {
     /// distributed.
     @Override
     public ExitCode call() {
-        SecurityFolder fleet = files.fleet(session);
+        SecurityDirectory fleet = caDirectory.fleet(session);
         if (step == null || options.isDryRun() || !Files.isDirectory(fleet.path())) {
             return call(fleet);
         }
@@ -90,15 +90,15 @@ public final class SecurityRotateCommand implements Verb {
         throw CommandFailed.badConfig("another key rotation command is running: try again when it has finished, and check its progress with `pgbaton security status`");
     }
 
-    private ExitCode call(SecurityFolder fleet) {
+    private ExitCode call(SecurityDirectory fleet) {
         KeyRotation rotation = rotation(fleet);
-        Changes changes = new Changes(session, options);
+        ChangeReport changes = new ChangeReport(session, options);
         if (step == null) {
-            String stands = rotation.underWay().orElse("no rotation is in progress; next: prepare");
-            changes.then(stands);
-            return changes.end();
+            String status = rotation.progress().orElse("no rotation is in progress; next: prepare");
+            changes.addNextStep(status);
+            return changes.finish();
         }
-        RotationStep wanted = switch (step) {
+        RotationStep requested = switch (step) {
             case "prepare" -> rotation.prepare();
             case "use" -> rotation.use();
             case "finish" -> rotation.finish();
@@ -106,27 +106,27 @@ public final class SecurityRotateCommand implements Verb {
                 throw CommandFailed.badConfig(
                         "unknown step \"" + step + "\": expected prepare, use or finish, in that order");
         };
-        switch (wanted) {
-            case RotationStep.Due(String says, Runnable deed) -> carryOut(changes, says, deed);
-            case RotationStep.Done(String says) -> changes.skip("nothing to do: " + says);
-            case RotationStep.OutOfOrder(String says) -> throw CommandFailed.badConfig(says);
-            case RotationStep.TooEarly(String says, Runnable deed) -> {
+        switch (requested) {
+            case RotationStep.Due(String description, Runnable action) -> applyStep(changes, description, action);
+            case RotationStep.Done(String description) -> changes.skip("nothing to do: " + description);
+            case RotationStep.OutOfOrder(String description) -> throw CommandFailed.badConfig(description);
+            case RotationStep.TooEarly(String description, Runnable action) -> {
                 if (!now) {
-                    throw CommandFailed.badConfig(says + " (use --now to skip the wait)");
+                    throw CommandFailed.badConfig(description + " (use --now to skip the wait)");
                 }
-                carryOut(changes, "skip the wait, although " + says, deed);
+                applyStep(changes, "skip the wait, although " + description, action);
             }
         }
         if (!options.isDryRun()) {
-            rotation.underWay().ifPresent(changes::then);
+            rotation.progress().ifPresent(changes::addNextStep);
         }
-        return changes.end();
+        return changes.finish();
     }
 
-    private KeyRotation rotation(SecurityFolder fleet) {
+    private KeyRotation rotation(SecurityDirectory fleet) {
         InstantSource clock = InstantSource.system();
         return switch (key) {
-            case "authority" -> new AuthorityRotation(fleet, clock);
+            case "authority" -> new CaRotation(fleet, clock);
             case "decisions" -> new DecisionRotation(fleet, clock);
             case "heartbeats" -> new HeartbeatRotation(fleet, clock);
             case "tokens" -> new TokenRotation(fleet, clock);
@@ -136,14 +136,14 @@ public final class SecurityRotateCommand implements Verb {
         };
     }
 
-    private void carryOut(Changes changes, String says, Runnable deed) {
-        changes.make(says, () -> {
-            deed.run();
-            new AuthorityJournal(files.fleet(session).authority(), InstantSource.system())
+    private void applyStep(ChangeReport changes, String description, Runnable action) {
+        changes.apply(description, () -> {
+            action.run();
+            new CaJournal(caDirectory.fleet(session).authority(), InstantSource.system())
                     .add(
                             EventKind.KEY_ROTATED,
                             ClusterId.FLEET,
-                            session.operator() + " ran step " + step + " of the " + key + " key rotation: " + says,
+                            session.operator() + " ran step " + step + " of the " + key + " key rotation: " + description,
                             Map.of("principal", session.operator(), "key", key, "step", String.valueOf(step)));
         });
     }

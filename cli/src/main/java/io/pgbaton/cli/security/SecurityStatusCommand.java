@@ -1,17 +1,17 @@
 package io.pgbaton.cli.security;
 
-import io.pgbaton.authority.Authority;
+import io.pgbaton.authority.CertificateAuthority;
 import io.pgbaton.authority.IssuedCertificates;
-import io.pgbaton.authority.SecurityFolder;
+import io.pgbaton.authority.SecurityDirectory;
 import io.pgbaton.authority.TokenIssuer;
 import io.pgbaton.authority.join.JoinTokens;
-import io.pgbaton.authority.rotation.AuthorityRotation;
+import io.pgbaton.authority.rotation.CaRotation;
 import io.pgbaton.authority.rotation.DecisionRotation;
 import io.pgbaton.authority.rotation.HeartbeatRotation;
 import io.pgbaton.authority.rotation.KeyRotation;
 import io.pgbaton.authority.rotation.TokenRotation;
 import io.pgbaton.cli.outcome.ExitCode;
-import io.pgbaton.cli.output.Colour;
+import io.pgbaton.cli.output.Color;
 import io.pgbaton.cli.output.JsonText;
 import io.pgbaton.cli.output.Table;
 import io.pgbaton.cli.session.Session;
@@ -43,7 +43,7 @@ public final class SecurityStatusCommand implements Verb {
 
     /// A component whose certificate expired longer ago than this is assumed to be retired, and does not affect the
     /// exit status. It is still listed, because it can still be revoked.
-    private static final Duration MISSED = Duration.ofDays(30);
+    private static final Duration EXPIRED_REPORT_PERIOD = Duration.ofDays(30);
 
     private final Session session;
 
@@ -51,7 +51,7 @@ public final class SecurityStatusCommand implements Verb {
     private boolean json;
 
     @Mixin
-    private FleetOptions files = new FleetOptions();
+    private CaDirectoryOptions caDirectory = new CaDirectoryOptions();
 
     enum State {
         GOOD,
@@ -61,16 +61,16 @@ public final class SecurityStatusCommand implements Verb {
         REVOKED
     }
 
-    record Issued(String identity, String serial, Instant until, State state) {}
+    record CertificateStatus(String identity, String serial, Instant until, State state) {}
 
-    record OpenJoin(ClusterId cluster, NodeId node, Instant until) {}
+    record OpenJoinToken(ClusterId cluster, NodeId node, Instant until) {}
 
     /// The result for `--json`. `rotations` maps each key that is being rotated to its progress.
-    record Standing(
+    record SecurityStatus(
             String fleet,
             Instant authorityUntil,
-            List<Issued> certificates,
-            List<OpenJoin> joinTokens,
+            List<CertificateStatus> certificates,
+            List<OpenJoinToken> joinTokens,
             List<TokenIssuer.Holder> tokens,
             Map<String, String> rotations) {}
 
@@ -79,44 +79,44 @@ public final class SecurityStatusCommand implements Verb {
     }
 
     @Override
-    public List<ExitCode> endings() {
+    public List<ExitCode> exitCodes() {
         return List.of(ExitCode.ISSUES_FOUND);
     }
 
     @Override
     public ExitCode call() {
-        Standing standing = standing();
+        SecurityStatus status = status();
         if (json) {
-            session.screen().out().println(JsonText.of(standing));
+            session.screen().out().println(JsonText.of(status));
         } else {
-            print(standing);
+            print(status);
         }
-        Instant missed = Instant.now().minus(MISSED);
-        return standing.certificates().stream()
+        Instant cutoff = Instant.now().minus(EXPIRED_REPORT_PERIOD);
+        return status.certificates().stream()
                         .anyMatch(one -> one.state() == State.LATE
-                                || (one.state() == State.ENDED && one.until().isAfter(missed)))
+                                || (one.state() == State.ENDED && one.until().isAfter(cutoff)))
                 ? ExitCode.ISSUES_FOUND
                 : ExitCode.SUCCESS;
     }
 
-    private Standing standing() {
-        Authority authority = files.authority(session);
-        IssuedCertificates issued = new IssuedCertificates(authority.folder());
+    private SecurityStatus status() {
+        CertificateAuthority authority = caDirectory.authority(session);
+        IssuedCertificates issued = new IssuedCertificates(authority.directory());
         Set<BigInteger> revoked = issued.revoked();
         Instant now = Instant.now();
-        return new Standing(
+        return new SecurityStatus(
                 authority.fleet(),
                 authority.certificate().getNotAfter().toInstant(),
                 issued.newest().entrySet().stream()
-                        .map(one -> new Issued(
+                        .map(one -> new CertificateStatus(
                                 one.getKey(),
                                 IssuedCertificates.hex(one.getValue().getSerialNumber()),
                                 one.getValue().getNotAfter().toInstant(),
                                 state(one.getValue(), revoked, now)))
                         .toList(),
-                new JoinTokens(authority.folder(), authority.clock())
+                new JoinTokens(authority.directory(), authority.clock())
                         .open().stream()
-                                .map(offer -> new OpenJoin(offer.cluster(), offer.node(), offer.until()))
+                                .map(offer -> new OpenJoinToken(offer.cluster(), offer.node(), offer.until()))
                                 .toList(),
                 new TokenIssuer(authority).holders(),
                 rotations());
@@ -124,36 +124,36 @@ public final class SecurityStatusCommand implements Verb {
 
     private static State state(X509Certificate certificate, Set<BigInteger> revoked, Instant now) {
         Instant end = certificate.getNotAfter().toInstant();
-        Duration life = Duration.between(certificate.getNotBefore().toInstant(), end);
+        Duration lifetime = Duration.between(certificate.getNotBefore().toInstant(), end);
         if (revoked.contains(certificate.getSerialNumber())) {
             return State.REVOKED;
         }
         if (now.isAfter(end)) {
             return State.ENDED;
         }
-        return now.isAfter(end.minus(life.dividedBy(9))) ? State.LATE : State.GOOD;
+        return now.isAfter(end.minus(lifetime.dividedBy(9))) ? State.LATE : State.GOOD;
     }
 
     private Map<String, String> rotations() {
-        SecurityFolder fleet = files.fleet(session);
+        SecurityDirectory fleet = caDirectory.fleet(session);
         InstantSource clock = InstantSource.system();
         Map<String, KeyRotation> all = Map.of(
-                "authority", new AuthorityRotation(fleet, clock),
+                "authority", new CaRotation(fleet, clock),
                 "decisions", new DecisionRotation(fleet, clock),
                 "heartbeats", new HeartbeatRotation(fleet, clock),
                 "tokens", new TokenRotation(fleet, clock));
-        Map<String, String> underWay = new TreeMap<>();
-        all.forEach((key, rotation) -> rotation.underWay().ifPresent(stands -> underWay.put(key, stands)));
-        return underWay;
+        Map<String, String> inProgress = new TreeMap<>();
+        all.forEach((key, rotation) -> rotation.progress().ifPresent(progress -> inProgress.put(key, progress)));
+        return inProgress;
     }
 
-    private void print(Standing standing) {
+    private void print(SecurityStatus status) {
         var out = session.screen().out();
         var times = session.screen().times();
         Table table = new Table("Identity", "Expires", "State", "Serial");
-        for (Issued one : standing.certificates()) {
+        for (CertificateStatus one : status.certificates()) {
             table.row(
-                    one.state() == State.GOOD ? Colour.NONE : Colour.WARNING,
+                    one.state() == State.GOOD ? Color.NONE : Color.WARNING,
                     List.of(
                             one.identity(),
                             times.second(one.until()),
@@ -162,12 +162,12 @@ public final class SecurityStatusCommand implements Verb {
         }
         table.print(out, session.screen().terminal());
         out.println();
-        standing.joinTokens()
+        status.joinTokens()
                 .forEach(open -> out.println("unused join token: node " + open.node() + " of " + open.cluster()
                         + ", expires " + times.second(open.until())));
-        standing.tokens()
+        status.tokens()
                 .forEach(holder -> out.println("access token " + holder.serial() + ": " + holder.person() + ", "
                         + holder.role() + " of " + holder.clusters() + ", expires " + times.second(holder.until())));
-        standing.rotations().forEach((key, stands) -> out.println("rotation in progress (" + key + "): " + stands));
+        status.rotations().forEach((key, progress) -> out.println("rotation in progress (" + key + "): " + progress));
     }
 }

@@ -25,20 +25,20 @@ public record AgentConf(Path file, Optional<ClusterId> cluster, Optional<NodeId>
         settings = Map.copyOf(settings);
     }
 
-    private static final String HIDDEN = "********";
-    private static final int LONGEST = 16_384;
-    private static final int DEEPEST_INCLUDE = 10;
+    private static final String MASK = "********";
+    private static final int MAX_VALUE_LENGTH = 16_384;
+    private static final int MAX_INCLUDE_DEPTH = 10;
     /// repmgr.conf repeats this setting, whereas agent.conf takes a comma-separated list.
-    private static final String REPEATED = "tablespace_mapping";
+    private static final String REPEATABLE_SETTING = "tablespace_mapping";
 
     /// Uses possessive quantifiers, because a backtracking group recurses for each character of a long value.
-    private static final Pattern IN_PAIRS =
+    private static final Pattern PASSWORD_IN_PAIRS =
             Pattern.compile("(?i)((?:password|secret)\\s*=\\s*)(?:'(?:[^'\\\\]|\\\\.)*+'?|\"[^\"]*+\"?|[^\\s&]++)");
-    private static final Pattern IN_URI = Pattern.compile("(//[^:@/\\s]*:).*@");
+    private static final Pattern PASSWORD_IN_URI = Pattern.compile("(//[^:@/\\s]*:).*@");
 
     private record Setting(String value, Path file, int line) {
 
-        String place() {
+        String location() {
             return file + ", line " + line;
         }
     }
@@ -49,7 +49,7 @@ public record AgentConf(Path file, Optional<ClusterId> cluster, Optional<NodeId>
 
     public static AgentConf parse(Path file, List<String> lines) {
         Map<String, Setting> settings = new HashMap<>();
-        collect(file, lines, settings, DEEPEST_INCLUDE);
+        collect(file, lines, settings, MAX_INCLUDE_DEPTH);
         return new AgentConf(
                 file,
                 Optional.ofNullable(settings.get("cluster")).map(AgentConf::cluster),
@@ -59,14 +59,14 @@ public record AgentConf(Path file, Optional<ClusterId> cluster, Optional<NodeId>
                                 Map.Entry::getKey, entry -> entry.getValue().value())));
     }
 
-    private static void collect(Path file, List<String> lines, Map<String, Setting> settings, int deeper) {
+    private static void collect(Path file, List<String> lines, Map<String, Setting> settings, int remainingDepth) {
         for (int number = 1; number <= lines.size(); number++) {
             if (!(ConfLine.parse(lines.get(number - 1)) instanceof ConfLine.Setting(String name, String value))) {
                 continue;
             }
             if (name.startsWith("include")) {
-                if (deeper > 0) {
-                    included(file, name, value).forEach(more -> collect(more, linesOf(more), settings, deeper - 1));
+                if (remainingDepth > 0) {
+                    included(file, name, value).forEach(more -> collect(more, linesOf(more), settings, remainingDepth - 1));
                 }
             } else {
                 add(name, new Setting(value, file, number), settings);
@@ -79,18 +79,18 @@ public record AgentConf(Path file, Optional<ClusterId> cluster, Optional<NodeId>
         if (earlier == null) {
             return;
         }
-        if (!name.equals(REPEATED)) {
-            String where = earlier.file().equals(setting.file()) ? "line " + earlier.line() : earlier.place();
+        if (!name.equals(REPEATABLE_SETTING)) {
+            String where = earlier.file().equals(setting.file()) ? "line " + earlier.line() : earlier.location();
             throw CommandFailed.badConfig(
-                    setting.place() + ": " + name + " is already set in " + where + ": remove one of them");
+                    setting.location() + ": " + name + " is already set in " + where + ": remove one of them");
         }
         settings.put(name, new Setting(earlier.value() + "," + setting.value(), earlier.file(), earlier.line()));
     }
 
     /// Returns the included files. Skips missing and unreadable files, which the agent reports.
-    private static List<Path> included(Path from, String how, String value) {
+    private static List<Path> included(Path from, String directive, String value) {
         Path target = from.toAbsolutePath().resolveSibling(value);
-        if (!how.equals("include_dir")) {
+        if (!directive.equals("include_dir")) {
             return Files.isRegularFile(target) && Files.isReadable(target) ? List.of(target) : List.of();
         }
         try (Stream<Path> files = Files.list(target)) {
@@ -113,27 +113,27 @@ public record AgentConf(Path file, Optional<ClusterId> cluster, Optional<NodeId>
     public List<String> dump() {
         return settings.entrySet().stream()
                 .sorted(Map.Entry.comparingByKey())
-                .map(setting -> setting.getKey() + "|" + shown(setting.getKey(), setting.getValue()))
+                .map(setting -> setting.getKey() + "|" + masked(setting.getKey(), setting.getValue()))
                 .toList();
     }
 
-    private static String shown(String name, String value) {
+    private static String masked(String name, String value) {
         return name.contains("secret") || name.contains("password")
-                ? HIDDEN
-                : IN_URI.matcher(IN_PAIRS.matcher(shortened(value)).replaceAll("$1" + HIDDEN))
-                        .replaceAll("$1" + HIDDEN + "@");
+                ? MASK
+                : PASSWORD_IN_URI.matcher(PASSWORD_IN_PAIRS.matcher(truncated(value)).replaceAll("$1" + MASK))
+                        .replaceAll("$1" + MASK + "@");
     }
 
     /// Truncates a value to the maximum length that the agent accepts.
-    private static String shortened(String value) {
-        return value.length() <= LONGEST ? value : value.substring(0, LONGEST) + "...";
+    private static String truncated(String value) {
+        return value.length() <= MAX_VALUE_LENGTH ? value : value.substring(0, MAX_VALUE_LENGTH) + "...";
     }
 
     private static ClusterId cluster(Setting setting) {
         try {
             return new ClusterId(setting.value());
         } catch (IllegalArgumentException e) {
-            throw CommandFailed.badConfig(setting.place() + ": " + e.getMessage());
+            throw CommandFailed.badConfig(setting.location() + ": " + e.getMessage());
         }
     }
 
@@ -141,7 +141,7 @@ public record AgentConf(Path file, Optional<ClusterId> cluster, Optional<NodeId>
         try {
             return new NodeId(Integer.parseInt(setting.value()));
         } catch (IllegalArgumentException e) {
-            throw CommandFailed.badConfig(setting.place() + ": node_id \"" + setting.value()
+            throw CommandFailed.badConfig(setting.location() + ": node_id \"" + setting.value()
                     + "\" is invalid: it must be a positive integer");
         }
     }
@@ -151,8 +151,8 @@ public record AgentConf(Path file, Optional<ClusterId> cluster, Optional<NodeId>
             // Names and comments may use any encoding. The settings read here are ASCII.
             return Files.readAllLines(file, StandardCharsets.ISO_8859_1);
         } catch (IOException e) {
-            String why = Files.exists(file) ? "cannot be read" : "does not exist";
-            throw CommandFailed.badConfig("configuration file " + file + " " + why + ": specify another with -f");
+            String reason = Files.exists(file) ? "cannot be read" : "does not exist";
+            throw CommandFailed.badConfig("configuration file " + file + " " + reason + ": specify another with -f");
         }
     }
 }

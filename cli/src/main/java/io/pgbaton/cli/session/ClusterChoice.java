@@ -6,17 +6,17 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Parameters;
 
 /// The optional `CLUSTER` argument of a command.
-public final class ClusterChoice {
+public final class ClusterSelector {
 
     @Parameters(arity = "0..1", paramLabel = "CLUSTER", description = "Cluster name (default: from --cluster or -f)")
     private @Nullable String cluster;
 
-    public ClusterId in(Session session) {
-        return cluster == null ? session.requiredCluster() : session.onlyCluster(cluster);
+    public ClusterId required(Session session) {
+        return cluster == null ? session.requiredCluster() : session.clusterArgument(cluster);
     }
 
     /// Returns the selected cluster, or empty for all clusters.
-    public Optional<ClusterId> orFleet(Session session) {
-        return cluster == null ? session.cluster() : Optional.of(session.onlyCluster(cluster));
+    public Optional<ClusterId> optional(Session session) {
+        return cluster == null ? session.cluster() : Optional.of(session.clusterArgument(cluster));
     }
 }

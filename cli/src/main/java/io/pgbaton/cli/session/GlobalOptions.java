@@ -159,7 +159,7 @@ public final class GlobalOptions {
     }
 
     /// Prints a notice if any of repmgr's connection options were specified.
-    public void remark(Session session) {
+    public void warnIfIgnored(Session session) {
         if (!connection.isEmpty()) {
             session.progress("-d, -h, -p, -U, -R, -D and -b are ignored because this command does not connect to PostgreSQL; select the node with -f, --cluster and --node-id");
         }

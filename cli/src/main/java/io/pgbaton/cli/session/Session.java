@@ -12,7 +12,7 @@ import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.report.NodeProfile;
-import io.pgbaton.credentials.CredentialsFolder;
+import io.pgbaton.credentials.CredentialsDirectory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,7 +27,7 @@ public final class Session {
     private final GlobalOptions options;
     private final ProcessEnvironment process;
     private Optional<AgentConf> agentConf = Optional.empty();
-    private boolean hasLooked;
+    private boolean agentConfLoaded;
     private @Nullable ServiceLogin login;
 
     public Session(GlobalOptions options, ProcessEnvironment process) {
@@ -75,24 +75,24 @@ public final class Session {
     }
 
     private ServiceLogin login() {
-        ServiceLogin known = login;
-        if (known == null) {
-            known = new ServiceLogin(new TokenSource(options.tokenFile, process.environment()), this::credentials);
-            login = known;
+        ServiceLogin cached = login;
+        if (cached == null) {
+            cached = new ServiceLogin(new TokenSource(options.tokenFile, process.environment()), this::credentials);
+            login = cached;
         }
-        return known;
+        return cached;
     }
 
     /// Returns the configured credentials directory, or else the user's default directory if it has CA
     /// certificates.
-    private Optional<CredentialsFolder> credentials() {
-        String named = process.environment().getOrDefault("PGBATON_CREDENTIALS", "");
-        if (options.credentials != null || !named.isEmpty()) {
+    private Optional<CredentialsDirectory> credentials() {
+        String fromEnvironment = process.environment().getOrDefault("PGBATON_CREDENTIALS", "");
+        if (options.credentials != null || !fromEnvironment.isEmpty()) {
             return Optional.of(
-                    new CredentialsFolder(options.credentials == null ? Path.of(named) : options.credentials));
+                    new CredentialsDirectory(options.credentials == null ? Path.of(fromEnvironment) : options.credentials));
         }
-        return Optional.of(new CredentialsFolder(TokenSource.userFolder(process.environment())))
-                .filter(folder -> Files.exists(folder.authorities()));
+        return Optional.of(new CredentialsDirectory(TokenSource.userDirectory(process.environment())))
+                .filter(directory -> Files.exists(directory.authorities()));
     }
 
     public NotifierClient notifier() {
@@ -107,7 +107,7 @@ public final class Session {
     }
 
     /// Parses a positional cluster name. Fails if `--cluster` specifies a different cluster.
-    public ClusterId onlyCluster(String name) {
+    public ClusterId clusterArgument(String name) {
         if (options.cluster != null && !options.cluster.equals(name)) {
             throw CommandFailed.badConfig(name + " and --cluster " + options.cluster + " conflict: specify only one cluster");
         }
@@ -121,9 +121,9 @@ public final class Session {
     }
 
     /// Returns the node in this host's agent.conf, if that file belongs to the selected cluster.
-    public Optional<NodeId> ownNode() {
-        Optional<ClusterId> meant = cluster();
-        return agentConf().filter(conf -> conf.cluster().equals(meant)).flatMap(AgentConf::node);
+    public Optional<NodeId> localNode() {
+        Optional<ClusterId> selected = cluster();
+        return agentConf().filter(conf -> conf.cluster().equals(selected)).flatMap(AgentConf::node);
     }
 
     /// Returns this host's configuration file, for commands that work only locally.
@@ -135,13 +135,13 @@ public final class Session {
 
     /// Returns the `node check` thresholds from the configuration file.
     public Thresholds thresholds() {
-        return agentConf().map(conf -> Thresholds.of(conf.settings())).orElse(Thresholds.USUAL);
+        return agentConf().map(conf -> Thresholds.of(conf.settings())).orElse(Thresholds.DEFAULTS);
     }
 
     /// Returns the node with this ID, or the local node if `number` is null.
-    public NodeId nodeOrOwn(@Nullable Integer number) {
+    public NodeId nodeOrLocal(@Nullable Integer number) {
         if (number == null) {
-            return ownNode()
+            return localNode()
                     .orElseThrow(() ->
                             CommandFailed.badConfig("no node specified: use --node-id N, or -f with the node's agent.conf"));
         }
@@ -149,7 +149,7 @@ public final class Session {
     }
 
     /// Returns the node with this ID. Fails if a name is also specified, because it could refer to another node.
-    public static NodeId onlyNumber(int number, @Nullable String name) {
+    public static NodeId nodeIdWithoutName(int number, @Nullable String name) {
         if (name != null) {
             throw CommandFailed.badConfig("--node-id " + number + " and --node-name " + name + " cannot be used together");
         }
@@ -163,8 +163,8 @@ public final class Session {
 
     /// Returns the user name to record with a request. Under sudo, this is the invoking user.
     public String operator() {
-        String behindSudo = process.environment().getOrDefault("SUDO_USER", "");
-        return behindSudo.isEmpty() ? System.getProperty("user.name", "unknown") : behindSudo;
+        String sudoUser = process.environment().getOrDefault("SUDO_USER", "");
+        return sudoUser.isEmpty() ? System.getProperty("user.name", "unknown") : sudoUser;
     }
 
     public boolean isTerse() {
@@ -209,17 +209,17 @@ public final class Session {
         }
     }
 
-    private ServiceAddresses addresses(String service, @Nullable String option, String usual) {
+    private ServiceAddresses addresses(String service, @Nullable String option, String defaultUrl) {
         String variable = "PGBATON_" + service.toUpperCase(Locale.ROOT) + "_URL";
-        String list = option == null ? process.environment().getOrDefault(variable, usual) : option;
+        String list = option == null ? process.environment().getOrDefault(variable, defaultUrl) : option;
         detail(service + " service: " + list);
         return ServiceAddresses.parse(service, "--" + service + "-url", list);
     }
 
     /// Returns this host's configuration file, if there is one.
     public Optional<AgentConf> agentConf() {
-        if (!hasLooked) {
-            hasLooked = true;
+        if (!agentConfLoaded) {
+            agentConfLoaded = true;
             agentConf = findAgentConf();
             agentConf.ifPresent(conf -> detail("configuration file: " + conf.file()));
         }
@@ -230,12 +230,12 @@ public final class Session {
         if (options.configFile != null) {
             return Optional.of(AgentConf.read(options.configFile));
         }
-        Path here = process.directory();
+        Path workingDirectory = process.directory();
         // Skip default files that this user cannot read, because they were not requested explicitly.
         return List.of(
-                        here.resolve("agent.conf"),
+                        workingDirectory.resolve("agent.conf"),
                         Path.of("/etc/pgbaton/agent.conf"),
-                        here.resolve("repmgr.conf"),
+                        workingDirectory.resolve("repmgr.conf"),
                         Path.of("/etc/repmgr.conf"))
                 .stream()
                 .filter(Files::isReadable)

@@ -19,12 +19,12 @@ import org.jspecify.annotations.Nullable;
 record TokenSource(@Nullable Path file, Map<String, String> environment) implements Supplier<Optional<String>> {
 
     /// Allows time for a keyring to prompt for its password.
-    private static final int COMMAND_SECONDS = 60;
+    private static final int COMMAND_TIMEOUT_SECONDS = 60;
 
     private static final String COMMAND = "PGBATON_TOKEN_COMMAND";
 
     /// Returns `~/.config/pgbaton`, or a nonexistent path if `HOME` is not set.
-    static Path userFolder(Map<String, String> environment) {
+    static Path userDirectory(Map<String, String> environment) {
         return Path.of(environment.getOrDefault("HOME", "/nonexistent"), ".config", "pgbaton");
     }
 
@@ -33,16 +33,16 @@ record TokenSource(@Nullable Path file, Map<String, String> environment) impleme
         if (file != null) {
             return Optional.of(read(file));
         }
-        return set("PGBATON_TOKEN")
-                .or(() -> set("PGBATON_TOKEN_FILE").map(path -> read(Path.of(path))))
-                .or(() -> set(COMMAND).map(TokenSource::printed))
-                .or(() -> Optional.of(userFolder(environment).resolve("token"))
+        return variable("PGBATON_TOKEN")
+                .or(() -> variable("PGBATON_TOKEN_FILE").map(path -> read(Path.of(path))))
+                .or(() -> variable(COMMAND).map(TokenSource::runCommand))
+                .or(() -> Optional.of(userDirectory(environment).resolve("token"))
                         .filter(Files::exists)
                         .map(TokenSource::read));
     }
 
-    private Optional<String> set(String variable) {
-        return Optional.ofNullable(environment.get(variable)).map(String::strip).filter(value -> !value.isEmpty());
+    private Optional<String> variable(String name) {
+        return Optional.ofNullable(environment.get(name)).map(String::strip).filter(value -> !value.isEmpty());
     }
 
     private static String read(Path file) {
@@ -58,15 +58,15 @@ record TokenSource(@Nullable Path file, Map<String, String> environment) impleme
         }
     }
 
-    private static String printed(String command) {
+    private static String runCommand(String command) {
         try {
             Process process = new ProcessBuilder(List.of("sh", "-c", command))
                     .redirectInput(ProcessBuilder.Redirect.INHERIT)
                     .redirectError(ProcessBuilder.Redirect.INHERIT)
                     .start();
-            if (!process.waitFor(COMMAND_SECONDS, TimeUnit.SECONDS)) {
+            if (!process.waitFor(COMMAND_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 process.destroy();
-                throw CommandFailed.badConfig(COMMAND + " did not finish within " + COMMAND_SECONDS + " s");
+                throw CommandFailed.badConfig(COMMAND + " did not finish within " + COMMAND_TIMEOUT_SECONDS + " s");
             }
             if (process.exitValue() != 0) {
                 throw CommandFailed.badConfig(COMMAND + " exited with status " + process.exitValue() + ": run it manually to see why");
@@ -81,11 +81,11 @@ record TokenSource(@Nullable Path file, Map<String, String> environment) impleme
     }
 
     /// Returns the first non-blank line. Password managers may print metadata after it.
-    private static String firstLine(String text, String from) {
+    private static String firstLine(String text, String source) {
         return text.lines()
                 .map(String::strip)
                 .filter(line -> !line.isEmpty())
                 .findFirst()
-                .orElseThrow(() -> CommandFailed.badConfig(from + " contains no token: it is empty"));
+                .orElseThrow(() -> CommandFailed.badConfig(source + " contains no token: it is empty"));
     }
 }

@@ -10,7 +10,7 @@ public interface Verb {
     ExitCode call();
 
     /// Returns the exit codes that `--help` lists in addition to the common ones.
-    default List<ExitCode> endings() {
+    default List<ExitCode> exitCodes() {
         return List.of();
     }
 }

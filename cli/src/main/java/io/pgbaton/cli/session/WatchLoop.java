@@ -16,10 +16,10 @@ import picocli.CommandLine.Option;
 public final class WatchLoop {
 
     /// Moves the cursor to the top left corner. The screen is not cleared first, to avoid flicker.
-    private static final String HOME = "\u001b[H";
+    private static final String CURSOR_HOME = "\u001b[H";
 
-    private static final String REST_OF_LINE = "\u001b[K";
-    private static final String REST_OF_SCREEN = "\u001b[J";
+    private static final String ERASE_LINE = "\u001b[K";
+    private static final String ERASE_BELOW = "\u001b[J";
 
     @Option(names = "--interval", paramLabel = "LENGTH", description = "Refresh interval, at least 1s (default: 2s)")
     private String interval = "2s";
@@ -32,14 +32,14 @@ public final class WatchLoop {
         if (count != null) {
             NumberRange.within("--count", count, 1, Integer.MAX_VALUE);
         }
-        String last = picture(draw);
-        for (long look = 1; ; look++) {
+        String last = frame(draw);
+        for (long refresh = 1; ; refresh++) {
             show(screen, last);
             // The reader has closed the pipe, as `| head` does.
             if (screen.out().checkError()) {
                 return ExitCode.SUCCESS;
             }
-            if ((count != null && look >= count) || !slept(pause)) {
+            if ((count != null && refresh >= count) || !sleep(pause)) {
                 return ExitCode.SUCCESS;
             }
             last = next(draw, last);
@@ -48,14 +48,14 @@ public final class WatchLoop {
 
     private static String next(Consumer<PrintWriter> draw, String last) {
         try {
-            return picture(draw);
+            return frame(draw);
         } catch (CommandFailed e) {
             String below = last.startsWith("pgbaton: ") ? last.substring(last.indexOf('\n') + 1) : last;
             return "pgbaton: " + e.line() + "\n" + below;
         }
     }
 
-    private static String picture(Consumer<PrintWriter> draw) {
+    private static String frame(Consumer<PrintWriter> draw) {
         StringWriter text = new StringWriter();
         PrintWriter writer = new PrintWriter(text);
         draw.accept(writer);
@@ -63,16 +63,16 @@ public final class WatchLoop {
         return text.toString();
     }
 
-    private static void show(ProcessEnvironment.Screen screen, String picture) {
+    private static void show(ProcessEnvironment.Screen screen, String frame) {
         if (screen.terminal().isTerminal()) {
-            screen.out().print(HOME + picture.replace("\n", REST_OF_LINE + "\n") + REST_OF_SCREEN);
+            screen.out().print(CURSOR_HOME + frame.replace("\n", ERASE_LINE + "\n") + ERASE_BELOW);
         } else {
-            screen.out().println(picture);
+            screen.out().println(frame);
         }
         screen.out().flush();
     }
 
-    private static boolean slept(Duration pause) {
+    private static boolean sleep(Duration pause) {
         try {
             Thread.sleep(pause);
             return true;

@@ -81,23 +81,23 @@ public final class StandbyCloneCommand implements Verb {
     }
 
     @Override
-    public List<ExitCode> endings() {
+    public List<ExitCode> exitCodes() {
         return List.of(ExitCode.BAD_BASEBACKUP);
     }
 
     @Override
     public ExitCode call() {
         ClusterId cluster = session.requiredCluster();
-        NodeId node = session.nodeOrOwn(nodeId);
-        CloneOptions how =
-                new CloneOptions(fastCheckpoint ? true : null, verify ? true : null, externalFilesPlace(), tool());
+        NodeId node = session.nodeOrLocal(nodeId);
+        CloneOptions cloneOptions =
+                new CloneOptions(fastCheckpoint ? true : null, verify ? true : null, externalFilesDestination(), tool());
         OperatorRequest request = new OperatorRequest(
                 "clone of node " + node + " of " + cluster,
                 cluster,
                 new Request.CloneStandby(
                         node,
                         upstream == null ? null : Session.parseNode("--upstream-node-id", upstream),
-                        how.areNone() ? null : how),
+                        cloneOptions.areNone() ? null : cloneOptions),
                 Duration.ofHours(1));
         return new NodeRequest(request, ExitCode.BAD_BASEBACKUP, "node " + node + " is a standby of " + cluster)
                 .run(new RequestRunner(session, session.failover(), options));
@@ -117,7 +117,7 @@ public final class StandbyCloneCommand implements Verb {
                         CommandFailed.badConfig("--from " + from + ": expected pg_basebackup, pgbackrest or barman"));
     }
 
-    private CloneOptions.@Nullable ExternalFiles externalFilesPlace() {
+    private CloneOptions.@Nullable ExternalFiles externalFilesDestination() {
         return switch (externalFiles) {
             case null -> null;
             case "samepath" -> CloneOptions.ExternalFiles.SAMEPATH;

@@ -1,7 +1,7 @@
 package io.pgbaton.cli.standby;
 
 import io.pgbaton.cli.outcome.ExitCode;
-import io.pgbaton.cli.request.NodeChoice;
+import io.pgbaton.cli.request.NodeSelector;
 import io.pgbaton.cli.request.NodeRequest;
 import io.pgbaton.cli.request.OperatorRequest;
 import io.pgbaton.cli.request.RequestOptions;
@@ -36,7 +36,7 @@ public final class StandbyFollowCommand implements Verb {
     private final Session session;
 
     @Mixin
-    private NodeChoice node = new NodeChoice();
+    private NodeSelector node = new NodeSelector();
 
     @Option(names = "--upstream-node-id", paramLabel = "N", description = "Standby to stream from (default: the primary)")
     private @Nullable Integer upstream;
@@ -49,22 +49,22 @@ public final class StandbyFollowCommand implements Verb {
     }
 
     @Override
-    public List<ExitCode> endings() {
+    public List<ExitCode> exitCodes() {
         return List.of(ExitCode.FOLLOW_FAIL);
     }
 
     @Override
     public ExitCode call() {
         ClusterId cluster = session.requiredCluster();
-        NodeId standby = node.of(session);
-        NodeId from = upstream == null ? null : Session.parseNode("--upstream-node-id", upstream);
-        String named = from == null ? "the primary of " + cluster : "node " + from;
+        NodeId standby = node.resolve(session);
+        NodeId upstreamId = upstream == null ? null : Session.parseNode("--upstream-node-id", upstream);
+        String upstreamText = upstreamId == null ? "the primary of " + cluster : "node " + upstreamId;
         OperatorRequest request = new OperatorRequest(
-                "request for node " + standby + " to follow " + named,
+                "request for node " + standby + " to follow " + upstreamText,
                 cluster,
-                new Request.FollowUpstream(standby, from),
+                new Request.FollowUpstream(standby, upstreamId),
                 Duration.ofSeconds(60));
-        return new NodeRequest(request, ExitCode.FOLLOW_FAIL, "node " + standby + " streams from " + named)
+        return new NodeRequest(request, ExitCode.FOLLOW_FAIL, "node " + standby + " streams from " + upstreamText)
                 .run(new RequestRunner(session, session.failover(), options));
     }
 }

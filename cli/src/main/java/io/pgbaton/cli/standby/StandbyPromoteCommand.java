@@ -1,7 +1,7 @@
 package io.pgbaton.cli.standby;
 
 import io.pgbaton.cli.outcome.ExitCode;
-import io.pgbaton.cli.request.NodeChoice;
+import io.pgbaton.cli.request.NodeSelector;
 import io.pgbaton.cli.request.NodeRequest;
 import io.pgbaton.cli.request.OperatorRequest;
 import io.pgbaton.cli.request.RequestOptions;
@@ -35,7 +35,7 @@ public final class StandbyPromoteCommand implements Verb {
     private final Session session;
 
     @Mixin
-    private NodeChoice node = new NodeChoice();
+    private NodeSelector node = new NodeSelector();
 
     @Option(names = "--siblings-follow", hidden = true, description = "Accepted for repmgr compatibility; standbys always follow the new primary")
     private boolean siblingsFollow;
@@ -54,7 +54,7 @@ public final class StandbyPromoteCommand implements Verb {
     }
 
     @Override
-    public List<ExitCode> endings() {
+    public List<ExitCode> exitCodes() {
         return List.of(ExitCode.PROMOTION_FAIL);
     }
 
@@ -67,7 +67,7 @@ public final class StandbyPromoteCommand implements Verb {
             session.progress("--siblings-follow is ignored: standbys always follow the new primary");
         }
         ClusterId cluster = session.requiredCluster();
-        NodeId standby = node.of(session);
+        NodeId standby = node.resolve(session);
         OperatorRequest request = new OperatorRequest(
                 "promotion of node " + standby + " of " + cluster,
                 cluster,

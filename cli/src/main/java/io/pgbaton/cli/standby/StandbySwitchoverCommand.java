@@ -4,7 +4,7 @@ import io.pgbaton.cli.client.FailoverClient;
 import io.pgbaton.cli.option.PointInTime;
 import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.cli.outcome.ExitCode;
-import io.pgbaton.cli.request.NodeChoice;
+import io.pgbaton.cli.request.NodeSelector;
 import io.pgbaton.cli.request.NodeRequest;
 import io.pgbaton.cli.request.OperatorRequest;
 import io.pgbaton.cli.request.RequestOptions;
@@ -78,7 +78,7 @@ public final class StandbySwitchoverCommand implements Verb {
     }
 
     @Override
-    public List<ExitCode> endings() {
+    public List<ExitCode> exitCodes() {
         return List.of(ExitCode.SWITCHOVER_FAIL, ExitCode.SWITCHOVER_INCOMPLETE);
     }
 
@@ -93,7 +93,7 @@ public final class StandbySwitchoverCommand implements Verb {
             if (to != null || at != null || force) {
                 throw CommandFailed.badConfig("--cancel cannot be used with --to, --at or --force");
             }
-            return planned(
+            return submitScheduleChange(
                     failover,
                     cluster,
                     new Request.CancelSwitchover(),
@@ -103,53 +103,53 @@ public final class StandbySwitchoverCommand implements Verb {
         NodeId target = target(before);
         if (at != null) {
             Instant moment = PointInTime.parse("--at", at, Instant.now(), ZoneId.systemDefault());
-            String words = "switchover of " + cluster + " scheduled for "
+            String message = "switchover of " + cluster + " scheduled for "
                     + session.screen().times().second(moment);
-            return planned(failover, cluster, new Request.Switchover(target, force ? true : null, moment), words);
+            return submitScheduleChange(failover, cluster, new Request.Switchover(target, force ? true : null, moment), message);
         }
         session.progress("switchover of " + cluster + " from "
                 + before.primary().map(before::nameOf).orElse("no primary") + " to "
                 + (target == null ? "the best standby" : before.nameOf(target)));
         RequestRunner runner = new RequestRunner(session, failover, options);
-        RequestRunner.Ended ended = runner.follow(new OperatorRequest(
+        RequestRunner.Result result = runner.submitAndWait(new OperatorRequest(
                 "switchover",
                 cluster,
                 new Request.Switchover(target, force ? true : null, null),
                 Duration.ofSeconds(90)));
-        return runner.isDryRun() ? endOfDryRun(runner, ended) : end(runner, ended, before, failover);
+        return runner.isDryRun() ? reportDryRun(runner, result) : outcome(runner, result, before, failover);
     }
 
-    private ExitCode planned(FailoverClient failover, ClusterId cluster, Request.Wish wish, String done) {
+    private ExitCode submitScheduleChange(FailoverClient failover, ClusterId cluster, Request.Wish action, String done) {
         return new NodeRequest(
-                        new OperatorRequest("switchover", cluster, wish, Duration.ofSeconds(20)),
+                        new OperatorRequest("switchover", cluster, action, Duration.ofSeconds(20)),
                         ExitCode.SWITCHOVER_FAIL,
                         done)
                 .refusedWith(ExitCode.SWITCHOVER_FAIL)
                 .run(new RequestRunner(session, failover, options));
     }
 
-    private static ExitCode endOfDryRun(RequestRunner runner, RequestRunner.Ended ended) {
-        if (ended.status().state() == RequestStatus.State.REFUSED
-                || ended.status().state() == RequestStatus.State.FAILED) {
-            throw new CommandFailed(ExitCode.SWITCHOVER_FAIL, "switchover would be refused: " + ended.lastStep());
+    private static ExitCode reportDryRun(RequestRunner runner, RequestRunner.Result result) {
+        if (result.status().state() == RequestStatus.State.REFUSED
+                || result.status().state() == RequestStatus.State.FAILED) {
+            throw new CommandFailed(ExitCode.SWITCHOVER_FAIL, "switchover would be refused: " + result.lastStep());
         }
-        runner.conclude("dry run: nothing was changed");
+        runner.printResult("dry run: nothing was changed");
         return ExitCode.SUCCESS;
     }
 
-    private static ExitCode end(
-            RequestRunner runner, RequestRunner.Ended ended, ClusterView before, FailoverClient failover) {
-        SwitchoverEnd end = ended.status().state() == RequestStatus.State.REFUSED
-                ? SwitchoverEnd.refused(ended)
-                : SwitchoverEnd.of(ended, before, failover.view(before.cluster()));
-        if (end.code() != ExitCode.SUCCESS) {
-            throw new CommandFailed(end.code(), end.line());
+    private static ExitCode outcome(
+            RequestRunner runner, RequestRunner.Result result, ClusterView before, FailoverClient failover) {
+        SwitchoverOutcome outcome = result.status().state() == RequestStatus.State.REFUSED
+                ? SwitchoverOutcome.refused(result)
+                : SwitchoverOutcome.of(result, before, failover.view(before.cluster()));
+        if (outcome.code() != ExitCode.SUCCESS) {
+            throw new CommandFailed(outcome.code(), outcome.line());
         }
-        runner.conclude(end.line());
-        return end.code();
+        runner.printResult(outcome.line());
+        return outcome.code();
     }
 
     private @Nullable NodeId target(ClusterView view) {
-        return to == null ? session.ownNode().orElse(null) : NodeChoice.named(to, view);
+        return to == null ? session.localNode().orElse(null) : NodeSelector.find(to, view);
     }
 }

@@ -1,14 +1,14 @@
 package io.pgbaton.cli.token;
 
-import io.pgbaton.authority.Authority;
-import io.pgbaton.authority.AuthorityJournal;
+import io.pgbaton.authority.CertificateAuthority;
+import io.pgbaton.authority.CaJournal;
 import io.pgbaton.authority.TokenIssuer;
 import io.pgbaton.cli.option.TimeSpan;
 import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.cli.outcome.ExitCode;
 import io.pgbaton.cli.output.JsonText;
 import io.pgbaton.cli.security.ChangeOptions;
-import io.pgbaton.cli.security.FleetOptions;
+import io.pgbaton.cli.security.CaDirectoryOptions;
 import io.pgbaton.cli.session.Session;
 import io.pgbaton.cli.session.Verb;
 import io.pgbaton.contracts.EventKind;
@@ -59,10 +59,10 @@ public final class TokenCreateCommand implements Verb {
             paramLabel = "LENGTH",
             defaultValue = "8h",
             description = "Lifetime of the token, such as 30min, 8h or 90d (default: ${DEFAULT-VALUE})")
-    private String life = "8h";
+    private String ttl = "8h";
 
     @Mixin
-    private FleetOptions files = new FleetOptions();
+    private CaDirectoryOptions caDirectory = new CaDirectoryOptions();
 
     @Mixin
     private ChangeOptions options = new ChangeOptions();
@@ -83,17 +83,17 @@ public final class TokenCreateCommand implements Verb {
     @Override
     public ExitCode call() {
         Grant grant = grant();
-        Duration length = TimeSpan.parse("--ttl", life);
+        Duration lifetime = TimeSpan.parse("--ttl", ttl);
         String person = name == null ? session.operator() : name;
         Created created = options.isDryRun()
                 ? new Created(
                         person,
                         grant.role().word(),
                         grant.clusters(),
-                        Instant.now().plus(length),
+                        Instant.now().plus(lifetime),
                         null,
                         null)
-                : create(person, grant, length);
+                : create(person, grant, lifetime);
         if (options.isJson()) {
             session.screen().out().println(JsonText.of(created));
             return ExitCode.SUCCESS;
@@ -118,10 +118,10 @@ public final class TokenCreateCommand implements Verb {
         }
     }
 
-    private Created create(String person, Grant grant, Duration length) {
-        Authority authority = files.authority(session);
-        TokenIssuer.IssuedToken issued = new TokenIssuer(authority).issue(person, grant, length);
-        new AuthorityJournal(authority.folder(), authority.clock())
+    private Created create(String person, Grant grant, Duration lifetime) {
+        CertificateAuthority authority = caDirectory.authority(session);
+        TokenIssuer.IssuedToken issued = new TokenIssuer(authority).issue(person, grant, lifetime);
+        new CaJournal(authority.directory(), authority.clock())
                 .add(
                         EventKind.ACCESS_GRANTED,
                         ClusterId.FLEET,

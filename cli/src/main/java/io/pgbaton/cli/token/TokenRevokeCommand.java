@@ -1,13 +1,13 @@
 package io.pgbaton.cli.token;
 
-import io.pgbaton.authority.Authority;
+import io.pgbaton.authority.CertificateAuthority;
 import io.pgbaton.authority.Revocation;
 import io.pgbaton.authority.TokenIssuer;
 import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.cli.outcome.ExitCode;
 import io.pgbaton.cli.security.ChangeOptions;
-import io.pgbaton.cli.security.Changes;
-import io.pgbaton.cli.security.FleetOptions;
+import io.pgbaton.cli.security.ChangeReport;
+import io.pgbaton.cli.security.CaDirectoryOptions;
 import io.pgbaton.cli.session.Session;
 import io.pgbaton.cli.session.Verb;
 import io.pgbaton.contracts.id.ClusterId;
@@ -35,10 +35,10 @@ public final class TokenRevokeCommand implements Verb {
     private final Session session;
 
     @Parameters(paramLabel = "NAME|SERIAL", description = "User name or serial number, as shown by `security status`")
-    private String who = "";
+    private String target = "";
 
     @Mixin
-    private FleetOptions files = new FleetOptions();
+    private CaDirectoryOptions caDirectory = new CaDirectoryOptions();
 
     @Mixin
     private ChangeOptions options = new ChangeOptions();
@@ -49,25 +49,25 @@ public final class TokenRevokeCommand implements Verb {
 
     @Override
     public ExitCode call() {
-        Authority authority = files.authority(session);
-        List<TokenIssuer.Holder> ended = new TokenIssuer(authority)
+        CertificateAuthority authority = caDirectory.authority(session);
+        List<TokenIssuer.Holder> matching = new TokenIssuer(authority)
                 .holders().stream()
                         .filter(holder ->
-                                holder.person().equals(who) || holder.serial().equalsIgnoreCase(who))
+                                holder.person().equals(target) || holder.serial().equalsIgnoreCase(target))
                         .toList();
-        if (ended.isEmpty()) {
+        if (matching.isEmpty()) {
             throw CommandFailed.badConfig(
-                    "no valid token matches " + who + ": run `pgbaton security status` to list the tokens");
+                    "no valid token matches " + target + ": run `pgbaton security status` to list the tokens");
         }
-        String person = ended.getFirst().person();
-        List<BigInteger> serials = ended.stream()
+        String person = matching.getFirst().person();
+        List<BigInteger> serials = matching.stream()
                 .map(holder -> new BigInteger(holder.serial(), 16))
                 .toList();
-        Changes changes = new Changes(session, options);
-        changes.make(
-                "revoke " + ended.size() + " of " + person + "'s tokens",
-                () -> new Revocation(authority, files.fleet(session), session.operator())
+        ChangeReport changes = new ChangeReport(session, options);
+        changes.apply(
+                "revoke " + matching.size() + " of " + person + "'s tokens",
+                () -> new Revocation(authority, caDirectory.fleet(session), session.operator())
                         .run(serials, ClusterId.FLEET, "tokens of " + person, Map.of("person", person)));
-        return changes.end();
+        return changes.finish();
     }
 }

@@ -21,14 +21,14 @@ class TableTest {
 
     @Test
     void truncatesWithoutSplittingCharacters() {
-        assertThat(new Terminal(4, false).line(Colour.NONE, "ab🚧cd")).isEqualTo("ab…");
-        assertThat(new Terminal(5, false).line(Colour.NONE, "ab🚧cd")).isEqualTo("ab🚧…");
+        assertThat(new Terminal(4, false).line(Color.NONE, "ab🚧cd")).isEqualTo("ab…");
+        assertThat(new Terminal(5, false).line(Color.NONE, "ab🚧cd")).isEqualTo("ab🚧…");
     }
 
     private static String printed(Terminal terminal) {
         Table table = new Table("Reason", "By");
-        table.row(Colour.NONE, List.of("夜间维护", "alice"));
-        table.row(Colour.NONE, List.of("🚧 e\u0301te", "bob"));
+        table.row(Color.NONE, List.of("夜间维护", "alice"));
+        table.row(Color.NONE, List.of("🚧 e\u0301te", "bob"));
         StringWriter text = new StringWriter();
         table.print(new PrintWriter(text), terminal);
         return text.toString();

@@ -7,26 +7,26 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /// One process's connection to Kafka. Each request and each response can be delayed or lost.
-public final class BusLink {
+public final class KafkaLink {
 
     private static final long RETRY = 60_000_000L;
 
     private final Scheduler scheduler;
     private final Network network;
-    private final SimulatedBus bus;
-    private final String place;
+    private final SimulatedKafka kafka;
+    private final String address;
     private final Program program;
 
-    public BusLink(Scheduler scheduler, Network network, SimulatedBus bus, String place, Program program) {
+    public KafkaLink(Scheduler scheduler, Network network, SimulatedKafka kafka, String address, Program program) {
         this.scheduler = scheduler;
         this.network = network;
-        this.bus = bus;
-        this.place = place;
+        this.kafka = kafka;
+        this.address = address;
         this.program = program;
     }
 
-    public SimulatedBus bus() {
-        return bus;
+    public SimulatedKafka kafka() {
+        return kafka;
     }
 
     public Program program() {
@@ -34,28 +34,28 @@ public final class BusLink {
     }
 
     /// Sends one request without retries. `done` receives the response if it arrives.
-    public <T> void ask(Supplier<T> atTheBus, Consumer<T> done) {
-        network.sendOnce(place, SimulatedBus.PLACE, () -> {
-            if (bus.isUp()) {
-                T answer = atTheBus.get();
-                network.sendOnce(SimulatedBus.PLACE, place, program.taking(() -> done.accept(answer)));
+    public <T> void request(Supplier<T> operation, Consumer<T> done) {
+        network.sendOnce(address, SimulatedKafka.ADDRESS, () -> {
+            if (kafka.isUp()) {
+                T response = operation.get();
+                network.sendOnce(SimulatedKafka.ADDRESS, address, program.callback(() -> done.accept(response)));
             }
         });
     }
 
     /// Simulates an idempotent producer: retries until `timeout`, takes effect at most once, and is acknowledged if
     /// a response arrives in time.
-    public <T> void deliver(Supplier<T> atTheBus, long patience, Consumer<T> acknowledged) {
-        new Delivery<>(atTheBus, program.clock().nanos() + patience, acknowledged).attempt();
+    public <T> void deliver(Supplier<T> operation, long timeout, Consumer<T> acknowledged) {
+        new Delivery<>(operation, program.clock().nanos() + timeout, acknowledged).attempt();
     }
 
     private final class Delivery<T> {
         private final Supplier<T> effect;
         private final long deadline;
         private final Consumer<T> acknowledged;
-        private boolean landed;
-        private boolean over;
-        private T answer;
+        private boolean applied;
+        private boolean finished;
+        private T response;
 
         @SuppressWarnings("NullAway.Init") // the response is read only after the operation was applied
         Delivery(Supplier<T> effect, long deadline, Consumer<T> acknowledged) {
@@ -65,44 +65,44 @@ public final class BusLink {
         }
 
         void attempt() {
-            if (over || program.clock().nanos() >= deadline) {
+            if (finished || program.clock().nanos() >= deadline) {
                 return;
             }
-            ask(this::land, this::done);
+            request(this::apply, this::done);
             program.after(RETRY, this::attempt);
         }
 
-        private T land() {
-            if (!landed) {
-                landed = true;
-                answer = effect.get();
+        private T apply() {
+            if (!applied) {
+                applied = true;
+                response = effect.get();
             }
-            return answer;
+            return response;
         }
 
         private void done(T value) {
-            if (!over) {
-                over = true;
+            if (!finished) {
+                finished = true;
                 acknowledged.accept(value);
             }
         }
     }
 
     /// Sends a fetch that waits at the broker until records are available.
-    <R> void fetch(SimulatedTopic<R> topic, int position, int most, Consumer<SimulatedTopic.Batch<R>> arrived) {
-        network.sendOnce(place, SimulatedBus.PLACE, () -> answerWhenThereIs(topic, position, most, arrived));
+    <R> void fetch(SimulatedTopic<R> topic, int position, int maxRecords, Consumer<SimulatedTopic.Batch<R>> arrived) {
+        network.sendOnce(address, SimulatedKafka.ADDRESS, () -> respondWhenAvailable(topic, position, maxRecords, arrived));
     }
 
-    private <R> void answerWhenThereIs(
-            SimulatedTopic<R> topic, int position, int most, Consumer<SimulatedTopic.Batch<R>> arrived) {
-        if (!bus.isUp()) {
+    private <R> void respondWhenAvailable(
+            SimulatedTopic<R> topic, int position, int maxRecords, Consumer<SimulatedTopic.Batch<R>> arrived) {
+        if (!kafka.isUp()) {
             return;
         }
         if (topic.end() > position) {
-            SimulatedTopic.Batch<R> batch = topic.from(position, most);
-            network.sendOnce(SimulatedBus.PLACE, place, program.taking(() -> arrived.accept(batch)));
+            SimulatedTopic.Batch<R> batch = topic.from(position, maxRecords);
+            network.sendOnce(SimulatedKafka.ADDRESS, address, program.callback(() -> arrived.accept(batch)));
         } else {
-            topic.awaitMore(() -> scheduler.after(0, () -> answerWhenThereIs(topic, position, most, arrived)));
+            topic.awaitMore(() -> scheduler.after(0, () -> respondWhenAvailable(topic, position, maxRecords, arrived)));
         }
     }
 }

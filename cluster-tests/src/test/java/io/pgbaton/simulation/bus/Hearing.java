@@ -1,46 +1,46 @@
 package io.pgbaton.simulation.bus;
 
 import io.pgbaton.contracts.Topic;
-import io.pgbaton.credentials.record.BusClock;
-import io.pgbaton.credentials.record.ReplayWatch;
+import io.pgbaton.credentials.record.KafkaClock;
+import io.pgbaton.credentials.record.ReplayDetector;
 import io.pgbaton.credentials.record.SignedRecord;
-import io.pgbaton.credentials.record.SpeakingRights;
+import io.pgbaton.credentials.record.PublishPermissions;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
 /// Filters one topic's records for one reader with the production implementation of rule D3.
-public final class Hearing {
+public final class SignatureFilter {
 
     private final Topic topic;
-    private final ReplayWatch replays;
-    private final boolean heedsAll;
+    private final ReplayDetector replays;
+    private final boolean acceptsAll;
 
-    Hearing(Topic topic, BusClock clock, boolean heedsAll) {
+    SignatureFilter(Topic topic, KafkaClock clock, boolean acceptsAll) {
         this.topic = topic;
-        this.replays = new ReplayWatch(clock);
-        this.heedsAll = heedsAll;
+        this.replays = new ReplayDetector(clock);
+        this.acceptsAll = acceptsAll;
     }
 
     public <R> List<R> of(SimulatedTopic.Batch<R> batch) {
-        List<R> heard = new ArrayList<>();
-        for (SimulatedTopic.Placed<R> each : batch.placed()) {
-            if (heedsAll || counts(each)) {
-                heard.add(each.written().record());
+        List<R> accepted = new ArrayList<>();
+        for (SimulatedTopic.Stored<R> each : batch.stored()) {
+            if (acceptsAll || isAuthorized(each)) {
+                accepted.add(each.written().record());
             }
         }
-        return heard;
+        return accepted;
     }
 
-    private boolean counts(SimulatedTopic.Placed<?> placed) {
-        Written.Signature signature = placed.written().signature();
+    private boolean isAuthorized(SimulatedTopic.Stored<?> placed) {
+        SignedValue.Signature signature = placed.written().signature();
         if (signature == null
-                || !SpeakingRights.mayWrite(
-                        signature.who(), topic, placed.written().head(topic))) {
+                || !PublishPermissions.mayWrite(
+                        signature.signer(), topic, placed.written().head(topic))) {
             return false;
         }
         SignedRecord record = new SignedRecord(
                 topic.topicName(), 0, placed.offset(), Instant.ofEpochMilli(placed.millis()), null, null, null);
-        return replays.problem(record, signature.who().uri(), signature.stamp()).isEmpty();
+        return replays.problem(record, signature.signer().uri(), signature.stamp()).isEmpty();
     }
 }

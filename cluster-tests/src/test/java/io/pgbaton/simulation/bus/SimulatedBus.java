@@ -9,7 +9,7 @@ import io.pgbaton.contracts.json.Placement;
 import io.pgbaton.contracts.report.FreezeAnswer;
 import io.pgbaton.contracts.report.Report;
 import io.pgbaton.contracts.request.Request;
-import io.pgbaton.credentials.record.BusClock;
+import io.pgbaton.credentials.record.KafkaClock;
 import io.pgbaton.simulation.time.Scheduler;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -22,16 +22,16 @@ import org.jspecify.annotations.Nullable;
 
 /// Simulates the Kafka cluster as a single endpoint that is up or down and keeps what it acknowledged. The decision
 /// log's transactional ID belongs to the producer that initialized it last, and older producers are fenced.
-public final class SimulatedBus {
+public final class SimulatedKafka {
 
-    public static final String PLACE = "bus";
+    public static final String ADDRESS = "bus";
 
-    private static final Placement PLACES = new Placement(24);
+    private static final Placement PLACEMENT = new Placement(24);
     private static final int COPIED = 50;
     private static final long TRANSACTION_TIMEOUT = 15_000_000_000L;
 
     /// The broker's clock at the start of the simulation, in epoch milliseconds.
-    private static final long BEGAN = 1_800_000_000_000L;
+    private static final long START_MILLIS = 1_800_000_000_000L;
 
     private final Scheduler scheduler;
     private final InstantSource clock;
@@ -41,20 +41,20 @@ public final class SimulatedBus {
     private final SimulatedTopic<ClusterEvent> events;
     private final List<Consumer<Report>> overtaking = new ArrayList<>();
     private final ClusterId cluster;
-    private final Ways ways;
+    private final Options options;
     private boolean up = true;
     private int epoch;
     private @Nullable Transaction open;
 
     /// If `fences` is false, an older holder of the transactional ID can keep writing. If `acceptsAll` is true,
     /// readers do not check signatures.
-    public record Ways(boolean fences, boolean heedsAll) {}
+    public record Options(boolean fences, boolean acceptsAll) {}
 
-    public SimulatedBus(Scheduler scheduler, ClusterId cluster, Ways ways) {
+    public SimulatedKafka(Scheduler scheduler, ClusterId cluster, Options options) {
         this.cluster = cluster;
         this.scheduler = scheduler;
-        this.ways = ways;
-        this.clock = () -> Instant.ofEpochMilli(BEGAN + scheduler.now() / 1_000_000);
+        this.options = options;
+        this.clock = () -> Instant.ofEpochMilli(START_MILLIS + scheduler.now() / 1_000_000);
         this.heartbeats = new SimulatedTopic<>(Topic.HEARTBEATS, cluster, clock);
         this.decisions = new SimulatedTopic<>(Topic.DECISIONS, cluster, clock);
         this.requests = new SimulatedTopic<>(Topic.REQUESTS, cluster, clock);
@@ -62,8 +62,8 @@ public final class SimulatedBus {
     }
 
     /// Returns a filter for one reader.
-    public Hearing hearing(SimulatedTopic<?> topic) {
-        return new Hearing(topic.topic(), new BusClock(clock), ways.heedsAll());
+    public SignatureFilter signatureFilter(SimulatedTopic<?> topic) {
+        return new SignatureFilter(topic.topic(), new KafkaClock(clock), options.acceptsAll());
     }
 
     public ClusterId cluster() {
@@ -85,31 +85,31 @@ public final class SimulatedBus {
 
     /// Returns an action that copies the cluster's latest records to a wrong key or partition each time it runs. If
     /// `everywhere` is true, readers accept misplaced records.
-    public Runnable astray(boolean everywhere) {
-        Runnable reports = astray(heartbeats, Report.class, everywhere);
-        Runnable decided = astray(decisions, Decision.class, everywhere);
+    public Runnable misplacedCopier(boolean everywhere) {
+        Runnable reports = misplacedCopier(heartbeats, Report.class, everywhere);
+        Runnable decided = misplacedCopier(decisions, Decision.class, everywhere);
         return () -> {
             reports.run();
             decided.run();
         };
     }
 
-    private <R> Runnable astray(SimulatedTopic<R> topic, Class<R> type, boolean everywhere) {
-        List<R> heeded = topic.from(Math.max(0, topic.end() - COPIED), COPIED).records().stream()
-                .filter(record -> everywhere || isHeededAstray(record, type))
+    private <R> Runnable misplacedCopier(SimulatedTopic<R> topic, Class<R> type, boolean everywhere) {
+        List<R> accepted = topic.from(Math.max(0, topic.end() - COPIED), COPIED).records().stream()
+                .filter(record -> everywhere || isAcceptedWhenMisplaced(record, type))
                 .toList();
-        return () -> heeded.forEach(topic::append);
+        return () -> accepted.forEach(topic::append);
     }
 
     /// Applies the production check that every reader uses.
-    private <R> boolean isHeededAstray(R record, Class<R> type) {
+    private <R> boolean isAcceptedWhenMisplaced(R record, Class<R> type) {
         byte[] key = cluster.name().getBytes(StandardCharsets.UTF_8);
         byte[] another = "another".getBytes(StandardCharsets.UTF_8);
-        byte[] said = JsonCodec.write(record);
+        byte[] body = JsonCodec.write(record);
         return Stream.of(
-                        PLACES.read(key, PLACES.partitionOf(key) + 1, said, type),
-                        PLACES.read(another, PLACES.partitionOf(another), said, type),
-                        PLACES.read(null, PLACES.partitionOf(key), said, type))
+                        PLACEMENT.read(key, PLACEMENT.partitionOf(key) + 1, body, type),
+                        PLACEMENT.read(another, PLACEMENT.partitionOf(another), body, type),
+                        PLACEMENT.read(null, PLACEMENT.partitionOf(key), body, type))
                 .anyMatch(read -> read instanceof JsonCodec.Known<R>);
     }
 
@@ -146,14 +146,14 @@ public final class SimulatedBus {
 
     /// Simulates `initTransactions`, which aborts the previous owner's open transaction and fences it (rule O1).
     public int takeOver() {
-        if (ways.fences()) {
+        if (options.fences()) {
             abort(open);
         }
         return ++epoch;
     }
 
     public boolean isFenced(int holder) {
-        return ways.fences() && holder != epoch;
+        return options.fences() && holder != epoch;
     }
 
     /// Appends in a new transaction, or returns null if the producer is fenced. The broker aborts it after a
@@ -162,7 +162,7 @@ public final class SimulatedBus {
         if (isFenced(holder)) {
             return null;
         }
-        abort(ways.fences() ? open : null);
+        abort(options.fences() ? open : null);
         Transaction begun = new Transaction();
         open = begun;
         written.forEach(decision -> decisions.append(decision, begun));
@@ -171,20 +171,20 @@ public final class SimulatedBus {
     }
 
     /// Returns the offset after the transaction, or zero if it was already aborted.
-    public int commit(Transaction transaction, List<ClusterEvent> told) {
+    public int commit(Transaction transaction, List<ClusterEvent> published) {
         if (!transaction.isOver()) {
             transaction.commit();
             decisions.ended(transaction);
-            told.forEach(event -> events.append(event));
+            published.forEach(event -> events.append(event));
         }
         return transaction.isCommitted() ? decisions.end() : 0;
     }
 
     /// Simulates another client's open transaction, which blocks readers until it ends.
     public void holdReaders(long nanos) {
-        Transaction strange = new Transaction();
-        decisions.ended(strange);
-        scheduler.after(nanos, () -> abort(strange));
+        Transaction foreign = new Transaction();
+        decisions.ended(foreign);
+        scheduler.after(nanos, () -> abort(foreign));
     }
 
     private void abort(@Nullable Transaction transaction) {

@@ -3,7 +3,7 @@ package io.pgbaton.simulation.bus;
 import io.pgbaton.contracts.Topic;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.credentials.Identity;
-import io.pgbaton.credentials.record.ReplayWatch;
+import io.pgbaton.credentials.record.ReplayDetector;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -32,17 +32,17 @@ public final class SimulatedTopic<R> {
 
     /// `transaction` is null for a non-transactional record, and `written` is null for a transaction marker.
     private record Entry<R>(
-            @Nullable Written<R> written, @Nullable Transaction transaction, long millis) {}
+            @Nullable SignedValue<R> written, @Nullable Transaction transaction, long millis) {}
 
     /// A record with its offset and the broker's append time.
-    record Placed<R>(Written<R> written, int offset, long millis) {}
+    record Stored<R>(SignedValue<R> written, int offset, long millis) {}
 
     /// The records before `next`, where the reader continues. `generation` represents the topic ID.
-    public record Batch<R>(List<Placed<R>> placed, int next, int generation) {
+    public record Batch<R>(List<Stored<R>> stored, int next, int generation) {
 
         /// Returns all records, without checking signatures.
         public List<R> records() {
-            return placed.stream().map(each -> each.written().record()).toList();
+            return stored.stream().map(each -> each.written().record()).toList();
         }
     }
 
@@ -55,22 +55,22 @@ public final class SimulatedTopic<R> {
         return add(sign(record), transaction);
     }
 
-    private Written<R> sign(R record) {
-        return new Written<>(record, signature(Written.speakerOf(record, cluster)));
+    private SignedValue<R> sign(R record) {
+        return new SignedValue<>(record, signature(SignedValue.authorizedSender(record, cluster)));
     }
 
-    private Written.Signature signature(Identity who) {
-        return new Written.Signature(who, new ReplayWatch.Stamp(1, ++signed, clock.millis()));
+    private SignedValue.Signature signature(Identity signer) {
+        return new SignedValue.Signature(signer, new ReplayDetector.Stamp(1, ++signed, clock.millis()));
     }
 
     /// Appends a record that is unsigned, or signed by `wrongSigner`, which is not authorized to send it.
-    public void forge(R record, @Nullable Identity thief) {
-        add(new Written<>(record, thief == null ? null : signature(thief)), null);
+    public void forge(R record, @Nullable Identity wrongSigner) {
+        add(new SignedValue<>(record, wrongSigner == null ? null : signature(wrongSigner)), null);
     }
 
     /// Appends a copy of the record at `offset` with its signature, even if the original was not committed.
     public void copy(int offset) {
-        Written<R> found = entries.get(offset).written();
+        SignedValue<R> found = entries.get(offset).written();
         if (found != null) {
             add(found, null);
         }
@@ -85,7 +85,7 @@ public final class SimulatedTopic<R> {
         return topic;
     }
 
-    private int add(@Nullable Written<R> written, @Nullable Transaction transaction) {
+    private int add(@Nullable SignedValue<R> written, @Nullable Transaction transaction) {
         entries.add(new Entry<>(written, transaction, clock.millis()));
         advance();
         return entries.size();
@@ -119,7 +119,7 @@ public final class SimulatedTopic<R> {
 
     private void advance() {
         int before = stable;
-        while (stable < entries.size() && isOver(entries.get(stable).transaction())) {
+        while (stable < entries.size() && isFinished(entries.get(stable).transaction())) {
             stable++;
         }
         if (stable > before) {
@@ -129,7 +129,7 @@ public final class SimulatedTopic<R> {
         }
     }
 
-    private static boolean isOver(@Nullable Transaction transaction) {
+    private static boolean isFinished(@Nullable Transaction transaction) {
         return transaction == null || transaction.isOver();
     }
 
@@ -138,14 +138,14 @@ public final class SimulatedTopic<R> {
         waiting.add(wake);
     }
 
-    public Batch<R> from(int position, int most) {
-        List<Placed<R>> found = new ArrayList<>();
+    public Batch<R> from(int position, int maxRecords) {
+        List<Stored<R>> found = new ArrayList<>();
         int at = Math.max(position, first);
-        while (at < stable && found.size() < most) {
+        while (at < stable && found.size() < maxRecords) {
             Entry<R> entry = entries.get(at);
             if (entry.written() != null
                     && (entry.transaction() == null || entry.transaction().isCommitted())) {
-                found.add(new Placed<>(entry.written(), at, entry.millis()));
+                found.add(new Stored<>(entry.written(), at, entry.millis()));
             }
             at++;
         }

@@ -9,52 +9,52 @@ import java.util.function.Consumer;
 /// A consumer of one topic. It prefetches records and retries when a response is lost.
 public final class TopicReader<R> {
 
-    private static final long ASK_AGAIN = 700_000_000L;
-    private static final int AT_ONCE = 50;
+    private static final long RETRY_NANOS = 700_000_000L;
+    private static final int BATCH_SIZE = 50;
 
-    private final BusLink wire;
+    private final KafkaLink link;
     private final SimulatedTopic<R> topic;
     private final Runnable arrived;
-    private final Hearing hearing;
+    private final SignatureFilter filter;
     private final Deque<SimulatedTopic.Batch<R>> fetched = new ArrayDeque<>();
     private int fetchedTo;
     private int position;
-    private int asking;
+    private int fetchNumber;
     private int generation = -1;
 
     /// `arrived` is run when there is something to [#poll].
-    public TopicReader(BusLink wire, SimulatedTopic<R> topic, int from, Runnable arrived) {
-        this.wire = wire;
+    public TopicReader(KafkaLink link, SimulatedTopic<R> topic, int from, Runnable arrived) {
+        this.link = link;
         this.topic = topic;
         this.arrived = arrived;
-        this.hearing = wire.bus().hearing(topic);
+        this.filter = link.kafka().signatureFilter(topic);
         this.fetchedTo = from;
         this.position = from;
     }
 
     public void start() {
-        ask();
+        fetch();
     }
 
-    private void ask() {
-        int number = ++asking;
-        wire.fetch(topic, fetchedTo, AT_ONCE, batch -> take(number, batch));
-        wire.program().after(ASK_AGAIN, () -> askAgain(number));
+    private void fetch() {
+        int number = ++fetchNumber;
+        link.fetch(topic, fetchedTo, BATCH_SIZE, batch -> onBatch(number, batch));
+        link.program().after(RETRY_NANOS, () -> retry(number));
     }
 
-    private void askAgain(int number) {
-        if (number == asking) {
-            ask();
+    private void retry(int number) {
+        if (number == fetchNumber) {
+            fetch();
         }
     }
 
-    private void take(int number, SimulatedTopic.Batch<R> batch) {
-        if (number != asking) {
+    private void onBatch(int number, SimulatedTopic.Batch<R> batch) {
+        if (number != fetchNumber) {
             return;
         }
         fetched.add(batch);
         fetchedTo = batch.next();
-        ask();
+        fetch();
         arrived.run();
     }
 
@@ -73,7 +73,7 @@ public final class TopicReader<R> {
                 lost.run();
             }
             generation = batch.generation();
-            hearing.of(batch).forEach(each);
+            filter.of(batch).forEach(each);
             position = batch.next();
         }
     }

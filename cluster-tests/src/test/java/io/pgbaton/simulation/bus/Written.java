@@ -9,23 +9,23 @@ import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.NodeDescribed;
 import io.pgbaton.contracts.report.ViewOffer;
 import io.pgbaton.credentials.Identity;
-import io.pgbaton.credentials.record.RecordHead;
-import io.pgbaton.credentials.record.ReplayWatch;
+import io.pgbaton.credentials.record.RecordSummary;
+import io.pgbaton.credentials.record.ReplayDetector;
 import org.jspecify.annotations.Nullable;
 
 /// A record with a simulated signature. The signature names its signer instead of using keys: it cannot be forged,
 /// and it is copied with the record.
-final class Written<R> {
+final class SignedValue<R> {
 
     private static final String FLEET = "simulated";
 
     private final R record;
     private final @Nullable Signature signature;
-    private @Nullable RecordHead head;
+    private @Nullable RecordSummary head;
 
-    record Signature(Identity who, ReplayWatch.Stamp stamp) {}
+    record Signature(Identity signer, ReplayDetector.Stamp stamp) {}
 
-    Written(R record, @Nullable Signature signature) {
+    SignedValue(R record, @Nullable Signature signature) {
         this.record = record;
         this.signature = signature;
     }
@@ -40,23 +40,23 @@ final class Written<R> {
     }
 
     /// Returns the fields that the production permission check reads.
-    RecordHead head(Topic topic) {
-        RecordHead known = head;
+    RecordSummary head(Topic topic) {
+        RecordSummary known = head;
         if (known == null) {
-            known = RecordHead.read(topic, JsonCodec.write(record)).orElseThrow();
+            known = RecordSummary.read(topic, JsonCodec.write(record)).orElseThrow();
             head = known;
         }
         return known;
     }
 
     /// Returns the identity that is authorized to send `record`.
-    static Identity speakerOf(Object record, io.pgbaton.contracts.id.ClusterId cluster) {
+    static Identity authorizedSender(Object record, io.pgbaton.contracts.id.ClusterId cluster) {
         NodeId node = switch (record) {
-            case Heartbeat said -> said.node();
-            case NodeDescribed said -> said.node();
-            case FreezeAnswer said -> said.node();
-            case Decision.Claim said -> said.node();
-            case ViewOffer said -> said.node();
+            case Heartbeat report -> report.node();
+            case NodeDescribed report -> report.node();
+            case FreezeAnswer report -> report.node();
+            case Decision.Claim report -> report.node();
+            case ViewOffer report -> report.node();
             default -> null;
         };
         return node == null

@@ -1,6 +1,6 @@
 package io.pgbaton.simulation.checks;
 
-import io.pgbaton.agent.lease.Standing;
+import io.pgbaton.agent.lease.NodeState;
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Phase;
@@ -24,9 +24,9 @@ import java.util.function.Supplier;
 
 /// Checks the safety invariants at every instant: at most one writable server, one primary per term, no promotion
 /// below a promise, and no loss of acknowledged commits beyond the documented limits.
-public final class Invariants implements SimulatedPostgres.Happenings, AgentEnvironment.Notices {
+public final class Invariants implements SimulatedPostgres.Listener, AgentEnvironment.Observer {
 
-    private static final int KEPT = 20_000;
+    private static final int MAX_TRACE_LINES = 20_000;
 
     private static final Set<Reason> BY_OPERATOR =
             Set.of(Reason.PRIMARY_REGISTERED, Reason.SWITCHOVER_REQUESTED, Reason.CHOSEN_BY_OPERATOR);
@@ -35,33 +35,33 @@ public final class Invariants implements SimulatedPostgres.Happenings, AgentEnvi
     private final List<SimulatedHost> hosts = new ArrayList<>();
     private final Map<Term, NodeId> promotedUnder = new HashMap<>();
     private final Map<NodeId, Long> excusedUntil = new HashMap<>();
-    private final Map<NodeId, Integer> byHand = new HashMap<>();
+    private final Map<NodeId, Integer> manualPromotions = new HashMap<>();
     private final Map<NodeId, Tail> rescue = new HashMap<>();
-    private final Map<NodeId, Called> called = new HashMap<>();
+    private final Map<NodeId, PromoteCall> promoteCalls = new HashMap<>();
     private final LostCommits losses = new LostCommits(SimulationSettings.MAXIMUM_LAG);
     private final Supplier<ClusterView> view;
-    private final Deque<String> story = new ArrayDeque<>();
+    private final Deque<String> traceLines = new ArrayDeque<>();
     private final long guardMargin;
-    private final boolean tells;
-    private BiConsumer<NodeId, Object> ambush = (_, _) -> {};
+    private final boolean tracing;
+    private BiConsumer<NodeId, Object> stepHook = (_, _) -> {};
     private long commits;
     private long confirmations;
     private long promotions;
 
     /// `guardMargin` is the guard's maximum reaction time in nanoseconds. `tracing` records the latest events as
     /// text, which halves the speed.
-    public Invariants(Scheduler scheduler, Supplier<ClusterView> view, long guardMargin, boolean tells) {
+    public Invariants(Scheduler scheduler, Supplier<ClusterView> view, long guardMargin, boolean tracing) {
         this.scheduler = scheduler;
         this.view = view;
         this.guardMargin = guardMargin;
-        this.tells = tells;
+        this.tracing = tracing;
     }
 
     /// An agent's call of `pg_promote`, with the server incarnation that received it.
-    private record Called(Term term, int life, LostCommits.Way way) {}
+    private record PromoteCall(Term term, int incarnation, LostCommits.Cause cause) {}
 
     /// The WAL tail that a candidate fetched for its promotion under `term`, with its server's incarnation.
-    private record Tail(Term term, Wal log, int life) {}
+    private record Tail(Term term, Wal log, int incarnation) {}
 
     public void watch(SimulatedHost host) {
         hosts.add(host);
@@ -90,8 +90,8 @@ public final class Invariants implements SimulatedPostgres.Happenings, AgentEnvi
         return losses.lossy();
     }
 
-    public List<String> story() {
-        return List.copyOf(story);
+    public List<String> traceLines() {
+        return List.copyOf(traceLines);
     }
 
     /// Exempts a server from S1 until `until`, for cases that the rule does not cover.
@@ -101,8 +101,8 @@ public final class Invariants implements SimulatedPostgres.Happenings, AgentEnvi
 
     /// Records a manual `pg_promote` in this server incarnation. Once it is writable, the guard must stop it within
     /// its margin.
-    public void promotedByHand(NodeId node, int life) {
-        byHand.put(node, life);
+    public void promotedManually(NodeId node, int incarnation) {
+        manualPromotions.put(node, incarnation);
         losses.tampered();
     }
 
@@ -129,97 +129,97 @@ public final class Invariants implements SimulatedPostgres.Happenings, AgentEnvi
         return !excusedUntil.isEmpty() && excusedUntil.getOrDefault(node, 0L) > scheduler.now();
     }
 
-    public void tell(String who, String what) {
-        if (tells) {
-            story.add(String.format("%10.4f %s %s", scheduler.now() / 1e9, who, what));
-            if (story.size() > KEPT) {
-                story.remove();
+    public void trace(String source, String detail) {
+        if (tracing) {
+            traceLines.add(String.format("%10.4f %s %s", scheduler.now() / 1e9, source, detail));
+            if (traceLines.size() > MAX_TRACE_LINES) {
+                traceLines.remove();
             }
         }
     }
 
     /// Sets a hook that runs after an agent has chosen a step and before it executes the step.
-    public void ambush(BiConsumer<NodeId, Object> what) {
-        ambush = what;
+    public void stepHook(BiConsumer<NodeId, Object> detail) {
+        stepHook = detail;
     }
 
     @Override
-    public void step(NodeId node, Object what) {
-        if (tells) {
-            tell("agent " + node, what.toString());
+    public void step(NodeId node, Object detail) {
+        if (tracing) {
+            trace("agent " + node, detail.toString());
         }
-        ambush.accept(node, what);
+        stepHook.accept(node, detail);
     }
 
     @Override
     public void promoting(NodeId node, Term term, long basedOn) {
         promotions++;
-        called.put(node, new Called(term, hostOf(node).server().program().life(), wayTo(node, term)));
+        promoteCalls.put(node, new PromoteCall(term, hostOf(node).server().program().incarnation(), causeOf(node, term)));
         NodeId other = promotedUnder.putIfAbsent(term, node);
         if (other != null && !other.equals(node)) {
             throw new Violation("two nodes are promoted under term " + term + ": " + other + " and " + node);
         }
-        Standing standing = hostOf(node).disk().standing;
+        NodeState standing = hostOf(node).disk().standing;
         if (!standing.mayPromote(term)) {
             throw new Violation("S2: " + node + " calls pg_promote under term " + term + ", having promised "
                     + standing.promised() + " and fenced " + standing.fenced());
         }
-        tell("agent " + node, "calls pg_promote under term " + term);
+        trace("agent " + node, "calls pg_promote under term " + term);
     }
 
     /// Classifies a promotion by the current view. One that the view does not describe is exempt from the lag
     /// limit.
-    private LostCommits.Way wayTo(NodeId node, Term term) {
+    private LostCommits.Cause causeOf(NodeId node, Term term) {
         ClusterView now = view.get();
         if (!now.term().equals(term) || !now.isPrimary(node) || !(now.phase() instanceof Phase.Promoting promoting)) {
-            return LostCommits.Way.REQUESTED;
+            return LostCommits.Cause.REQUESTED;
         }
         if (promoting.cause() == Reason.LOSS_ACCEPTED) {
-            return LostCommits.Way.LOSS_ACCEPTED;
+            return LostCommits.Cause.LOSS_ACCEPTED;
         }
-        return BY_OPERATOR.contains(promoting.cause()) ? LostCommits.Way.REQUESTED : LostCommits.Way.AUTOMATIC;
+        return BY_OPERATOR.contains(promoting.cause()) ? LostCommits.Cause.REQUESTED : LostCommits.Cause.AUTOMATIC;
     }
 
     @Override
-    public void told(NodeId node, long position) {
-        losses.told(node, position);
+    public void positionReported(NodeId node, long position) {
+        losses.reported(node, position);
     }
 
     @Override
     public void rescued(NodeId node, Term term, Wal tail) {
-        rescue.put(node, new Tail(term, tail, hostOf(node).server().program().life()));
+        rescue.put(node, new Tail(term, tail, hostOf(node).server().program().incarnation()));
     }
 
     @Override
     public void writable(NodeId node, boolean promoted) {
         SimulatedPostgres server = hostOf(node).server();
         Tail saved = rescue.remove(node);
-        boolean byHandNow = Integer.valueOf(server.program().life()).equals(byHand.get(node));
-        Called call = called.remove(node);
+        boolean byHandNow = Integer.valueOf(server.program().incarnation()).equals(manualPromotions.get(node));
+        PromoteCall call = promoteCalls.remove(node);
         // a host that was suspended during the next election may complete an outdated promotion, which no node
         // follows
         if (promoted
                 && call != null
-                && call.life() == server.program().life()
+                && call.incarnation() == server.program().incarnation()
                 && !view.get().term().isAbove(call.term())) {
-            boolean whole = saved != null
-                    && saved.life() == server.program().life()
+            boolean withTail = saved != null
+                    && saved.incarnation() == server.program().incarnation()
                     && saved.term().equals(call.term())
-                    && call.way() == LostCommits.Way.AUTOMATIC;
-            losses.begins(node, server.files().log, whole ? LostCommits.Way.AUTOMATIC_WITH_TAIL : call.way());
+                    && call.cause() == LostCommits.Cause.AUTOMATIC;
+            losses.promoted(node, server.files().wal, withTail ? LostCommits.Cause.AUTOMATIC_WITH_TAIL : call.cause());
         }
         if (byHandNow) {
             excuse(node, scheduler.now() + guardMargin);
         }
         if (promoted
                 && saved != null
-                && saved.life() == server.program().life()
-                && !server.files().log.contains(saved.log())) {
+                && saved.incarnation() == server.program().incarnation()
+                && !server.files().wal.contains(saved.log())) {
             throw new Violation("F5a: " + node + " fetched the old primary's tail up to "
                     + saved.log().end()
-                    + " and was promoted without it, at " + server.files().log.end());
+                    + " and was promoted without it, at " + server.files().wal.end());
         }
-        tell("server " + node, promoted ? "is promoted, timeline " + server.files().timeline : "STARTS WRITABLE");
+        trace("server " + node, promoted ? "is promoted, timeline " + server.files().timeline : "STARTS WRITABLE");
     }
 
     @Override
@@ -230,11 +230,11 @@ public final class Invariants implements SimulatedPostgres.Happenings, AgentEnvi
     }
 
     @Override
-    public void broke(NodeId node) {
-        tell("server " + node, "is down");
+    public void connectionLost(NodeId node) {
+        trace("server " + node, "is down");
         hosts.stream()
                 .filter(host -> host.node().equals(node))
-                .forEach(host -> host.agent().watchBroke());
+                .forEach(host -> host.agent().onWatchConnectionLost());
     }
 
     private SimulatedHost hostOf(NodeId node) {

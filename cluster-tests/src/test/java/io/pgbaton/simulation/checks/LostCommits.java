@@ -14,7 +14,7 @@ final class LostCommits {
     private @Nullable Wal acknowledged;
     private @Nullable Wal confirmed;
     private boolean tampered;
-    private long told;
+    private long reported;
     private long commits;
     private long lossy;
 
@@ -23,7 +23,7 @@ final class LostCommits {
     }
 
     /// Why a node became the primary.
-    enum Way {
+    enum Cause {
         AUTOMATIC,
         AUTOMATIC_WITH_TAIL,
         REQUESTED,
@@ -55,16 +55,16 @@ final class LostCommits {
     }
 
     /// A heartbeat with this position has been stored.
-    void told(NodeId node, long position) {
+    void reported(NodeId node, long position) {
         if (node.equals(primary)) {
-            told = Math.max(told, position);
+            reported = Math.max(reported, position);
         }
     }
 
-    void begins(NodeId node, Wal log, Way way) {
+    void promoted(NodeId node, Wal log, Cause cause) {
         Wal safe = confirmed;
         if (safe != null && !log.contains(safe)) {
-            if (way != Way.LOSS_ACCEPTED && !tampered) {
+            if (cause != Cause.LOSS_ACCEPTED && !tampered) {
                 throw new Violation("S3: n" + node + " became primary without the commit at " + safe.end()
                         + ", which standbys had confirmed: its WAL diverges at "
                         + log.fork(safe).end());
@@ -73,24 +73,24 @@ final class LostCommits {
         }
         Wal last = acknowledged;
         if (last != null && !log.contains(last)) {
-            count(node, log.fork(last), last, way);
+            count(node, log.fork(last), last, cause);
         }
         primary = node;
         acknowledged = log;
-        told = 0;
+        reported = 0;
     }
 
-    private void count(NodeId node, Wal kept, Wal last, Way way) {
-        if (way == Way.AUTOMATIC_WITH_TAIL && !tampered) {
+    private void count(NodeId node, Wal kept, Wal last, Cause cause) {
+        if (cause == Cause.AUTOMATIC_WITH_TAIL && !tampered) {
             throw new Violation("F5a: n" + node + " fetched the old primary's tail and lacks acknowledged commits from "
                     + kept.end() + " to " + last.end());
         }
-        if (way == Way.AUTOMATIC && told - kept.end() > maximumLag) {
-            throw new Violation("F6: n" + node + " was promoted automatically and lacks " + (told - kept.end())
+        if (cause == Cause.AUTOMATIC && reported - kept.end() > maximumLag) {
+            throw new Violation("F6: n" + node + " was promoted automatically and lacks " + (reported - kept.end())
                     + " bytes of the WAL that the old primary had reported; the limit is " + maximumLag);
         }
         lossy++;
-        for (Wal at = last; at != null && at != kept; at = at.before()) {
+        for (Wal at = last; at != null && at != kept; at = at.previous()) {
             commits++;
         }
     }

@@ -5,7 +5,7 @@ public final class Violation extends RuntimeException {
 
     private static final long serialVersionUID = 1;
 
-    public Violation(String what) {
-        super(what, null, false, false);
+    public Violation(String message) {
+        super(message, null, false, false);
     }
 }

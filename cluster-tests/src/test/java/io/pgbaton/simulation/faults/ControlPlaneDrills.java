@@ -3,11 +3,11 @@ package io.pgbaton.simulation.faults;
 import io.pgbaton.simulation.SimulatedCluster;
 import io.pgbaton.simulation.SimulatedHost;
 import io.pgbaton.simulation.SimulationSettings;
-import io.pgbaton.simulation.bus.SimulatedBus;
+import io.pgbaton.simulation.bus.SimulatedKafka;
 import io.pgbaton.simulation.checks.Violation;
 import io.pgbaton.simulation.node.NodeDisk;
 import io.pgbaton.simulation.node.SimulatedWitness;
-import io.pgbaton.simulation.time.Chance;
+import io.pgbaton.simulation.time.SeededRandom;
 import java.time.Duration;
 import java.util.List;
 
@@ -17,7 +17,7 @@ final class ControlPlaneDrills {
     private static final Duration LONG = Duration.ofSeconds(90);
 
     private final SimulatedCluster cluster;
-    private final Chance chance;
+    private final SeededRandom chance;
     private final Faults faults;
     private final CorrelatedFaults correlated;
     private final SimulatedHost primary;
@@ -43,10 +43,10 @@ final class ControlPlaneDrills {
     void majorityCutOff() {
         ensureThreeVoters();
         SimulatedHost candidate = standbys.getLast();
-        cluster.network().cut(primary.place(), candidate.place());
-        cluster.network().cut(candidate.place(), primary.place());
-        cluster.hosts().stream().filter(host -> host != candidate).forEach(faults::cutFromBus);
-        cluster.witnesses().forEach(witness -> cutBoth(place(witness), SimulatedBus.PLACE));
+        cluster.network().cut(primary.address(), candidate.address());
+        cluster.network().cut(candidate.address(), primary.address());
+        cluster.hosts().stream().filter(host -> host != candidate).forEach(faults::cutFromKafka);
+        cluster.witnesses().forEach(witness -> cutBoth(address(witness), SimulatedKafka.ADDRESS));
         cluster.run(SimulationSettings.GRACE.plusSeconds(20));
     }
 
@@ -56,7 +56,7 @@ final class ControlPlaneDrills {
             cluster.addWitness();
         }
         faults.cutFromPeers(primary);
-        faults.cutFromBus(primary);
+        faults.cutFromKafka(primary);
         cluster.run(Duration.ofNanos(chance.millis(4_000, 12_000)));
         cluster.isolate(primary.node());
         cluster.run(Duration.ofSeconds(5));
@@ -69,15 +69,15 @@ final class ControlPlaneDrills {
                 ? cluster.addWitness()
                 : cluster.witnesses().getFirst();
         cluster.run(Duration.ofSeconds(2));
-        NodeDisk.Kept before = witness.disk().copy();
-        faults.cutFromBus(primary);
-        cutBoth(primary.place(), place(witness));
+        NodeDisk.Snapshot before = witness.disk().copy();
+        faults.cutFromKafka(primary);
+        cutBoth(primary.address(), address(witness));
         cluster.run(Duration.ofSeconds(5));
-        cutBoth(place(witness), SimulatedBus.PLACE);
-        witness.disk().putBack(before);
+        cutBoth(address(witness), SimulatedKafka.ADDRESS);
+        witness.disk().restore(before);
         witness.start();
-        cluster.network().mend(primary.place(), place(witness));
-        cluster.network().mend(place(witness), primary.place());
+        cluster.network().restore(primary.address(), address(witness));
+        cluster.network().restore(address(witness), primary.address());
         faults.cutFromPeers(primary);
         cluster.run(Duration.ofSeconds(10));
     }
@@ -95,7 +95,7 @@ final class ControlPlaneDrills {
     void standbyUnacknowledged() {
         standbys.forEach(SimulatedHost::powerOff);
         awaitNoElectableStandby();
-        cluster.network().cut(SimulatedBus.PLACE, primary.place());
+        cluster.network().cut(SimulatedKafka.ADDRESS, primary.address());
         standbys.forEach(SimulatedHost::boot);
         cluster.reaches(_ -> hasElectableStandby(), Duration.ofSeconds(20));
         cluster.isolate(primary.node());
@@ -127,7 +127,7 @@ final class ControlPlaneDrills {
     void ownerChangesLate() {
         faults.cutFromPeers(primary);
         cluster.run(Duration.ofNanos(chance.millis(5_000, 5_800)));
-        faults.cutFromBus(primary);
+        faults.cutFromKafka(primary);
         cluster.services().members().forEach(service -> {
             service.restart();
             cluster.services().start(service);
@@ -139,7 +139,7 @@ final class ControlPlaneDrills {
     void kafkaDataLost() {
         correlated.loseKafkaData(chance.millis(1_000, 20_000), chance.percent(50));
         expectNoInterruption(Duration.ofSeconds(40));
-        cluster.runUntil(SimulatedCluster::isWell, Duration.ofSeconds(20));
+        cluster.runUntil(SimulatedCluster::isHealthy, Duration.ofSeconds(20));
         primary.powerOff();
         cluster.runUntil(_ -> standbys.stream().anyMatch(host -> host.server().isWritable()), LONG);
         primary.boot();
@@ -151,11 +151,11 @@ final class ControlPlaneDrills {
         cluster.isolate(primary.node());
         cluster.runUntil(_ -> standbys.stream().anyMatch(host -> host.server().isWritable()), LONG);
         cluster.run(Duration.ofSeconds(3));
-        standbys.forEach(faults::cutFromBus);
-        cluster.witnesses().forEach(witness -> cutBoth(place(witness), SimulatedBus.PLACE));
+        standbys.forEach(faults::cutFromKafka);
+        cluster.witnesses().forEach(witness -> cutBoth(address(witness), SimulatedKafka.ADDRESS));
         correlated.loseKafkaData(chance.millis(500, 2_000), true);
-        cluster.network().mend(primary.place(), SimulatedBus.PLACE);
-        cluster.network().mend(SimulatedBus.PLACE, primary.place());
+        cluster.network().restore(primary.address(), SimulatedKafka.ADDRESS);
+        cluster.network().restore(SimulatedKafka.ADDRESS, primary.address());
         cluster.run(Duration.ofSeconds(25));
     }
 
@@ -187,7 +187,7 @@ final class ControlPlaneDrills {
         cluster.network().cut(other, one);
     }
 
-    private static String place(SimulatedWitness witness) {
+    private static String address(SimulatedWitness witness) {
         return "n" + witness.node();
     }
 }

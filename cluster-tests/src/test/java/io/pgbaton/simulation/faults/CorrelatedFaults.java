@@ -4,12 +4,12 @@ import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.simulation.SimulatedCluster;
 import io.pgbaton.simulation.SimulatedHost;
 import io.pgbaton.simulation.service.SimulatedService;
-import io.pgbaton.simulation.time.Chance;
+import io.pgbaton.simulation.time.SeededRandom;
 
 /// Faults that hit several components at once. Times are in nanoseconds; `faults` reverts each part.
 record CorrelatedFaults(SimulatedCluster cluster, Faults faults) {
 
-    private Chance chance() {
+    private SeededRandom chance() {
         return cluster.chance();
     }
 
@@ -54,7 +54,7 @@ record CorrelatedFaults(SimulatedCluster cluster, Faults faults) {
 
     void loseKafkaData(long outage, boolean servicesRestart) {
         stallKafka(outage);
-        cluster.bus().loseData();
+        cluster.kafka().loseData();
         cluster.services().members().forEach(service -> {
             service.logLost();
             if (servicesRestart) {
@@ -64,8 +64,8 @@ record CorrelatedFaults(SimulatedCluster cluster, Faults faults) {
     }
 
     void stallKafka(long time) {
-        cluster.bus().up(false);
-        faults.undo(time, () -> cluster.bus().up(true));
+        cluster.kafka().up(false);
+        faults.undo(time, () -> cluster.kafka().up(true));
     }
 
     private void isolate(NodeId node, long time) {
@@ -74,8 +74,8 @@ record CorrelatedFaults(SimulatedCluster cluster, Faults faults) {
     }
 
     private void stop(SimulatedService service, long time) {
-        service.wire().program().kill();
-        service.giveUp();
+        service.link().program().kill();
+        service.release();
         faults.undo(time, () -> {
             service.restart();
             cluster.services().start(service);

@@ -5,10 +5,10 @@ import io.pgbaton.contracts.request.Request;
 import io.pgbaton.simulation.SimulatedCluster;
 import io.pgbaton.simulation.SimulatedHost;
 import io.pgbaton.simulation.SimulationSettings;
-import io.pgbaton.simulation.bus.SimulatedBus;
+import io.pgbaton.simulation.bus.SimulatedKafka;
 import io.pgbaton.simulation.node.NodeDisk;
 import io.pgbaton.simulation.service.SimulatedService;
-import io.pgbaton.simulation.time.Chance;
+import io.pgbaton.simulation.time.SeededRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -25,7 +25,7 @@ public enum Drill {
         faults.cutFromPeers(primary);
         cluster.run(millis(chance, 3_500, 5_000));
         cluster.services().members().forEach(service -> service.lag(chance.millis(8_000, 12_000)));
-        hearsLate(cluster, primary);
+        delayKafkaResponses(cluster, primary);
         cluster.run(millis(chance, 12_000, 16_000));
     }),
     /// The primary loses Kafka and continues on peer grants. Then Kafka returns but is read late, and the peers are
@@ -33,11 +33,11 @@ public enum Drill {
     ROUTES_CHANGE((cluster, chance) -> {
         Faults faults = new Faults(cluster, List.of());
         SimulatedHost primary = cluster.host(cluster.primary());
-        faults.cutFromBus(primary);
+        faults.cutFromKafka(primary);
         cluster.run(millis(chance, 3_300, 6_000));
         cluster.network().heal();
         cluster.services().members().forEach(service -> service.lag(chance.millis(5_000, 9_000)));
-        hearsLate(cluster, primary);
+        delayKafkaResponses(cluster, primary);
         cluster.run(millis(chance, 0, 700));
         faults.cutFromPeers(primary);
         cluster.run(millis(chance, 5_000, 10_000));
@@ -46,7 +46,7 @@ public enum Drill {
     GRANTOR_RESTARTS((cluster, chance) -> {
         Faults faults = new Faults(cluster, List.of());
         SimulatedHost primary = cluster.host(cluster.primary());
-        faults.cutFromBus(primary);
+        faults.cutFromKafka(primary);
         cluster.run(millis(chance, 3_200, 6_000));
         faults.cutFromPeers(primary);
         others(cluster, primary).forEach(host -> {
@@ -58,21 +58,21 @@ public enum Drill {
     /// The server hangs. Its agent detects that but is suspended before it acts, and the server resumes.
     HANGS_AND_GOES_ON((cluster, chance) -> {
         SimulatedHost primary = cluster.host(cluster.primary());
-        cluster.invariants().ambush((node, step) -> {
+        cluster.invariants().stepHook((node, step) -> {
             if (node.equals(primary.node()) && step.getClass().getSimpleName().equals("Fence")) {
                 primary.agent().program().stop();
             }
         });
         primary.server().program().stop();
         cluster.run(millis(chance, 2_200, 4_000));
-        primary.server().program().goOn();
+        primary.server().program().resume();
         cluster.run(millis(chance, 3_000, 6_000));
-        primary.agent().program().goOn();
+        primary.agent().program().resume();
     }),
     /// The primary is isolated and keeps writing. When it returns, every `pg_rewind` finds nothing to do.
     REWINDS_IN_VAIN((cluster, chance) -> {
         SimulatedHost primary = cluster.host(cluster.primary());
-        cluster.hosts().forEach(host -> host.disk().idleRewind = true);
+        cluster.hosts().forEach(host -> host.disk().noOpRewind = true);
         cluster.isolate(primary.node());
         cluster.run(millis(chance, 9_000, 15_000));
         cluster.heal(primary.node());
@@ -89,40 +89,40 @@ public enum Drill {
     /// Repeated switchovers, in which the primary takes time to stop.
     HANDS_OVER((cluster, chance) -> {
         for (int times = 0; times < 3; times++) {
-            cluster.ask(new Request.Switchover(null));
+            cluster.submit(new Request.Switchover(null));
             cluster.run(millis(chance, 2_000, 6_000));
         }
     }),
     /// Rule D2: a second agent with the primary's node ID reports that it has released every term.
     SECOND_AGENT((cluster, chance) -> {
-        DuplicateAgent twin = DuplicateAgent.fenced(cluster.scheduler(), cluster.bus(), cluster.primary());
-        twin.speak(Long.MAX_VALUE);
+        DuplicateAgent duplicate = DuplicateAgent.fenced(cluster.scheduler(), cluster.kafka(), cluster.primary());
+        duplicate.sendHeartbeats(Long.MAX_VALUE);
         cluster.run(millis(chance, 2_000, 8_000));
-        twin.silence();
+        duplicate.stop();
         cluster.run(millis(chance, 3_000, 6_000));
     }),
     /// Rule D1: the records of a lost primary are repeatedly copied to wrong keys and partitions.
     MISPLACED_RECORDS((cluster, chance) -> {
         SimulatedHost primary = cluster.host(cluster.primary());
-        boolean[] over = {false};
+        boolean[] stopped = {false};
         // wait until the primary uses the final synchronous set; before that, a standby may be required (rule F5)
         cluster.run(millis(chance, 2_000, 4_000));
         primary.powerOff();
-        cluster.scheduler().after(chance.millis(0, 1_000), () -> Faults.copyAstray(cluster, over));
+        cluster.scheduler().after(chance.millis(0, 1_000), () -> Faults.copyMisplaced(cluster, stopped));
         cluster.runUntil(
                 each -> others(each, primary).stream()
                         .anyMatch(host -> host.server().isWritable()),
                 Duration.ofSeconds(20));
-        over[0] = true;
+        stopped[0] = true;
         primary.boot();
     }),
     /// Rule D3: a client without keys forges releases and promotions and replays records. The primary reads them
     /// late.
     STRANGER_WRITES((cluster, chance) -> {
         SimulatedHost primary = cluster.host(cluster.primary());
-        boolean[] over = {false};
-        hearsLate(cluster, primary);
-        Faults.letStrangerWrite(cluster, over);
+        boolean[] stopped = {false};
+        delayKafkaResponses(cluster, primary);
+        Faults.startUnauthorizedWriter(cluster, stopped);
         cluster.run(millis(chance, 4_000, 9_000));
         if (chance.percent(50)) {
             primary.powerOff();
@@ -132,7 +132,7 @@ public enum Drill {
                     Duration.ofSeconds(20));
             primary.boot();
         }
-        over[0] = true;
+        stopped[0] = true;
         cluster.run(millis(chance, 2_000, 6_000));
     }),
     /// Rule D2: all agents, or only the primary's, restart without their state directories.
@@ -156,14 +156,14 @@ public enum Drill {
             faults.cutFromPeers(primary);
         }
         cluster.run(millis(chance, 5_000, 12_000));
-        primary.agent().program().goOn();
+        primary.agent().program().resume();
     }),
     /// A candidate's agent is suspended between the lease check and `pg_promote`. Its server is killed and
     /// restarted manually, and another node is promoted. Then the agent resumes.
     SLEEPS_BEFORE_THE_CALL((cluster, chance) -> {
         SimulatedHost lost = cluster.host(cluster.primary());
         NodeId[] asleep = {lost.node()};
-        cluster.invariants().ambush((node, step) -> {
+        cluster.invariants().stepHook((node, step) -> {
             if (step.getClass().getSimpleName().equals("Call") && asleep[0].equals(lost.node())) {
                 asleep[0] = node;
                 cluster.host(node).agent().program().stop();
@@ -176,7 +176,7 @@ public enum Drill {
             sleeper.server().start();
         }
         cluster.run(millis(chance, 1_500, 4_000));
-        sleeper.agent().program().goOn();
+        sleeper.agent().program().resume();
         cluster.scheduler().after(chance.millis(1, 3), sleeper.agent().program()::kill);
         cluster.run(millis(chance, 500, 1_000));
         lost.boot();
@@ -186,14 +186,14 @@ public enum Drill {
         SimulatedHost lost = cluster.host(cluster.primary());
         lost.powerOff();
         boolean[] done = {false};
-        cluster.invariants().ambush((node, step) -> {
+        cluster.invariants().stepHook((node, step) -> {
             String name = step.getClass().getSimpleName();
             if (!done[0] && (name.equals("Claim") || name.equals("Accept"))) {
                 done[0] = true;
                 cluster.host(node).agent().program().stop();
                 cluster.scheduler().after(chance.millis(2_000, 9_000), () -> {
-                    cluster.network().slow(SimulatedBus.PLACE, "n" + node, chance.millis(500, 4_000));
-                    cluster.host(node).agent().program().goOn();
+                    cluster.network().slow(SimulatedKafka.ADDRESS, "n" + node, chance.millis(500, 4_000));
+                    cluster.host(node).agent().program().resume();
                 });
             }
         });
@@ -204,7 +204,7 @@ public enum Drill {
     COMES_BACK((cluster, chance) -> {
         Faults faults = new Faults(cluster, List.of());
         SimulatedHost primary = cluster.host(cluster.primary());
-        faults.cutFromBus(primary);
+        faults.cutFromKafka(primary);
         cluster.run(millis(chance, 3_300, 5_000));
         cluster.network().heal();
         cluster.run(millis(chance, 500, 1_000));
@@ -224,7 +224,7 @@ public enum Drill {
         SimulatedHost primary = cluster.host(cluster.primary());
         faults.cutFromPeers(primary);
         cluster.run(millis(chance, 3_200, 5_000));
-        faults.cutFromBus(primary);
+        faults.cutFromKafka(primary);
         cluster.run(millis(chance, 4_000, 8_000));
     }),
     /// A bulk load has not reached the standbys when the primary's host is lost.
@@ -245,9 +245,9 @@ public enum Drill {
         SimulatedHost primary = cluster.host(cluster.primary());
         List<SimulatedHost> others = others(cluster, primary);
         NodeId late = others.getFirst().node();
-        cluster.network().slow(primary.place(), others.getFirst().place(), chance.millis(1_000, 3_000));
+        cluster.network().slow(primary.address(), others.getFirst().address(), chance.millis(1_000, 3_000));
         Faults faults = new Faults(cluster, List.of());
-        others.stream().skip(1).forEach(faults::cutFromBus);
+        others.stream().skip(1).forEach(faults::cutFromKafka);
         cluster.reaches(
                 each -> each.view()
                         .policy()
@@ -266,10 +266,10 @@ public enum Drill {
     OWNER_STANDS((cluster, chance) -> {
         SimulatedHost primary = cluster.host(cluster.primary());
         boolean[] done = {false};
-        cluster.invariants().ambush((_, step) -> {
+        cluster.invariants().stepHook((_, step) -> {
             if (!done[0] && step.getClass().getSimpleName().equals("Promise")) {
                 done[0] = true;
-                cluster.scheduler().after(chance.between(3_000_000, 40_000_000), () -> standStill(cluster));
+                cluster.scheduler().after(chance.between(3_000_000, 40_000_000), () -> suspendOwner(cluster));
             }
         });
         primary.powerOff();
@@ -279,7 +279,7 @@ public enum Drill {
         cluster.run(millis(chance, 5_000, 9_000));
         first.boot();
         cluster.run(millis(chance, 100, 2_000));
-        cluster.services().members().forEach(service -> service.wire().program().goOn());
+        cluster.services().members().forEach(service -> service.link().program().resume());
         cluster.run(millis(chance, 500, 4_000));
         primary.boot();
     }),
@@ -295,36 +295,36 @@ public enum Drill {
     KAFKA_DATA_LOST((cluster, _) -> new ControlPlaneDrills(cluster).kafkaDataLost()),
     STALE_VIEW_OFFERED((cluster, _) -> new ControlPlaneDrills(cluster).staleViewOffered());
 
-    private final BiConsumer<SimulatedCluster, Chance> story;
+    private final BiConsumer<SimulatedCluster, SeededRandom> scenario;
 
-    Drill(BiConsumer<SimulatedCluster, Chance> story) {
-        this.story = story;
+    Drill(BiConsumer<SimulatedCluster, SeededRandom> scenario) {
+        this.scenario = scenario;
     }
 
     public void run(SimulatedCluster cluster) {
-        story.accept(cluster, cluster.chance());
-        cluster.invariants().ambush((_, _) -> {});
+        scenario.accept(cluster, cluster.chance());
+        cluster.invariants().stepHook((_, _) -> {});
         cluster.services().members().forEach(service -> service.lag(0));
         cluster.network().heal();
     }
 
     /// Acknowledgments arrive in time to renew the lease, but news of another primary arrives too late to help.
-    private static void hearsLate(SimulatedCluster cluster, SimulatedHost primary) {
-        cluster.network().slow(SimulatedBus.PLACE, primary.place(), 1_700_000_000L);
+    private static void delayKafkaResponses(SimulatedCluster cluster, SimulatedHost primary) {
+        cluster.network().slow(SimulatedKafka.ADDRESS, primary.address(), 1_700_000_000L);
     }
 
-    private static void standStill(SimulatedCluster cluster) {
+    private static void suspendOwner(SimulatedCluster cluster) {
         cluster.services().members().stream()
                 .filter(SimulatedService::owns)
                 .findFirst()
-                .ifPresent(owner -> owner.wire().program().stop());
+                .ifPresent(owner -> owner.link().program().stop());
     }
 
-    private static Duration millis(Chance chance, long least, long most) {
-        return Duration.ofNanos(chance.millis(least, most));
+    private static Duration millis(SeededRandom chance, long min, long max) {
+        return Duration.ofNanos(chance.millis(min, max));
     }
 
-    private static List<SimulatedHost> others(SimulatedCluster cluster, SimulatedHost than) {
-        return cluster.hosts().stream().filter(host -> host != than).toList();
+    private static List<SimulatedHost> others(SimulatedCluster cluster, SimulatedHost excluded) {
+        return cluster.hosts().stream().filter(host -> host != excluded).toList();
     }
 }

@@ -8,7 +8,7 @@ import io.pgbaton.contracts.id.Timeline;
 import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ServerState;
-import io.pgbaton.simulation.bus.SimulatedBus;
+import io.pgbaton.simulation.bus.SimulatedKafka;
 import io.pgbaton.simulation.server.DataFiles;
 import io.pgbaton.simulation.time.Scheduler;
 import java.util.List;
@@ -24,30 +24,30 @@ public final class DuplicateAgent {
     private static final Lsn FAR = new Lsn(1L << 40);
 
     private final Scheduler scheduler;
-    private final SimulatedBus bus;
-    private final NodeId claims;
+    private final SimulatedKafka bus;
+    private final NodeId node;
     private final Heartbeat.Server server;
     private final String boot;
     private final Term fenced;
-    private long said;
-    private boolean silenced;
+    private long sequence;
+    private boolean stopped;
 
-    public DuplicateAgent(Scheduler scheduler, SimulatedBus bus, NodeId claims, ServerState state, Role role) {
-        this(scheduler, bus, claims, server(state, role), Term.NONE);
+    public DuplicateAgent(Scheduler scheduler, SimulatedKafka bus, NodeId node, ServerState state, Role role) {
+        this(scheduler, bus, node, server(state, role), Term.NONE);
     }
 
-    private DuplicateAgent(Scheduler scheduler, SimulatedBus bus, NodeId claims, Heartbeat.Server server, Term fenced) {
+    private DuplicateAgent(Scheduler scheduler, SimulatedKafka bus, NodeId node, Heartbeat.Server server, Term fenced) {
         this.scheduler = scheduler;
         this.bus = bus;
-        this.claims = claims;
+        this.node = node;
         this.server = server;
         this.fenced = fenced;
-        this.boot = new Boot("twin-of-" + claims, scheduler.now(), "elsewhere").written();
+        this.boot = new Boot("twin-of-" + node, scheduler.now(), "elsewhere").written();
     }
 
     /// Returns a duplicate whose server is down and that reports every term as released (rule L4).
-    public static DuplicateAgent fenced(Scheduler scheduler, SimulatedBus bus, NodeId claims) {
-        return new DuplicateAgent(scheduler, bus, claims, server(ServerState.STOPPED, Role.STANDBY), ALL);
+    public static DuplicateAgent fenced(Scheduler scheduler, SimulatedKafka bus, NodeId node) {
+        return new DuplicateAgent(scheduler, bus, node, server(ServerState.STOPPED, Role.STANDBY), ALL);
     }
 
     private static Heartbeat.Server server(ServerState state, Role role) {
@@ -61,23 +61,23 @@ public final class DuplicateAgent {
                 state, role, DataFiles.SYSTEM, wal, new Heartbeat.Replication(null, null, null, null, List.of()));
     }
 
-    public void silence() {
-        silenced = true;
+    public void stop() {
+        stopped = true;
     }
 
     /// Sends two heartbeats per second until the given time.
-    public void speak(long until) {
-        if (silenced || scheduler.now() >= until) {
+    public void sendHeartbeats(long until) {
+        if (stopped || scheduler.now() >= until) {
             return;
         }
         if (bus.isUp()) {
             bus.append(new Heartbeat(
                     bus.cluster(),
-                    claims,
-                    new Heartbeat.Beat(boot, ++said, INTERVAL),
+                    node,
+                    new Heartbeat.Beat(boot, ++sequence, INTERVAL),
                     new Heartbeat.Standing(Term.NONE, Term.NONE, fenced, 0),
                     server));
         }
-        scheduler.after(INTERVAL * MILLION, () -> speak(until));
+        scheduler.after(INTERVAL * MILLION, () -> sendHeartbeats(until));
     }
 }

@@ -5,11 +5,11 @@ import io.pgbaton.contracts.report.ServerState;
 import io.pgbaton.contracts.request.Request;
 import io.pgbaton.simulation.SimulatedCluster;
 import io.pgbaton.simulation.SimulatedHost;
-import io.pgbaton.simulation.bus.SimulatedBus;
+import io.pgbaton.simulation.bus.SimulatedKafka;
 import io.pgbaton.simulation.node.NodeDisk;
 import io.pgbaton.simulation.server.DataFiles;
 import io.pgbaton.simulation.service.SimulatedService;
-import io.pgbaton.simulation.time.Chance;
+import io.pgbaton.simulation.time.SeededRandom;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
@@ -21,16 +21,16 @@ import java.util.Set;
 public final class Faults {
 
     private static final long MILLION = 1_000_000L;
-    private static final List<String> AMBUSHED = List.of(
+    private static final List<String> INTERCEPTED_STEPS = List.of(
             "Fence", "Freeze", "Promise", "Alive", "Promote", "Accept", "Claim", "Arm", "Call", "Done", "Abandon",
             "Adopt", "Follow", "Rejoin", "Start");
     private static final List<Fault> BY_WEIGHT = byWeight();
 
     private final SimulatedCluster cluster;
-    private final Chance chance;
+    private final SeededRandom chance;
     private final Set<Fault> allowed;
-    private final Map<Fault, Integer> made = new EnumMap<>(Fault.class);
-    private final List<Runnable> undone = new ArrayList<>();
+    private final Map<Fault, Integer> injected = new EnumMap<>(Fault.class);
+    private final List<Runnable> reverts = new ArrayList<>();
 
     public Faults(SimulatedCluster cluster, Collection<Fault> allowed) {
         this.cluster = cluster;
@@ -48,12 +48,12 @@ public final class Faults {
         return List.copyOf(all);
     }
 
-    public Map<Fault, Integer> made() {
-        return made;
+    public Map<Fault, Integer> injected() {
+        return injected;
     }
 
     /// Injects one allowed fault with a random target and duration.
-    public void makeOne() {
+    public void injectOne() {
         Fault fault = chance.of(BY_WEIGHT);
         for (int tries = 0; tries < 50 && !allowed.contains(fault); tries++) {
             fault = chance.of(BY_WEIGHT);
@@ -62,8 +62,8 @@ public final class Faults {
                 chance.percent(50) ? cluster.view().primary().map(cluster::host).orElseGet(this::anyHost) : anyHost();
         SimulatedService service = chance.of(cluster.services().members());
         if (allowed.contains(fault)) {
-            made.merge(fault, 1, Integer::sum);
-            make(fault, host, service);
+            injected.merge(fault, 1, Integer::sum);
+            inject(fault, host, service);
         }
     }
 
@@ -72,13 +72,13 @@ public final class Faults {
     }
 
     /// Returns a duration that is often shorter than a lease and sometimes much longer.
-    private long someTime() {
+    private long randomDuration() {
         return chance.percent(50) ? chance.millis(20, 3_500) : chance.millis(1_000, 15_000);
     }
 
-    private void make(Fault fault, SimulatedHost host, SimulatedService service) {
-        long time = someTime();
-        cluster.tell(fault + " " + host.place() + " " + service.name() + " for " + time / MILLION + " ms");
+    private void inject(Fault fault, SimulatedHost host, SimulatedService service) {
+        long time = randomDuration();
+        cluster.trace(fault + " " + host.address() + " " + service.name() + " for " + time / MILLION + " ms");
         switch (fault) {
             case POSTMASTER_KILLED -> host.server().killPostmaster();
             case SERVER_KILLED -> host.server().kill();
@@ -89,68 +89,68 @@ public final class Faults {
             // the guard runs within its margin whenever its server runs
             case GUARD_STOPPED -> stop(host.guard().program(), Math.min(time, 200 * MILLION));
             case HOST_LOST -> loseHost(host, time);
-            case HOST_STANDS -> standStill(host, time);
+            case HOST_STANDS -> suspendHost(host, time);
             case NODE_CUT_OFF -> {
                 cluster.isolate(host.node());
                 undo(time, () -> cluster.heal(host.node()));
             }
-            case BUS_CUT_OFF -> cutSome(host.place(), List.of(SimulatedBus.PLACE), time);
-            case PEERS_CUT_OFF -> cutSome(host.place(), otherHosts(host), time);
+            case BUS_CUT_OFF -> cutSome(host.address(), List.of(SimulatedKafka.ADDRESS), time);
+            case PEERS_CUT_OFF -> cutSome(host.address(), otherHosts(host), time);
             case LINK_CUT -> cutLink(time);
             case LINK_SLOW -> slowLink(host, time);
-            case SERVICE_LAGS -> slow(SimulatedBus.PLACE, service.name(), chance.millis(200, 6_000), time);
-            case AMBUSH -> ambush();
+            case SERVICE_LAGS -> slow(SimulatedKafka.ADDRESS, service.name(), chance.millis(200, 6_000), time);
+            case AMBUSH -> interceptStep();
             case NETWORK_DISTURBED -> {
-                cluster.network().disturb((int) chance.between(1, 25), chance.millis(5, 400));
-                undo(time, () -> cluster.network().disturb(0, 0));
+                cluster.network().degrade((int) chance.between(1, 25), chance.millis(5, 400));
+                undo(time, () -> cluster.network().degrade(0, 0));
             }
             case DISK_SLOW -> {
-                host.disk().slowness = chance.millis(20, 900);
-                undo(time, () -> host.disk().slowness = MILLION);
+                host.disk().writeLatency = chance.millis(20, 900);
+                undo(time, () -> host.disk().writeLatency = MILLION);
             }
             case DISK_FULL -> {
                 full(host, true);
                 undo(time, () -> full(host, false));
             }
             case BUS_AWAY -> {
-                cluster.bus().up(false);
-                undo(time, () -> cluster.bus().up(true));
+                cluster.kafka().up(false);
+                undo(time, () -> cluster.kafka().up(true));
             }
-            case READERS_HELD -> cluster.bus().holdReaders(Math.min(time, 6_000 * MILLION));
+            case READERS_HELD -> cluster.kafka().holdReaders(Math.min(time, 6_000 * MILLION));
             case SERVICE_KILLED -> killService(service);
             case SERVICE_STANDS -> {
-                service.wire().program().hostStands(true);
-                undo(time, () -> service.wire().program().hostStands(false));
+                service.link().program().hostSuspended(true);
+                undo(time, () -> service.link().program().hostSuspended(false));
             }
             case SERVICE_CUT_OFF -> {
-                cut(service.name(), SimulatedBus.PLACE, time);
-                cut(SimulatedBus.PLACE, service.name(), time);
+                cut(service.name(), SimulatedKafka.ADDRESS, time);
+                cut(SimulatedKafka.ADDRESS, service.name(), time);
             }
-            case SWITCHOVER -> cluster.ask(new Request.Switchover(chance.percent(50) ? null : host.node()));
+            case SWITCHOVER -> cluster.submit(new Request.Switchover(chance.percent(50) ? null : host.node()));
             case STARTED_BY_HAND -> {
                 if (host.isPowered() && !host.server().files().halfRebuilt) {
                     host.server().start();
                 }
             }
-            case PROMOTED_BY_HAND -> promoteByHand(host);
+            case PROMOTED_BY_HAND -> promoteManually(host);
             case BACKUP_RESTORED -> restoreBackup(host, time);
             case REWIND_IDLE -> {
-                host.disk().idleRewind = true;
-                undo(10 * time, () -> host.disk().idleRewind = false);
+                host.disk().noOpRewind = true;
+                undo(10 * time, () -> host.disk().noOpRewind = false);
             }
             case LOG_RECYCLED -> host.server().recycle();
-            case SECOND_AGENT -> speakTwice(host, time);
+            case SECOND_AGENT -> startDuplicateAgent(host, time);
             case STATE_LOST -> loseState(host, chance.of(List.of(NodeDisk.Loss.values())));
             case STATE_OLDER -> restoreState(host, time);
             case MISPLACED_RECORDS -> {
-                boolean[] over = {false};
-                copyAstray(cluster, over);
-                undo(time, () -> over[0] = true);
+                boolean[] stopped = {false};
+                copyMisplaced(cluster, stopped);
+                undo(time, () -> stopped[0] = true);
             }
             case STRANGER_WRITES -> {
-                boolean[] over = {false};
-                letStrangerWrite(cluster, over);
-                undo(time, () -> over[0] = true);
+                boolean[] stopped = {false};
+                startUnauthorizedWriter(cluster, stopped);
+                undo(time, () -> stopped[0] = true);
             }
             case REPLAY_BLOCKED -> {
                 host.server().blockReplay(true);
@@ -168,30 +168,30 @@ public final class Faults {
         return new CorrelatedFaults(cluster, this);
     }
 
-    void undo(long time, Runnable what) {
+    void undo(long time, Runnable action) {
         boolean[] done = {false};
         Runnable once = () -> {
             if (!done[0]) {
                 done[0] = true;
-                what.run();
+                action.run();
             }
         };
-        undone.add(once);
+        reverts.add(once);
         cluster.scheduler().after(time, once);
     }
 
     /// Rule D2: starts a copy of an agent, with or without a running server.
-    private void speakTwice(SimulatedHost host, long time) {
-        DuplicateAgent twin = chance.percent(50)
-                ? DuplicateAgent.fenced(cluster.scheduler(), cluster.bus(), host.node())
+    private void startDuplicateAgent(SimulatedHost host, long time) {
+        DuplicateAgent duplicate = chance.percent(50)
+                ? DuplicateAgent.fenced(cluster.scheduler(), cluster.kafka(), host.node())
                 : new DuplicateAgent(
                         cluster.scheduler(),
-                        cluster.bus(),
+                        cluster.kafka(),
                         host.node(),
                         ServerState.RUNNING,
                         chance.percent(50) ? Role.PRIMARY : Role.STANDBY);
-        twin.speak(Long.MAX_VALUE);
-        undo(time, twin::silence);
+        duplicate.sendHeartbeats(Long.MAX_VALUE);
+        undo(time, duplicate::stop);
     }
 
     /// Rule D2: restarts the agent as a new installation with the same server.
@@ -202,28 +202,28 @@ public final class Faults {
 
     /// Restarts the agent later with an outdated copy of its state directory.
     private void restoreState(SimulatedHost host, long time) {
-        NodeDisk.Kept kept = host.disk().copy();
+        NodeDisk.Snapshot kept = host.disk().copy();
         undo(time, () -> {
             host.agent().program().kill();
-            host.disk().putBack(kept);
+            host.disk().restore(kept);
         });
     }
 
     /// Rule D1: copies records to wrong places until `stopped` is set.
-    static void copyAstray(SimulatedCluster cluster, boolean[] over) {
+    static void copyMisplaced(SimulatedCluster cluster, boolean[] stopped) {
         boolean everywhere = cluster.settings().mutations().contains(Mutation.ANY_PLACE);
-        repeat(cluster, cluster.bus().astray(everywhere), over);
+        repeat(cluster, cluster.kafka().misplacedCopier(everywhere), stopped);
     }
 
     /// Rule D3: writes forged and replayed records until `stopped` is set.
-    static void letStrangerWrite(SimulatedCluster cluster, boolean[] over) {
-        repeat(cluster, new Stranger(cluster)::write, over);
+    static void startUnauthorizedWriter(SimulatedCluster cluster, boolean[] stopped) {
+        repeat(cluster, new UnauthorizedWriter(cluster)::write, stopped);
     }
 
-    private static void repeat(SimulatedCluster cluster, Runnable what, boolean[] over) {
-        if (!over[0]) {
-            what.run();
-            cluster.scheduler().after(300 * MILLION, () -> repeat(cluster, what, over));
+    private static void repeat(SimulatedCluster cluster, Runnable action, boolean[] stopped) {
+        if (!stopped[0]) {
+            action.run();
+            cluster.scheduler().after(300 * MILLION, () -> repeat(cluster, action, stopped));
         }
     }
 
@@ -234,11 +234,11 @@ public final class Faults {
 
     private void stop(io.pgbaton.simulation.time.Program program, long time) {
         program.stop();
-        undo(time, program::goOn);
+        undo(time, program::resume);
     }
 
     private void killGuard(SimulatedHost host) {
-        if (host.isPowered() && !host.stands()) {
+        if (host.isPowered() && !host.isSuspended()) {
             host.killGuard();
         }
     }
@@ -251,27 +251,27 @@ public final class Faults {
     }
 
     /// S1 does not cover a resumed host until its guard has had time to react.
-    private void standStill(SimulatedHost host, long time) {
-        host.stand(true);
+    private void suspendHost(SimulatedHost host, long time) {
+        host.setSuspended(true);
         undo(time, () -> {
             cluster.invariants()
                     .excuse(
                             host.node(),
                             cluster.scheduler().now()
                                     + cluster.settings().leaseRules().killBefore() * MILLION);
-            host.stand(false);
+            host.setSuspended(false);
         });
     }
 
     private void cutLink(long time) {
-        List<String> places = cluster.places().toList();
-        cut(chance.of(places), chance.of(places), time);
+        List<String> addresses = cluster.addresses().toList();
+        cut(chance.of(addresses), chance.of(addresses), time);
     }
 
     private List<String> otherHosts(SimulatedHost host) {
         return cluster.hosts().stream()
-                .map(SimulatedHost::place)
-                .filter(place -> !place.equals(host.place()))
+                .map(SimulatedHost::address)
+                .filter(address -> !address.equals(host.address()))
                 .toList();
     }
 
@@ -280,26 +280,26 @@ public final class Faults {
         cutBoth(host, otherHosts(host));
     }
 
-    void cutFromBus(SimulatedHost host) {
-        cutBoth(host, List.of(SimulatedBus.PLACE));
+    void cutFromKafka(SimulatedHost host) {
+        cutBoth(host, List.of(SimulatedKafka.ADDRESS));
     }
 
     private void cutBoth(SimulatedHost host, List<String> others) {
         others.forEach(other -> {
-            cluster.network().cut(host.place(), other);
-            cluster.network().cut(other, host.place());
+            cluster.network().cut(host.address(), other);
+            cluster.network().cut(other, host.address());
         });
     }
 
     /// Cuts one or both directions.
-    private void cutSome(String place, List<String> others, long time) {
+    private void cutSome(String address, List<String> others, long time) {
         int ways = (int) chance.between(0, 3);
         for (String other : others) {
             if (ways != 1) {
-                cut(place, other, time);
+                cut(address, other, time);
             }
             if (ways != 2) {
-                cut(other, place, time);
+                cut(other, address, time);
             }
         }
     }
@@ -308,10 +308,10 @@ public final class Faults {
         long by = chance.millis(100, 5_000);
         if (chance.percent(60)) {
             boolean out = chance.percent(50);
-            slow(out ? host.place() : SimulatedBus.PLACE, out ? SimulatedBus.PLACE : host.place(), by, time);
+            slow(out ? host.address() : SimulatedKafka.ADDRESS, out ? SimulatedKafka.ADDRESS : host.address(), by, time);
         } else {
-            List<String> places = cluster.places().toList();
-            slow(chance.of(places), chance.of(places), by, time);
+            List<String> addresses = cluster.addresses().toList();
+            slow(chance.of(addresses), chance.of(addresses), by, time);
         }
     }
 
@@ -321,11 +321,11 @@ public final class Faults {
     }
 
     /// Injects a fault after an agent has chosen a certain step and before it executes the step.
-    private void ambush() {
-        String awaited = chance.of(AMBUSHED);
+    private void interceptStep() {
+        String awaited = chance.of(INTERCEPTED_STEPS);
         int after = (int) chance.between(0, 2);
         int[] seen = {0};
-        cluster.invariants().ambush((node, step) -> {
+        cluster.invariants().stepHook((node, step) -> {
             if (step.getClass().getSimpleName().equals(awaited) && seen[0]++ == after) {
                 strike(cluster.host(node));
             }
@@ -333,15 +333,15 @@ public final class Faults {
     }
 
     private void strike(SimulatedHost host) {
-        long time = someTime();
+        long time = randomDuration();
         int how = (int) chance.between(0, 9);
-        cluster.tell("intercepted a step on " + host.place() + " " + how + " for " + time / MILLION + " ms");
+        cluster.trace("intercepted a step on " + host.address() + " " + how + " for " + time / MILLION + " ms");
         switch (how) {
             case 0, 1, 2, 3 -> stop(host.agent().program(), time);
             case 4 -> host.agent().program().kill();
             case 5 ->
-                make(Fault.NODE_CUT_OFF, host, chance.of(cluster.services().members()));
-            case 6 -> make(Fault.BUS_CUT_OFF, host, chance.of(cluster.services().members()));
+                inject(Fault.NODE_CUT_OFF, host, chance.of(cluster.services().members()));
+            case 6 -> inject(Fault.BUS_CUT_OFF, host, chance.of(cluster.services().members()));
             case 7 -> stop(host.server().program(), time);
             case 8 -> host.server().killPostmaster();
             default -> loseHost(host, time);
@@ -350,7 +350,7 @@ public final class Faults {
 
     private void cut(String from, String to, long time) {
         cluster.network().cut(from, to);
-        undo(time, () -> cluster.network().mend(from, to));
+        undo(time, () -> cluster.network().restore(from, to));
     }
 
     private void killService(SimulatedService service) {
@@ -359,11 +359,11 @@ public final class Faults {
     }
 
     /// Calls `pg_promote` manually. The guard stops the server within one poll after it becomes writable.
-    private void promoteByHand(SimulatedHost host) {
+    private void promoteManually(SimulatedHost host) {
         if (host.server().isUp() && host.server().inRecovery()) {
             cluster.invariants()
-                    .promotedByHand(host.node(), host.server().program().life());
-            host.server().promote(host.server().program().life());
+                    .promotedManually(host.node(), host.server().program().incarnation());
+            host.server().promote(host.server().program().incarnation());
         }
     }
 
@@ -374,17 +374,17 @@ public final class Faults {
             if (host.server().inRecovery() && host.isPowered() && !host.server().files().halfRebuilt) {
                 cluster.invariants().backupRestored();
                 host.server().kill();
-                host.server().files().become(backup);
+                host.server().files().replaceWith(backup);
             }
         });
     }
 
     /// Reverts all faults.
     public void end() {
-        cluster.tell("faults end");
-        cluster.invariants().ambush((_, _) -> {});
-        List.copyOf(undone).forEach(Runnable::run);
+        cluster.trace("faults end");
+        cluster.invariants().stepHook((_, _) -> {});
+        List.copyOf(reverts).forEach(Runnable::run);
         cluster.network().heal();
-        cluster.bus().up(true);
+        cluster.kafka().up(true);
     }
 }

@@ -52,9 +52,9 @@ public final class Mutations {
                 || known.version() == 0) {
             return decision;
         }
-        ClusterView said = changed.view();
+        ClusterView original = changed.view();
         ClusterView next =
-                new ClusterView(said.cluster(), known.version() + 1, said.reign(), said.phase(), said.members());
+                new ClusterView(original.cluster(), known.version() + 1, original.reign(), original.phase(), original.members());
         return new Decision.ViewChanged(next, known.version(), changed.reason(), changed.explanation());
     }
 
@@ -113,7 +113,7 @@ public final class Mutations {
             return new Inbound.ReportIn(partition, answer.withPrimaryPosition(null));
         }
         if (has(Mutation.ANY_AGENT) && inbound instanceof Inbound.ReportIn(int partition, Report report)) {
-            return new Inbound.ReportIn(partition, nameless(report));
+            return new Inbound.ReportIn(partition, withoutInstallation(report));
         }
         return inbound instanceof Inbound.ReportIn(int partition, Report report)
                         && report instanceof Heartbeat heartbeat
@@ -143,31 +143,31 @@ public final class Mutations {
     }
 
     /// Returns the report as an agent that sends no installation ID would write it.
-    private static Report nameless(Report report) {
+    private static Report withoutInstallation(Report report) {
         return switch (report) {
-            case Heartbeat said ->
+            case Heartbeat original ->
                 new Heartbeat(
-                        said.cluster(),
-                        said.node(),
+                        original.cluster(),
+                        original.node(),
                         new Heartbeat.Beat(
-                                said.beat().boot().replace('/', '-'),
-                                said.beat().sequence(),
-                                said.beat().intervalMillis()),
-                        said.standing(),
-                        said.server());
-            case NodeDescribed said ->
+                                original.beat().boot().replace('/', '-'),
+                                original.beat().sequence(),
+                                original.beat().intervalMillis()),
+                        original.standing(),
+                        original.server());
+            case NodeDescribed original ->
                 new NodeDescribed(
-                        said.cluster(),
-                        said.node(),
-                        said.boot().replace('/', '-'),
-                        nameless(said.profile()),
-                        said.readiness(),
-                        said.pooler());
+                        original.cluster(),
+                        original.node(),
+                        original.boot().replace('/', '-'),
+                        withoutInstallation(original.profile()),
+                        original.readiness(),
+                        original.pooler());
             case FreezeAnswer _, Marker _, ViewOffer _ -> report;
         };
     }
 
-    private static NodeProfile nameless(NodeProfile profile) {
+    private static NodeProfile withoutInstallation(NodeProfile profile) {
         return new NodeProfile(
                 profile.name(),
                 profile.kind(),

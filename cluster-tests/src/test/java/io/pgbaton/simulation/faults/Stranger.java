@@ -23,60 +23,60 @@ import io.pgbaton.contracts.request.Request;
 import io.pgbaton.credentials.Identity;
 import io.pgbaton.simulation.SimulatedCluster;
 import io.pgbaton.simulation.SimulatedHost;
-import io.pgbaton.simulation.bus.SimulatedBus;
+import io.pgbaton.simulation.bus.SimulatedKafka;
 import io.pgbaton.simulation.bus.SimulatedTopic;
 import io.pgbaton.simulation.server.DataFiles;
-import io.pgbaton.simulation.time.Chance;
+import io.pgbaton.simulation.time.SeededRandom;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// A client that can read and write every topic but has no keys, or only those of another cluster's node (rule D3).
 /// It forges records of nodes and services, and replays their records, including aborted ones.
-final class Stranger {
+final class UnauthorizedWriter {
 
     private static final Lsn FAR = new Lsn(1L << 40);
     private static final long LATEST = 200;
 
     private final SimulatedCluster cluster;
-    private final SimulatedBus bus;
-    private final Chance chance;
+    private final SimulatedKafka kafka;
+    private final SeededRandom chance;
     private long written;
 
-    Stranger(SimulatedCluster cluster) {
+    UnauthorizedWriter(SimulatedCluster cluster) {
         this.cluster = cluster;
-        this.bus = cluster.bus();
+        this.kafka = cluster.kafka();
         this.chance = cluster.chance();
     }
 
     /// Writes a forged and a replayed record to each topic.
     void write() {
-        if (!bus.isUp()) {
+        if (!kafka.isUp()) {
             return;
         }
         written++;
         ClusterView view = cluster.view();
-        SimulatedHost host = view.primary().map(cluster::host).orElseGet(this::any);
-        again(bus.heartbeats());
-        again(bus.decisions());
-        again(bus.requests());
-        again(bus.events());
-        bus.heartbeats().forge(report(host, view), thief());
-        decisions(view, host.node()).forEach(each -> bus.decisions().forge(each, thief()));
-        bus.requests().forge(request(), thief());
-        bus.events().forge(event(view), thief());
+        SimulatedHost host = view.primary().map(cluster::host).orElseGet(this::anyHost);
+        replay(kafka.heartbeats());
+        replay(kafka.decisions());
+        replay(kafka.requests());
+        replay(kafka.events());
+        kafka.heartbeats().forge(report(host, view), wrongSigner());
+        decisions(view, host.node()).forEach(each -> kafka.decisions().forge(each, wrongSigner()));
+        kafka.requests().forge(request(), wrongSigner());
+        kafka.events().forge(event(view), wrongSigner());
     }
 
-    private SimulatedHost any() {
+    private SimulatedHost anyHost() {
         return chance.of(List.copyOf(cluster.hosts()));
     }
 
-    private @Nullable Identity thief() {
+    private @Nullable Identity wrongSigner() {
         return chance.percent(70) ? null : new Identity.Node("simulated", new ClusterId("billing"), new NodeId(1));
     }
 
     /// Replays a record, usually a recent one.
-    private void again(SimulatedTopic<?> topic) {
+    private void replay(SimulatedTopic<?> topic) {
         long first = chance.percent(70) ? Math.max(0, topic.size() - LATEST) : 0;
         if (topic.size() > 0) {
             topic.copy((int) chance.between(first, topic.size() - 1));
@@ -86,35 +86,35 @@ final class Stranger {
     private Report report(SimulatedHost host, ClusterView view) {
         String boot = new Boot(
                         String.valueOf(host.disk().configured.installation()),
-                        host.agent().program().life(),
-                        "host-" + host.disk().booted)
+                        host.agent().program().incarnation(),
+                        "host-" + host.disk().bootCount)
                 .written();
         Term next = new Term(view.term().value() + chance.between(0, 1));
         return switch ((int) chance.between(0, 3)) {
             case 0, 1 ->
                 new Heartbeat(
-                        bus.cluster(),
+                        kafka.cluster(),
                         host.node(),
                         new Heartbeat.Beat(boot, 1_000_000 + written, 500),
                         new Heartbeat.Standing(next, next, next, view.version()),
                         new Heartbeat.Server(ServerState.CRASHED, null, DataFiles.SYSTEM, null, null));
-            case 2 -> new NodeDescribed(bus.cluster(), host.node(), boot, host.disk().configured);
+            case 2 -> new NodeDescribed(kafka.cluster(), host.node(), boot, host.disk().configured);
             default ->
                 FreezeAnswer.promised(
-                        bus.cluster(),
-                        any().node(),
+                        kafka.cluster(),
+                        anyHost().node(),
                         next,
                         new FreezeAnswer.Position(new Timeline(view.term().value() + 1), FAR, FAR));
         };
     }
 
     private List<Decision> decisions(ClusterView view, NodeId primary) {
-        NodeId other = any().node();
+        NodeId other = anyHost().node();
         Term next = new Term(view.term().value() + 1);
         return switch ((int) chance.between(0, 4)) {
             case 0, 1 -> {
                 ClusterView forged = new ClusterView(
-                        bus.cluster(),
+                        kafka.cluster(),
                         view.version() + 1,
                         new ClusterView.Reign(next, other, view.reign().systemId(), null),
                         new Phase.Promoting(primary, Reason.FURTHEST_LSN, null),
@@ -122,28 +122,28 @@ final class Stranger {
                         view.policy());
                 yield List.of(
                         new Decision.ViewChanged(forged, view.version(), Reason.FURTHEST_LSN, "forged"),
-                        new Decision.Promote(bus.cluster(), forged.version(), next, other, null));
+                        new Decision.Promote(kafka.cluster(), forged.version(), next, other, null));
             }
-            case 2 -> List.of(new Decision.Fence(bus.cluster(), view.version(), view.term(), primary));
-            case 3 -> List.of(new Decision.Stop(bus.cluster(), view.version(), view.term(), other));
-            default -> List.of(new Decision.Claim(bus.cluster(), view.version(), view.term(), primary, "forged"));
+            case 2 -> List.of(new Decision.Fence(kafka.cluster(), view.version(), view.term(), primary));
+            case 3 -> List.of(new Decision.Stop(kafka.cluster(), view.version(), view.term(), other));
+            default -> List.of(new Decision.Claim(kafka.cluster(), view.version(), view.term(), primary, "forged"));
         };
     }
 
     private Request request() {
-        Request.Wish wish = chance.percent(50) ? new Request.Pause("forged", null) : new Request.Switchover(null);
+        Request.Wish action = chance.percent(50) ? new Request.Pause("forged", null) : new Request.Switchover(null);
         return new Request(
                 new RequestId("forged-" + written),
-                bus.cluster(),
+                kafka.cluster(),
                 new Request.Asked("alice", cluster.wallClock(), false),
-                wish);
+                action);
     }
 
     private ClusterEvent event(ClusterView view) {
         return new ClusterEvent(
                 "forged-" + written,
                 cluster.wallClock(),
-                bus.cluster(),
+                kafka.cluster(),
                 new ClusterEvent.Subject(
                         EventKind.REQUEST_REFUSED.wireName(), null, view.term(), new RequestId("r" + written)),
                 new ClusterEvent.Outcome(false, Severity.WARNING, "forged", Map.of()));

@@ -1,6 +1,6 @@
 package io.pgbaton.simulation.network;
 
-import io.pgbaton.simulation.time.Chance;
+import io.pgbaton.simulation.time.SeededRandom;
 import io.pgbaton.simulation.time.Scheduler;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -15,15 +15,15 @@ public final class Network {
     private static final long MILLIS = 1_000_000;
 
     private final Scheduler scheduler;
-    private final Chance chance;
+    private final SeededRandom chance;
     private final Set<Link> cut = new HashSet<>();
     private final Map<Link, Long> slow = new HashMap<>();
     private int lossPercent;
-    private long slowness;
+    private long extraDelay;
 
     private record Link(String from, String to) {}
 
-    public Network(Scheduler scheduler, Chance chance) {
+    public Network(Scheduler scheduler, SeededRandom chance) {
         this.scheduler = scheduler;
         this.chance = chance;
     }
@@ -36,7 +36,7 @@ public final class Network {
         cut.add(new Link(from, to));
     }
 
-    public void mend(String from, String to) {
+    public void restore(String from, String to) {
         cut.remove(new Link(from, to));
     }
 
@@ -53,28 +53,28 @@ public final class Network {
         cut.clear();
         slow.clear();
         lossPercent = 0;
-        slowness = 0;
+        extraDelay = 0;
     }
 
-    public void heal(String place) {
-        cut.removeIf(link -> link.from().equals(place) || link.to().equals(place));
+    public void heal(String address) {
+        cut.removeIf(link -> link.from().equals(address) || link.to().equals(address));
     }
 
     /// Drops `percent` of all messages and delays each by up to `nanos`.
-    public void disturb(int percent, long nanos) {
+    public void degrade(int percent, long nanos) {
         lossPercent = percent;
-        slowness = nanos;
+        extraDelay = nanos;
     }
 
-    public boolean isDisturbed() {
-        return lossPercent > 0 || slowness > 0;
+    public boolean isDegraded() {
+        return lossPercent > 0 || extraDelay > 0;
     }
 
     private long delay(String from, String to) {
         long base = chance.onceIn(40) ? chance.between(MILLIS, 30 * MILLIS) : chance.between(80 * MICROS, 900 * MICROS);
         long here = slow.isEmpty() ? 0 : slow.getOrDefault(new Link(from, to), 0L);
-        long most = Math.max(here, slowness);
-        return base + (most == 0 ? 0 : chance.between(0, most));
+        long max = Math.max(here, extraDelay);
+        return base + (max == 0 ? 0 : chance.between(0, max));
     }
 
     /// Sends a datagram, which may be lost or duplicated.
@@ -83,7 +83,7 @@ public final class Network {
             return;
         }
         deliver(from, to, arrive);
-        if (isDisturbed() && chance.onceIn(20)) {
+        if (isDegraded() && chance.onceIn(20)) {
             deliver(from, to, arrive);
         }
     }

@@ -5,12 +5,12 @@ import io.pgbaton.agent.lease.LeaseRules;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.report.PrimaryPosition;
-import io.pgbaton.simulation.bus.BusLink;
+import io.pgbaton.simulation.bus.KafkaLink;
 import io.pgbaton.simulation.faults.Mutations;
 import io.pgbaton.simulation.network.Network;
 import io.pgbaton.simulation.server.SimulatedPostgres;
 import io.pgbaton.simulation.server.Wal;
-import io.pgbaton.simulation.time.Chance;
+import io.pgbaton.simulation.time.SeededRandom;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -19,13 +19,13 @@ public record AgentEnvironment(Self self, Host host, World world) {
 
     public record Self(ClusterId cluster, NodeId node, LeaseRules rules) {}
 
-    public record Host(SimulatedPostgres server, NodeDisk disk, BusLink wire, String place) {}
+    public record Host(SimulatedPostgres server, NodeDisk disk, KafkaLink link, String address) {}
 
-    public record World(Network network, Chance chance, Mutations mutations, Peers peers, Notices notices) {}
+    public record World(Network network, SeededRandom chance, Mutations mutations, Peers peers, Observer observer) {}
 
     /// The other nodes, as this node reaches them over the network.
     public interface Peers {
-        String place(NodeId node);
+        String address(NodeId node);
 
         @Nullable
         SimulatedAgent agent(NodeId node);
@@ -47,11 +47,11 @@ public record AgentEnvironment(Self self, Host host, World world) {
             VOTE
         }
 
-        void asked(Grants.Request request, @Nullable PrimaryPosition position, Consumer<Reply> answer);
+        void onGrantRequest(Grants.Request request, @Nullable PrimaryPosition position, Consumer<Reply> answer);
     }
 
     /// Receives the agent actions that the invariant checks need.
-    public interface Notices {
+    public interface Observer {
         /// `pg_promote` is about to be called under `term`.
         void promoting(NodeId node, io.pgbaton.contracts.id.Term term, long basedOn);
 
@@ -59,9 +59,9 @@ public record AgentEnvironment(Self self, Host host, World world) {
         void rescued(NodeId node, io.pgbaton.contracts.id.Term term, Wal tail);
 
         /// A heartbeat of a writable server with this position has been stored.
-        void told(NodeId node, long position);
+        void positionReported(NodeId node, long position);
 
         /// A step was chosen and is executed next.
-        void step(NodeId node, Object what);
+        void step(NodeId node, Object step);
     }
 }

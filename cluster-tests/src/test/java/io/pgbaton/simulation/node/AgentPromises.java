@@ -1,7 +1,7 @@
 package io.pgbaton.simulation.node;
 
-import io.pgbaton.agent.lease.Standing;
-import io.pgbaton.simulation.time.Chance;
+import io.pgbaton.agent.lease.NodeState;
+import io.pgbaton.simulation.time.SeededRandom;
 import io.pgbaton.simulation.time.Program;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -13,33 +13,33 @@ final class AgentPromises {
 
     private final NodeDisk disk;
     private final Program program;
-    private final Chance chance;
+    private final SeededRandom chance;
     private final Deque<Change> waiting = new ArrayDeque<>();
-    private Standing standing;
+    private NodeState state;
     private boolean writing;
 
-    private record Change(UnaryOperator<Standing> what, Runnable done) {}
+    private record Change(UnaryOperator<NodeState> update, Runnable done) {}
 
-    AgentPromises(NodeDisk disk, Program program, Chance chance) {
+    AgentPromises(NodeDisk disk, Program program, SeededRandom chance) {
         this.disk = disk;
         this.program = program;
         this.chance = chance;
-        this.standing = disk.read();
+        this.state = disk.read();
     }
 
-    Standing standing() {
-        return standing;
+    NodeState state() {
+        return state;
     }
 
     /// Adopts a fence that the guard recorded for this node (rule L3).
-    void heedGuard() {
-        if (disk.fenced.isAbove(standing.fenced())) {
+    void applyGuardFence() {
+        if (disk.fenced.isAbove(state.fenced())) {
             change(known -> known.fence(disk.fenced), () -> {});
         }
     }
 
-    void change(UnaryOperator<Standing> what, Runnable done) {
-        waiting.add(new Change(what, done));
+    void change(UnaryOperator<NodeState> update, Runnable done) {
+        waiting.add(new Change(update, done));
         if (!writing) {
             next();
         }
@@ -52,13 +52,13 @@ final class AgentPromises {
         }
         writing = true;
         Change change = waiting.remove();
-        Standing changed = change.what().apply(standing());
-        if (changed.equals(standing)) {
+        NodeState changed = change.update().apply(state());
+        if (changed.equals(state)) {
             change.done().run();
             next();
             return;
         }
-        program.after(chance.between(disk.slowness / 2, disk.slowness), () -> {
+        program.after(chance.between(disk.writeLatency / 2, disk.writeLatency), () -> {
             if (disk.full) {
                 // an agent that cannot persist a promise exits
                 program.kill();
@@ -66,7 +66,7 @@ final class AgentPromises {
             }
             disk.standing = changed;
             program.then(() -> {
-                standing = changed;
+                state = changed;
                 change.done().run();
                 next();
             });

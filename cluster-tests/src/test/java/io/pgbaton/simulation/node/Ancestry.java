@@ -12,25 +12,25 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /// Maintains the data directory's lineage on the agent's disk (rule R4).
-final class Ancestry {
+final class SimulatedLineage {
 
-    private final AgentEnvironment around;
+    private final AgentEnvironment env;
     private final SimulatedAgent agent;
 
-    Ancestry(AgentEnvironment around, SimulatedAgent agent) {
-        this.around = around;
+    SimulatedLineage(AgentEnvironment env, SimulatedAgent agent) {
+        this.env = env;
         this.agent = agent;
     }
 
     /// Runs before `pg_promote`, so that a promotion that crashes halfway is recorded too.
-    void attempt(Term term) {
+    void recordAttempt(Term term) {
         Timeline from = own();
         change(known -> known.attempting(term, from));
     }
 
     void settle() {
         Timeline now = own();
-        change(known -> known.settled(now));
+        change(known -> known.resolveAttempt(now));
     }
 
     /// Runs before the data directory is replaced.
@@ -38,43 +38,43 @@ final class Ancestry {
         change(_ -> Lineage.UNKNOWN);
     }
 
-    void keepUp() {
-        boolean standby = agent.seen().streams() && agent.log().otherPrimary().isPresent();
-        boolean primary = agent.seen().runsAs(Role.PRIMARY) && agent.log().iAmPrimary();
+    void update() {
+        boolean standby = agent.observed().streams() && agent.log().otherPrimary().isPresent();
+        boolean primary = agent.observed().runsAs(Role.PRIMARY) && agent.log().isSelfPrimary();
         if (standby || primary) {
             Timeline now = own();
             change(known -> known.attachedUnder(agent.log().view(), now));
         }
     }
 
-    void witness() {
-        if (agent.seen().role() == Role.PRIMARY) {
+    void recordWritable() {
+        if (agent.observed().role() == Role.PRIMARY) {
             Timeline now = own();
             change(known -> known.writableOn(now));
         }
     }
 
     /// Returns the local timeline that has the same number as the upstream's but a different history, if any.
-    Optional<ClusterView.Opened> taken(DataFiles upstream, boolean trusting) {
-        Lineage known = around.host().disk().lineage;
+    Optional<ClusterView.Opened> conflictingTimeline(DataFiles upstream, boolean trusting) {
+        Lineage known = env.host().disk().lineage;
         TimelineHistory theirs = history(upstream);
-        TimelineHistory ours = history(around.host().server().files());
-        Lineage.Kinship kinship = known.kinship(agent.log().view().reign().opened(), ours, theirs, trusting);
-        if (kinship instanceof Lineage.Kinship.Untold untold) {
-            kinship = untold.told(isSameLog(theirs, upstream.log));
+        TimelineHistory ours = history(env.host().server().files());
+        Lineage.Comparison kinship = known.compare(agent.log().view().reign().opened(), ours, theirs, trusting);
+        if (kinship instanceof Lineage.Comparison.Undetermined untold) {
+            kinship = untold.resolve(isSameWal(theirs, upstream.wal));
         }
-        return kinship instanceof Lineage.Kinship.Other(var opened) ? Optional.of(opened) : Optional.empty();
+        return kinship instanceof Lineage.Comparison.Different(var opened) ? Optional.of(opened) : Optional.empty();
     }
 
-    private boolean isSameLog(TimelineHistory theirs, Wal log) {
-        Wal own = around.host().server().files().log;
+    private boolean isSameWal(TimelineHistory theirs, Wal log) {
+        Wal own = env.host().server().files().wal;
         return log.contains(Optional.ofNullable(theirs.ends().get(own()))
                 .map(end -> own.until(end.bytes()))
                 .orElse(own));
     }
 
     boolean isInDoubt() {
-        Lineage known = around.host().disk().lineage;
+        Lineage known = env.host().disk().lineage;
         return known.isInDoubt(agent.log().view().reign().opened(), Optional.of(own()));
     }
 
@@ -83,12 +83,12 @@ final class Ancestry {
     }
 
     private Timeline own() {
-        return new Timeline(around.host().server().files().timeline);
+        return new Timeline(env.host().server().files().timeline);
     }
 
     private void change(UnaryOperator<Lineage> change) {
-        if (!around.host().disk().full) {
-            around.host().disk().lineage = change.apply(around.host().disk().lineage);
+        if (!env.host().disk().full) {
+            env.host().disk().lineage = change.apply(env.host().disk().lineage);
         }
     }
 }

@@ -11,23 +11,23 @@ import org.jspecify.annotations.Nullable;
 
 /// Applies the view's synchronous set as the production agent does (rules F5, S3). The agent reports a view version
 /// only when the server uses the set and enough of its standbys have all earlier WAL.
-final class CommitWishes {
+final class SynchronousSetUpdater {
 
     private final SimulatedPostgres server;
     private final Mutations mutations;
     private ClusterPolicy.@Nullable Synchronous configured;
-    private ClusterPolicy.@Nullable Synchronous inForce;
+    private ClusterPolicy.@Nullable Synchronous active;
     private @Nullable Wal end;
 
-    CommitWishes(SimulatedPostgres server, Mutations mutations) {
+    SynchronousSetUpdater(SimulatedPostgres server, Mutations mutations) {
         this.server = server;
         this.mutations = mutations;
     }
 
     /// Called on a primary, and repeated until it returns true.
-    boolean areMet(ClusterView view) {
+    boolean isActive(ClusterView view) {
         Optional<ClusterPolicy.Synchronous> wanted = view.policy().commitsWaitFor();
-        if (wanted.isEmpty() || wanted.get().equals(inForce)) {
+        if (wanted.isEmpty() || wanted.get().equals(active)) {
             return true;
         }
         if (!server.isUp() || !server.program().isRunning()) {
@@ -36,38 +36,38 @@ final class CommitWishes {
         configure(wanted.get());
         boolean met = mutations.has(Mutation.QUORUM_UNPROVEN) || isProven(wanted.get());
         if (met) {
-            inForce = wanted.get();
+            active = wanted.get();
         }
         return met;
     }
 
     private boolean isProven(ClusterPolicy.Synchronous wanted) {
-        if (!server.commits().heeds(wanted)) {
+        if (!server.commits().uses(wanted)) {
             return false;
         }
         if (end == null) {
-            end = server.files().log;
+            end = server.files().wal;
         }
-        return server.commits().have(wanted, end) >= wanted.required();
+        return server.commits().countHaving(wanted, end) >= wanted.required();
     }
 
     /// Configures a standby or candidate, so that its first commit as primary is already synchronous.
     void prepare(ClusterView view) {
-        inForce = null;
+        active = null;
         view.policy().commitsWaitFor().ifPresent(this::configure);
     }
 
     boolean isPrepared(ClusterView view) {
         return view.policy()
                 .commitsWaitFor()
-                .filter(wanted -> !server.commits().heeds(wanted))
+                .filter(wanted -> !server.commits().uses(wanted))
                 .isEmpty();
     }
 
     private void configure(ClusterPolicy.Synchronous wanted) {
         if (!wanted.equals(configured) || !wanted.equals(server.files().commitsWaitFor)) {
             configured = wanted;
-            inForce = null;
+            active = null;
             end = null;
             server.commits().waitFor(wanted);
         }

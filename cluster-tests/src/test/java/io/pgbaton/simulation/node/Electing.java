@@ -17,25 +17,25 @@ import io.pgbaton.simulation.time.Program;
 import org.jspecify.annotations.Nullable;
 
 /// Responds to an election as [FreezeReply] decides (rules F3, F4).
-final class Electing {
+final class FreezeHandler {
 
     private static final long MILLION = 1_000_000L;
-    private static final long ASK_AGAIN = 200 * MILLION;
+    private static final long RETRY_NANOS = 200 * MILLION;
 
-    private final AgentEnvironment around;
+    private final AgentEnvironment env;
     private final SimulatedAgent agent;
-    private final Moving moving;
+    private final MoveExecutor executor;
     private final Program program;
     private final SimulatedPostgres server;
     private long answered;
     private int session = -1;
 
-    Electing(AgentEnvironment around, SimulatedAgent agent, Moving moving, Program program) {
-        this.around = around;
+    FreezeHandler(AgentEnvironment env, SimulatedAgent agent, MoveExecutor executor, Program program) {
+        this.env = env;
         this.agent = agent;
-        this.moving = moving;
+        this.executor = executor;
         this.program = program;
-        this.server = around.host().server();
+        this.server = env.host().server();
     }
 
     long answered() {
@@ -45,56 +45,56 @@ final class Electing {
     /// Opens a connection in advance. It is valid only for the current server incarnation.
     void keepSession() {
         if (server.isUp() && server.program().isRunning()) {
-            session = server.program().life();
+            session = server.program().incarnation();
         }
     }
 
     /// Returns the server incarnation that the open connection belongs to.
     int session() {
-        if (around.world().mutations().has(Mutation.ANY_CONNECTION)
-                || session != server.program().life()) {
+        if (env.world().mutations().has(Mutation.ANY_CONNECTION)
+                || session != server.program().incarnation()) {
             keepSession();
         }
         return session;
     }
 
     void freeze(Move.Freeze move) {
-        boolean seenUp = agent.seen().state() == ServerState.RUNNING;
+        boolean seenUp = agent.observed().state() == ServerState.RUNNING;
         if (seenUp && (!server.isUp() || !server.program().isRunning())) {
-            moving.again(100 * MILLION);
+            executor.finish(100 * MILLION);
             return;
         }
         Decision.Freeze election = move.election();
-        Grants grants = around.world().mutations().has(Mutation.IGNORE_GRANT)
+        Grants grants = env.world().mutations().has(Mutation.IGNORE_GRANT)
                 ? Grants.NONE
                 : agent.lease().grants();
         FreezeReply reply = FreezeReply.to(
                 election,
                 agent.standing(),
-                new FreezeReply.Hearing(grants, agent.lease().clock()),
+                new FreezeReply.LeaseContext(grants, agent.lease().clock()),
                 receivedMillisAgo(),
                 agent.lease().now());
-        around.world().notices().step(around.self().node(), reply);
+        env.world().observer().step(env.self().node(), reply);
         switch (reply) {
             case FreezeReply.Ignore _ -> {
                 answered = move.asked();
-                moving.done();
+                executor.done();
             }
             case FreezeReply.Alive(long heard) -> {
                 agent.answer(FreezeAnswer.alive(
-                        around.self().cluster(), around.self().node(), election.term(), heard));
-                moving.again(ASK_AGAIN);
+                        env.self().cluster(), env.self().node(), election.term(), heard));
+                executor.finish(RETRY_NANOS);
             }
             case FreezeReply.Promise _ -> {
                 agent.lease().promising(true);
                 agent.change(standing -> standing.promise(election.term()), () -> {
-                    agent.lease().standBack();
+                    agent.lease().abandonUnstartedLease();
                     agent.lease().promising(false);
                     if (seenUp) {
                         endReceiver(move);
                     } else {
                         agent.beat();
-                        moving.done();
+                        executor.done();
                     }
                 });
             }
@@ -104,34 +104,34 @@ final class Electing {
     private @Nullable Long receivedMillisAgo() {
         NodeId from = server.receiver().from();
         boolean fromPrimary = from != null && agent.log().view().isPrimary(from);
-        long nanos = server.receiver().heardNanosAgo();
-        boolean counts =
-                fromPrimary && nanos >= 0 && !around.world().mutations().has(Mutation.IGNORE_GRANT);
-        return counts ? Long.valueOf(nanos / MILLION) : null;
+        long nanos = server.receiver().nanosSinceLastMessage();
+        boolean valid =
+                fromPrimary && nanos >= 0 && !env.world().mutations().has(Mutation.IGNORE_GRANT);
+        return valid ? Long.valueOf(nanos / MILLION) : null;
     }
 
     private void endReceiver(Move.Freeze move) {
         if (server.isUp()) {
             server.follow(null);
         }
-        program.after(around.world().chance().millis(1, 30), () -> answer(move));
+        program.after(env.world().chance().millis(1, 30), () -> answer(move));
     }
 
     private void answer(Move.Freeze move) {
         if (!server.isUp() || !server.program().isRunning()) {
-            moving.failed();
+            executor.failed();
             return;
         }
         agent.answer(promised(move.election()));
         answered = move.asked();
         agent.beat();
-        moving.done();
+        executor.done();
     }
 
     private FreezeAnswer promised(Decision.Freeze election) {
-        ClusterId cluster = around.self().cluster();
-        NodeId node = around.self().node();
-        String refusal = around.host().disk().refusal;
+        ClusterId cluster = env.self().cluster();
+        NodeId node = env.self().node();
+        String refusal = env.host().disk().refusal;
         return refusal == null
                 ? FreezeAnswer.promised(cluster, node, election.term(), position())
                 : FreezeAnswer.refused(cluster, node, election.term(), position(), refusal);
@@ -146,7 +146,7 @@ final class Electing {
     }
 
     static FreezeAnswer.Position position(DataFiles files) {
-        Lsn end = new Lsn(files.log.end());
+        Lsn end = new Lsn(files.wal.end());
         return new FreezeAnswer.Position(new Timeline(files.timeline), end, end);
     }
 }

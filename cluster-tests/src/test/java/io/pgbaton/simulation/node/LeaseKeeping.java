@@ -5,14 +5,14 @@ import io.pgbaton.agent.lease.LeaseAfterRestart;
 import io.pgbaton.agent.lease.LeaseClock;
 import io.pgbaton.agent.lease.LeaseRecord;
 import io.pgbaton.agent.lease.LeaseRules;
-import io.pgbaton.agent.lease.Standing;
+import io.pgbaton.agent.lease.NodeState;
 import io.pgbaton.agent.moves.DecisionLog;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.report.PrimaryPosition;
-import io.pgbaton.simulation.bus.BusLink;
+import io.pgbaton.simulation.bus.KafkaLink;
 import io.pgbaton.simulation.faults.Mutation;
 import io.pgbaton.simulation.time.Program;
 import java.util.HashMap;
@@ -22,18 +22,18 @@ import org.jspecify.annotations.Nullable;
 
 /// Connects the pure [LeaseClock] and [Grants] to the simulation: heartbeat acknowledgments, claims, grants and the
 /// lease file.
-final class LeaseKeeping {
+final class LeaseDriver {
 
     private static final long MILLION = 1_000_000L;
     private static final long ROUND = 50;
-    private static final long PEER_PATIENCE = 600;
-    private static final long PATIENCE = 1_500 * MILLION;
+    private static final long PEER_TIMEOUT = 600;
+    private static final long CLAIM_TIMEOUT = 1_500 * MILLION;
 
-    private final AgentEnvironment around;
+    private final AgentEnvironment env;
     private final SimulatedAgent agent;
     private final Program program;
     private final LeaseRules rules;
-    private final Map<NodeId, Long> asking = new HashMap<>();
+    private final Map<NodeId, Long> grantRequestedAt = new HashMap<>();
     private LeaseClock clock;
     private Grants grants;
     private long nonces;
@@ -41,14 +41,14 @@ final class LeaseKeeping {
     private @Nullable PrimaryPosition published;
     private long publishedAt;
 
-    LeaseKeeping(AgentEnvironment around, SimulatedAgent agent, Program program) {
-        this.around = around;
+    LeaseDriver(AgentEnvironment env, SimulatedAgent agent, Program program) {
+        this.env = env;
         this.agent = agent;
         this.program = program;
-        this.rules = around.self().rules();
+        this.rules = env.self().rules();
         this.clock = LeaseClock.none(rules);
         this.grants =
-                around.world().mutations().has(Mutation.FORGET_GRANT) ? Grants.NONE : Grants.atStart(rules, now());
+                env.world().mutations().has(Mutation.FORGET_GRANT) ? Grants.NONE : Grants.atStart(rules, now());
     }
 
     /// Returns the time in milliseconds, rounded up so that it is never early.
@@ -57,7 +57,7 @@ final class LeaseKeeping {
     }
 
     /// Returns the time in milliseconds, rounded down.
-    private long sending() {
+    private long sendTime() {
         return program.clock().nanos() / MILLION;
     }
 
@@ -70,13 +70,13 @@ final class LeaseKeeping {
     }
 
     /// Rule L7: evaluates the lease file after a restart, and returns the term to fence, or `Term.NONE`.
-    Term resume(Standing standing) {
-        Optional<String> text = Optional.ofNullable(around.host().disk().lease).map(LeaseRecord::text);
+    Term resume(NodeState standing) {
+        Optional<String> text = Optional.ofNullable(env.host().disk().lease).map(LeaseRecord::format);
         return switch (LeaseAfterRestart.from(text, standing, rules, boot(), now())) {
             case LeaseAfterRestart.NoLease _ -> Term.NONE;
-            case LeaseAfterRestart.GoesOn goesOn -> {
-                ClusterView stored = around.host().disk().view;
-                clock = stored == null ? goesOn.lease() : goesOn.under(stored, now());
+            case LeaseAfterRestart.Resumed goesOn -> {
+                ClusterView stored = env.host().disk().view;
+                clock = stored == null ? goesOn.lease() : goesOn.withView(stored, now());
                 yield Term.NONE;
             }
             case LeaseAfterRestart.Fence(Term term, String _) -> term;
@@ -84,23 +84,23 @@ final class LeaseKeeping {
     }
 
     private String boot() {
-        return "boot-" + around.host().disk().booted;
+        return "boot-" + env.host().disk().bootCount;
     }
 
     /// Stores the view for a restart, before a heartbeat reports it.
-    void keep(ClusterView view) {
-        if (!around.host().disk().full) {
-            around.host().disk().view = view;
+    void storeView(ClusterView view) {
+        if (!env.host().disk().full) {
+            env.host().disk().view = view;
         }
     }
 
     void lead(ClusterView view) {
-        clock = clock.lead(LeaseClock.Reign.of(view, around.self().node()), now());
+        clock = clock.lead(LeaseClock.Leadership.of(view, env.self().node()), now());
     }
 
     void ended() {
         clock = clock.ended();
-        around.host().disk().lease = null;
+        env.host().disk().lease = null;
     }
 
     /// Runs periodically, independent of any move in progress. It sends due claims, requests grants, and fences
@@ -109,15 +109,15 @@ final class LeaseKeeping {
         if (clock.claimDue(now()) || isPositionDue()) {
             claim();
         }
-        if (agent.isInForce()) {
-            clock = clock.extendedAlone(sending(), now());
+        if (agent.isRegistered()) {
+            clock = clock.extendedAlone(sendTime(), now());
         }
         // sorted: the order of an immutable set differs from one run of the JVM to the next
-        clock.grantsWanted(now()).stream().sorted().forEach(this::askFor);
+        clock.grantsWanted(now()).stream().sorted().forEach(this::requestGrant);
         if (clock.fenceDue(now())) {
             agent.lapsed(clock.term());
         }
-        keepFile();
+        refreshFile();
         program.after(ROUND * MILLION, this::round);
     }
 
@@ -126,72 +126,72 @@ final class LeaseKeeping {
         return position != null
                 && position.supersedes(published)
                 && clock.lacksPeerContact(now())
-                && now() - publishedAt >= rules.claimPatience();
+                && now() - publishedAt >= rules.claimRetryInterval();
     }
 
     private void claim() {
         PrimaryPosition position = clock.begun() ? agent.memory().position() : null;
-        String nonce = around.self().node() + "/" + program.life() + "/" + ++nonces;
+        String nonce = env.self().node() + "/" + program.incarnation() + "/" + ++nonces;
         DecisionLog log = agent.log();
         Decision.Claim claim = new Decision.Claim(
-                around.self().cluster(),
+                env.self().cluster(),
                 log.view().version(),
                 clock.term(),
-                around.self().node(),
+                env.self().node(),
                 nonce,
-                around.world().mutations().has(Mutation.POSITION_NOT_CLAIMED) ? null : position);
+                env.world().mutations().has(Mutation.POSITION_NOT_CLAIMED) ? null : position);
         if (!log.upholds(claim)) {
             return;
         }
-        clock = clock.claimSent(nonce, sending());
+        clock = clock.claimSent(nonce, sendTime());
         published = position;
-        publishedAt = sending();
-        around.world().notices().step(around.self().node(), claim);
-        BusLink wire = around.host().wire();
-        program.then(() -> wire.deliver(() -> wire.bus().decisions().append(claim), PATIENCE, _ -> {}));
+        publishedAt = sendTime();
+        env.world().observer().step(env.self().node(), claim);
+        KafkaLink link = env.host().link();
+        program.then(() -> link.deliver(() -> link.kafka().decisions().append(claim), CLAIM_TIMEOUT, _ -> {}));
     }
 
     /// Rule L1c: handles a claim read from the decision log. `before` is the state of that log before the claim.
     void read(Decision.Claim claim, DecisionLog before) {
-        if (claim.node().equals(around.self().node())) {
+        if (claim.node().equals(env.self().node())) {
             clock = clock.claimRead(claim.nonce(), before.upholds(claim), now());
-            keepFile();
-            agent.ring();
+            refreshFile();
+            agent.wake();
         }
     }
 
     /// Returns the lease renewal that a heartbeat sent at this moment would earn.
-    LeaseClock.Beat beat(Term acting) {
-        return new LeaseClock.Beat(acting, sending());
+    LeaseClock.SentHeartbeat beat(Term acting) {
+        return new LeaseClock.SentHeartbeat(acting, sendTime());
     }
 
-    void acknowledged(LeaseClock.Beat beat) {
-        if (around.world().mutations().has(Mutation.FIRST_ACK) && clock.leads() && !clock.begun()) {
+    void acknowledged(LeaseClock.SentHeartbeat beat) {
+        if (env.world().mutations().has(Mutation.FIRST_ACK) && clock.leads() && !clock.begun()) {
             clock = clock.claimSent("none", beat.sentAt()).claimRead("none", true, beat.sentAt());
         }
-        if (agent.isInForce()) {
+        if (agent.isRegistered()) {
             clock = clock.acknowledged(beat, acknowledgedAt(beat));
         }
-        keepFile();
+        refreshFile();
         if (!clock.begun()) {
             return;
         }
-        agent.ring();
+        agent.wake();
     }
 
-    private long acknowledgedAt(LeaseClock.Beat beat) {
-        boolean late = around.world().mutations().has(Mutation.LATE_ACK);
-        boolean mixed = around.world().mutations().has(Mutation.MIX_ROUTES) && clock.holds(now());
-        return late || mixed ? Math.min(beat.sentAt(), clock.busUntil() - 1) : now();
+    private long acknowledgedAt(LeaseClock.SentHeartbeat beat) {
+        boolean late = env.world().mutations().has(Mutation.LATE_ACK);
+        boolean mixed = env.world().mutations().has(Mutation.MIX_ROUTES) && clock.isValid(now());
+        return late || mixed ? Math.min(beat.sentAt(), clock.kafkaUntil() - 1) : now();
     }
 
     /// Rewrites the lease file, which the guard reads, when it is stale.
-    void keepFile() {
-        if (!clock.begun() || !clock.holds(now())) {
+    void refreshFile() {
+        if (!clock.begun() || !clock.isValid(now())) {
             return;
         }
         LeaseRecord next = clock.record(boot(), "data");
-        LeaseRecord written = around.host().disk().lease;
+        LeaseRecord written = env.host().disk().lease;
         if (written == null || written.isStale(next, rules)) {
             writeFile(next, () -> {}, () -> {});
         }
@@ -207,8 +207,8 @@ final class LeaseKeeping {
     }
 
     private void writeFile(LeaseRecord next, Runnable done, Runnable failed) {
-        NodeDisk disk = around.host().disk();
-        program.after(disk.slowness, () -> {
+        NodeDisk disk = env.host().disk();
+        program.after(disk.writeLatency, () -> {
             if (disk.full) {
                 failed.run();
                 return;
@@ -220,38 +220,38 @@ final class LeaseKeeping {
         });
     }
 
-    private void askFor(NodeId follower) {
-        long sent = sending();
-        Long last = asking.get(follower);
-        if (last != null && sent - last < Math.min(PEER_PATIENCE, rules.heartbeat())) {
+    private void requestGrant(NodeId follower) {
+        long sent = sendTime();
+        Long last = grantRequestedAt.get(follower);
+        if (last != null && sent - last < Math.min(PEER_TIMEOUT, rules.heartbeat())) {
             return;
         }
-        asking.put(follower, sent);
-        LeaseClock.GrantAsked asked = new LeaseClock.GrantAsked(follower, clock.term(), sent);
+        grantRequestedAt.put(follower, sent);
+        LeaseClock.SentGrantRequest asked = new LeaseClock.SentGrantRequest(follower, clock.term(), sent);
         Grants.Request request = new Grants.Request(
-                clock.term(), clock.reign().view(), around.self().node());
+                clock.term(), clock.leadership().view(), env.self().node());
         PrimaryPosition position = agent.memory().position();
-        String there = around.world().peers().place(follower);
-        around.world().network().sendOnce(around.host().place(), there, () -> {
-            AgentEnvironment.Grantor peer = around.world().peers().grantor(follower);
+        String peerAddress = env.world().peers().address(follower);
+        env.world().network().sendOnce(env.host().address(), peerAddress, () -> {
+            AgentEnvironment.Grantor peer = env.world().peers().grantor(follower);
             if (peer != null) {
-                peer.asked(request, position, reply -> answerFrom(there, asked, reply));
+                peer.onGrantRequest(request, position, reply -> onGrantResponse(peerAddress, asked, reply));
             }
         });
     }
 
-    private void answerFrom(String there, LeaseClock.GrantAsked asked, AgentEnvironment.Grantor.Reply reply) {
-        around.world().network().sendOnce(there, around.host().place(), program.taking(() -> {
-            asking.remove(asked.from());
+    private void onGrantResponse(String peerAddress, LeaseClock.SentGrantRequest asked, AgentEnvironment.Grantor.Reply reply) {
+        env.world().network().sendOnce(peerAddress, env.host().address(), program.callback(() -> {
+            grantRequestedAt.remove(asked.from());
             if (reply != AgentEnvironment.Grantor.Reply.REFUSED) {
                 clock = clock.granted(asked, reply == AgentEnvironment.Grantor.Reply.VOTE, now());
-                keepFile();
+                refreshFile();
             }
         }));
     }
 
     /// Abandons a lease that has not started yet, because of another promotion or a promise.
-    void standBack() {
+    void abandonUnstartedLease() {
         clock = clock.begun() ? clock : clock.ended();
     }
 
@@ -261,12 +261,12 @@ final class LeaseKeeping {
     }
 
     /// Handles another node's grant request.
-    boolean grant(Grants.Request request, Standing standing) {
-        if (promising || !agent.isInForce()) {
+    boolean grant(Grants.Request request, NodeState standing) {
+        if (promising || !agent.isRegistered()) {
             return false;
         }
-        Grants.Answer answer = grants.asked(request, standing, clock.leads(), rules, now());
-        grants = answer.remembered();
+        Grants.Response answer = grants.evaluate(request, standing, clock.leads(), rules, now());
+        grants = answer.updated();
         return answer.granted();
     }
 }

@@ -1,6 +1,6 @@
 package io.pgbaton.simulation.node;
 
-import io.pgbaton.agent.lease.Standing;
+import io.pgbaton.agent.lease.NodeState;
 import io.pgbaton.agent.moves.Move;
 import io.pgbaton.agent.moves.MoveSituation;
 import io.pgbaton.agent.moves.Reconciler;
@@ -12,61 +12,61 @@ import io.pgbaton.simulation.time.Program;
 
 /// The single thread that changes the server's state. It evaluates the situation, executes the next move, and
 /// repeats. The agent can be suspended or killed between any two steps of a move.
-final class Moving {
+final class MoveExecutor {
 
     private static final long MILLION = 1_000_000L;
-    private static final long LOOK_AGAIN = 250 * MILLION;
-    private static final long FAILED = 500 * MILLION;
+    private static final long CHECK_INTERVAL = 250 * MILLION;
+    private static final long RETRY_DELAY = 500 * MILLION;
 
-    private final AgentEnvironment around;
+    private final AgentEnvironment env;
     private final SimulatedAgent agent;
     private final Program program;
     private final SimulatedPostgres server;
-    private final Electing electing;
-    private final Promoting promoting;
-    private final Rejoining rejoining;
-    private final CommitWishes commits;
-    private final Ancestry ancestry;
+    private final FreezeHandler freezeHandler;
+    private final SimulatedPromoter promoter;
+    private final SimulatedRejoiner rejoiner;
+    private final SynchronousSetUpdater commits;
+    private final SimulatedLineage lineage;
     private boolean busy = true;
-    private boolean rung;
-    private boolean cameBack;
+    private boolean wakeRequested;
+    private boolean resumed;
     private boolean lapsing;
     private int rounds;
-    private long gaveUp = Long.MIN_VALUE;
+    private long fencedAt = Long.MIN_VALUE;
     private Term early = Term.NONE;
 
-    Moving(AgentEnvironment around, SimulatedAgent agent, Program program) {
-        this.around = around;
+    MoveExecutor(AgentEnvironment env, SimulatedAgent agent, Program program) {
+        this.env = env;
         this.agent = agent;
         this.program = program;
-        this.server = around.host().server();
-        this.electing = new Electing(around, agent, this, program);
-        this.ancestry = new Ancestry(around, agent);
-        this.promoting = new Promoting(around, agent, this, program);
-        this.rejoining = new Rejoining(around, agent, this, program);
-        this.commits = new CommitWishes(server, around.world().mutations());
+        this.server = env.host().server();
+        this.freezeHandler = new FreezeHandler(env, agent, this, program);
+        this.lineage = new SimulatedLineage(env, agent);
+        this.promoter = new SimulatedPromoter(env, agent, this, program);
+        this.rejoiner = new SimulatedRejoiner(env, agent, this, program);
+        this.commits = new SynchronousSetUpdater(server, env.world().mutations());
     }
 
     /// Rule L7, at startup: resumes a valid lease, or fences an expired one and stops its server.
-    void comeBack(Runnable done) {
-        Term over = agent.lease().resume(agent.standing());
-        if (over.isAbove(Term.NONE)) {
-            end(over, () -> {
-                cameBack = true;
+    void resumeLease(Runnable done) {
+        Term expired = agent.lease().resume(agent.standing());
+        if (expired.isAbove(Term.NONE)) {
+            end(expired, () -> {
+                resumed = true;
                 done.run();
             });
         } else {
-            cameBack = true;
+            resumed = true;
             done.run();
         }
     }
 
     boolean isRebuilding() {
-        return rejoining.isRebuilding();
+        return rejoiner.isRebuilding();
     }
 
-    boolean hasComeBack() {
-        return cameBack;
+    boolean hasResumed() {
+        return resumed;
     }
 
     void start() {
@@ -74,9 +74,9 @@ final class Moving {
         round();
     }
 
-    void ring() {
+    void wake() {
         if (busy) {
-            rung = true;
+            wakeRequested = true;
         } else {
             busy = true;
             program.then(this::round);
@@ -85,18 +85,18 @@ final class Moving {
 
     /// Finishes the move and evaluates the situation again immediately.
     void done() {
-        again(0);
+        finish(0);
     }
 
     void failed() {
-        again(FAILED);
+        finish(RETRY_DELAY);
     }
 
-    void again(long nanos) {
+    void finish(long nanos) {
         busy = false;
-        agent.lookNow();
-        if (rung || nanos == 0) {
-            ring();
+        agent.observe();
+        if (wakeRequested || nanos == 0) {
+            wake();
         } else {
             waitFor(nanos);
         }
@@ -106,174 +106,174 @@ final class Moving {
         int number = ++rounds;
         program.after(nanos, () -> {
             if (number == rounds && !busy) {
-                ring();
+                wake();
             }
         });
     }
 
     private void round() {
         rounds++;
-        agent.heedGuard();
+        agent.applyGuardFence();
         busy = true;
-        rung = false;
+        wakeRequested = false;
         if (agent.isCaughtUp() && !server.files().halfRebuilt && server.hasPostmaster()) {
-            server.files().signal = !around.world().mutations().has(Mutation.NO_SIGNAL_AT_REST) || server.inRecovery();
+            server.files().signal = !env.world().mutations().has(Mutation.NO_SIGNAL_AT_REST) || server.inRecovery();
         }
         Move move = Reconciler.next(situation());
         if (move instanceof Move.Stay || move instanceof Move.Refuse) {
-            electing.keepSession();
-            ancestry.keepUp();
-            if (agent.seen().streams()) {
-                rejoining.arrived();
+            freezeHandler.keepSession();
+            lineage.update();
+            if (agent.observed().streams()) {
+                rejoiner.onStreaming();
             }
             busy = false;
-            if (rung) {
-                ring();
+            if (wakeRequested) {
+                wake();
             } else {
-                waitFor(LOOK_AGAIN);
+                waitFor(CHECK_INTERVAL);
             }
             return;
         }
         if (move instanceof Move.Fence || move instanceof Move.Start || move instanceof Move.Rejoin) {
-            ancestry.witness();
+            lineage.recordWritable();
         }
-        around.world().notices().step(around.self().node(), move);
+        env.world().observer().step(env.self().node(), move);
         // the agent may be suspended between choosing and executing
-        program.then(() -> make(move));
+        program.then(() -> execute(move));
     }
 
     /// Returns the server incarnation of the connection that was opened in advance.
     int session() {
-        return electing.session();
+        return freezeHandler.session();
     }
 
     /// Returns the connection to use for a promotion.
     int sessionFor(int kept) {
-        return around.world().mutations().has(Mutation.ANY_CONNECTION) ? electing.session() : kept;
+        return env.world().mutations().has(Mutation.ANY_CONNECTION) ? freezeHandler.session() : kept;
     }
 
     private MoveSituation situation() {
-        Seen seen = agent.seen();
+        ObservedServer seen = agent.observed();
         long since =
-                gaveUp == Long.MIN_VALUE ? Long.MAX_VALUE : (program.clock().nanos() - gaveUp) / MILLION;
+                fencedAt == Long.MIN_VALUE ? Long.MAX_VALUE : (program.clock().nanos() - fencedAt) / MILLION;
         return new MoveSituation(
                 agent.log(),
                 agent.standing(),
                 new MoveSituation.Lease(
                         agent.lease().clock(),
                         agent.lease().now(),
-                        agent.lease().grants().runs(agent.lease().now())),
+                        agent.lease().grants().isActive(agent.lease().now())),
                 new MoveSituation.Server(
                         seen.state(),
                         seen.role(),
                         server.files().system,
                         new MoveSituation.Upstream(seen.upstream(), seen.streams(), seen.detachedMillis())),
-                new MoveSituation.Past(
+                new MoveSituation.AgentHistory(
                         agent.isCaughtUp(),
                         server.files().halfRebuilt,
-                        electing.answered(),
+                        freezeHandler.answered(),
                         true,
                         since,
                         null,
                         agent.installation()));
     }
 
-    private void make(Move move) {
+    private void execute(Move move) {
         switch (move) {
             case Move.Stay _, Move.Refuse _ -> done();
             case Move.Fence fence -> fence(fence);
-            case Move.Start start -> rejoining.start(start.source(), this::done, this::failed);
+            case Move.Start start -> rejoiner.start(start.source(), this::done, this::failed);
             case Move.Stop _ -> {
                 server.stopCleanly();
-                agent.change(standing -> standing.rest(true), this::spoken);
+                agent.change(standing -> standing.withStopped(true), this::reportAndFinish);
             }
             // irrelevant to the rules, because the server stays up
             case Move.Serve serve -> {
                 agent.served(serve.order());
                 done();
             }
-            case Move.Resume _ -> agent.change(standing -> standing.rest(false), this::spoken);
-            case Move.Freeze freeze -> electing.freeze(freeze);
-            case Move.Promote promote -> promoting.promote(promote.command());
+            case Move.Resume _ -> agent.change(standing -> standing.withStopped(false), this::reportAndFinish);
+            case Move.Freeze freeze -> freezeHandler.freeze(freeze);
+            case Move.Promote promote -> promoter.promote(promote.command());
             case Move.Adopt adopt -> adopt(adopt);
-            case Move.Follow follow -> rejoining.follow(follow.upstream());
-            case Move.Rejoin rejoin -> rejoining.rejoin(rejoin.upstream());
-            case Move.Clone clone -> rejoining.copy(clone.upstream());
+            case Move.Follow follow -> rejoiner.follow(follow.upstream());
+            case Move.Rejoin rejoin -> rejoiner.rejoin(rejoin.upstream());
+            case Move.Clone clone -> rejoiner.copy(clone.upstream());
         }
     }
 
     private void adopt(Move.Adopt adopt) {
         ClusterView view = agent.log().view();
-        boolean leads = agent.log().iAmPrimary() && view.term().equals(adopt.term());
+        boolean leads = agent.log().isSelfPrimary() && view.term().equals(adopt.term());
         if (leads) {
-            agent.lease().keep(view);
+            agent.lease().storeView(view);
         } else {
             // the setting has no effect on a standby
             commits.prepare(view);
         }
-        if (leads && agent.lease().clock().holds(agent.lease().now())) {
+        if (leads && agent.lease().clock().isValid(agent.lease().now())) {
             agent.lease().lead(view);
-            agent.lease().keepFile();
+            agent.lease().refreshFile();
         }
-        boolean names = !leads || commits.areMet(view);
-        if (names || adopt.term().isAbove(agent.standing().term())) {
+        boolean reportsView = !leads || commits.isActive(view);
+        if (reportsView || adopt.term().isAbove(agent.standing().term())) {
             agent.change(
-                    standing -> standing.adopt(adopt.term(), names ? adopt.view() : standing.view()), this::spoken);
+                    standing -> standing.adopt(adopt.term(), reportsView ? adopt.view() : standing.view()), this::reportAndFinish);
         } else {
-            again(LOOK_AGAIN);
+            finish(CHECK_INTERVAL);
         }
     }
 
-    CommitWishes commits() {
+    SynchronousSetUpdater commits() {
         return commits;
     }
 
-    Ancestry ancestry() {
-        return ancestry;
+    SimulatedLineage lineage() {
+        return lineage;
     }
 
-    private void spoken() {
+    private void reportAndFinish() {
         agent.beat();
         done();
     }
 
     private void fence(Move.Fence fence) {
-        if (around.world().mutations().has(Mutation.RELEASE_EARLY)) {
+        if (env.world().mutations().has(Mutation.RELEASE_EARLY)) {
             early = fence.term();
             agent.beat();
         }
         switch (fence.how()) {
             case CLEAN, FAST -> {
                 boolean stopped =
-                        server.program().isRunning() && around.world().chance().percent(90);
-                long takes = fence.how() == Move.How.CLEAN
-                        ? around.world().chance().millis(20, 1_200)
-                        : around.world()
+                        server.program().isRunning() && env.world().chance().percent(90);
+                long duration = fence.how() == Move.ShutdownMode.CLEAN
+                        ? env.world().chance().millis(20, 1_200)
+                        : env.world()
                                 .chance()
-                                .millis(5, around.self().rules().fastAttempt());
-                program.after(takes, () -> {
+                                .millis(5, env.self().rules().fastShutdownTimeout());
+                program.after(duration, () -> {
                     if (stopped) {
                         server.stopCleanly();
                     }
-                    end(fence.term(), this::spoken);
+                    end(fence.term(), this::reportAndFinish);
                 });
             }
-            case AT_ONCE -> end(fence.term(), this::spoken);
+            case AT_ONCE -> end(fence.term(), this::reportAndFinish);
         }
     }
 
     /// Rule L3: runs on a separate thread, so that a move in progress cannot delay it.
     void lapsed(Term term) {
         if (!lapsing) {
-            around.world().notices().step(around.self().node(), new Move.Fence(term, Move.How.FAST, "lapsed"));
+            env.world().observer().step(env.self().node(), new Move.Fence(term, Move.ShutdownMode.FAST, "lapsed"));
             lapsing = true;
-            long takes = around.world().chance().millis(0, around.self().rules().fastAttempt());
+            long duration = env.world().chance().millis(0, env.self().rules().fastShutdownTimeout());
             program.after(
-                    takes,
+                    duration,
                     () -> end(term, () -> {
                         lapsing = false;
                         agent.beat();
-                        agent.ring();
+                        agent.wake();
                     }));
         }
     }
@@ -283,18 +283,18 @@ final class Moving {
         program.then(() -> {
             server.kill();
             program.then(() -> {
-                server.files().signal = !around.world().mutations().has(Mutation.NO_SIGNAL_AT_REST);
+                server.files().signal = !env.world().mutations().has(Mutation.NO_SIGNAL_AT_REST);
                 agent.change(standing -> standing.fence(term), () -> {
-                    gaveUp = program.clock().nanos();
+                    fencedAt = program.clock().nanos();
                     agent.lease().ended();
-                    agent.lookNow();
+                    agent.observe();
                     done.run();
                 });
             });
         });
     }
 
-    Term releasedEarly(Standing standing) {
+    Term releasedEarly(NodeState standing) {
         return Term.highest(standing.fenced(), early);
     }
 }

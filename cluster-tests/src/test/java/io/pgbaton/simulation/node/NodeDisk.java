@@ -1,9 +1,9 @@
 package io.pgbaton.simulation.node;
 
 import io.pgbaton.agent.lease.LeaseRecord;
-import io.pgbaton.agent.lease.Standing;
+import io.pgbaton.agent.lease.NodeState;
 import io.pgbaton.agent.moves.Lineage;
-import io.pgbaton.agent.remedy.TriedRemedies;
+import io.pgbaton.agent.remedy.RepairAttempts;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.report.NodeProfile;
@@ -24,7 +24,7 @@ public final class NodeDisk {
     /// The rejection message of `failover_validation_command`, or null if it succeeds.
     public @Nullable String refusal;
     /// The file `standing`: the agent's promises.
-    public Standing standing = Standing.NEW;
+    public NodeState standing = NodeState.NEW;
     /// The file `lease`, which the guard enforces. Null if there is no lease.
     public @Nullable LeaseRecord lease;
     /// The file `view`: the last view that this node read.
@@ -35,15 +35,15 @@ public final class NodeDisk {
     /// The file `lineage`: the term that opened each timeline of the data directory.
     public Lineage lineage = Lineage.UNKNOWN;
     /// The file `tried`: the remedies attempted since the node last streamed.
-    public TriedRemedies tried = TriedRemedies.NOTHING;
+    public RepairAttempts tried = RepairAttempts.NOTHING;
     /// Whether `pg_rewind` finds nothing to do and exits successfully.
-    public boolean idleRewind;
+    public boolean noOpRewind;
     /// The file `fenced`, which the guard writes.
     public Term fenced = Term.NONE;
     /// The number of boots of the host, used as the boot ID.
-    public int booted;
+    public int bootCount;
     /// How long a write and its fsync take.
-    public long slowness = MILLION;
+    public long writeLatency = MILLION;
     /// Whether the disk is full. Files can still be read and deleted.
     public boolean full;
 
@@ -71,30 +71,30 @@ public final class NodeDisk {
                         configured.software().agent(), configured.software().postgres(), installation),
                 configured.upstream());
         if (loss != Loss.INSTALLATION) {
-            putBack(new Kept(Standing.NEW, null, Lineage.UNKNOWN, TriedRemedies.NOTHING, Term.NONE));
+            restore(new Snapshot(NodeState.NEW, null, Lineage.UNKNOWN, RepairAttempts.NOTHING, Term.NONE));
             lease = loss == Loss.ALL ? null : lease;
         }
     }
 
     /// A copy of the state directory.
-    public record Kept(
-            Standing standing, @Nullable ClusterView view, Lineage lineage, TriedRemedies tried, Term fenced) {}
+    public record Snapshot(
+            NodeState standing, @Nullable ClusterView view, Lineage lineage, RepairAttempts tried, Term fenced) {}
 
-    public Kept copy() {
-        return new Kept(standing, view, lineage, tried, fenced);
+    public Snapshot copy() {
+        return new Snapshot(standing, view, lineage, tried, fenced);
     }
 
-    public void putBack(Kept kept) {
-        standing = kept.standing();
-        view = kept.view();
+    public void restore(Snapshot snapshot) {
+        standing = snapshot.standing();
+        view = snapshot.view();
         position = null;
-        lineage = kept.lineage();
-        tried = kept.tried();
-        fenced = kept.fenced();
+        lineage = snapshot.lineage();
+        tried = snapshot.tried();
+        fenced = snapshot.fenced();
     }
 
     /// Returns the agent's state with the higher of its own fence and the guard's.
-    public Standing read() {
+    public NodeState read() {
         return standing.fence(fenced);
     }
 }

@@ -8,34 +8,34 @@ import io.pgbaton.simulation.time.Program;
 
 /// Executes one promotion, step by step, as [PromotionStep] decides. The agent can be suspended between any two
 /// steps.
-final class Promoting {
+final class SimulatedPromoter {
 
     private static final long MILLION = 1_000_000L;
-    private static final long LOOK = 10 * MILLION;
-    private static final long CLAIM_PATIENCE = 6_000 * MILLION;
-    private static final long PROMOTE_PATIENCE = 8_000 * MILLION;
+    private static final long POLL_INTERVAL = 10 * MILLION;
+    private static final long CLAIM_TIMEOUT = 6_000 * MILLION;
+    private static final long PROMOTE_TIMEOUT = 8_000 * MILLION;
 
-    private final AgentEnvironment around;
+    private final AgentEnvironment env;
     private final SimulatedAgent agent;
-    private final Moving moving;
+    private final MoveExecutor executor;
     private final Program program;
     private final SimulatedPostgres server;
 
-    Promoting(AgentEnvironment around, SimulatedAgent agent, Moving moving, Program program) {
-        this.around = around;
+    SimulatedPromoter(AgentEnvironment env, SimulatedAgent agent, MoveExecutor executor, Program program) {
+        this.env = env;
         this.agent = agent;
-        this.moving = moving;
+        this.executor = executor;
         this.program = program;
-        this.server = around.host().server();
+        this.server = env.host().server();
     }
 
     void promote(Decision.Promote command) {
         // rule L6: the connection is opened before the first step
         if (!server.isUp() || !server.program().isRunning()) {
-            moving.failed();
+            executor.failed();
             return;
         }
-        new Attempt(command, moving.session(), program.clock().nanos() + CLAIM_PATIENCE).step();
+        new Attempt(command, executor.session(), program.clock().nanos() + CLAIM_TIMEOUT).step();
     }
 
     private final class Attempt {
@@ -52,47 +52,47 @@ final class Promoting {
         }
 
         void step() {
-            boolean answers = server.isUp() && server.program().life() == session;
-            boolean writable = answers && server.program().isRunning() && !server.inRecovery();
-            if (!answers && !progress.called()) {
-                moving.failed();
+            boolean connected = server.isUp() && server.program().incarnation() == session;
+            boolean writable = connected && server.program().isRunning() && !server.inRecovery();
+            if (!connected && !progress.called()) {
+                executor.failed();
                 return;
             }
-            progress = progress.seen(writable, !answers || program.clock().nanos() > deadline);
-            PromotionStep next = PromotionStep.next(command, look(), progress);
+            progress = progress.withObservation(writable, !connected || program.clock().nanos() > deadline);
+            PromotionStep next = PromotionStep.next(command, snapshot(), progress);
             // the agent may also be suspended between choosing and executing
             if (!(next instanceof PromotionStep.Await)) {
-                around.world().notices().step(around.self().node(), next);
+                env.world().observer().step(env.self().node(), next);
             }
-            program.then(() -> make(next));
+            program.then(() -> execute(next));
         }
 
-        private PromotionStep.Look look() {
-            return new PromotionStep.Look(
+        private PromotionStep.Snapshot snapshot() {
+            return new PromotionStep.Snapshot(
                     agent.log(),
                     agent.standing(),
                     agent.lease().clock(),
                     agent.lease().now());
         }
 
-        private void make(PromotionStep step) {
+        private void execute(PromotionStep step) {
             switch (step) {
-                case PromotionStep.Refuse _, PromotionStep.Fail _ -> moving.failed();
-                case PromotionStep.GiveWay _ -> {
-                    agent.lease().standBack();
-                    moving.done();
+                case PromotionStep.Refuse _, PromotionStep.Fail _ -> executor.failed();
+                case PromotionStep.Yield _ -> {
+                    agent.lease().abandonUnstartedLease();
+                    executor.done();
                 }
                 case PromotionStep.FetchTail(Decision.Tail tail) -> fetch(tail);
                 case PromotionStep.Accept _ -> accept();
                 // a separate thread sends the claim when it is due
-                case PromotionStep.Claim _, PromotionStep.Await _ -> program.after(LOOK, this::step);
+                case PromotionStep.Claim _, PromotionStep.Await _ -> program.after(POLL_INTERVAL, this::step);
                 case PromotionStep.Arm _ -> arm();
                 case PromotionStep.Call _ -> call();
                 case PromotionStep.Done _ -> done();
                 case PromotionStep.Abandon _ ->
-                    moving.end(command.term(), () -> {
+                    executor.end(command.term(), () -> {
                         agent.beat();
-                        moving.failed();
+                        executor.failed();
                     });
             }
         }
@@ -100,12 +100,12 @@ final class Promoting {
         /// Rule F5: the first commit already waits for the view's synchronous set.
         private void accept() {
             if (!progress.writable()) {
-                moving.commits().prepare(agent.log().view());
+                executor.commits().prepare(agent.log().view());
             }
-            if (progress.writable() || moving.commits().isPrepared(agent.log().view())) {
+            if (progress.writable() || executor.commits().isPrepared(agent.log().view())) {
                 agent.change(standing -> standing.promise(command.term()), this::lead);
             } else {
-                program.after(LOOK, this::step);
+                program.after(POLL_INTERVAL, this::step);
             }
         }
 
@@ -115,13 +115,13 @@ final class Promoting {
         }
 
         private void arm() {
-            boolean goesOn = progress.writable();
-            if (!goesOn) {
-                moving.ancestry().attempt(command.term());
+            boolean alreadyWritable = progress.writable();
+            if (!alreadyWritable) {
+                executor.lineage().recordAttempt(command.term());
             }
             // rule F10: commits may still wait for the set of the older view
             agent.change(
-                    standing -> standing.adopt(command.term(), goesOn ? standing.view() : command.basedOn()),
+                    standing -> standing.adopt(command.term(), alreadyWritable ? standing.view() : command.basedOn()),
                     () -> agent.lease().writeFile(this::armed));
         }
 
@@ -131,35 +131,35 @@ final class Promoting {
         }
 
         private void call() {
-            around.world().notices().promoting(around.self().node(), command.term(), command.basedOn());
+            env.world().observer().promoting(env.self().node(), command.term(), command.basedOn());
             program.then(() -> {
-                server.promote(moving.sessionFor(session));
+                server.promote(executor.sessionFor(session));
                 progress = progress.withCall();
-                deadline = program.clock().nanos() + PROMOTE_PATIENCE;
+                deadline = program.clock().nanos() + PROMOTE_TIMEOUT;
                 step();
             });
         }
 
         private void done() {
             server.files().signal = true;
-            agent.lookNow();
+            agent.observe();
             agent.beat();
-            moving.ancestry().settle();
-            moving.done();
+            executor.lineage().settle();
+            executor.done();
         }
 
         /// Rule F5a: the old primary's agent serves the WAL from disk, whether or not its server runs.
         private void fetch(Decision.Tail tail) {
-            program.after(tail.timeoutMillis() * MILLION, () -> goOn(false));
-            String there = around.world().peers().place(tail.from());
-            around.world().network().stream(around.host().place(), there, () -> {
-                SimulatedAgent old = around.world().peers().agent(tail.from());
-                SimulatedPostgres lost = around.world().peers().server(tail.from());
+            program.after(tail.timeoutMillis() * MILLION, () -> finishFetch(false));
+            String peerAddress = env.world().peers().address(tail.from());
+            env.world().network().stream(env.host().address(), peerAddress, () -> {
+                SimulatedAgent old = env.world().peers().agent(tail.from());
+                SimulatedPostgres lost = env.world().peers().server(tail.from());
                 if (old == null || lost == null || !old.program().isRunning() || lost.files().halfRebuilt) {
                     return;
                 }
-                Wal log = lost.files().log;
-                around.world().network().stream(there, around.host().place(), program.taking(() -> append(log)));
+                Wal log = lost.files().wal;
+                env.world().network().stream(peerAddress, env.host().address(), program.callback(() -> append(log)));
             });
         }
 
@@ -167,21 +167,21 @@ final class Promoting {
             if (fetched) {
                 return;
             }
-            boolean whole = false;
-            Wal own = server.files().log;
+            boolean complete = false;
+            Wal own = server.files().wal;
             if (server.inRecovery() && log.contains(own) && log.timeline() == own.timeline()) {
-                server.files().log = log;
-                around.world().notices().rescued(around.self().node(), command.term(), log);
-                whole = true;
+                server.files().wal = log;
+                env.world().observer().rescued(env.self().node(), command.term(), log);
+                complete = true;
             }
-            goOn(whole);
+            finishFetch(complete);
         }
 
         /// Continues when the tail has arrived or the fetch has timed out.
-        private void goOn(boolean whole) {
+        private void finishFetch(boolean complete) {
             if (!fetched) {
                 fetched = true;
-                progress = progress.withTail(whole);
+                progress = progress.withTail(complete);
                 step();
             }
         }

@@ -2,10 +2,10 @@ package io.pgbaton.simulation.node;
 
 import io.pgbaton.agent.moves.Move;
 import io.pgbaton.agent.moves.TimelineHistory;
-import io.pgbaton.agent.remedy.Remedies;
-import io.pgbaton.agent.remedy.Remedy;
+import io.pgbaton.agent.remedy.RepairPolicy;
+import io.pgbaton.agent.remedy.Repair;
 import io.pgbaton.agent.remedy.StandbyDiagnosis;
-import io.pgbaton.agent.remedy.TriedRemedies;
+import io.pgbaton.agent.remedy.RepairAttempts;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.Term;
@@ -19,31 +19,31 @@ import org.jspecify.annotations.Nullable;
 
 /// Makes the server a standby of another node: with a reload if its WAL is part of that node's history, otherwise
 /// with a rewind or a new base backup (rules F8, R2).
-final class Rejoining {
+final class SimulatedRejoiner {
 
     private static final long MILLION = 1_000_000L;
     private static final long POLL = 20 * MILLION;
-    private static final long START_PATIENCE = 10_000 * MILLION;
-    private static final long ATTACH_PATIENCE = 8_000 * MILLION;
-    private static final long QUERY_PATIENCE = 2_000 * MILLION;
+    private static final long START_TIMEOUT = 10_000 * MILLION;
+    private static final long ATTACH_TIMEOUT = 8_000 * MILLION;
+    private static final long QUERY_TIMEOUT = 2_000 * MILLION;
 
-    private final AgentEnvironment around;
+    private final AgentEnvironment env;
     private final SimulatedAgent agent;
-    private final Moving moving;
+    private final MoveExecutor executor;
     private final Program program;
     private final SimulatedPostgres server;
-    private final Ancestry ancestry;
+    private final SimulatedLineage lineage;
     private boolean rebuilding;
     private @Nullable Term clonedUnder;
     private long clonedAt;
 
-    Rejoining(AgentEnvironment around, SimulatedAgent agent, Moving moving, Program program) {
-        this.around = around;
+    SimulatedRejoiner(AgentEnvironment env, SimulatedAgent agent, MoveExecutor executor, Program program) {
+        this.env = env;
         this.agent = agent;
-        this.moving = moving;
+        this.executor = executor;
         this.program = program;
-        this.server = around.host().server();
-        this.ancestry = moving.ancestry();
+        this.server = env.host().server();
+        this.lineage = executor.lineage();
     }
 
     /// The data directory is not inspected while it is being replaced.
@@ -52,14 +52,14 @@ final class Rejoining {
     }
 
     void start(Move.Source source, Runnable done, Runnable failed) {
-        boolean inDoubt = source instanceof Move.From && ancestry.isInDoubt();
-        startAs(inDoubt ? new Move.Nobody() : source, done, failed);
+        boolean inDoubt = source instanceof Move.From && lineage.isInDoubt();
+        startAs(inDoubt ? new Move.NoUpstream() : source, done, failed);
     }
 
     private void startAs(Move.Source source, Runnable done, Runnable failed) {
         switch (source) {
             case Move.AsConfigured _ -> {}
-            case Move.Nobody _ -> server.files().upstream = null;
+            case Move.NoUpstream _ -> server.files().upstream = null;
             case Move.From(NodeId upstream) -> server.files().upstream = upstream;
         }
         program.then(() -> {
@@ -68,9 +68,9 @@ final class Rejoining {
                 return;
             }
             awaitUp(
-                    program.clock().nanos() + START_PATIENCE,
+                    program.clock().nanos() + START_TIMEOUT,
                     () -> {
-                        agent.lookNow();
+                        agent.observe();
                         agent.beat();
                         done.run();
                     },
@@ -89,95 +89,95 @@ final class Rejoining {
     }
 
     void follow(NodeId upstream) {
-        comeBack(upstream, agent.urgency(), true);
+        reattach(upstream, agent.interruptions(), true);
     }
 
     void rejoin(NodeId upstream) {
-        long urgency = agent.urgency();
+        long interruptions = agent.interruptions();
         if (server.files().halfRebuilt) {
-            source(upstream, urgency, source -> rebuild(upstream, source, urgency));
+            source(upstream, interruptions, source -> rebuild(upstream, source, interruptions));
         } else if (server.isUp()) {
-            comeBack(upstream, urgency, false);
+            reattach(upstream, interruptions, false);
         } else {
-            start(new Move.Nobody(), () -> comeBack(upstream, urgency, false), moving::failed);
+            start(new Move.NoUpstream(), () -> reattach(upstream, interruptions, false), executor::failed);
         }
     }
 
     void copy(NodeId upstream) {
-        long urgency = agent.urgency();
-        source(upstream, urgency, source -> rebuild(upstream, source, urgency));
+        long interruptions = agent.interruptions();
+        source(upstream, interruptions, source -> rebuild(upstream, source, interruptions));
     }
 
-    private void comeBack(NodeId upstream, long urgency, boolean trusting) {
-        source(upstream, urgency, source -> {
-            ancestry.settle();
-            Optional<ClusterView.Opened> taken = ancestry.taken(source.files(), trusting);
-            taken.ifPresent(own -> around.world().notices().step(around.self().node(), own));
+    private void reattach(NodeId upstream, long interruptions, boolean trusting) {
+        source(upstream, interruptions, source -> {
+            lineage.settle();
+            Optional<ClusterView.Opened> taken = lineage.conflictingTimeline(source.files(), trusting);
+            taken.ifPresent(own -> env.world().observer().step(env.self().node(), own));
             StandbyDiagnosis finding = taken.<StandbyDiagnosis>map(
                             own -> new StandbyDiagnosis.Lost("taken", "timeline taken"))
-                    .orElseGet(() -> found(upstream, source));
-            carryOut(finding, new Way(upstream, source, urgency));
+                    .orElseGet(() -> diagnose(upstream, source));
+            applyRemedy(finding, new Target(upstream, source, interruptions));
         });
     }
 
-    private record Way(NodeId upstream, SimulatedPostgres source, long urgency) {}
+    private record Target(NodeId upstream, SimulatedPostgres source, long interruptions) {}
 
-    private StandbyDiagnosis found(NodeId upstream, SimulatedPostgres source) {
-        FreezeAnswer.Position own = Electing.position(server.files());
+    private StandbyDiagnosis diagnose(NodeId upstream, SimulatedPostgres source) {
+        FreezeAnswer.Position own = FreezeHandler.position(server.files());
         Optional<TimelineHistory.Divergence> divergence =
-                Ancestry.history(source.files()).divergence(own.timeline(), own.furthest());
+                SimulatedLineage.history(source.files()).divergence(own.timeline(), own.furthest());
         if (divergence.isPresent()) {
             return new StandbyDiagnosis.Diverged(divergence.get(), own.timeline());
         }
-        SimulatedPostgres sender = around.world().peers().server(upstream);
-        return sender == null || sender.serves(server.files().log)
-                ? new StandbyDiagnosis.Fits()
+        SimulatedPostgres sender = env.world().peers().server(upstream);
+        return sender == null || sender.serves(server.files().wal)
+                ? new StandbyDiagnosis.Compatible()
                 : new StandbyDiagnosis.Lost("WAL recycled", "WAL recycled");
     }
 
-    private void carryOut(StandbyDiagnosis finding, Way way) {
-        boolean lately = agent.log().view().term().equals(clonedUnder);
-        long since = lately ? (program.clock().nanos() - clonedAt) / MILLION : Long.MAX_VALUE;
-        switch (Remedies.next(finding, around.host().disk().tried, new Remedies.Means(true, "data", since))) {
-            case Remedy.Follow _ -> attach(way.upstream(), way.urgency());
-            case Remedy.FollowFirst(NodeId primary, String _) -> attach(primary, way.urgency());
-            case Remedy.Rewind _ -> {
-                if (!around.world().mutations().has(Mutation.REWIND_BELIEVED)) {
-                    around.host().disk().tried = around.host().disk().tried.rewindOf(finding);
+    private void applyRemedy(StandbyDiagnosis finding, Target target) {
+        boolean recently = agent.log().view().term().equals(clonedUnder);
+        long since = recently ? (program.clock().nanos() - clonedAt) / MILLION : Long.MAX_VALUE;
+        switch (RepairPolicy.next(finding, env.host().disk().tried, new RepairPolicy.Options(true, "data", since))) {
+            case Repair.Follow _ -> attach(target.upstream(), target.interruptions());
+            case Repair.FollowPrimaryFirst(NodeId primary, String _) -> attach(primary, target.interruptions());
+            case Repair.Rewind _ -> {
+                if (!env.world().mutations().has(Mutation.REWIND_BELIEVED)) {
+                    env.host().disk().tried = env.host().disk().tried.withRewind(finding);
                 }
-                stopped(() -> rewind(way));
+                stopped(() -> rewind(target));
             }
-            case Remedy.CloneAnew _ -> stopped(() -> rebuild(way.upstream(), way.source(), way.urgency()));
-            case Remedy.Wait _, Remedy.AskPerson _ -> moving.failed();
+            case Repair.Reclone _ -> stopped(() -> rebuild(target.upstream(), target.source(), target.interruptions()));
+            case Repair.Wait _, Repair.NeedsOperator _ -> executor.failed();
         }
     }
 
     /// A rewind that found nothing to do has changed nothing, so the result is checked.
-    private void rewind(Way way) {
-        if (!around.host().disk().idleRewind) {
-            rebuild(way.upstream(), way.source(), way.urgency());
-        } else if (around.world().mutations().has(Mutation.REWIND_BELIEVED)) {
-            startAs(new Move.From(way.upstream()), () -> attach(way.upstream(), way.urgency()), moving::failed);
+    private void rewind(Target target) {
+        if (!env.host().disk().noOpRewind) {
+            rebuild(target.upstream(), target.source(), target.interruptions());
+        } else if (env.world().mutations().has(Mutation.REWIND_BELIEVED)) {
+            startAs(new Move.From(target.upstream()), () -> attach(target.upstream(), target.interruptions()), executor::failed);
         } else {
-            carryOut(new StandbyDiagnosis.Lost("no rewind", "pg_rewind changed nothing"), way);
+            applyRemedy(new StandbyDiagnosis.Lost("no rewind", "pg_rewind changed nothing"), target);
         }
     }
 
     /// Clears the attempted remedies, because the server is streaming.
-    void arrived() {
-        around.host().disk().tried = TriedRemedies.NOTHING;
+    void onStreaming() {
+        env.host().disk().tried = RepairAttempts.NOTHING;
     }
 
     /// Queries the primary's timeline history. The wait is interrupted when an election opens.
-    private void source(NodeId upstream, long urgency, Consumer<SimulatedPostgres> then) {
+    private void source(NodeId upstream, long interruptions, Consumer<SimulatedPostgres> then) {
         ClusterView view = agent.log().view();
         NodeId primary = view.primary().orElse(upstream);
         boolean[] answered = {false};
-        String there = around.world().peers().place(primary);
-        around.world().network().stream(around.host().place(), there, () -> {
-            SimulatedPostgres source = around.world().peers().server(primary);
+        String peerAddress = env.world().peers().address(primary);
+        env.world().network().stream(env.host().address(), peerAddress, () -> {
+            SimulatedPostgres source = env.world().peers().server(primary);
             if (source != null && source.isUp() && source.program().isRunning()) {
-                around.world().network().stream(there, around.host().place(), program.taking(() -> {
+                env.world().network().stream(peerAddress, env.host().address(), program.callback(() -> {
                     if (!answered[0]) {
                         answered[0] = true;
                         then.accept(source);
@@ -185,31 +185,31 @@ final class Rejoining {
                 }));
             }
         });
-        giveWay(urgency, program.clock().nanos() + QUERY_PATIENCE, answered);
+        awaitResponse(interruptions, program.clock().nanos() + QUERY_TIMEOUT, answered);
     }
 
-    private void giveWay(long urgency, long deadline, boolean[] answered) {
+    private void awaitResponse(long interruptions, long deadline, boolean[] answered) {
         program.after(POLL, () -> {
             if (answered[0]) {
                 return;
             }
-            if (agent.urgency() != urgency) {
+            if (agent.interruptions() != interruptions) {
                 answered[0] = true;
-                moving.done();
+                executor.done();
             } else if (program.clock().nanos() > deadline) {
                 answered[0] = true;
-                moving.failed();
+                executor.failed();
             } else {
-                giveWay(urgency, deadline, answered);
+                awaitResponse(interruptions, deadline, answered);
             }
         });
     }
 
     private void stopped(Runnable then) {
         server.stopCleanly();
-        program.after(around.world().chance().millis(20, 200), () -> {
+        program.after(env.world().chance().millis(20, 200), () -> {
             if (server.hasProcesses()) {
-                moving.failed();
+                executor.failed();
             } else {
                 then.run();
             }
@@ -218,51 +218,51 @@ final class Rejoining {
 
     /// Runs `pg_rewind`, or a base backup where a rewind would find nothing to do (rule R4). The data directory is
     /// incomplete in the meantime.
-    private void rebuild(NodeId upstream, SimulatedPostgres source, long urgency) {
+    private void rebuild(NodeId upstream, SimulatedPostgres source, long interruptions) {
         if (server.hasProcesses()) {
-            moving.failed();
+            executor.failed();
             return;
         }
         server.files().halfRebuilt = true;
-        ancestry.forget();
+        lineage.forget();
         rebuilding = true;
-        program.after(around.world().chance().millis(100, 1500), () -> {
+        program.after(env.world().chance().millis(100, 1500), () -> {
             rebuilding = false;
             if (!source.isUp() || !source.program().isRunning()) {
-                moving.failed();
+                executor.failed();
                 return;
             }
-            server.files().become(source.files());
-            around.host().disk().tried = around.host().disk().tried.anotherClone();
+            server.files().replaceWith(source.files());
+            env.host().disk().tried = env.host().disk().tried.withClone();
             clonedUnder = agent.log().view().term();
             clonedAt = program.clock().nanos();
-            startAs(new Move.From(upstream), () -> attach(upstream, urgency), moving::failed);
+            startAs(new Move.From(upstream), () -> attach(upstream, interruptions), executor::failed);
         });
     }
 
-    private void attach(NodeId upstream, long urgency) {
+    private void attach(NodeId upstream, long interruptions) {
         if (!server.isUp()) {
-            moving.failed();
+            executor.failed();
             return;
         }
         server.follow(upstream);
-        awaitAttached(urgency, program.clock().nanos() + ATTACH_PATIENCE);
+        awaitAttached(interruptions, program.clock().nanos() + ATTACH_TIMEOUT);
     }
 
-    private void awaitAttached(long urgency, long deadline) {
-        if (agent.urgency() != urgency) {
-            moving.done();
-        } else if (agent.lookNow().streams()) {
-            arrived();
+    private void awaitAttached(long interruptions, long deadline) {
+        if (agent.interruptions() != interruptions) {
+            executor.done();
+        } else if (agent.observe().streams()) {
+            onStreaming();
             ClusterView view = agent.log().view();
             agent.change(standing -> standing.adopt(view.term(), view.version()), () -> {
                 agent.beat();
-                moving.done();
+                executor.done();
             });
         } else if (program.clock().nanos() > deadline) {
-            moving.failed();
+            executor.failed();
         } else {
-            program.after(POLL, () -> awaitAttached(urgency, deadline));
+            program.after(POLL, () -> awaitAttached(interruptions, deadline));
         }
     }
 }

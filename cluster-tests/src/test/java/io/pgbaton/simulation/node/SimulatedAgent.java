@@ -2,7 +2,7 @@ package io.pgbaton.simulation.node;
 
 import io.pgbaton.agent.lease.Grants;
 import io.pgbaton.agent.lease.LeaseClock;
-import io.pgbaton.agent.lease.Standing;
+import io.pgbaton.agent.lease.NodeState;
 import io.pgbaton.agent.moves.DecisionLog;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Decision;
@@ -14,7 +14,7 @@ import io.pgbaton.contracts.report.NodeDescribed;
 import io.pgbaton.contracts.report.PrimaryPosition;
 import io.pgbaton.contracts.report.Report;
 import io.pgbaton.contracts.report.Role;
-import io.pgbaton.simulation.bus.BusLink;
+import io.pgbaton.simulation.bus.KafkaLink;
 import io.pgbaton.simulation.bus.TopicReader;
 import io.pgbaton.simulation.time.Program;
 import java.util.Objects;
@@ -28,17 +28,17 @@ import org.jspecify.annotations.Nullable;
 public final class SimulatedAgent implements AgentEnvironment.Grantor {
 
     private static final long MILLION = 1_000_000L;
-    private static final long HANG = 2_000;
-    private static final long REPORT_PATIENCE = 1_500 * MILLION;
+    private static final long HANG_TIMEOUT = 2_000;
+    private static final long REPORT_TIMEOUT = 1_500 * MILLION;
     private static final long DESCRIBE_EVERY = 10_000;
 
-    private final AgentEnvironment around;
+    private final AgentEnvironment env;
     private final Program program;
     private @Nullable Run run;
 
-    public SimulatedAgent(AgentEnvironment around) {
-        this.around = around;
-        this.program = around.host().wire().program();
+    public SimulatedAgent(AgentEnvironment env) {
+        this.env = env;
+        this.program = env.host().link().program();
     }
 
     public Program program() {
@@ -47,284 +47,284 @@ public final class SimulatedAgent implements AgentEnvironment.Grantor {
 
     /// The state that is lost when the process dies.
     private static final class Run {
-        final AgentPromises bindings;
-        final LeaseKeeping lease;
-        final Moving moving;
+        final AgentPromises promises;
+        final LeaseDriver lease;
+        final MoveExecutor executor;
         final NodeMemory memory;
         final String boot;
         DecisionLog log;
         boolean caughtUp;
-        long urgency;
-        Seen seen;
+        long interruptions;
+        ObservedServer observed;
         long sequence;
         long hangsSince;
         long described = Long.MIN_VALUE / 2;
         Heartbeat.@Nullable Wal wal;
 
         Run(
-                AgentPromises bindings,
-                LeaseKeeping lease,
-                Moving moving,
+                AgentPromises promises,
+                LeaseDriver lease,
+                MoveExecutor executor,
                 NodeMemory memory,
                 String boot,
                 DecisionLog log,
-                Seen seen) {
+                ObservedServer observed) {
             this.memory = memory;
-            this.bindings = bindings;
+            this.promises = promises;
             this.lease = lease;
-            this.moving = moving;
+            this.executor = executor;
             this.boot = boot;
             this.log = log;
-            this.seen = seen;
+            this.observed = observed;
         }
     }
 
     public void start() {
         program.start();
-        AgentPromises bindings =
-                new AgentPromises(around.host().disk(), program, around.world().chance());
-        LeaseKeeping lease = new LeaseKeeping(around, this, program);
-        Run fresh = new Run(
-                bindings,
+        AgentPromises promises =
+                new AgentPromises(env.host().disk(), program, env.world().chance());
+        LeaseDriver lease = new LeaseDriver(env, this, program);
+        Run current = new Run(
+                promises,
                 lease,
-                new Moving(around, this, program),
-                new NodeMemory(around.host().disk(), around.world().mutations()),
-                new Boot(installation(), program.life(), "host-" + around.host().disk().booted).written(),
-                DecisionLog.unread(around.self().cluster(), around.self().node()),
-                Seen.of(around.host().server(), false, false));
-        run = fresh;
-        program.then(() -> begin(fresh));
+                new MoveExecutor(env, this, program),
+                new NodeMemory(env.host().disk(), env.world().mutations()),
+                new Boot(installation(), program.incarnation(), "host-" + env.host().disk().bootCount).written(),
+                DecisionLog.unread(env.self().cluster(), env.self().node()),
+                ObservedServer.of(env.host().server(), false, false));
+        run = current;
+        program.then(() -> begin(current));
     }
 
     /// Returns the agent's installation ID (rule D2).
     String installation() {
-        return String.valueOf(around.host().disk().configured.installation());
+        return String.valueOf(env.host().disk().configured.installation());
     }
 
     /// Whether the view admits this installation. Until the decision log is read, the stored view applies (rule
     /// D2).
-    boolean isInForce() {
-        Run fresh = now();
-        ClusterView kept = around.host().disk().view;
-        ClusterView view = fresh.log.view().version() > 0 || kept == null ? fresh.log.view() : kept;
-        return view.admits(around.self().node(), fresh.boot);
+    boolean isRegistered() {
+        Run current = currentRun();
+        ClusterView stored = env.host().disk().view;
+        ClusterView view = current.log.view().version() > 0 || stored == null ? current.log.view() : stored;
+        return view.admits(env.self().node(), current.boot);
     }
 
-    private void begin(Run fresh) {
-        fresh.moving.comeBack(() -> {
-            fresh.lease.round();
-            read(fresh);
-            look(fresh);
-            beats(fresh);
-            fresh.moving.start();
+    private void begin(Run current) {
+        current.executor.resumeLease(() -> {
+            current.lease.round();
+            read(current);
+            observePeriodically(current);
+            beatPeriodically(current);
+            current.executor.start();
         });
     }
 
-    private void read(Run fresh) {
-        BusLink wire = around.host().wire();
-        wire.ask(() -> wire.bus().decisions().end(), end -> follow(fresh, end));
+    private void read(Run current) {
+        KafkaLink link = env.host().link();
+        link.request(() -> link.kafka().decisions().end(), end -> follow(current, end));
         program.after(500 * MILLION, () -> {
-            if (!fresh.caughtUp && fresh.log.view().version() == 0) {
-                read(fresh);
+            if (!current.caughtUp && current.log.view().version() == 0) {
+                read(current);
             }
         });
     }
 
     /// Rule R1: first catches up to the end offset at the start of reading.
-    private void follow(Run fresh, int end) {
-        if (fresh.caughtUp || fresh.log.view().version() > 0) {
+    private void follow(Run current, int end) {
+        if (current.caughtUp || current.log.view().version() > 0) {
             return;
         }
-        BusLink wire = around.host().wire();
-        Reading reading = new Reading(fresh, end);
-        reading.reader = new TopicReader<>(wire, wire.bus().decisions(), 0, reading::take);
+        KafkaLink link = env.host().link();
+        Reading reading = new Reading(current, end);
+        reading.reader = new TopicReader<>(link, link.kafka().decisions(), 0, reading::onRecords);
         reading.reader.start();
-        reading.take();
+        reading.onRecords();
     }
 
     private final class Reading {
-        private final Run fresh;
+        private final Run current;
         private final int end;
         private @Nullable TopicReader<Decision> reader;
 
-        Reading(Run fresh, int end) {
-            this.fresh = fresh;
+        Reading(Run current, int end) {
+            this.current = current;
             this.end = end;
         }
 
-        void take() {
+        void onRecords() {
             TopicReader<Decision> from = Objects.requireNonNull(reader);
-            from.poll(decision -> takeIn(fresh, decision), () -> fresh.log = fresh.log.markedLost());
-            if (!fresh.caughtUp && from.position() >= end) {
-                fresh.caughtUp = true;
-                fresh.memory.caughtUp(fresh.log);
-                Optional.ofNullable(fresh.log.orders().serve()).ifPresent(SimulatedAgent.this::served);
+            from.poll(decision -> apply(current, decision), () -> current.log = current.log.markedLost());
+            if (!current.caughtUp && from.position() >= end) {
+                current.caughtUp = true;
+                current.memory.caughtUp(current.log);
+                Optional.ofNullable(current.log.orders().serve()).ifPresent(SimulatedAgent.this::served);
             }
-            ring();
+            wake();
         }
     }
 
-    private void takeIn(Run fresh, Decision decision) {
-        DecisionLog before = fresh.log;
-        Decision read = around.world().mutations().asReadByAgent(decision, before.view());
+    private void apply(Run current, Decision decision) {
+        DecisionLog before = current.log;
+        Decision read = env.world().mutations().asReadByAgent(decision, before.view());
         if (read instanceof Decision.Claim claim) {
-            fresh.lease.read(claim, before);
+            current.lease.read(claim, before);
         }
-        fresh.log = before.read(read);
-        boolean urgent = !Objects.equals(before.orders(), fresh.log.orders())
-                || !before.view().term().equals(fresh.log.view().term())
-                || !before.view().primary().equals(fresh.log.view().primary());
+        current.log = before.read(read);
+        boolean urgent = !Objects.equals(before.orders(), current.log.orders())
+                || !before.view().term().equals(current.log.view().term())
+                || !before.view().primary().equals(current.log.view().primary());
         if (urgent) {
-            fresh.urgency++;
+            current.interruptions++;
         }
     }
 
-    private Run now() {
+    private Run currentRun() {
         return Objects.requireNonNull(run);
     }
 
     DecisionLog log() {
-        return now().log;
+        return currentRun().log;
     }
 
     void served(Decision.Serve order) {
-        now().log = now().log.served(order);
+        currentRun().log = currentRun().log.served(order);
     }
 
     boolean isCaughtUp() {
-        return now().caughtUp;
+        return currentRun().caughtUp;
     }
 
-    long urgency() {
-        return now().urgency;
+    long interruptions() {
+        return currentRun().interruptions;
     }
 
-    Standing standing() {
-        return now().bindings.standing();
+    NodeState standing() {
+        return currentRun().promises.state();
     }
 
     NodeMemory memory() {
-        return now().memory;
+        return currentRun().memory;
     }
 
-    LeaseKeeping lease() {
-        return now().lease;
+    LeaseDriver lease() {
+        return currentRun().lease;
     }
 
-    void change(UnaryOperator<Standing> what, Runnable done) {
-        now().bindings.change(what, done);
+    void change(UnaryOperator<NodeState> what, Runnable done) {
+        currentRun().promises.change(what, done);
     }
 
-    Seen seen() {
-        return now().seen;
+    ObservedServer observed() {
+        return currentRun().observed;
     }
 
-    void heedGuard() {
-        now().bindings.heedGuard();
+    void applyGuardFence() {
+        currentRun().promises.applyGuardFence();
     }
 
     /// Handles the expiry of the lease (rule L3).
     void lapsed(Term term) {
-        now().moving.lapsed(term);
+        currentRun().executor.lapsed(term);
     }
 
     /// Wakes the move executor.
-    void ring() {
-        now().moving.ring();
+    void wake() {
+        currentRun().executor.wake();
     }
 
     /// Handles the loss of the connection that monitors the server.
-    public void watchBroke() {
+    public void onWatchConnectionLost() {
         if (program.isAlive()) {
             program.then(() -> {
-                Seen before = now().seen;
-                lookNow();
-                if (now().seen.differsFrom(before)) {
+                ObservedServer before = currentRun().observed;
+                observe();
+                if (currentRun().observed.differsFrom(before)) {
                     beat();
-                    ring();
+                    wake();
                 }
             });
         }
     }
 
-    Seen lookNow() {
-        Run fresh = now();
-        var server = around.host().server();
+    ObservedServer observe() {
+        Run current = currentRun();
+        var server = env.host().server();
         boolean silent = server.hasPostmaster() && server.program().isStopped();
         long millis = program.clock().nanos() / MILLION;
         if (!silent) {
-            fresh.hangsSince = 0;
-        } else if (fresh.hangsSince == 0) {
-            fresh.hangsSince = millis;
+            current.hangsSince = 0;
+        } else if (current.hangsSince == 0) {
+            current.hangsSince = millis;
         }
-        if (silent && millis - fresh.hangsSince < HANG) {
-            return fresh.seen;
+        if (silent && millis - current.hangsSince < HANG_TIMEOUT) {
+            return current.observed;
         }
-        fresh.seen = Seen.of(server, silent, fresh.moving.isRebuilding());
-        return fresh.seen;
+        current.observed = ObservedServer.of(server, silent, current.executor.isRebuilding());
+        return current.observed;
     }
 
-    private void look(Run fresh) {
-        Seen before = fresh.seen;
-        if (lookNow().differsFrom(before)) {
+    private void observePeriodically(Run current) {
+        ObservedServer before = current.observed;
+        if (observe().differsFrom(before)) {
             beat();
-            ring();
+            wake();
         }
-        program.after(around.self().rules().heartbeat() * MILLION / 2, () -> look(fresh));
+        program.after(env.self().rules().heartbeat() * MILLION / 2, () -> observePeriodically(current));
     }
 
-    private void beats(Run fresh) {
+    private void beatPeriodically(Run current) {
         Heartbeat sent = beat();
-        long millis = fresh.lease.now();
-        fresh.memory
-                .upkeep(fresh.log, sent, fresh.lease.clock().holds(millis), millis)
+        long millis = current.lease.now();
+        current.memory
+                .upkeep(current.log, sent, current.lease.clock().isValid(millis), millis)
                 .ifPresent(offer -> report(offer, () -> {}));
-        program.after(around.self().rules().heartbeat() * MILLION, () -> beats(fresh));
+        program.after(env.self().rules().heartbeat() * MILLION, () -> beatPeriodically(current));
     }
 
     /// Sends a heartbeat immediately.
     Heartbeat beat() {
-        Run fresh = now();
-        Standing standing = standing();
-        Term fenced = fresh.moving.releasedEarly(standing);
+        Run current = currentRun();
+        NodeState standing = standing();
+        Term fenced = current.executor.releasedEarly(standing);
         Heartbeat heartbeat = new Heartbeat(
-                around.self().cluster(),
-                around.self().node(),
+                env.self().cluster(),
+                env.self().node(),
                 new Heartbeat.Beat(
-                        fresh.boot, ++fresh.sequence, around.self().rules().heartbeat()),
+                        current.boot, ++current.sequence, env.self().rules().heartbeat()),
                 new Heartbeat.Standing(standing.term(), standing.promised(), fenced, standing.view()),
-                fresh.seen.told(around.host().server().files(), fresh.wal));
-        fresh.wal = around.host().server().files().halfRebuilt
+                current.observed.toHeartbeat(env.host().server().files(), current.wal));
+        current.wal = env.host().server().files().halfRebuilt
                 ? null
                 : heartbeat.server().wal();
-        if (fresh.lease.clock().begun()) {
-            fresh.memory.note(PrimaryPosition.of(heartbeat).orElse(null));
+        if (current.lease.clock().begun()) {
+            current.memory.note(PrimaryPosition.of(heartbeat).orElse(null));
         }
-        LeaseClock.Beat sent = fresh.lease.beat(standing.term());
+        LeaseClock.SentHeartbeat sent = current.lease.beat(standing.term());
         report(heartbeat, () -> {
-            tellEnd(heartbeat);
-            fresh.lease.acknowledged(sent);
+            reportPosition(heartbeat);
+            current.lease.acknowledged(sent);
         });
         long millis = program.clock().nanos() / MILLION;
-        if (millis - fresh.described >= DESCRIBE_EVERY) {
-            fresh.described = millis;
+        if (millis - current.described >= DESCRIBE_EVERY) {
+            current.described = millis;
             report(
                     new NodeDescribed(
-                            around.self().cluster(),
-                            around.self().node(),
-                            fresh.boot,
-                            around.host().disk().configured,
+                            env.self().cluster(),
+                            env.self().node(),
+                            current.boot,
+                            env.host().disk().configured,
                             null,
-                            around.host().disk().busyPooler ? new NodeDescribed.Pooler(null) : null),
+                            env.host().disk().busyPooler ? new NodeDescribed.Pooler(null) : null),
                     () -> {});
         }
         return heartbeat;
     }
 
-    private void tellEnd(Heartbeat heartbeat) {
+    private void reportPosition(Heartbeat heartbeat) {
         Heartbeat.Wal wal = heartbeat.server().wal();
         if (heartbeat.servesAs(Role.PRIMARY) && wal != null && wal.written() != null) {
-            around.world().notices().told(around.self().node(), wal.written().bytes());
+            env.world().observer().positionReported(env.self().node(), wal.written().bytes());
         }
     }
 
@@ -333,21 +333,21 @@ public final class SimulatedAgent implements AgentEnvironment.Grantor {
     }
 
     private void report(Report report, Runnable acknowledged) {
-        BusLink wire = around.host().wire();
-        program.then(() -> wire.deliver(() -> wire.bus().append(report), REPORT_PATIENCE, _ -> acknowledged.run()));
+        KafkaLink link = env.host().link();
+        program.then(() -> link.deliver(() -> link.kafka().append(report), REPORT_TIMEOUT, _ -> acknowledged.run()));
     }
 
     /// Handles another agent's grant request over HTTP (rule L2).
     @Override
-    public void asked(Grants.Request request, @Nullable PrimaryPosition position, Consumer<Reply> answer) {
+    public void onGrantRequest(Grants.Request request, @Nullable PrimaryPosition position, Consumer<Reply> answer) {
         if (!program.isAlive()) {
             return;
         }
-        program.taking(() -> {
-                    Run fresh = run;
-                    if (fresh != null && fresh.moving.hasComeBack()) {
-                        fresh.memory.note(position);
-                        Reply reply = fresh.memory.reply(request, fresh.lease.grant(request, standing()));
+        program.callback(() -> {
+                    Run current = run;
+                    if (current != null && current.executor.hasResumed()) {
+                        current.memory.note(position);
+                        Reply reply = current.memory.reply(request, current.lease.grant(request, standing()));
                         program.then(() -> answer.accept(reply));
                     }
                 })

@@ -3,7 +3,7 @@ package io.pgbaton.simulation.node;
 import io.pgbaton.agent.lease.FreezeReply;
 import io.pgbaton.agent.lease.Grants;
 import io.pgbaton.agent.lease.LeaseClock;
-import io.pgbaton.agent.lease.Standing;
+import io.pgbaton.agent.lease.NodeState;
 import io.pgbaton.agent.moves.DecisionLog;
 import io.pgbaton.agent.plan.WitnessStep;
 import io.pgbaton.contracts.decision.Decision;
@@ -17,7 +17,7 @@ import io.pgbaton.contracts.report.PrimaryPosition;
 import io.pgbaton.contracts.report.Report;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ServerState;
-import io.pgbaton.simulation.bus.BusLink;
+import io.pgbaton.simulation.bus.KafkaLink;
 import io.pgbaton.simulation.bus.TopicReader;
 import io.pgbaton.simulation.faults.Mutation;
 import io.pgbaton.simulation.faults.Mutations;
@@ -36,18 +36,18 @@ public final class SimulatedWitness implements AgentEnvironment.Grantor {
     private static final int BEATS_PER_DESCRIPTION = 20;
 
     private final AgentEnvironment.Self self;
-    private final BusLink wire;
+    private final KafkaLink link;
     private final NodeDisk disk;
     private final Mutations mutations;
     private final Program program;
     private @Nullable Run run;
 
-    public SimulatedWitness(AgentEnvironment.Self self, BusLink wire, NodeDisk disk, Mutations mutations) {
+    public SimulatedWitness(AgentEnvironment.Self self, KafkaLink link, NodeDisk disk, Mutations mutations) {
         this.self = self;
-        this.wire = wire;
+        this.link = link;
         this.disk = disk;
         this.mutations = mutations;
-        this.program = wire.program();
+        this.program = link.program();
     }
 
     public NodeId node() {
@@ -68,15 +68,15 @@ public final class SimulatedWitness implements AgentEnvironment.Grantor {
         Run fresh = new Run();
         run = fresh;
         fresh.connect();
-        fresh.beats();
-        fresh.steps();
+        fresh.beatPeriodically();
+        fresh.stepPeriodically();
     }
 
     @Override
-    public void asked(Grants.Request request, @Nullable PrimaryPosition position, Consumer<Reply> answer) {
+    public void onGrantRequest(Grants.Request request, @Nullable PrimaryPosition position, Consumer<Reply> answer) {
         Run current = run;
         if (current != null && program.isAlive()) {
-            program.taking(() -> answer.accept(current.grant(request, position)))
+            program.callback(() -> answer.accept(current.grant(request, position)))
                     .run();
         }
     }
@@ -86,14 +86,14 @@ public final class SimulatedWitness implements AgentEnvironment.Grantor {
     }
 
     private void report(Report report) {
-        wire.deliver(() -> wire.bus().append(report), REPORT_TIMEOUT, _ -> {});
+        link.deliver(() -> link.kafka().append(report), REPORT_TIMEOUT, _ -> {});
     }
 
     /// The state of one run of the process.
     private final class Run {
 
         private final String boot =
-                new Boot(String.valueOf(disk.configured.installation()), program.life(), "host").written();
+                new Boot(String.valueOf(disk.configured.installation()), program.incarnation(), "host").written();
         private final NodeMemory memory = new NodeMemory(disk, mutations);
         private DecisionLog log = DecisionLog.unread(self.cluster(), self.node());
         private Grants grants = Grants.atStart(self.rules(), now());
@@ -107,10 +107,10 @@ public final class SimulatedWitness implements AgentEnvironment.Grantor {
             if (reader != null) {
                 return;
             }
-            wire.ask(() -> wire.bus().decisions().end(), found -> {
+            link.request(() -> link.kafka().decisions().end(), found -> {
                 if (reader == null) {
                     end = found;
-                    reader = new TopicReader<>(wire, wire.bus().decisions(), 0, this::read);
+                    reader = new TopicReader<>(link, link.kafka().decisions(), 0, this::read);
                     reader.start();
                     read();
                 }
@@ -129,21 +129,21 @@ public final class SimulatedWitness implements AgentEnvironment.Grantor {
 
         Reply grant(Grants.Request request, @Nullable PrimaryPosition position) {
             memory.note(position);
-            Grants.Answer answer = grants.asked(request, disk.standing, false, self.rules(), now());
-            grants = answer.remembered();
+            Grants.Response answer = grants.evaluate(request, disk.standing, false, self.rules(), now());
+            grants = answer.updated();
             return memory.reply(request, answer.granted());
         }
 
-        void beats() {
+        void beatPeriodically() {
             if (sequence % BEATS_PER_DESCRIPTION <= 1) {
                 report(new NodeDescribed(self.cluster(), self.node(), boot, disk.configured, null, null));
             }
             memory.upkeep(log, beat(), false, now()).ifPresent(SimulatedWitness.this::report);
-            program.after(self.rules().heartbeat() * MILLION, this::beats);
+            program.after(self.rules().heartbeat() * MILLION, this::beatPeriodically);
         }
 
         private Heartbeat beat() {
-            Standing standing = disk.standing;
+            NodeState standing = disk.standing;
             Heartbeat heartbeat = new Heartbeat(
                     self.cluster(),
                     self.node(),
@@ -154,13 +154,13 @@ public final class SimulatedWitness implements AgentEnvironment.Grantor {
             return heartbeat;
         }
 
-        void steps() {
+        void stepPeriodically() {
             switch (caughtUp ? WitnessStep.next(log, disk.standing, answered) : new WitnessStep.Idle()) {
                 case WitnessStep.Idle _ -> {}
                 case WitnessStep.Adopt(Term term, long view) -> disk.standing = disk.standing.adopt(term, view);
-                case WitnessStep.Answer(Decision.Freeze election, long asked) -> answer(election, asked);
+                case WitnessStep.Respond(Decision.Freeze election, long asked) -> answer(election, asked);
             }
-            program.after(STEP_EVERY, this::steps);
+            program.after(STEP_EVERY, this::stepPeriodically);
         }
 
         private void answer(Decision.Freeze election, long asked) {
@@ -168,7 +168,7 @@ public final class SimulatedWitness implements AgentEnvironment.Grantor {
             FreezeReply reply = FreezeReply.to(
                     election,
                     disk.standing,
-                    new FreezeReply.Hearing(binding, LeaseClock.none(self.rules())),
+                    new FreezeReply.LeaseContext(binding, LeaseClock.none(self.rules())),
                     null,
                     now());
             if (reply instanceof FreezeReply.Alive) {

@@ -16,7 +16,7 @@ public final class DataFiles {
 
     public static final SystemId SYSTEM = new SystemId("7400000000000000001");
 
-    public Wal log;
+    public Wal wal;
     public long timeline = 1;
     /// Where each earlier timeline ended.
     public Map<Timeline, Lsn> history = new LinkedHashMap<>();
@@ -32,13 +32,13 @@ public final class DataFiles {
     /// The database system identifier.
     public SystemId system = SYSTEM;
 
-    public DataFiles(Wal log) {
-        this.log = log;
+    public DataFiles(Wal wal) {
+        this.wal = wal;
     }
 
     /// Replaces these files with another server's, as a base backup or `pg_rewind` does.
-    public void become(DataFiles other) {
-        log = other.log;
+    public void replaceWith(DataFiles other) {
+        wal = other.wal;
         timeline = other.timeline;
         history = new LinkedHashMap<>(other.history);
         keptFrom = other.keptFrom;
@@ -51,8 +51,8 @@ public final class DataFiles {
     }
 
     public DataFiles copy() {
-        DataFiles copy = new DataFiles(log);
-        copy.become(this);
+        DataFiles copy = new DataFiles(wal);
+        copy.replaceWith(this);
         return copy;
     }
 }

@@ -3,7 +3,7 @@ package io.pgbaton.simulation.server;
 import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.Timeline;
-import io.pgbaton.simulation.time.Chance;
+import io.pgbaton.simulation.time.SeededRandom;
 import io.pgbaton.simulation.time.Program;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A standby's WAL receiver and its upstream's WAL sender. Records arrive in order or not at all, and received WAL
 /// is durable.
-public final class Receiver {
+public final class SimulatedWalReceiver {
 
     private static final long RETRY = 400_000_000L;
     private static final long KEEPALIVE = 1_000_000_000L;
@@ -21,7 +21,7 @@ public final class Receiver {
     private final SimulatedPostgres server;
     private final Upstreams upstreams;
     private final Program program;
-    private final Chance chance;
+    private final SeededRandom chance;
     private @Nullable NodeId from;
     private boolean streams;
     private long lastMessage;
@@ -40,7 +40,7 @@ public final class Receiver {
         void flush(SimulatedPostgres upstream);
     }
 
-    Receiver(SimulatedPostgres server, Upstreams upstreams, Program program, Chance chance) {
+    SimulatedWalReceiver(SimulatedPostgres server, Upstreams upstreams, Program program, SeededRandom chance) {
         this.server = server;
         this.upstreams = upstreams;
         this.program = program;
@@ -57,7 +57,7 @@ public final class Receiver {
 
     /// Returns the time since the upstream's last message by this host's clock, or -1 if this run has received
     /// none.
-    public long heardNanosAgo() {
+    public long nanosSinceLastMessage() {
         return lastMessage == 0 ? -1 : program.clock().nanos() - lastMessage;
     }
 
@@ -112,13 +112,13 @@ public final class Receiver {
     /// Sends the standby's position upstream and receives the WAL after it. A sender responds within milliseconds,
     /// or with a keepalive if it is idle.
     private void pull(int number, NodeId upstream) {
-        Wal have = server.files().log;
+        Wal have = server.files().wal;
         upstreams.carry(server.node(), upstream, () -> {
             SimulatedPostgres sender = upstreams.server(upstream);
             if (sender != null && sender.isUp() && sender.program().isRunning()) {
                 sender.commits().confirmed(server.node(), have);
-                Sent sent = Sent.by(sender.files(), server.files().log);
-                upstreams.carry(upstream, server.node(), program.taking(() -> take(number, upstream, sent)));
+                Sent sent = Sent.by(sender.files(), server.files().wal);
+                upstreams.carry(upstream, server.node(), program.callback(() -> receive(number, upstream, sent)));
             }
         });
     }
@@ -127,7 +127,7 @@ public final class Receiver {
     private record Sent(Wal log, Map<Timeline, Lsn> history, long keptFrom, boolean idle) {
 
         static Sent by(DataFiles sender, Wal receivers) {
-            return new Sent(sender.log, sender.history, sender.keptFrom, sender.log == receivers);
+            return new Sent(sender.wal, sender.history, sender.keptFrom, sender.wal == receivers);
         }
 
         Sent {
@@ -135,11 +135,11 @@ public final class Receiver {
         }
     }
 
-    private void take(int number, NodeId upstream, Sent sent) {
+    private void receive(int number, NodeId upstream, Sent sent) {
         if (number != attempt || !server.inRecovery() || !server.isUp()) {
             return;
         }
-        Wal own = server.files().log;
+        Wal own = server.files().wal;
         boolean fits = sent.log().contains(own) && own.end() >= sent.keptFrom() && !server.isDiskFull();
         if (!fits) {
             end();
@@ -157,7 +157,7 @@ public final class Receiver {
             server.files().history = sent.history();
             server.files().timeline = received;
         }
-        server.files().log = sent.log();
+        server.files().wal = sent.log();
         program.after(sent.idle() ? chance.between(PULL, KEEPALIVE) : chance.between(PULL / 8, PULL), () -> {
             if (number == attempt) {
                 pull(number, upstream);
@@ -171,7 +171,7 @@ public final class Receiver {
             if (number != attempt || !streams) {
                 return;
             }
-            if (heardNanosAgo() >= TIMEOUT) {
+            if (nanosSinceLastMessage() >= TIMEOUT) {
                 reload(true);
             } else {
                 watch(number);
@@ -179,8 +179,8 @@ public final class Receiver {
         });
     }
 
-    private void reload(boolean anew) {
-        if (anew) {
+    private void reload(boolean reconnect) {
+        if (reconnect) {
             end();
         }
         reload();

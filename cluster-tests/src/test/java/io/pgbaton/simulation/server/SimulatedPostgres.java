@@ -4,7 +4,7 @@ import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.Timeline;
 import io.pgbaton.contracts.report.Role;
-import io.pgbaton.simulation.time.Chance;
+import io.pgbaton.simulation.time.SeededRandom;
 import io.pgbaton.simulation.time.Program;
 import org.jspecify.annotations.Nullable;
 
@@ -14,14 +14,14 @@ public final class SimulatedPostgres {
 
     private static final long MILLION = 1_000_000L;
     private static final long RECORD = 1000;
-    private static final long ONCE_MORE = 20 * MILLION;
+    private static final long REPLAY_RETRY = 20 * MILLION;
 
     private final NodeId node;
     private final DataFiles files;
     private final Program program;
-    private final Chance chance;
-    private final Happenings happenings;
-    private final Receiver receiver;
+    private final SeededRandom chance;
+    private final Listener listener;
+    private final SimulatedWalReceiver receiver;
     private final WaitingCommits commits;
     private boolean diskFull;
     private boolean replayBlocked;
@@ -31,7 +31,7 @@ public final class SimulatedPostgres {
     private boolean promoting;
 
     /// Receives the server's events.
-    public interface Happenings {
+    public interface Listener {
         /// The server has left recovery and accepts writes.
         void writable(NodeId node, boolean promoted);
 
@@ -39,21 +39,21 @@ public final class SimulatedPostgres {
         void committed(NodeId node, Wal record, boolean confirmed);
 
         /// A failure that an agent's connection would detect immediately.
-        void broke(NodeId node);
+        void connectionLost(NodeId node);
     }
 
-    public SimulatedPostgres(NodeId node, DataFiles files, Program program, Chance chance, Wiring wiring) {
+    public SimulatedPostgres(NodeId node, DataFiles files, Program program, SeededRandom chance, Wiring wiring) {
         this.node = node;
         this.files = files;
         this.program = program;
         this.chance = chance;
-        this.happenings = wiring.happenings();
-        this.receiver = new Receiver(this, wiring.upstreams(), program, chance);
-        this.commits = new WaitingCommits(node, files, program, chance, wiring.happenings());
+        this.listener = wiring.listener();
+        this.receiver = new SimulatedWalReceiver(this, wiring.upstreams(), program, chance);
+        this.commits = new WaitingCommits(node, files, program, chance, wiring.listener());
     }
 
     /// The collaborators of a server.
-    public record Wiring(Happenings happenings, Receiver.Upstreams upstreams) {}
+    public record Wiring(Listener listener, SimulatedWalReceiver.Upstreams upstreams) {}
 
     public NodeId node() {
         return node;
@@ -67,7 +67,7 @@ public final class SimulatedPostgres {
         return program;
     }
 
-    public Receiver receiver() {
+    public SimulatedWalReceiver receiver() {
         return receiver;
     }
 
@@ -139,7 +139,7 @@ public final class SimulatedPostgres {
             receiver.start();
         } else {
             files.upstream = null;
-            happenings.writable(node, false);
+            listener.writable(node, false);
             write();
         }
     }
@@ -151,7 +151,7 @@ public final class SimulatedPostgres {
         promoting = false;
         receiver.end();
         program.kill();
-        happenings.broke(node);
+        listener.connectionLost(node);
     }
 
     /// Sends SIGKILL to the postmaster only. The backends exit after a delay.
@@ -162,7 +162,7 @@ public final class SimulatedPostgres {
         postmaster = false;
         promoting = false;
         receiver.end();
-        happenings.broke(node);
+        listener.connectionLost(node);
         program.after(chance.millis(0, 1500), this::kill);
     }
 
@@ -172,7 +172,7 @@ public final class SimulatedPostgres {
             return;
         }
         if (!recovery) {
-            files.log = files.log.write(RECORD, files.timeline);
+            files.wal = files.wal.write(RECORD, files.timeline);
             receiver.flushToStandbys();
         }
         files.clean = true;
@@ -181,8 +181,8 @@ public final class SimulatedPostgres {
 
     /// Calls `pg_promote` over a connection to the given server incarnation. It returns immediately; recovery ends
     /// later or never.
-    public boolean promote(int life) {
-        if (life != program.life() || !isUp()) {
+    public boolean promote(int incarnation) {
+        if (incarnation != program.incarnation() || !isUp()) {
             return false;
         }
         if (recovery && !promoting) {
@@ -202,19 +202,19 @@ public final class SimulatedPostgres {
         }
         if (replayBlocked) {
             // all received WAL must be replayed before the promotion completes
-            program.after(ONCE_MORE, this::endRecovery);
+            program.after(REPLAY_RETRY, this::endRecovery);
             return;
         }
         receiver.end();
-        files.history.put(new Timeline(files.timeline), new Lsn(files.log.end()));
+        files.history.put(new Timeline(files.timeline), new Lsn(files.wal.end()));
         files.timeline++;
-        files.log = files.log.write(RECORD, files.timeline);
+        files.wal = files.wal.write(RECORD, files.timeline);
         files.signal = false;
         files.upstream = null;
         files.role = Role.PRIMARY;
         recovery = false;
         promoting = false;
-        happenings.writable(node, true);
+        listener.writable(node, true);
         write();
     }
 
@@ -252,21 +252,21 @@ public final class SimulatedPostgres {
             kill();
             return;
         }
-        files.log = files.log.write(RECORD, files.timeline);
-        commits.add(files.log);
+        files.wal = files.wal.write(RECORD, files.timeline);
+        commits.add(files.wal);
     }
 
     /// Simulates a bulk load as one commit of this size, if the server is writable.
     public void load(long bytes) {
         if (isWritable()) {
-            files.log = files.log.write(bytes, files.timeline);
-            commits.add(files.log);
+            files.wal = files.wal.write(bytes, files.timeline);
+            commits.add(files.wal);
         }
     }
 
     /// Recycles all WAL written so far.
     public void recycle() {
-        files.keptFrom = files.log.end();
+        files.keptFrom = files.wal.end();
     }
 
     /// Whether a standby that has `log` could stream from it.

@@ -2,7 +2,7 @@ package io.pgbaton.simulation.server;
 
 import io.pgbaton.contracts.decision.ClusterPolicy;
 import io.pgbaton.contracts.id.NodeId;
-import io.pgbaton.simulation.time.Chance;
+import io.pgbaton.simulation.time.SeededRandom;
 import io.pgbaton.simulation.time.Program;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -13,31 +13,31 @@ import java.util.Map;
 /// lost when the server stops.
 public final class WaitingCommits {
 
-    private static final ClusterPolicy.Synchronous NOBODY = new ClusterPolicy.Synchronous(0, java.util.List.of());
+    private static final ClusterPolicy.Synchronous NONE = new ClusterPolicy.Synchronous(0, java.util.List.of());
 
     private final NodeId node;
     private final DataFiles files;
     private final Program program;
-    private final Chance chance;
-    private final SimulatedPostgres.Happenings happenings;
+    private final SeededRandom chance;
+    private final SimulatedPostgres.Listener listener;
     private final Map<NodeId, Wal> confirmed = new HashMap<>();
     private final Deque<Wal> waiting = new ArrayDeque<>();
-    private ClusterPolicy.Synchronous inForce = NOBODY;
+    private ClusterPolicy.Synchronous active = NONE;
 
     WaitingCommits(
-            NodeId node, DataFiles files, Program program, Chance chance, SimulatedPostgres.Happenings happenings) {
+            NodeId node, DataFiles files, Program program, SeededRandom chance, SimulatedPostgres.Listener listener) {
         this.node = node;
         this.files = files;
         this.program = program;
         this.chance = chance;
-        this.happenings = happenings;
+        this.listener = listener;
     }
 
     /// Runs when the server starts.
     void begin() {
         confirmed.clear();
         waiting.clear();
-        inForce = files.commitsWaitFor == null ? NOBODY : files.commitsWaitFor;
+        active = files.commitsWaitFor == null ? NONE : files.commitsWaitFor;
     }
 
     /// Sets `synchronous_standby_names` and reloads. The setting takes effect after a short delay.
@@ -45,14 +45,14 @@ public final class WaitingCommits {
         files.commitsWaitFor = wanted;
         program.after(chance.millis(1, 300), () -> {
             if (wanted.equals(files.commitsWaitFor)) {
-                inForce = wanted;
+                active = wanted;
                 release();
             }
         });
     }
 
-    public boolean heeds(ClusterPolicy.Synchronous wanted) {
-        return inForce.equals(wanted);
+    public boolean uses(ClusterPolicy.Synchronous wanted) {
+        return active.equals(wanted);
     }
 
     void add(Wal commit) {
@@ -67,7 +67,7 @@ public final class WaitingCommits {
     }
 
     /// Returns how many standbys of `set` are known to have all WAL up to `position`.
-    public long have(ClusterPolicy.Synchronous set, Wal position) {
+    public long countHaving(ClusterPolicy.Synchronous set, Wal position) {
         return set.standbys().stream()
                 .filter(standby ->
                         confirmed.containsKey(standby) && confirmed.get(standby).contains(position))
@@ -75,8 +75,8 @@ public final class WaitingCommits {
     }
 
     private void release() {
-        while (!waiting.isEmpty() && have(inForce, waiting.peek()) >= inForce.required()) {
-            happenings.committed(node, waiting.remove(), inForce.required() > 0);
+        while (!waiting.isEmpty() && countHaving(active, waiting.peek()) >= active.required()) {
+            listener.committed(node, waiting.remove(), active.required() > 0);
         }
     }
 }

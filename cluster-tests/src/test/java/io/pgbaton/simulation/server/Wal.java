@@ -6,12 +6,12 @@ import org.jspecify.annotations.Nullable;
 /// have the same last record, regardless of their timeline numbers.
 public final class Wal {
 
-    private final @Nullable Wal before;
+    private final @Nullable Wal previous;
     private final long end;
     private final long timeline;
 
-    private Wal(@Nullable Wal before, long end, long timeline) {
-        this.before = before;
+    private Wal(@Nullable Wal previous, long end, long timeline) {
+        this.previous = previous;
         this.end = end;
         this.timeline = timeline;
     }
@@ -24,8 +24,8 @@ public final class Wal {
         return new Wal(this, end + bytes, onTimeline);
     }
 
-    public @Nullable Wal before() {
-        return before;
+    public @Nullable Wal previous() {
+        return previous;
     }
 
     public long end() {
@@ -40,7 +40,7 @@ public final class Wal {
     public boolean contains(Wal record) {
         Wal at = this;
         while (at != null && at.end > record.end) {
-            at = at.before;
+            at = at.previous;
         }
         return at == record;
     }
@@ -48,8 +48,8 @@ public final class Wal {
     /// Returns this WAL up to the last record that ends at or before `position`.
     public Wal until(long position) {
         Wal at = this;
-        while (at.end > position && at.before != null) {
-            at = at.before;
+        while (at.end > position && at.previous != null) {
+            at = at.previous;
         }
         return at;
     }
@@ -60,7 +60,7 @@ public final class Wal {
         Wal after = null;
         while (at != null && at != known && at.end > known.end) {
             after = at;
-            at = at.before;
+            at = at.previous;
         }
         return at == known ? after : null;
     }
@@ -70,10 +70,10 @@ public final class Wal {
         Wal one = this;
         Wal two = other;
         while (one != two) {
-            if (one.end >= two.end && one.before != null) {
-                one = one.before;
-            } else if (two.before != null) {
-                two = two.before;
+            if (one.end >= two.end && one.previous != null) {
+                one = one.previous;
+            } else if (two.previous != null) {
+                two = two.previous;
             } else {
                 throw new IllegalStateException("the WAL histories belong to different systems");
             }

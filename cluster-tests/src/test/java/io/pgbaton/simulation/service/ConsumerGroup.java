@@ -15,7 +15,7 @@ public final class ConsumerGroup {
 
     private final Scheduler scheduler;
     private final List<SimulatedService> members;
-    private final Map<SimulatedService, Long> heard = new LinkedHashMap<>();
+    private final Map<SimulatedService, Long> lastHeartbeat = new LinkedHashMap<>();
     private @Nullable SimulatedService owner;
 
     public ConsumerGroup(Scheduler scheduler, List<SimulatedService> members) {
@@ -33,30 +33,30 @@ public final class ConsumerGroup {
 
     /// Runs when a member's process has started.
     public void start(SimulatedService member) {
-        beat(member, member.wire().program().life());
+        beat(member, member.link().program().incarnation());
     }
 
-    private void beat(SimulatedService member, int life) {
-        if (member.wire().program().life() != life) {
+    private void beat(SimulatedService member, int incarnation) {
+        if (member.link().program().incarnation() != incarnation) {
             return;
         }
-        member.wire().ask(() -> owns(member), owns -> learn(member, owns));
-        member.wire().program().after(BEAT, () -> beat(member, life));
+        member.link().request(() -> owns(member), owns -> applyAssignment(member, owns));
+        member.link().program().after(BEAT, () -> beat(member, incarnation));
     }
 
     private boolean owns(SimulatedService member) {
-        heard.put(member, scheduler.now());
-        if (owner == null || scheduler.now() - heard.getOrDefault(owner, 0L) > SESSION) {
+        lastHeartbeat.put(member, scheduler.now());
+        if (owner == null || scheduler.now() - lastHeartbeat.getOrDefault(owner, 0L) > SESSION) {
             owner = member;
         }
         return owner == member;
     }
 
-    private static void learn(SimulatedService member, boolean owns) {
+    private static void applyAssignment(SimulatedService member, boolean owns) {
         if (owns && !member.owns()) {
             member.takeOver();
         } else if (!owns && member.owns()) {
-            member.giveUp();
+            member.release();
         }
     }
 }

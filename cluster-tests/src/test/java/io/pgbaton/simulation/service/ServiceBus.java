@@ -8,10 +8,10 @@ import io.pgbaton.contracts.report.NodeDescribed;
 import io.pgbaton.contracts.report.Report;
 import io.pgbaton.contracts.request.Request;
 import io.pgbaton.failover.evidence.MonotonicTime;
-import io.pgbaton.failover.run.Bus;
+import io.pgbaton.failover.run.RecordSource;
 import io.pgbaton.failover.run.Inbound;
-import io.pgbaton.simulation.bus.BusLink;
-import io.pgbaton.simulation.bus.SimulatedBus;
+import io.pgbaton.simulation.bus.KafkaLink;
+import io.pgbaton.simulation.bus.SimulatedKafka;
 import io.pgbaton.simulation.bus.SimulatedTopic;
 import io.pgbaton.simulation.bus.TopicReader;
 import java.time.Duration;
@@ -32,88 +32,88 @@ import org.jspecify.annotations.Nullable;
 
 /// Reads for one owner of the partition in the order of rule O1: decisions, requests and events to their end, and
 /// then heartbeats from an end offset fetched after that.
-final class ServiceBus implements Bus {
+final class SimulatedRecordSource implements RecordSource {
 
     private static final int PARTITION = 0;
     private static final Duration LOOK_BACK = Duration.ofSeconds(20);
-    private static final long SAY_AGAIN = 200_000_000L;
+    private static final long RETRY_NANOS = 200_000_000L;
 
-    private final BusLink wire;
+    private final KafkaLink link;
     private final Runnable arrived;
     private final TopicReader<Decision> decisions;
     private final TopicReader<Request> requests;
     private final TopicReader<ClusterEvent> events;
-    private final Deque<Late> late = new ArrayDeque<>();
+    private final Deque<Delayed> delayed = new ArrayDeque<>();
     private final LongSupplier lag;
     private final Supplier<Instant> wallClock;
     private final List<Inbound> injected = new ArrayList<>();
     private final int decisionsEnd;
     private @Nullable TopicReader<Report> heartbeats;
     private int heartbeatsEnd = Integer.MAX_VALUE;
-    private boolean asking;
+    private boolean requested;
     private final Start start;
     private final Set<Decision> readEarlier;
     private Optional<MonotonicTime> readSince = Optional.empty();
 
     /// A fetched heartbeat that the service has not processed yet.
-    private record Late(long due, Report report) {}
+    private record Delayed(long due, Report report) {}
 
     /// `decisionsEnd` was fetched after the takeover. `overtaken` lets freeze responses bypass the topic. `sampled`
     /// is the age of the sampled heartbeat offset, or zero without one. `skips` omits reading from that offset.
     record Start(int decisionsEnd, boolean overtaken, Duration sampled, boolean skips) {}
 
     /// Heartbeats are read `lag` nanoseconds late.
-    ServiceBus(BusLink wire, Start start, LongSupplier lag, Supplier<Instant> wallClock, Runnable arrived) {
+    SimulatedRecordSource(KafkaLink link, Start start, LongSupplier lag, Supplier<Instant> wallClock, Runnable arrived) {
         this.lag = lag;
         this.start = start;
-        int sampledEnd = start.sampled().isPositive() ? wire.bus().decisions().offsetWithin(start.sampled()) : 0;
+        int sampledEnd = start.sampled().isPositive() ? link.kafka().decisions().offsetWithin(start.sampled()) : 0;
         this.readEarlier =
-                new HashSet<>(wire.bus().decisions().from(0, Integer.MAX_VALUE).records());
+                new HashSet<>(link.kafka().decisions().from(0, Integer.MAX_VALUE).records());
         readEarlier.removeAll(new HashSet<>(
-                wire.bus().decisions().from(sampledEnd, Integer.MAX_VALUE).records()));
+                link.kafka().decisions().from(sampledEnd, Integer.MAX_VALUE).records()));
         this.wallClock = wallClock;
-        SimulatedBus bus = wire.bus();
-        this.wire = wire;
+        SimulatedKafka kafka = link.kafka();
+        this.link = link;
         this.arrived = arrived;
         this.decisionsEnd = start.decisionsEnd();
-        this.decisions = new TopicReader<>(wire, bus.decisions(), 0, arrived);
-        this.requests = new TopicReader<>(wire, bus.requests(), 0, arrived);
-        this.events = new TopicReader<>(wire, bus.events(), 0, arrived);
+        this.decisions = new TopicReader<>(link, kafka.decisions(), 0, arrived);
+        this.requests = new TopicReader<>(link, kafka.requests(), 0, arrived);
+        this.events = new TopicReader<>(link, kafka.events(), 0, arrived);
         decisions.start();
         requests.start();
         events.start();
         if (start.overtaken()) {
-            bus.onAnswer(answer -> wire.program().taking(() -> inject(answer)).run());
+            kafka.onAnswer(answer -> link.program().callback(() -> inject(answer)).run());
         }
     }
 
     @Override
-    public List<Inbound> poll(Duration patience) {
+    public List<Inbound> poll(Duration timeout) {
         List<Inbound> inbound = new ArrayList<>(injected);
         injected.clear();
         decisions.poll().forEach(each -> inbound.add(new Inbound.DecisionIn(PARTITION, each, wallClock.get())));
         requests.poll().forEach(each -> inbound.add(new Inbound.RequestIn(PARTITION, each)));
         events.poll().forEach(each -> inbound.add(new Inbound.EventIn(each)));
         if (heartbeats != null) {
-            long due = wire.program().clock().nanos() + lag.getAsLong();
-            heartbeats.poll().forEach(each -> late.add(new Late(due, each)));
-            while (!late.isEmpty()
-                    && late.getFirst().due() <= wire.program().clock().nanos()) {
-                inbound.add(new Inbound.ReportIn(PARTITION, late.removeFirst().report()));
+            long due = link.program().clock().nanos() + lag.getAsLong();
+            heartbeats.poll().forEach(each -> delayed.add(new Delayed(due, each)));
+            while (!delayed.isEmpty()
+                    && delayed.getFirst().due() <= link.program().clock().nanos()) {
+                inbound.add(new Inbound.ReportIn(PARTITION, delayed.removeFirst().report()));
             }
-        } else if (decisions.position() >= decisionsEnd && !asking) {
-            asking = true;
-            askForHeartbeats();
+        } else if (decisions.position() >= decisionsEnd && !requested) {
+            requested = true;
+            requestHeartbeatsEnd();
         }
         return inbound;
     }
 
-    private void askForHeartbeats() {
+    private void requestHeartbeatsEnd() {
         if (heartbeats != null) {
             return;
         }
-        wire.ask(() -> wire.bus().heartbeats().end(), this::readHeartbeatsFrom);
-        wire.program().after(SAY_AGAIN, this::askForHeartbeats);
+        link.request(() -> link.kafka().heartbeats().end(), this::readHeartbeatsFrom);
+        link.program().after(RETRY_NANOS, this::requestHeartbeatsEnd);
     }
 
     /// Starts reading at the end or at the sampled offset. From earlier records, only recent node descriptions and
@@ -125,18 +125,18 @@ final class ServiceBus implements Bus {
             if (start.sampled().isPositive()) {
                 // 1% less, to allow for this host's clock drift
                 readSince = Optional.of(new MonotonicTime(
-                        wire.program().clock().nanos() - start.sampled().toNanos() * 99 / 100));
+                        link.program().clock().nanos() - start.sampled().toNanos() * 99 / 100));
                 end = start.skips()
                         ? fetched
-                        : Math.min(fetched, wire.bus().heartbeats().offsetWithin(start.sampled()));
+                        : Math.min(fetched, link.kafka().heartbeats().offsetWithin(start.sampled()));
             }
-            TopicReader<Report> reader = new TopicReader<>(wire, wire.bus().heartbeats(), end, arrived);
+            TopicReader<Report> reader = new TopicReader<>(link, link.kafka().heartbeats(), end, arrived);
             heartbeats = reader;
             reader.start();
-            SimulatedTopic<Report> all = wire.bus().heartbeats();
+            SimulatedTopic<Report> all = link.kafka().heartbeats();
             Map<NodeId, Inbound> positions = new TreeMap<>();
-            wire.bus()
-                    .hearing(all)
+            link.kafka()
+                    .signatureFilter(all)
                     .of(all.from(Math.min(all.offsetWithin(LOOK_BACK), end), end))
                     .forEach(each -> {
                         if (each instanceof NodeDescribed) {
@@ -184,6 +184,6 @@ final class ServiceBus implements Bus {
 
     @Override
     public OptionalLong decisionsEnd(int partition) {
-        return OptionalLong.of(wire.bus().decisions().end());
+        return OptionalLong.of(link.kafka().decisions().end());
     }
 }

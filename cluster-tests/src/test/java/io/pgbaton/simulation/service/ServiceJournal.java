@@ -3,7 +3,7 @@ package io.pgbaton.simulation.service;
 import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.failover.run.Journal;
-import io.pgbaton.simulation.bus.BusLink;
+import io.pgbaton.simulation.bus.KafkaLink;
 import io.pgbaton.simulation.bus.Transaction;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -13,11 +13,11 @@ import java.util.Queue;
 
 /// Writes one owner's decisions. Each batch is a transaction of three steps, any of which may be the last: begin
 /// with the records, commit, and receive the response.
-final class ServiceJournal implements Journal {
+final class SimulatedJournal implements Journal {
 
-    private static final long PATIENCE = 2_000_000_000L;
+    private static final long TIMEOUT = 2_000_000_000L;
 
-    private final BusLink wire;
+    private final KafkaLink link;
     private final Fenced fenced;
     private final Queue<Outcome> outcomes = new ArrayDeque<>();
     private int epoch;
@@ -29,8 +29,8 @@ final class ServiceJournal implements Journal {
         void run();
     }
 
-    ServiceJournal(BusLink wire, int epoch, Fenced fenced) {
-        this.wire = wire;
+    SimulatedJournal(KafkaLink link, int epoch, Fenced fenced) {
+        this.link = link;
         this.epoch = epoch;
         this.fenced = fenced;
     }
@@ -47,12 +47,12 @@ final class ServiceJournal implements Journal {
             decisions.addAll(entry.decisions());
             events.addAll(entry.events());
         });
-        wire.program()
-                .then(() -> wire.deliver(
-                        () -> new Begun(Optional.ofNullable(wire.bus().begin(epoch, decisions))),
-                        PATIENCE,
+        link.program()
+                .then(() -> link.deliver(
+                        () -> new Begun(Optional.ofNullable(link.kafka().begin(epoch, decisions))),
+                        TIMEOUT,
                         begun -> commit(partition, number, begun, events)));
-        wire.program().after(PATIENCE, () -> giveUp(partition, number));
+        link.program().after(TIMEOUT, () -> onTimeout(partition, number));
     }
 
     private void commit(int partition, int number, Begun begun, List<ClusterEvent> events) {
@@ -64,9 +64,9 @@ final class ServiceJournal implements Journal {
             return;
         }
         Transaction transaction = begun.transaction().get();
-        wire.program()
-                .then(() -> wire.deliver(
-                        () -> wire.bus().commit(transaction, events), PATIENCE, end -> stored(partition, number, end)));
+        link.program()
+                .then(() -> link.deliver(
+                        () -> link.kafka().commit(transaction, events), TIMEOUT, end -> stored(partition, number, end)));
     }
 
     private void stored(int partition, int number, int end) {
@@ -81,22 +81,22 @@ final class ServiceJournal implements Journal {
     }
 
     /// The outcome is unknown. Reinitializing the producer aborts any open transaction and settles it.
-    private void giveUp(int partition, int number) {
+    private void onTimeout(int partition, int number) {
         if (number <= settled) {
             return;
         }
-        if (wire.bus().isFenced(epoch)) {
+        if (link.kafka().isFenced(epoch)) {
             fenced.run();
             return;
         }
-        wire.ask(wire.bus()::takeOver, next -> {
+        link.request(link.kafka()::takeOver, next -> {
             if (number > settled) {
                 settled = number;
                 epoch = next;
                 outcomes.add(new Uncertain(partition));
             }
         });
-        wire.program().after(PATIENCE, () -> giveUp(partition, number));
+        link.program().after(TIMEOUT, () -> onTimeout(partition, number));
     }
 
     @Override

@@ -9,13 +9,13 @@ import io.pgbaton.failover.decide.state.ClusterState;
 import io.pgbaton.failover.decide.state.DecisionTime;
 import io.pgbaton.failover.decide.state.FailoverRules;
 import io.pgbaton.failover.evidence.MonotonicTime;
-import io.pgbaton.failover.run.Explanations;
-import io.pgbaton.failover.run.FleetRun;
+import io.pgbaton.failover.run.ExplanationStore;
+import io.pgbaton.failover.run.DecisionLoop;
 import io.pgbaton.failover.run.Inbound;
 import io.pgbaton.failover.run.MarkerSender;
 import io.pgbaton.failover.run.Meters;
 import io.pgbaton.failover.run.RequestLedger;
-import io.pgbaton.simulation.bus.BusLink;
+import io.pgbaton.simulation.bus.KafkaLink;
 import io.pgbaton.simulation.faults.Mutation;
 import io.pgbaton.simulation.faults.Mutations;
 import java.time.Duration;
@@ -31,27 +31,27 @@ import org.jspecify.annotations.Nullable;
 public final class SimulatedService {
 
     private static final long POLL = 20_000_000L;
-    private static final long MARKER_PATIENCE = 1_500_000_000L;
+    private static final long REQUEST_TIMEOUT = 1_500_000_000L;
 
     private final String name;
-    private final BusLink wire;
+    private final KafkaLink link;
     private final FailoverRules rules;
     private final Mutations mutations;
     private final Supplier<Instant> wallClock;
-    private @Nullable FleetRun fleet;
-    private @Nullable ServiceBus bus;
+    private @Nullable DecisionLoop loop;
+    private @Nullable SimulatedRecordSource source;
     private List<ClusterView> recalled = List.of();
     private long markers;
     private long lag;
-    private int owning;
+    private int ownership;
     private int poll;
     private boolean waits;
     private long lastTurn;
 
     public SimulatedService(
-            String name, BusLink wire, FailoverRules rules, Mutations mutations, Supplier<Instant> wallClock) {
+            String name, KafkaLink link, FailoverRules rules, Mutations mutations, Supplier<Instant> wallClock) {
         this.name = name;
-        this.wire = wire;
+        this.link = link;
         this.rules = rules;
         this.mutations = mutations;
         this.wallClock = wallClock;
@@ -61,12 +61,12 @@ public final class SimulatedService {
         return name;
     }
 
-    public BusLink wire() {
-        return wire;
+    public KafkaLink link() {
+        return link;
     }
 
     public boolean owns() {
-        return fleet != null && wire.program().isAlive();
+        return loop != null && link.program().isAlive();
     }
 
     /// Delays the reading of heartbeats by this much.
@@ -76,78 +76,78 @@ public final class SimulatedService {
 
     /// Returns its state of a cluster for the checks, or empty if it does not own the partition.
     public Optional<ClusterState> stateOf(ClusterId cluster) {
-        FleetRun run = fleet;
-        return run == null || !wire.program().isAlive() ? Optional.empty() : run.stateOf(cluster);
+        DecisionLoop run = loop;
+        return run == null || !link.program().isAlive() ? Optional.empty() : run.stateOf(cluster);
     }
 
     /// Handles the assignment of the partition: fences the previous owner and then reads (rule O1).
     public void takeOver() {
-        int number = ++owning;
-        fleet = null;
-        bus = null;
+        int number = ++ownership;
+        loop = null;
+        source = null;
         tryTakeOver(number);
     }
 
     private void tryTakeOver(int number) {
-        if (number != owning || fleet != null) {
+        if (number != ownership || loop != null) {
             return;
         }
-        wire.ask(
-                () -> new Takeover(wire.bus().takeOver(), wire.bus().decisions().end()), taken -> {
-                    if (number == owning && fleet == null) {
+        link.request(
+                () -> new Takeover(link.kafka().takeOver(), link.kafka().decisions().end()), taken -> {
+                    if (number == ownership && loop == null) {
                         begin(taken, number);
                     }
                 });
-        wire.program().after(MARKER_PATIENCE, () -> tryTakeOver(number));
+        link.program().after(REQUEST_TIMEOUT, () -> tryTakeOver(number));
     }
 
     private record Takeover(int epoch, int decisionsEnd) {}
 
     private void begin(Takeover taken, int number) {
-        ServiceBus reading = new ServiceBus(
-                wire,
-                new ServiceBus.Start(
+        SimulatedRecordSource reading = new SimulatedRecordSource(
+                link,
+                new SimulatedRecordSource.Start(
                         taken.decisionsEnd(),
                         mutations.has(Mutation.ANSWERS_OVERTAKE),
                         taken.epoch() % 2 == 0 ? Duration.ofMillis(3_600) : Duration.ZERO,
                         mutations.has(Mutation.SAMPLE_NOT_READ)),
                 () -> lag,
                 wallClock,
-                this::ring);
-        bus = reading;
-        fleet = new FleetRun(
+                this::wake);
+        source = reading;
+        loop = new DecisionLoop(
                 new FailoverPolicy(rules),
-                rules.suspicion(),
-                new FleetRun.Ports(
+                rules.suspicionTimeout(),
+                new DecisionLoop.Ports(
                         reading,
-                        new ServiceJournal(wire, taken.epoch(), () -> fenced(number)),
+                        new SimulatedJournal(link, taken.epoch(), () -> fenced(number)),
                         new Sender(number),
                         new NoMeters()),
-                new FleetRun.Told(new RequestLedger(), new Explanations()));
-        fleet.remember(recalled);
+                new DecisionLoop.ReadModels(new RequestLedger(), new ExplanationStore()));
+        loop.remember(recalled);
         recalled = List.of();
-        lastTurn = wire.program().clock().nanos();
+        lastTurn = link.program().clock().nanos();
         pollAgain(number);
     }
 
     private void fenced(int number) {
-        if (number == owning) {
-            giveUp();
+        if (number == ownership) {
+            release();
         }
     }
 
     /// Releases the partition, because another service owns it or this run has ended.
-    public void giveUp() {
-        owning++;
-        fleet = null;
-        bus = null;
+    public void release() {
+        ownership++;
+        loop = null;
+        source = null;
     }
 
     /// Ends the current poll early, because records have arrived.
-    private void ring() {
-        int number = owning;
+    private void wake() {
+        int number = ownership;
         int waiting = poll;
-        wire.program().then(() -> turn(number, waiting));
+        link.program().then(() -> turn(number, waiting));
     }
 
     /// Simulates a single thread: a poll starts after the previous turn, and ends when records arrive or it times
@@ -155,45 +155,45 @@ public final class SimulatedService {
     private void pollAgain(int number) {
         int waiting = ++poll;
         waits = true;
-        wire.program().after(POLL, () -> turn(number, waiting));
+        link.program().after(POLL, () -> turn(number, waiting));
     }
 
     private void turn(int number, int waiting) {
-        FleetRun run = fleet;
-        ServiceBus reading = bus;
-        if (number != owning || waiting != poll || !waits || run == null || reading == null) {
+        DecisionLoop run = loop;
+        SimulatedRecordSource reading = source;
+        if (number != ownership || waiting != poll || !waits || run == null || reading == null) {
             return;
         }
         waits = false;
         List<Inbound> inbound = mutations.asRead(reading.poll(Duration.ZERO), viewOf(run));
         // the service may be suspended between reading and deciding
-        wire.program().then(() -> decide(number, run, inbound));
+        link.program().then(() -> decide(number, run, inbound));
     }
 
-    private void decide(int number, FleetRun run, List<Inbound> inbound) {
-        if (number != owning) {
+    private void decide(int number, DecisionLoop run, List<Inbound> inbound) {
+        if (number != ownership) {
             return;
         }
-        long nanos = wire.program().clock().nanos();
-        boolean stoodStill = nanos - lastTurn >= rules.lease().toNanos();
+        long nanos = link.program().clock().nanos();
+        boolean stalled = nanos - lastTurn >= rules.lease().toNanos();
         lastTurn = nanos;
-        if (stoodStill) {
+        if (stalled) {
             takeOver();
             return;
         }
         MonotonicTime moment = new MonotonicTime(nanos);
-        ServiceBus reading = Objects.requireNonNull(bus);
+        SimulatedRecordSource reading = Objects.requireNonNull(source);
         inbound.forEach(each -> run.read(asRead(run, each), reading.readAt(each, moment)));
         run.turn(new DecisionTime(moment, wallClock.get()));
         pollAgain(number);
     }
 
-    private ClusterView viewOf(FleetRun run) {
-        ClusterId cluster = wire.bus().cluster();
+    private ClusterView viewOf(DecisionLoop run) {
+        ClusterId cluster = link.kafka().cluster();
         return run.stateOf(cluster).map(ClusterState::view).orElseGet(() -> ClusterView.empty(cluster));
     }
 
-    private Inbound asRead(FleetRun run, Inbound inbound) {
+    private Inbound asRead(DecisionLoop run, Inbound inbound) {
         return inbound instanceof Inbound.DecisionIn(int partition, Decision decision, Instant at)
                         && mutations.has(Mutation.NO_FIRST_WINS)
                 ? new Inbound.DecisionIn(partition, mutations.asRead(decision, viewOf(run)), at)
@@ -202,23 +202,23 @@ public final class SimulatedService {
 
     /// The topic IDs changed: the service starts a new run, and keeps only the views that it had read.
     public void logLost() {
-        recalled = fleet == null ? recalled : fleet.views();
-        giveUp();
+        recalled = loop == null ? recalled : loop.views();
+        release();
     }
 
     /// Simulates `kill -9` and a restart.
     public void restart() {
         recalled = List.of();
-        wire.program().kill();
-        giveUp();
-        wire.program().start();
+        link.program().kill();
+        release();
+        link.program().start();
     }
 
     private final class Sender implements MarkerSender {
         private final String writer;
 
         Sender(int number) {
-            this.writer = name + "/" + wire.program().life() + "/" + number;
+            this.writer = name + "/" + link.program().incarnation() + "/" + number;
         }
 
         @Override
@@ -228,13 +228,13 @@ public final class SimulatedService {
 
         @Override
         public void send(int partition, Marker marker) {
-            ServiceBus reading = bus;
+            SimulatedRecordSource reading = source;
             if (reading != null && mutations.has(Mutation.NO_BARRIER)) {
                 reading.inject(marker);
                 return;
             }
-            wire.program()
-                    .then(() -> wire.deliver(() -> wire.bus().heartbeats().append(marker), MARKER_PATIENCE, _ -> {}));
+            link.program()
+                    .then(() -> link.deliver(() -> link.kafka().heartbeats().append(marker), REQUEST_TIMEOUT, _ -> {}));
         }
     }
 

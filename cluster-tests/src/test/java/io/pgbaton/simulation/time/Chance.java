@@ -4,28 +4,28 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /// The source of all randomness in a simulation, derived from one seed.
-public final class Chance {
+public final class SeededRandom {
 
     private static final long MICROS = 1_000;
     private static final long MILLIS = 1_000_000;
 
     private final SplittableRandom random;
 
-    public Chance(long seed) {
+    public SeededRandom(long seed) {
         this.random = new SplittableRandom(seed);
     }
 
-    public long between(long least, long most) {
-        return least >= most ? least : random.nextLong(least, most + 1);
+    public long between(long min, long max) {
+        return min >= max ? min : random.nextLong(min, max + 1);
     }
 
-    public long millis(long least, long most) {
-        return between(least * MILLIS, most * MILLIS);
+    public long millis(long min, long max) {
+        return between(min * MILLIS, max * MILLIS);
     }
 
     /// Returns true with a probability of 1 in `n`.
-    public boolean onceIn(int many) {
-        return random.nextInt(many) == 0;
+    public boolean onceIn(int n) {
+        return random.nextInt(n) == 0;
     }
 
     public boolean percent(int percent) {

@@ -11,14 +11,14 @@ public final class Program {
 
     private final Scheduler scheduler;
     private final HostClock clock;
-    private final Chance chance;
+    private final SeededRandom chance;
     private final Deque<Runnable> held = new ArrayDeque<>();
-    private int life;
+    private int incarnation;
     private boolean alive;
     private boolean stopped;
-    private boolean hostStands;
+    private boolean hostSuspended;
 
-    public Program(Scheduler scheduler, HostClock clock, Chance chance) {
+    public Program(Scheduler scheduler, HostClock clock, SeededRandom chance) {
         this.scheduler = scheduler;
         this.clock = clock;
         this.chance = chance;
@@ -33,7 +33,7 @@ public final class Program {
     }
 
     public boolean isStopped() {
-        return stopped || hostStands;
+        return stopped || hostSuspended;
     }
 
     public boolean isRunning() {
@@ -41,17 +41,17 @@ public final class Program {
     }
 
     /// Returns a number that identifies the current run of this process.
-    public int life() {
-        return life;
+    public int incarnation() {
+        return incarnation;
     }
 
     public void start() {
-        life++;
+        incarnation++;
         alive = true;
     }
 
     public void kill() {
-        life++;
+        incarnation++;
         alive = false;
         stopped = false;
         held.clear();
@@ -61,14 +61,14 @@ public final class Program {
         stopped = alive;
     }
 
-    public void goOn() {
+    public void resume() {
         stopped = false;
         releaseIfRunning();
     }
 
     /// Suspends or resumes the process together with its host.
-    public void hostStands(boolean still) {
-        hostStands = still;
+    public void hostSuspended(boolean suspended) {
+        hostSuspended = suspended;
         releaseIfRunning();
     }
 
@@ -82,26 +82,26 @@ public final class Program {
         long wait = 0;
         while (!held.isEmpty()) {
             wait += chance.between(0, SLICE);
-            later(wait, life, held.removeFirst());
+            later(wait, incarnation, held.removeFirst());
         }
     }
 
     /// Schedules a step after `nanos` by this host's clock.
     public void after(long nanos, Runnable step) {
-        later(clock.trueNanos(nanos), life, step);
+        later(clock.trueNanos(nanos), incarnation, step);
     }
 
     /// Schedules the next step after a short random delay.
     public void then(Runnable step) {
-        later(chance.step(), life, step);
+        later(chance.step(), incarnation, step);
     }
 
-    private void later(long trueNanos, int ofLife, Runnable step) {
-        scheduler.after(trueNanos, () -> run(ofLife, step));
+    private void later(long trueNanos, int ofIncarnation, Runnable step) {
+        scheduler.after(trueNanos, () -> run(ofIncarnation, step));
     }
 
-    private void run(int ofLife, Runnable step) {
-        if (!alive || ofLife != life) {
+    private void run(int ofIncarnation, Runnable step) {
+        if (!alive || ofIncarnation != incarnation) {
             return;
         }
         if (isStopped()) {
@@ -112,8 +112,8 @@ public final class Program {
     }
 
     /// Wraps the handler of an external input, such as a response, so that only the current run executes it.
-    public Runnable taking(Runnable step) {
-        int now = life;
+    public Runnable callback(Runnable step) {
+        int now = incarnation;
         return () -> run(now, step);
     }
 }

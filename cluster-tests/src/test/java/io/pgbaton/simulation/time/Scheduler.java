@@ -9,10 +9,10 @@ public final class Scheduler {
     private final PriorityQueue<Event> events =
             new PriorityQueue<>(Comparator.comparingLong(Event::at).thenComparingLong(Event::number));
     private long now;
-    private long asked;
-    private long done;
+    private long scheduled;
+    private long executed;
 
-    private record Event(long at, long number, Runnable what) {}
+    private record Event(long at, long number, Runnable action) {}
 
     /// Returns the true time in nanoseconds, which no simulated process can read.
     public long now() {
@@ -20,12 +20,12 @@ public final class Scheduler {
     }
 
     /// Returns the number of events that have run.
-    public long done() {
-        return done;
+    public long executed() {
+        return executed;
     }
 
-    public void after(long nanos, Runnable what) {
-        events.add(new Event(now + Math.max(0, nanos), ++asked, what));
+    public void after(long nanos, Runnable action) {
+        events.add(new Event(now + Math.max(0, nanos), ++scheduled, action));
     }
 
     /// Runs the next event. If it is later than `end`, only advances the time and returns false.
@@ -37,8 +37,8 @@ public final class Scheduler {
         }
         events.remove();
         now = next.at();
-        done++;
-        next.what().run();
+        executed++;
+        next.action().run();
         return true;
     }
 }

@@ -11,9 +11,9 @@ import java.util.Locale;
 import java.util.Map;
 
 /// Parses an operator request of a transcript, such as `request switchover n2`.
-record Asking(List<String> words, Instant now) {
+record RequestCommand(List<String> words, Instant now) {
 
-    Request.Wish wish() {
+    Request.Wish action() {
         return switch (words.get(1)) {
             case "register" -> new Request.RegisterPrimary(node());
             case "switchover" -> words.size() > 2 ? new Request.Switchover(node()) : new Request.Switchover(null);

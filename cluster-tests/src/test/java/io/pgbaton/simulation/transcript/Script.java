@@ -11,7 +11,7 @@ import io.pgbaton.failover.decide.state.SynchronousRules;
 import io.pgbaton.simulation.SimulatedCluster;
 import io.pgbaton.simulation.SimulatedHost;
 import io.pgbaton.simulation.SimulationSettings;
-import io.pgbaton.simulation.bus.SimulatedBus;
+import io.pgbaton.simulation.bus.SimulatedKafka;
 import io.pgbaton.simulation.faults.DuplicateAgent;
 import io.pgbaton.simulation.service.SimulatedService;
 import java.time.Duration;
@@ -22,33 +22,33 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Executes the commands of a transcript on a simulated cluster. A fixed seed makes the output deterministic.
-final class Script {
+final class ClusterScript {
 
     private static final long SEED = 7;
     private static final Duration SLICE = Duration.ofMillis(5);
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     private final SimulatedCluster cluster;
-    private final Story story;
+    private final TranscriptRecorder recorder;
 
-    private Script(SimulatedCluster cluster) {
+    private ClusterScript(SimulatedCluster cluster) {
         this.cluster = cluster;
-        this.story = new Story(cluster);
+        this.recorder = new TranscriptRecorder(cluster);
     }
 
-    static List<String> told(List<String> commands) {
-        Script script = new Script(SimulatedCluster.of(settings(commands.getFirst())));
+    static List<String> play(List<String> commands) {
+        ClusterScript script = new ClusterScript(SimulatedCluster.of(settings(commands.getFirst())));
         script.cluster.begin();
         boolean first = commands.size() > 1 && commands.get(1).equals("show startup");
         if (!first) {
-            script.story.forget();
+            script.recorder.clear();
         }
-        script.story.catchUp();
+        script.recorder.catchUp();
         commands.stream()
                 .skip(first ? 2 : 1)
                 .filter(command -> !command.isBlank())
-                .forEach(script::take);
-        return script.story.lines();
+                .forEach(script::execute);
+        return script.recorder.lines();
     }
 
     /// `cluster n1 primary | n2 standby | n3 standby [| second failover after 10m] [| synchronous on]
@@ -59,9 +59,9 @@ final class Script {
         FailoverRules.OnServerCrash crash = line.contains("on server crash restart")
                 ? FailoverRules.OnServerCrash.RESTART
                 : FailoverRules.OnServerCrash.PROMOTE;
-        FailoverRules.Conduct conduct =
-                new FailoverRules.Conduct(interval, false).with(crash).with(synchronous(line));
-        return new SimulationSettings(standbys, 1, SEED, Set.of(), false, conduct);
+        FailoverRules.Options options =
+                new FailoverRules.Options(interval, false).with(crash).with(synchronous(line));
+        return new SimulationSettings(standbys, 1, SEED, Set.of(), false, options);
     }
 
     private static SynchronousRules synchronous(String line) {
@@ -71,24 +71,24 @@ final class Script {
                 Map.of());
     }
 
-    private void take(String command) {
-        story.catchUp();
-        story.command(command);
+    private void execute(String command) {
+        recorder.catchUp();
+        recorder.command(command);
         String[] words = command.split(" +", -1);
         switch (words[0]) {
             case "run" -> run(words);
-            case "request" -> cluster.ask(new Asking(List.of(words), cluster.wallClock()).wish());
+            case "request" -> cluster.submit(new RequestCommand(List.of(words), cluster.wallClock()).action());
             case "configure" -> configure(host(words[1]), words[2]);
-            case "duplicate" -> twin(node(words[1]), Duration.parse("PT" + words[3]));
+            case "duplicate" -> startDuplicate(node(words[1]), Duration.parse("PT" + words[3]));
             case "cut" -> cut(host(words[1]), words.length > 3 ? words[3] : "all");
             case "empty" -> {
-                cluster.bus().loseData();
+                cluster.kafka().loseData();
                 cluster.services().members().forEach(SimulatedService::logLost);
             }
             case "suspend" ->
                 cluster.services()
                         .members()
-                        .forEach(service -> service.wire().program().kill());
+                        .forEach(service -> service.link().program().kill());
             case "restart" ->
                 cluster.services().members().forEach(service -> {
                     service.restart();
@@ -96,16 +96,16 @@ final class Script {
                 });
             case "heal" -> cluster.heal(node(words[1]));
             case "cut-inbound" ->
-                cluster.network().cut(SimulatedBus.PLACE, host(words[1]).place());
-            default -> strike(words[0], host(words[words.length - 1]));
+                cluster.network().cut(SimulatedKafka.ADDRESS, host(words[1]).address());
+            default -> injectFault(words[0], host(words[words.length - 1]));
         }
     }
 
-    private void strike(String what, SimulatedHost host) {
-        switch (what) {
+    private void injectFault(String name, SimulatedHost host) {
+        switch (name) {
             case "crash" -> host.server().kill();
             case "hang" -> host.server().program().stop();
-            case "wake" -> host.server().program().goOn();
+            case "wake" -> host.server().program().resume();
             case "lose" -> host.powerOff();
             case "boot" -> host.boot();
             case "freeze" -> host.agent().program().stop();
@@ -117,7 +117,7 @@ final class Script {
             case "block-pooler" -> host.disk().busyPooler = true;
             case "swap-data" -> host.server().files().system = new SystemId("7400000000000000099");
             case "load" -> host.server().load(3 * SimulationSettings.MAXIMUM_LAG);
-            default -> throw new IllegalArgumentException("unknown command: " + what);
+            default -> throw new IllegalArgumentException("unknown command: " + name);
         }
     }
 
@@ -129,65 +129,65 @@ final class Script {
         return cluster.host(node(name));
     }
 
-    private void configure(SimulatedHost host, String what) {
-        NodeProfile was = host.disk().configured;
-        String value = what.substring(what.indexOf('=') + 1);
-        switch (what.substring(0, what.indexOf('='))) {
+    private void configure(SimulatedHost host, String name) {
+        NodeProfile previous = host.disk().configured;
+        String value = name.substring(name.indexOf('=') + 1);
+        switch (name.substring(0, name.indexOf('='))) {
             case "failover" -> {
                 NodeProfile.Election election = new NodeProfile.Election(
-                        was.election().priority(), was.election().location(), value.equals("automatic"));
-                host.disk().configured = configured(was, election, was.upstream());
+                        previous.election().priority(), previous.election().location(), value.equals("automatic"));
+                host.disk().configured = configured(previous, election, previous.upstream());
             }
-            case "upstream_node_id" -> host.disk().configured = configured(was, was.election(), node("n" + value));
+            case "upstream_node_id" -> host.disk().configured = configured(previous, previous.election(), node("n" + value));
             case "failover_validation_command" -> host.disk().refusal = value.equals("true") ? null : "exit code 1";
-            default -> throw new IllegalArgumentException("unknown setting: " + what);
+            default -> throw new IllegalArgumentException("unknown setting: " + name);
         }
         host.agent().program().kill();
     }
 
-    private static NodeProfile configured(NodeProfile was, NodeProfile.Election election, @Nullable NodeId upstream) {
-        return new NodeProfile(was.name(), was.kind(), election, was.address(), was.software(), upstream);
+    private static NodeProfile configured(NodeProfile previous, NodeProfile.Election election, @Nullable NodeId upstream) {
+        return new NodeProfile(previous.name(), previous.kind(), election, previous.address(), previous.software(), upstream);
     }
 
-    private void twin(NodeId node, Duration time) {
-        new DuplicateAgent(cluster.scheduler(), cluster.bus(), node, ServerState.RUNNING, Role.STANDBY)
-                .speak(cluster.scheduler().now() + time.toNanos());
+    private void startDuplicate(NodeId node, Duration time) {
+        new DuplicateAgent(cluster.scheduler(), cluster.kafka(), node, ServerState.RUNNING, Role.STANDBY)
+                .sendHeartbeats(cluster.scheduler().now() + time.toNanos());
     }
 
     private void cut(SimulatedHost host, String from) {
-        List<String> others = cluster.places()
-                .filter(place -> !place.equals(host.place()))
-                .filter(place -> switch (from) {
-                    case "kafka" -> place.equals(SimulatedBus.PLACE);
-                    case "peers" -> place.startsWith("n");
+        List<String> others = cluster.addresses()
+                .filter(address -> !address.equals(host.address()))
+                .filter(address -> switch (from) {
+                    case "kafka" -> address.equals(SimulatedKafka.ADDRESS);
+                    case "peers" -> address.startsWith("n");
                     default -> true;
                 })
                 .toList();
         others.forEach(other -> {
-            cluster.network().cut(host.place(), other);
-            cluster.network().cut(other, host.place());
+            cluster.network().cut(host.address(), other);
+            cluster.network().cut(other, host.address());
         });
     }
 
     /// Executes `run 10s`, or `run until` followed by `healthy`, `halted`, `promoting`, `pg_promote` or `writable`.
     private void run(String[] words) {
         Predicate<SimulatedCluster> end = switch (words[words.length - 1]) {
-            case "healthy" -> SimulatedCluster::isWell;
+            case "healthy" -> SimulatedCluster::isHealthy;
             case "halted" -> SimulatedCluster::isHalted;
-            case "pg_promote" -> _ -> story.tells("calls pg_promote");
-            case "writable" -> _ -> story.tells("is writable");
+            case "pg_promote" -> _ -> recorder.lastLineEndsWith("calls pg_promote");
+            case "writable" -> _ -> recorder.lastLineEndsWith("is writable");
             case "promoting" -> each -> each.view().phase() instanceof Phase.Promoting;
             default -> _ -> false;
         };
         boolean until = words[1].equals("until");
-        Duration most = until ? PATIENCE : Duration.parse("PT" + words[1]);
-        for (long left = most.toMillis(); left > 0 && !end.test(cluster); left -= SLICE.toMillis()) {
+        Duration limit = until ? TIMEOUT : Duration.parse("PT" + words[1]);
+        for (long remaining = limit.toMillis(); remaining > 0 && !end.test(cluster); remaining -= SLICE.toMillis()) {
             cluster.run(SLICE);
-            story.catchUp();
+            recorder.catchUp();
         }
         if (until && !end.test(cluster)) {
-            throw new IllegalStateException(String.join(" ", words) + ": timed out after " + PATIENCE.toSeconds() + " s: "
-                    + cluster.condition() + "\n" + String.join("\n", story.lines()));
+            throw new IllegalStateException(String.join(" ", words) + ": timed out after " + TIMEOUT.toSeconds() + " s: "
+                    + cluster.condition() + "\n" + String.join("\n", recorder.lines()));
         }
     }
 }

@@ -16,14 +16,14 @@ import java.util.regex.Pattern;
 
 /// Records a cluster's views, events and agent steps in order. Values that vary by seed, such as positions and
 /// times, are replaced with placeholders.
-final class Story {
+final class TranscriptRecorder {
 
     private static final Pattern LSN = Pattern.compile("\\b[0-9A-F]+/[0-9A-F]{3,}\\b");
     private static final Pattern INSTANT = Pattern.compile("\\d{4}-\\d\\d-\\d\\dT[0-9:.]+Z");
     private static final Pattern AGO = Pattern.compile("\\b\\d+ s ago");
     private static final Pattern MILLIS = Pattern.compile(" \\(\\d+ ms\\)");
-    private static final Pattern MUCH = Pattern.compile("behind by (\\d+)\\d{6} bytes");
-    private static final Pattern LITTLE = Pattern.compile("behind by \\d{1,6} bytes");
+    private static final Pattern LARGE_LAG = Pattern.compile("behind by (\\d+)\\d{6} bytes");
+    private static final Pattern SMALL_LAG = Pattern.compile("behind by \\d{1,6} bytes");
 
     private final SimulatedCluster cluster;
     private final List<String> lines = new ArrayList<>();
@@ -32,52 +32,52 @@ final class Story {
     private int eventsTo;
     private String phase = "Unregistered";
 
-    Story(SimulatedCluster cluster) {
+    TranscriptRecorder(SimulatedCluster cluster) {
         this.cluster = cluster;
-        cluster.invariants().ambush(this::step);
+        cluster.invariants().stepHook(this::step);
     }
 
     List<String> lines() {
         return List.copyOf(lines);
     }
 
-    boolean tells(String what) {
-        return !lines.isEmpty() && lines.getLast().endsWith(what);
+    boolean lastLineEndsWith(String message) {
+        return !lines.isEmpty() && lines.getLast().endsWith(message);
     }
 
     /// Discards everything recorded so far.
-    void forget() {
+    void clear() {
         catchUp();
         lines.clear();
     }
 
-    void command(String said) {
-        lines.add("> " + said);
+    void command(String text) {
+        lines.add("> " + text);
         last.clear();
     }
 
     /// Records the views and events stored since the last call.
     void catchUp() {
-        SimulatedTopic.Batch<Decision> decisions = cluster.bus().decisions().from(decisionsTo, Integer.MAX_VALUE);
+        SimulatedTopic.Batch<Decision> decisions = cluster.kafka().decisions().from(decisionsTo, Integer.MAX_VALUE);
         decisionsTo = decisions.next();
         for (Decision decision : decisions.records()) {
             if (decision instanceof Decision.ViewChanged changed) {
-                tell(changed);
+                record(changed);
             }
         }
-        SimulatedTopic.Batch<ClusterEvent> events = cluster.bus().events().from(eventsTo, Integer.MAX_VALUE);
+        SimulatedTopic.Batch<ClusterEvent> events = cluster.kafka().events().from(eventsTo, Integer.MAX_VALUE);
         eventsTo = events.next();
-        events.records().forEach(this::tell);
+        events.records().forEach(this::record);
     }
 
-    private void tell(Decision.ViewChanged changed) {
-        String next = Words.of(changed.view());
+    private void record(Decision.ViewChanged changed) {
+        String next = TranscriptFormat.of(changed.view());
         String change = next.equals(phase) ? next : phase + " -> " + next;
         phase = next;
         add("failover", change + "  " + changed.reason() + ": " + changed.explanation());
     }
 
-    private void tell(ClusterEvent event) {
+    private void record(ClusterEvent event) {
         assertThat(event.outcome().data().keySet())
                 .as(
                         "the data fields of %s, which its schema must declare",
@@ -85,34 +85,34 @@ final class Story {
                 .isSubsetOf(EventFact.of(event.knownKind().orElseThrow()).stream()
                         .map(EventFact::wireName)
                         .toList());
-        NodeId about = event.subject().node();
+        NodeId node = event.subject().node();
         String reason = event.outcome().data().get("reason");
         add(
                 "event",
-                event.subject().kind() + (about == null ? "" : " n" + about) + "  "
+                event.subject().kind() + (node == null ? "" : " n" + node) + "  "
                         + (reason == null ? "" : reason + ": ")
                         + event.outcome().details());
     }
 
     private void step(NodeId node, Object step) {
         catchUp();
-        Words.of(step).ifPresent(words -> add("agent n" + node, words));
+        TranscriptFormat.of(step).ifPresent(words -> add("agent n" + node, words));
     }
 
     /// Skips a line that repeats the source's previous line, because an election resends its request every second.
-    private void add(String who, String what) {
-        String said = steady(what);
-        if (!said.equals(last.put(who, said))) {
-            lines.add(String.format("%-9s %s", who, said));
+    private void add(String source, String message) {
+        String text = normalize(message);
+        if (!text.equals(last.put(source, text))) {
+            lines.add(String.format("%-9s %s", source, text));
         }
     }
 
-    private static String steady(String said) {
+    private static String normalize(String text) {
         String without =
-                INSTANT.matcher(LSN.matcher(said).replaceAll("<lsn>")).replaceAll("<time>");
+                INSTANT.matcher(LSN.matcher(text).replaceAll("<lsn>")).replaceAll("<time>");
         String untimed = MILLIS.matcher(without).replaceAll("");
-        String rounded = MUCH.matcher(untimed).replaceAll("behind by $1 MB");
-        return LITTLE.matcher(AGO.matcher(rounded).replaceAll("<n> s ago"))
+        String rounded = LARGE_LAG.matcher(untimed).replaceAll("behind by $1 MB");
+        return SMALL_LAG.matcher(AGO.matcher(rounded).replaceAll("<n> s ago"))
                 .replaceAll("behind by <n> bytes");
     }
 }

@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /// A transcript file: a comment, commands, a `----` line, and the expected output.
-record Transcript(Path file, List<String> remarks, List<String> commands, List<String> story) {
+record Transcript(Path file, List<String> comments, List<String> commands, List<String> expected) {
 
-    private static final Path HOME = Path.of("src/test/resources/transcripts");
-    private static final String RULE = "----";
+    private static final Path DIRECTORY = Path.of("src/test/resources/transcripts");
+    private static final String SEPARATOR = "----";
 
     static List<Transcript> all() {
-        try (Stream<Path> files = Files.list(HOME)) {
+        try (Stream<Path> files = Files.list(DIRECTORY)) {
             return files.filter(file -> file.toString().endsWith(".txt"))
                     .sorted()
                     .map(Transcript::read)
@@ -27,24 +27,24 @@ record Transcript(Path file, List<String> remarks, List<String> commands, List<S
     private static Transcript read(Path file) {
         try {
             List<String> lines = Files.readAllLines(file);
-            int rule = lines.contains(RULE) ? lines.indexOf(RULE) : lines.size();
-            List<String> before = lines.subList(0, rule);
+            int separator = lines.contains(SEPARATOR) ? lines.indexOf(SEPARATOR) : lines.size();
+            List<String> before = lines.subList(0, separator);
             return new Transcript(
                     file,
-                    before.stream().filter(Transcript::isRemark).toList(),
-                    before.stream().filter(line -> !isRemark(line)).toList(),
-                    lines.subList(Math.min(rule + 1, lines.size()), lines.size()));
+                    before.stream().filter(Transcript::isComment).toList(),
+                    before.stream().filter(line -> !isComment(line)).toList(),
+                    lines.subList(Math.min(separator + 1, lines.size()), lines.size()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private static boolean isRemark(String line) {
+    private static boolean isComment(String line) {
         return line.startsWith("#");
     }
 
-    void write(List<String> told) {
-        List<String> lines = Stream.of(remarks.stream(), commands.stream(), Stream.of(RULE), told.stream())
+    void write(List<String> actual) {
+        List<String> lines = Stream.of(comments.stream(), commands.stream(), Stream.of(SEPARATOR), actual.stream())
                 .flatMap(each -> each)
                 .toList();
         try {

@@ -23,23 +23,23 @@ class TranscriptsTest {
     @ParameterizedTest
     @MethodSource("transcripts")
     void matchesSimulation(Transcript transcript) {
-        List<String> told = told(transcript);
+        List<String> play = play(transcript);
         if (Boolean.getBoolean("pgbaton.docs.write")) {
-            transcript.write(told);
+            transcript.write(play);
             return;
         }
-        assertThat(told)
+        assertThat(play)
                 .as(
                         "%s differs from the simulation; regenerate it with ./mvnw -pl cluster-tests -am test -Dquick"
                                 + " -Dtest=TranscriptsTest -Dsurefire.failIfNoSpecifiedTests=false"
                                 + " -Dpgbaton.docs.write=true",
                         transcript)
-                .isEqualTo(transcript.story());
+                .isEqualTo(transcript.expected());
     }
 
-    private static List<String> told(Transcript transcript) {
-        boolean ofOneServer = transcript.commands().getFirst().startsWith("server");
-        return ofOneServer ? ServerScript.told(transcript.commands()) : Script.told(transcript.commands());
+    private static List<String> play(Transcript transcript) {
+        boolean singleServer = transcript.commands().getFirst().startsWith("server");
+        return singleServer ? ServerScript.play(transcript.commands()) : ClusterScript.play(transcript.commands());
     }
 
     @Test
@@ -48,7 +48,7 @@ class TranscriptsTest {
         String all = String.join(
                 "\n",
                 Transcript.all().stream()
-                        .flatMap(transcript -> transcript.story().stream())
+                        .flatMap(transcript -> transcript.expected().stream())
                         .toList());
         missing.removeIf(reason ->
                 Pattern.compile("\\b" + reason.name() + ":").matcher(all).find());
@@ -59,6 +59,6 @@ class TranscriptsTest {
     void everyTranscriptHasDescription() {
         assertThat(Transcript.all())
                 .allSatisfy(transcript ->
-                        assertThat(transcript.remarks()).as("%s", transcript).isNotEmpty());
+                        assertThat(transcript.comments()).as("%s", transcript).isNotEmpty());
     }
 }

@@ -13,9 +13,9 @@ import io.pgbaton.contracts.request.CloneOptions;
 import java.util.Optional;
 
 /// Formats phases and agent steps in the terms of the manual.
-final class Words {
+final class TranscriptFormat {
 
-    private Words() {}
+    private TranscriptFormat() {}
 
     static String of(ClusterView view) {
         String primary = view.primary().map(node -> "n" + node).orElse("none");
@@ -36,7 +36,7 @@ final class Words {
             case FreezeReply reply -> ofReply(reply);
             case PromotionStep promotion -> ofPromotion(promotion);
             case ClusterView.Opened taken ->
-                said("must be cloned again, " + Reason.TIMELINE_TAKEN + ": timeline " + taken.timeline()
+                line("must be cloned again, " + Reason.TIMELINE_TAKEN + ": timeline " + taken.timeline()
                         + " was opened under term " + taken.term() + " here: " + Reason.TIMELINE_TAKEN.meaning());
             case Object _ -> Optional.empty();
         };
@@ -44,46 +44,46 @@ final class Words {
 
     private static Optional<String> ofMove(Move move) {
         return switch (move) {
-            case Move.Fence(Term term, var _, String why) -> said("fences term " + term + ": " + why);
-            case Move.Start _ -> said("starts its server as a standby");
-            case Move.Stop _ -> said("stops its server");
-            case Move.Follow(NodeId upstream) -> said("follows n" + upstream);
-            case Move.Rejoin(NodeId upstream, boolean _) -> said("rejoins n" + upstream);
-            case Move.Clone(NodeId upstream, CloneOptions _, RequestId _) -> said("clones n" + upstream);
+            case Move.Fence(Term term, var _, String reason) -> line("fences term " + term + ": " + reason);
+            case Move.Start _ -> line("starts its server as a standby");
+            case Move.Stop _ -> line("stops its server");
+            case Move.Follow(NodeId upstream) -> line("follows n" + upstream);
+            case Move.Rejoin(NodeId upstream, boolean _) -> line("rejoins n" + upstream);
+            case Move.Clone(NodeId upstream, CloneOptions _, RequestId _) -> line("clones n" + upstream);
             case Move.Promote promote ->
-                said("promotes under term " + promote.command().term());
+                line("promotes under term " + promote.command().term());
             case Move.Serve serve ->
-                said("is asked to " + serve.order().service().action().word() + " its server");
-            case Move.Refuse(String why, boolean _) -> said("refuses: " + why);
+                line("is asked to " + serve.order().service().action().word() + " its server");
+            case Move.Refuse(String reason, boolean _) -> line("refuses: " + reason);
             case Move.Stay _, Move.Resume _, Move.Freeze _, Move.Adopt _ -> Optional.empty();
         };
     }
 
     private static Optional<String> ofReply(FreezeReply reply) {
         return switch (reply) {
-            case FreezeReply.Promise _ -> said("promises the term and stops receiving WAL");
-            case FreezeReply.Alive _ -> said("does not promise: it is still in contact with the primary");
+            case FreezeReply.Promise _ -> line("promises the term and stops receiving WAL");
+            case FreezeReply.Alive _ -> line("does not promise: it is still in contact with the primary");
             case FreezeReply.Ignore _ -> Optional.empty();
         };
     }
 
     private static Optional<String> ofPromotion(PromotionStep step) {
         return switch (step) {
-            case PromotionStep.FetchTail(var tail) -> said("fetches the WAL tail from n" + tail.from());
-            case PromotionStep.Call _ -> said("calls pg_promote");
-            case PromotionStep.Done _ -> said("is writable");
-            case PromotionStep.Abandon(String why) -> said("abandons its promotion: " + why);
-            case PromotionStep.Refuse(String why) -> said("refuses its promotion: " + why);
+            case PromotionStep.FetchTail(var tail) -> line("fetches the WAL tail from n" + tail.from());
+            case PromotionStep.Call _ -> line("calls pg_promote");
+            case PromotionStep.Done _ -> line("is writable");
+            case PromotionStep.Abandon(String reason) -> line("abandons its promotion: " + reason);
+            case PromotionStep.Refuse(String reason) -> line("refuses its promotion: " + reason);
             case PromotionStep.Accept _,
                     PromotionStep.Claim _,
                     PromotionStep.Arm _,
                     PromotionStep.Await _,
                     PromotionStep.Fail _,
-                    PromotionStep.GiveWay _ -> Optional.empty();
+                    PromotionStep.Yield _ -> Optional.empty();
         };
     }
 
-    private static Optional<String> said(String what) {
-        return Optional.of(what);
+    private static Optional<String> line(String text) {
+        return Optional.of(text);
     }
 }

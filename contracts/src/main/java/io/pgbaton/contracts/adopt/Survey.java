@@ -72,14 +72,14 @@ public record Survey(NodeId node, List<Registered> nodes, List<Finding> findings
 
     /// Returns this node's row, or empty if the node is not registered.
     public Optional<Registered> self() {
-        return nodes.stream().filter(one -> one.id().equals(node)).findFirst();
+        return nodes.stream().filter(registered -> registered.id().equals(node)).findFirst();
     }
 
     /// Returns the primary if exactly one node is both registered and running as a primary.
     public Optional<Registered> primary() {
         List<Registered> all = nodes.stream()
-                .filter(one -> one.active() && one.type() == Kind.PRIMARY)
-                .filter(one -> one.found() != null && one.found().as() == Kind.PRIMARY)
+                .filter(registered -> registered.active() && registered.type() == Kind.PRIMARY)
+                .filter(registered -> registered.found() != null && registered.found().as() == Kind.PRIMARY)
                 .toList();
         return all.size() == 1 ? Optional.of(all.getFirst()) : Optional.empty();
     }
@@ -87,7 +87,7 @@ public record Survey(NodeId node, List<Registered> nodes, List<Finding> findings
     /// Returns the nodes whose repmgrd is running, even if paused.
     public List<Registered> withDaemon() {
         return nodes.stream()
-                .filter(one -> one.found() != null && one.found().repmgrd().runs())
+                .filter(registered -> registered.found() != null && registered.found().repmgrd().runs())
                 .toList();
     }
 

@@ -23,7 +23,7 @@ public sealed interface ConfLine {
             return new Blank();
         }
         int end = 0;
-        while (end < text.length() && isOfName(text.charAt(end))) {
+        while (end < text.length() && isNameCharacter(text.charAt(end))) {
             end++;
         }
         if (end == 0) {
@@ -36,7 +36,7 @@ public sealed interface ConfLine {
     }
 
     /// Dots are allowed because Kafka's setting names contain them.
-    private static boolean isOfName(char c) {
+    private static boolean isNameCharacter(char c) {
         return Character.isLetterOrDigit(c) || c == '_' || c == '.';
     }
 
@@ -49,15 +49,15 @@ public sealed interface ConfLine {
         StringBuilder value = new StringBuilder();
         for (int i = 1; i < text.length(); i++) {
             boolean quote = text.charAt(i) == '\'';
-            boolean twice = quote && i + 1 < text.length() && text.charAt(i + 1) == '\'';
-            if (quote && !twice) {
-                String behind = text.substring(i + 1).strip();
-                return behind.isEmpty() || behind.startsWith("#")
+            boolean escapedQuote = quote && i + 1 < text.length() && text.charAt(i + 1) == '\'';
+            if (quote && !escapedQuote) {
+                String trailing = text.substring(i + 1).strip();
+                return trailing.isEmpty() || trailing.startsWith("#")
                         ? new Setting(name, value.toString())
                         : new Wrong(name + ": unexpected text after the closing quote; write a quote inside a value as ''");
             }
             value.append(text.charAt(i));
-            i += twice ? 1 : 0;
+            i += escapedQuote ? 1 : 0;
         }
         return new Wrong(name + ": the closing quote is missing");
     }

@@ -139,29 +139,29 @@ public record ClusterView(
     /// other installation is registered for it. A `boot` without an installation comes from an older agent and is
     /// accepted, so that rolling back an upgrade does not exclude the node.
     public boolean admits(NodeId node, String boot) {
-        String inForce =
+        String current =
                 member(node).map(Member::profile).map(NodeProfile::installation).orElse(null);
-        return inForce == null
-                || (boot.startsWith(inForce) && boot.startsWith("/", inForce.length()))
+        return current == null
+                || (boot.startsWith(current) && boot.startsWith("/", current.length()))
                 || Boot.of(boot)
                         .map(Boot::installation)
-                        .filter(speaking -> !speaking.equals(inForce))
+                        .filter(reporting -> !reporting.equals(current))
                         .isEmpty();
     }
 
     /// Returns the merged labels of all nodes. Labels set by command take precedence, followed by the primary's.
     public Map<String, String> labels() {
-        List<Map<String, String>> ofNodes = new ArrayList<>();
+        List<Map<String, String>> labelSets = new ArrayList<>();
         members.forEach(member -> {
             if (!isPrimary(member.node())) {
-                ofNodes.add(member.profile().labels());
+                labelSets.add(member.profile().labels());
             }
         });
         primary()
                 .flatMap(this::member)
-                .ifPresent(first -> ofNodes.add(first.profile().labels()));
-        ofNodes.add(policy().standingOrders().labels());
-        return Labels.merged(ofNodes);
+                .ifPresent(first -> labelSets.add(first.profile().labels()));
+        labelSets.add(policy().standingOrders().labels());
+        return Labels.merged(labelSets);
     }
 
     /// The witnesses that vote on the primary's lease (rule L8).

@@ -74,21 +74,21 @@ public record StandingOrders(
         return new StandingOrders(unregistered, resting, courses, switchover, labels);
     }
 
-    public StandingOrders label(Map<String, String> instead) {
-        return new StandingOrders(unregistered, resting, courses, planned, instead);
+    public StandingOrders label(Map<String, String> newLabels) {
+        return new StandingOrders(unregistered, resting, courses, planned, newLabels);
     }
 
     private List<Course> coursesWithout(NodeId node) {
         return courses.stream().filter(course -> !course.node().equals(node)).toList();
     }
 
-    private static <T> List<T> with(List<T> list, T one) {
-        List<T> more = new ArrayList<>(without(list, one));
-        more.add(one);
-        return more;
+    private static <T> List<T> with(List<T> list, T element) {
+        List<T> result = new ArrayList<>(without(list, element));
+        result.add(element);
+        return result;
     }
 
-    private static <T> List<T> without(List<T> list, T one) {
-        return list.stream().filter(other -> !other.equals(one)).toList();
+    private static <T> List<T> without(List<T> list, T element) {
+        return list.stream().filter(other -> !other.equals(element)).toList();
     }
 }

@@ -15,14 +15,14 @@ public record AuditEntry(long position, String event, String hash) {
     public static final AuditEntry NONE = new AuditEntry(0, "", "");
 
     /// Whether this entry directly follows `previous` in the hash chain.
-    public boolean follows(AuditEntry before) {
-        return position == before.position() + 1 && hash.equals(hashAfter(before.hash(), event));
+    public boolean follows(AuditEntry previous) {
+        return position == previous.position() + 1 && hash.equals(hashAfter(previous.hash(), event));
     }
 
     /// Returns the SHA-256 in hexadecimal. The database computes the same hash when it stores a row.
-    private static String hashAfter(String before, String event) {
+    private static String hashAfter(String previous, String event) {
         try {
-            byte[] text = (before + "\n" + event).getBytes(StandardCharsets.UTF_8);
+            byte[] text = (previous + "\n" + event).getBytes(StandardCharsets.UTF_8);
             return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(text));
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("SHA-256 is not available in this JVM", e);

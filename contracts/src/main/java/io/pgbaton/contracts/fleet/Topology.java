@@ -20,24 +20,24 @@ public record Topology(ClusterId cluster, List<Branch> roots) {
         Set<NodeId> placed = new HashSet<>();
         List<Branch> primary = status.nodes().stream()
                 .filter(node -> node.node().equals(status.primary()))
-                .map(node -> grow(status, node, placed))
+                .map(node -> subtree(status, node, placed))
                 .toList();
         List<Branch> others = status.nodes().stream()
                 .filter(node -> !placed.contains(node.node()))
-                .map(node -> grow(status, node, placed))
+                .map(node -> subtree(status, node, placed))
                 .toList();
         return new Topology(
                 status.cluster(),
                 Stream.concat(primary.stream(), others.stream()).toList());
     }
 
-    private static Branch grow(ClusterStatus status, NodeStatus node, Set<NodeId> placed) {
+    private static Branch subtree(ClusterStatus status, NodeStatus node, Set<NodeId> placed) {
         placed.add(node.node());
         List<Branch> standbys = status.nodes().stream()
                 .filter(other ->
                         parent(status, other).filter(node.node()::equals).isPresent())
                 .filter(other -> !placed.contains(other.node()))
-                .map(other -> grow(status, other, placed))
+                .map(other -> subtree(status, other, placed))
                 .toList();
         return new Branch(node, standbys);
     }

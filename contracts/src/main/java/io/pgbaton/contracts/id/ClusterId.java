@@ -6,7 +6,7 @@ import com.fasterxml.jackson.annotation.JsonValue;
 /// The name of a replication cluster, and the Kafka key of every record about it.
 public record ClusterId(@JsonValue String name) implements Comparable<ClusterId> {
 
-    private static final int LONGEST = 63;
+    private static final int MAX_LENGTH = 63;
 
     /// The reserved name for records that concern no particular cluster.
     public static final ClusterId FLEET = new ClusterId("pgbaton-fleet");
@@ -20,14 +20,14 @@ public record ClusterId(@JsonValue String name) implements Comparable<ClusterId>
     }
 
     private static boolean isAllowed(String name) {
-        for (int at = 0; at < name.length(); at++) {
-            char letter = name.charAt(at);
-            boolean first = (letter >= 'a' && letter <= 'z') || (letter >= '0' && letter <= '9');
-            if (!first && (at == 0 || (letter != '_' && letter != '-'))) {
+        for (int index = 0; index < name.length(); index++) {
+            char character = name.charAt(index);
+            boolean alphanumeric = (character >= 'a' && character <= 'z') || (character >= '0' && character <= '9');
+            if (!alphanumeric && (index == 0 || (character != '_' && character != '-'))) {
                 return false;
             }
         }
-        return !name.isEmpty() && name.length() <= LONGEST;
+        return !name.isEmpty() && name.length() <= MAX_LENGTH;
     }
 
     @Override

@@ -8,24 +8,24 @@ import java.util.Locale;
 /// A WAL position in bytes: PostgreSQL's `pg_lsn`, an unsigned 64-bit number written as `0/5000060`.
 public record Lsn(long bytes) implements Comparable<Lsn> {
 
-    private static final int DIGITS = 8;
+    private static final int MAX_HEX_DIGITS = 8;
 
     @JsonCreator
     public static Lsn parse(String text) {
         int slash = text.indexOf('/');
-        if (!isHalf(text, 0, slash) || !isHalf(text, slash + 1, text.length())) {
+        if (!isHexNumber(text, 0, slash) || !isHexNumber(text, slash + 1, text.length())) {
             throw new IllegalArgumentException("\"" + text + "\" is not an LSN: expected two hexadecimal numbers separated by a slash");
         }
         return new Lsn(Long.parseLong(text, 0, slash, 16) << 32 | Long.parseLong(text, slash + 1, text.length(), 16));
     }
 
-    private static boolean isHalf(String text, int from, int to) {
-        for (int at = from; at < to; at++) {
-            if (!HexFormat.isHexDigit(text.charAt(at))) {
+    private static boolean isHexNumber(String text, int from, int to) {
+        for (int index = from; index < to; index++) {
+            if (!HexFormat.isHexDigit(text.charAt(index))) {
                 return false;
             }
         }
-        return to > from && to - from <= DIGITS;
+        return to > from && to - from <= MAX_HEX_DIGITS;
     }
 
     /// Bytes from `older` to this position; zero when `older` is not behind.

@@ -14,16 +14,16 @@ public final class NodeName {
     public static final String ALLOWED =
             "1 to 63 characters from A-Z, a-z, 0-9, _, - and ., not starting with -, . or \"pgbaton-\"";
 
-    private static final String OURS = "pgbaton-";
+    private static final String RESERVED_PREFIX = "pgbaton-";
 
     private NodeName() {}
 
     public static boolean isUsable(String name) {
-        boolean first = !name.isEmpty() && name.charAt(0) != '-' && name.charAt(0) != '.';
-        return first
+        boolean validStart = !name.isEmpty() && name.charAt(0) != '-' && name.charAt(0) != '.';
+        return validStart
                 && name.length() <= LONGEST
-                && name.chars().allMatch(NodeName::isPlain)
-                && !folded(name).startsWith(OURS);
+                && name.chars().allMatch(NodeName::isAllowedCharacter)
+                && !folded(name).startsWith(RESERVED_PREFIX);
     }
 
     /// Returns what is expected if the name is invalid. A numeric name must equal the node's own `node_id`, because
@@ -48,7 +48,7 @@ public final class NodeName {
         return name.toLowerCase(Locale.ROOT);
     }
 
-    private static boolean isPlain(int c) {
+    private static boolean isAllowedCharacter(int c) {
         return (c >= 'a' && c <= 'z')
                 || (c >= 'A' && c <= 'Z')
                 || (c >= '0' && c <= '9')

@@ -13,24 +13,24 @@ import java.time.Instant;
 
 /// Sanitizes untrusted JSON during deserialization, so that later code never sees terminal control characters or
 /// timestamps that overflow calendars, databases or arithmetic.
-final class ForeignValues extends SimpleModule {
+final class InputSanitizer extends SimpleModule {
 
     private static final long serialVersionUID = 1;
 
-    private static final Instant FIRST = Instant.EPOCH;
-    private static final Instant LAST = Instant.parse("9999-12-31T23:59:59.999999999Z");
+    private static final Instant MIN_TIME = Instant.EPOCH;
+    private static final Instant MAX_TIME = Instant.parse("9999-12-31T23:59:59.999999999Z");
 
-    ForeignValues() {
-        addDeserializer(String.class, new Text());
-        addKeyDeserializer(String.class, new Name());
-        addDeserializer(Instant.class, new Time());
+    InputSanitizer() {
+        addDeserializer(String.class, new TextDeserializer());
+        addKeyDeserializer(String.class, new MapKeyDeserializer());
+        addDeserializer(Instant.class, new TimeDeserializer());
     }
 
-    private static final class Text extends StdScalarDeserializer<String> {
+    private static final class TextDeserializer extends StdScalarDeserializer<String> {
 
         private static final long serialVersionUID = 1;
 
-        Text() {
+        TextDeserializer() {
             super(String.class);
         }
 
@@ -40,7 +40,7 @@ final class ForeignValues extends SimpleModule {
         }
     }
 
-    private static final class Name extends KeyDeserializer {
+    private static final class MapKeyDeserializer extends KeyDeserializer {
 
         @Override
         public Object deserializeKey(String key, DeserializationContext context) {
@@ -48,18 +48,18 @@ final class ForeignValues extends SimpleModule {
         }
     }
 
-    private static final class Time extends StdScalarDeserializer<Instant> {
+    private static final class TimeDeserializer extends StdScalarDeserializer<Instant> {
 
         private static final long serialVersionUID = 1;
 
-        Time() {
+        TimeDeserializer() {
             super(Instant.class);
         }
 
         @Override
         public Instant deserialize(JsonParser json, DeserializationContext context) throws IOException {
             Instant time = InstantDeserializer.INSTANT.deserialize(json, context);
-            if (time.isBefore(FIRST) || time.isAfter(LAST)) {
+            if (time.isBefore(MIN_TIME) || time.isAfter(MAX_TIME)) {
                 return context.reportInputMismatch(Instant.class, "%s is not a time between 1970 and 9999", time);
             }
             return time;

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// errors.
 final class HeartbeatReader {
 
-    private static final byte[] BEGINNING = "{\"type\":\"heartbeat\"".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] PREFIX = "{\"type\":\"heartbeat\"".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] CLUSTER = PlainJson.name("cluster");
     private static final byte[] NODE = PlainJson.name("node");
     private static final byte[] BEAT = PlainJson.name("beat");
@@ -69,7 +69,7 @@ final class HeartbeatReader {
 
     static Optional<Heartbeat> read(byte[] record) {
         PlainJson json = new PlainJson(record);
-        if (!json.beginsWith(BEGINNING)) {
+        if (!json.beginsWith(PREFIX)) {
             return Optional.empty();
         }
         try {

@@ -21,8 +21,8 @@ import java.util.regex.Pattern;
 public final class JsonCodec {
 
     private static final ObjectMapper JSON =
-            builder().addModule(new ForeignValues()).build();
-    private static final int LONGEST_REASON = 300;
+            builder().addModule(new InputSanitizer()).build();
+    private static final int MAX_ERROR_LENGTH = 300;
     private static final Pattern CLASS_NAME = Pattern.compile("`(?:[a-z]\\w*\\.)+(?:\\w+\\$)*(\\w+)`");
 
     private JsonCodec() {}
@@ -77,12 +77,12 @@ public final class JsonCodec {
             return value == null ? new Malformed<>("JSON null") : new Known<>(value);
         } catch (InvalidTypeIdException e) {
             String id = e.getTypeId();
-            return id == null ? new Malformed<>("no type") : new Unknown<>(shown(id));
+            return id == null ? new Malformed<>("no type") : new Unknown<>(summarize(id));
         } catch (JsonProcessingException e) {
-            return new Malformed<>(shown(e.getOriginalMessage()));
+            return new Malformed<>(summarize(e.getOriginalMessage()));
         } catch (IOException | RuntimeException e) {
             // any exception caused by untrusted input means only that the record is malformed
-            return new Malformed<>(shown(e.toString()));
+            return new Malformed<>(summarize(e.toString()));
         }
     }
 
@@ -102,10 +102,10 @@ public final class JsonCodec {
     }
 
     /// Returns the first line of a parser error, with class names reduced to their simple names.
-    private static String shown(String message) {
+    private static String summarize(String message) {
         String line = CLASS_NAME
                 .matcher(message.lines().findFirst().orElse("unreadable"))
                 .replaceAll("$1");
-        return PrintableText.shortened(PrintableText.of(line), LONGEST_REASON);
+        return PrintableText.shortened(PrintableText.of(line), MAX_ERROR_LENGTH);
     }
 }

@@ -21,7 +21,7 @@ public record Placement(int partitions) {
 
     /// Reads a record. Returns [JsonCodec.Misplaced] if its key, partition and body do not match.
     public <T> JsonCodec.Read<T> read(byte @Nullable [] key, int partition, byte @Nullable [] value, Class<T> type) {
-        Optional<String> wrong = wrongPlace(key, partition);
+        Optional<String> wrong = partitionProblem(key, partition);
         return wrong.isPresent() ? new JsonCodec.Misplaced<>(wrong.get()) : readAnywhere(key, value, type);
     }
 
@@ -33,27 +33,27 @@ public record Placement(int partitions) {
         }
         JsonCodec.Read<T> read = value == null ? new JsonCodec.Malformed<>("no value") : JsonCodec.read(value, type);
         return read instanceof JsonCodec.Known<T>(T body)
-                ? underItsKey(key, body).orElse(read)
+                ? keyMismatch(key, body).orElse(read)
                 : read;
     }
 
-    private Optional<String> wrongPlace(byte @Nullable [] key, int partition) {
+    private Optional<String> partitionProblem(byte @Nullable [] key, int partition) {
         if (key == null) {
             return Optional.of(NO_KEY);
         }
-        int own = partitionOf(key);
-        return own == partition
+        int expected = partitionOf(key);
+        return expected == partition
                 ? Optional.empty()
-                : Optional.of("the key \"" + shown(key) + "\" belongs in partition " + own
+                : Optional.of("the key \"" + printableKey(key) + "\" belongs in partition " + expected
                         + ": the partition count was changed, or the record was copied");
     }
 
-    private static <T> Optional<JsonCodec.Read<T>> underItsKey(byte[] key, T body) {
+    private static <T> Optional<JsonCodec.Read<T>> keyMismatch(byte[] key, T body) {
         String name = new String(key, StandardCharsets.UTF_8);
         return clusterOf(body)
                 .filter(cluster -> !cluster.name().equals(name))
                 .map(cluster -> new JsonCodec.Misplaced<>(
-                        "the record is for cluster " + cluster + ", but its key is \"" + shown(key) + "\""));
+                        "the record is for cluster " + cluster + ", but its key is \"" + printableKey(key) + "\""));
     }
 
     private static Optional<ClusterId> clusterOf(Object body) {
@@ -68,7 +68,7 @@ public record Placement(int partitions) {
     }
 
     /// An untrusted key can have any length and content.
-    private static String shown(byte[] key) {
+    private static String printableKey(byte[] key) {
         String text = new String(key, StandardCharsets.UTF_8).replaceAll("[^ -~]", "?");
         return text.length() <= 63 ? text : text.substring(0, 63) + "...";
     }
@@ -82,21 +82,21 @@ public record Placement(int partitions) {
     private static int murmur2(byte[] data) {
         final int m = 0x5bd1e995;
         int h = 0x9747b28c ^ data.length;
-        int whole = data.length / 4;
-        for (int i = 0; i < whole; i++) {
-            int k = little(data, i * 4, 4) * m;
+        int blocks = data.length / 4;
+        for (int i = 0; i < blocks; i++) {
+            int k = littleEndian(data, i * 4, 4) * m;
             k = (k ^ (k >>> 24)) * m;
             h = (h * m) ^ k;
         }
         int rest = data.length % 4;
         if (rest > 0) {
-            h = (h ^ little(data, whole * 4, rest)) * m;
+            h = (h ^ littleEndian(data, blocks * 4, rest)) * m;
         }
         h = (h ^ (h >>> 13)) * m;
         return h ^ (h >>> 15);
     }
 
-    private static int little(byte[] data, int from, int bytes) {
+    private static int littleEndian(byte[] data, int from, int bytes) {
         int value = 0;
         for (int i = bytes - 1; i >= 0; i--) {
             value = (value << 8) | (data[from + i] & 0xff);

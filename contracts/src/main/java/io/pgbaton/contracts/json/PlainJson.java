@@ -12,16 +12,16 @@ import org.jspecify.annotations.Nullable;
 /// to the codec.
 final class PlainJson {
 
-    private static final int MOST_DIGITS = 18;
-    private static final int MOST_HEXADECIMAL = 8;
+    private static final int MAX_DIGITS = 18;
+    private static final int MAX_HEX_DIGITS = 8;
     private static final byte DELETE = 0x7f;
-    private static final int LONGEST_WORD = 32;
+    private static final int MAX_INTERNED_LENGTH = 32;
 
     /// A direct-mapped cache of frequent strings. A collision replaces the older entry.
-    private static final @Nullable String[] WORDS = new String[512];
+    private static final @Nullable String[] INTERNED = new String[512];
 
     private final byte[] json;
-    private int at;
+    private int position;
 
     PlainJson(byte[] json) {
         this.json = json;
@@ -30,12 +30,12 @@ final class PlainJson {
     /// Consumes `text` if the record starts with it.
     boolean beginsWith(byte[] text) {
         boolean begins = json.length > text.length && Arrays.equals(json, 0, text.length, text, 0, text.length);
-        at = begins ? text.length : 0;
+        position = begins ? text.length : 0;
         return begins;
     }
 
     boolean isAtEnd() {
-        return at == json.length;
+        return position == json.length;
     }
 
     /// Returns a field name as it appears before its value.
@@ -45,20 +45,20 @@ final class PlainJson {
 
     /// Consumes the field [#name] if it comes next.
     boolean has(byte[] name) {
-        boolean first = json[at - 1] == '{';
-        int from = first ? at : at + 1;
+        boolean first = json[position - 1] == '{';
+        int from = first ? position : position + 1;
         int to = from + name.length;
-        if (to > json.length || !(first || json[at] == ',') || !Arrays.equals(json, from, to, name, 0, name.length)) {
+        if (to > json.length || !(first || json[position] == ',') || !Arrays.equals(json, from, to, name, 0, name.length)) {
             return false;
         }
-        at = to;
+        position = to;
         return true;
     }
 
     /// Consumes the name of a field that must come next.
     PlainJson field(byte[] name) {
         if (!has(name)) {
-            throw unusual();
+            throw unsupportedFormat();
         }
         return this;
     }
@@ -75,41 +75,41 @@ final class PlainJson {
     }
 
     void expect(char letter) {
-        if (json[at++] != letter) {
-            throw unusual();
+        if (json[position++] != letter) {
+            throw unsupportedFormat();
         }
     }
 
     String text() {
         expect('"');
-        int from = at;
-        while (json[at] != '"') {
+        int from = position;
+        while (json[position] != '"') {
             // non-ASCII bytes are negative
-            if (json[at] < ' ' || json[at] == '\\' || json[at] == DELETE) {
-                throw unusual();
+            if (json[position] < ' ' || json[position] == '\\' || json[position] == DELETE) {
+                throw unsupportedFormat();
             }
-            at++;
+            position++;
         }
-        return new String(json, from, at++ - from, StandardCharsets.ISO_8859_1);
+        return new String(json, from, position++ - from, StandardCharsets.ISO_8859_1);
     }
 
     /// Reads a string from a small set of values and returns a cached instance.
     String word() {
-        int from = at + 1;
+        int from = position + 1;
         int hash = 0;
         int to = from;
         for (; json[to] != '"'; to++) {
             hash = 31 * hash + json[to];
         }
-        int place = (hash * 0x9e3779b9) >>> 23;
-        String known = WORDS[place];
-        if (known != null && json[at] == '"' && isAt(from, to, known)) {
-            at = to + 1;
+        int slot = (hash * 0x9e3779b9) >>> 23;
+        String known = INTERNED[slot];
+        if (known != null && json[position] == '"' && isAt(from, to, known)) {
+            position = to + 1;
             return known;
         }
         String fresh = text();
-        if (fresh.length() <= LONGEST_WORD) {
-            WORDS[place] = fresh;
+        if (fresh.length() <= MAX_INTERNED_LENGTH) {
+            INTERNED[slot] = fresh;
         }
         return fresh;
     }
@@ -129,49 +129,49 @@ final class PlainJson {
     List<String> texts() {
         List<String> texts = new ArrayList<>();
         expect('[');
-        if (json[at] == ']') {
-            at++;
+        if (json[position] == ']') {
+            position++;
             return texts;
         }
         do {
             texts.add(text());
-        } while (json[at++] == ',');
-        at--;
+        } while (json[position++] == ',');
+        position--;
         expect(']');
         return texts;
     }
 
     /// Reads an integer.
     long number() {
-        boolean negative = json[at] == '-';
-        int from = negative ? ++at : at;
+        boolean negative = json[position] == '-';
+        int from = negative ? ++position : position;
         long value = 0;
-        for (; json[at] >= '0' && json[at] <= '9'; at++) {
-            value = 10 * value + json[at] - '0';
+        for (; json[position] >= '0' && json[position] <= '9'; position++) {
+            value = 10 * value + json[position] - '0';
         }
-        int digits = at - from;
-        boolean ends = json[at] == ',' || json[at] == '}' || json[at] == ']';
-        if (!ends || digits == 0 || digits > MOST_DIGITS || (digits > 1 && json[from] == '0')) {
-            throw unusual();
+        int digits = position - from;
+        boolean ends = json[position] == ',' || json[position] == '}' || json[position] == ']';
+        if (!ends || digits == 0 || digits > MAX_DIGITS || (digits > 1 && json[from] == '0')) {
+            throw unsupportedFormat();
         }
         return negative ? -value : value;
     }
 
     /// Reads a hexadecimal number of up to 32 bits and consumes the terminator `end`.
     long hexadecimal(char end) {
-        int from = at;
+        int from = position;
         long value = 0;
-        for (; json[at] != end; at++) {
-            value = value << 4 | HexFormat.fromHexDigit(json[at]);
+        for (; json[position] != end; position++) {
+            value = value << 4 | HexFormat.fromHexDigit(json[position]);
         }
-        int digits = at++ - from;
-        if (digits == 0 || digits > MOST_HEXADECIMAL) {
-            throw unusual();
+        int digits = position++ - from;
+        if (digits == 0 || digits > MAX_HEX_DIGITS) {
+            throw unsupportedFormat();
         }
         return value;
     }
 
-    private static IllegalArgumentException unusual() {
+    private static IllegalArgumentException unsupportedFormat() {
         return new IllegalArgumentException("not in the canonical JSON format");
     }
 }

@@ -75,8 +75,8 @@ public enum FamiliarMetric {
                 .toList();
     }
 
-    private static double flag(boolean holds) {
-        return holds ? 1 : 0;
+    private static double flag(boolean condition) {
+        return condition ? 1 : 0;
     }
 
     private static double bytes(Optional<Lsn> position) {

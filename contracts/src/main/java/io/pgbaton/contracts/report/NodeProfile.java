@@ -54,13 +54,13 @@ public record NodeProfile(
 
         private static final Pattern SETTING =
                 Pattern.compile("([a-z_]++)\\s*+=\\s*+('(?:[^'\\\\]|\\\\.)*+'|(?!')\\S*+)", Pattern.DOTALL);
-        private static final Set<String> KEPT = Set.of("host", "hostaddr", "port", "user", "dbname");
+        private static final Set<String> PUBLISHED_KEYWORDS = Set.of("host", "hostaddr", "port", "user", "dbname");
 
         @JsonCreator
         public Address {
             conninfo = SETTING.matcher(conninfo)
                     .results()
-                    .filter(setting -> KEPT.contains(setting.group(1)))
+                    .filter(setting -> PUBLISHED_KEYWORDS.contains(setting.group(1)))
                     .map(setting -> setting.group(1) + "=" + setting.group(2))
                     .collect(Collectors.joining(" "));
         }

@@ -16,11 +16,11 @@ public final class Labels {
     public static final String RULE = "at most 16 comma-separated name=value pairs, such as"
             + " team=payments, tier=1; a name consists of a-z, 0-9 and _, and must not be cluster, node or location";
 
-    private static final int MOST = 16;
+    private static final int MAX_LABELS = 16;
     private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9_]{0,30}");
     private static final Pattern VALUE = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._/@+-]{0,62}");
     /// Built-in attributes, which a filter could not distinguish from labels of the same name.
-    private static final Set<String> TAKEN = Set.of("cluster", "node", "location");
+    private static final Set<String> RESERVED_NAMES = Set.of("cluster", "node", "location");
 
     private Labels() {}
 
@@ -31,7 +31,7 @@ public final class Labels {
             int equals = item.indexOf('=');
             String name = item.substring(0, Math.max(0, equals)).strip();
             String value = item.substring(equals + 1).strip();
-            if (!isLabel(name, value) || labels.put(name, value) != null || labels.size() > MOST) {
+            if (!isLabel(name, value) || labels.put(name, value) != null || labels.size() > MAX_LABELS) {
                 throw new IllegalArgumentException(RULE);
             }
         }
@@ -39,10 +39,10 @@ public final class Labels {
     }
 
     /// Returns the valid labels of an untrusted record, sorted by name.
-    public static Map<String, String> of(Map<String, String> said) {
+    public static Map<String, String> of(Map<String, String> untrusted) {
         NavigableMap<String, String> labels = new TreeMap<>();
-        said.forEach((name, value) -> {
-            if (labels.size() < MOST && isLabel(name, value)) {
+        untrusted.forEach((name, value) -> {
+            if (labels.size() < MAX_LABELS && isLabel(name, value)) {
                 labels.put(name, value);
             }
         });
@@ -50,13 +50,13 @@ public final class Labels {
     }
 
     private static boolean isLabel(String name, String value) {
-        return NAME.matcher(name).matches() && VALUE.matcher(value).matches() && !TAKEN.contains(name);
+        return NAME.matcher(name).matches() && VALUE.matcher(value).matches() && !RESERVED_NAMES.contains(name);
     }
 
     /// Merges sets of labels. Later sets take precedence.
-    public static Map<String, String> merged(Collection<Map<String, String>> ofNodes) {
+    public static Map<String, String> merged(Collection<Map<String, String>> labelSets) {
         NavigableMap<String, String> labels = new TreeMap<>();
-        ofNodes.forEach(labels::putAll);
+        labelSets.forEach(labels::putAll);
         return Collections.unmodifiableSortedMap(labels);
     }
 }

@@ -14,11 +14,11 @@ public record Traceparent(String trace, String span) {
     /// The field name in views, event data and CloudEvents.
     public static final String NAME = "traceparent";
 
-    private static final Pattern FORM = Pattern.compile("00-([0-9a-f]{32})-([0-9a-f]{16})-[0-9a-f]{2}");
+    private static final Pattern FORMAT = Pattern.compile("00-([0-9a-f]{32})-([0-9a-f]{16})-[0-9a-f]{2}");
 
     /// Derives the IDs from `occurrence`, so that a retried decision continues the same trace.
     public static Traceparent of(String occurrence) {
-        return new Traceparent(digits(occurrence), digits(occurrence + "|span").substring(0, 16));
+        return new Traceparent(hexHash(occurrence), hexHash(occurrence + "|span").substring(0, 16));
     }
 
     /// Returns empty if the text is null or invalid.
@@ -26,16 +26,16 @@ public record Traceparent(String trace, String span) {
         if (text == null) {
             return Optional.empty();
         }
-        Matcher form = FORM.matcher(text);
-        return form.matches() ? Optional.of(new Traceparent(form.group(1), form.group(2))) : Optional.empty();
+        Matcher matcher = FORMAT.matcher(text);
+        return matcher.matches() ? Optional.of(new Traceparent(matcher.group(1), matcher.group(2))) : Optional.empty();
     }
 
     /// Returns the ID of a child span. The same name always gives the same ID.
     public String child(String name) {
-        return digits(trace + "|" + name).substring(0, 16);
+        return hexHash(trace + "|" + name).substring(0, 16);
     }
 
-    private static String digits(String text) {
+    private static String hexHash(String text) {
         return UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8))
                 .toString()
                 .replace("-", "");

@@ -36,7 +36,7 @@ class ConfLineTest {
             a = 'open | a: the closing quote is missing
             a = 'b' c | a: unexpected text after the closing quote; write a quote inside a value as ''
             """)
-    void reportsSyntaxErrors(String line, String why) {
-        assertThat(ConfLine.parse(line)).isEqualTo(new ConfLine.Wrong(why));
+    void reportsSyntaxErrors(String line, String message) {
+        assertThat(ConfLine.parse(line)).isEqualTo(new ConfLine.Wrong(message));
     }
 }

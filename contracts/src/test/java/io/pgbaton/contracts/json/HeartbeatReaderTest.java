@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// is the only thing that detects a field that was added or moved.
 class HeartbeatReaderTest {
 
-    private static final Heartbeat WHOLE = heartbeat(
+    private static final Heartbeat COMPLETE = heartbeat(
             new Heartbeat.Server(
                     ServerState.RUNNING,
                     Role.STANDBY,
@@ -53,7 +53,7 @@ class HeartbeatReaderTest {
         Heartbeat.Replication idle = new Heartbeat.Replication(null, null, null, null, List.of());
         Heartbeat.Replication feeding = new Heartbeat.Replication(null, null, null, null, List.of("a", "b"));
         return List.of(
-                WHOLE,
+                COMPLETE,
                 heartbeat(new Heartbeat.Server(ServerState.NO_DATA, null, null, null, null), null),
                 heartbeat(new Heartbeat.Server(ServerState.RUNNING, Role.PRIMARY, null, bare, feeding), null),
                 heartbeat(
@@ -70,15 +70,15 @@ class HeartbeatReaderTest {
     @Test
     void corruptInputFallsBackOrMatchesJackson() throws IOException {
         ObjectMapper general = JsonCodec.mapper();
-        byte[] written = JsonCodec.write(WHOLE);
+        byte[] written = JsonCodec.write(COMPLETE);
         for (int at = 0; at < written.length; at++) {
             assertThat(HeartbeatReader.read(Arrays.copyOf(written, at))).isEmpty();
             for (char letter : "{}[],:\"\\/ -01aF".toCharArray()) {
                 byte[] changed = written.clone();
                 changed[at] = (byte) letter;
-                Optional<Heartbeat> quick = HeartbeatReader.read(changed);
-                if (quick.isPresent()) {
-                    assertThat(general.readValue(changed, Report.class)).isEqualTo(quick.get());
+                Optional<Heartbeat> fast = HeartbeatReader.read(changed);
+                if (fast.isPresent()) {
+                    assertThat(general.readValue(changed, Report.class)).isEqualTo(fast.get());
                 }
             }
         }

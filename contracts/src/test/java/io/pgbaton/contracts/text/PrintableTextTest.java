@@ -20,10 +20,10 @@ class PrintableTextTest {
         "d83d, \\ud83d",
         "dc18, \\udc18"
     })
-    void escapesControlCharacters(String number, String shown) {
+    void escapesControlCharacters(String number, String escaped) {
         char evil = (char) Integer.parseInt(number, 16);
 
-        assertThat(PrintableText.of("a" + evil + "[2Jb")).isEqualTo("a" + shown + "[2Jb");
+        assertThat(PrintableText.of("a" + evil + "[2Jb")).isEqualTo("a" + escaped + "[2Jb");
     }
 
     @Test

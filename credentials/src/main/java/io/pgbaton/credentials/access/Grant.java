@@ -12,8 +12,8 @@ public record Grant(AccessRole role, String clusters) {
 
     /// Excludes `/`, because the grant is part of a certificate's URI.
     private static final String LABEL = "[a-z][a-z0-9_]*=[A-Za-z0-9][A-Za-z0-9._@+-]*";
-    private static final String ONE = "([a-z0-9_*-]+|" + LABEL + "(&" + LABEL + ")*)";
-    private static final Pattern ALLOWED = Pattern.compile(ONE + "(," + ONE + ")*");
+    private static final String SELECTOR = "([a-z0-9_*-]+|" + LABEL + "(&" + LABEL + ")*)";
+    private static final Pattern ALLOWED = Pattern.compile(SELECTOR + "(," + SELECTOR + ")*");
 
     public Grant {
         if (!ALLOWED.matcher(clusters).matches()) {
@@ -29,7 +29,7 @@ public record Grant(AccessRole role, String clusters) {
 
     /// `labels` are the cluster labels that are used for authorization.
     public boolean allows(AccessRole needed, ClusterId cluster, Map<String, String> labels) {
-        return role.includes(needed) && (covers(cluster) || coversBy(labels));
+        return role.includes(needed) && (covers(cluster) || coversLabels(labels));
     }
 
     /// Whether a name pattern matches the cluster. Label selectors are ignored.
@@ -37,7 +37,7 @@ public record Grant(AccessRole role, String clusters) {
         return patterns().stream().anyMatch(pattern -> !isByLabel(pattern) && matches(pattern, cluster.name()));
     }
 
-    private boolean coversBy(Map<String, String> labels) {
+    private boolean coversLabels(Map<String, String> labels) {
         return patterns().stream()
                 .filter(Grant::isByLabel)
                 .anyMatch(all -> Stream.of(all.split("&"))

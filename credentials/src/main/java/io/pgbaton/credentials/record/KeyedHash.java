@@ -9,15 +9,15 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /// Computes and verifies the two HMACs of a node's report, one for each consumer. Not thread-safe.
-final class KeyedHash {
+final class ReportHmac {
 
     private static final String ALGORITHM = "HmacSHA256";
     /// The HMAC is truncated to half its length (RFC 2104, section 5) to keep heartbeats small.
-    private static final int BYTES = 16;
+    private static final int TAG_BYTES = 16;
 
     private final Mac mac;
 
-    KeyedHash() {
+    ReportHmac() {
         try {
             mac = Mac.getInstance(ALGORITHM);
         } catch (GeneralSecurityException e) {
@@ -29,23 +29,23 @@ final class KeyedHash {
         return new SecretKeySpec(key, ALGORITHM);
     }
 
-    byte[] of(HeartbeatKeys own, List<byte[]> content) {
-        byte[] both = new byte[2 * BYTES];
+    byte[] sign(HeartbeatKeys nodeKeys, List<byte[]> content) {
+        byte[] tags = new byte[2 * TAG_BYTES];
         for (HeartbeatKeys.Reader reader : HeartbeatKeys.Reader.values()) {
-            List<byte[]> keys = own.of(reader);
+            List<byte[]> keys = nodeKeys.of(reader);
             if (!keys.isEmpty()) {
-                System.arraycopy(hash(key(keys.getFirst()), content), 0, both, reader.place() * BYTES, BYTES);
+                System.arraycopy(hash(key(keys.getFirst()), content), 0, tags, reader.index() * TAG_BYTES, TAG_BYTES);
             }
         }
-        return both;
+        return tags;
     }
 
     /// Whether the HMAC for `reader` was computed with one of `keys`.
-    boolean fits(List<SecretKeySpec> keys, HeartbeatKeys.Reader reader, byte[] signature, List<byte[]> content) {
-        if (signature.length != 2 * BYTES) {
+    boolean verify(List<SecretKeySpec> keys, HeartbeatKeys.Reader reader, byte[] signature, List<byte[]> content) {
+        if (signature.length != 2 * TAG_BYTES) {
             return false;
         }
-        byte[] found = Arrays.copyOfRange(signature, reader.place() * BYTES, (reader.place() + 1) * BYTES);
+        byte[] found = Arrays.copyOfRange(signature, reader.index() * TAG_BYTES, (reader.index() + 1) * TAG_BYTES);
         for (SecretKeySpec key : keys) {
             if (MessageDigest.isEqual(found, hash(key, content))) {
                 return true;
@@ -58,7 +58,7 @@ final class KeyedHash {
         try {
             mac.init(key);
             content.forEach(mac::update);
-            return Arrays.copyOf(mac.doFinal(), BYTES);
+            return Arrays.copyOf(mac.doFinal(), TAG_BYTES);
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("Failed to initialize the HMAC key", e);
         }

@@ -25,33 +25,33 @@ import org.jspecify.annotations.Nullable;
 
 /// Caches verified signers. Failed verifications are not cached, so untrusted input cannot fill memory. The cache
 /// is cleared when this component's credentials change.
-final class KnownSigners {
+final class SignerCache {
 
     /// The tolerance for signatures made before a certificate's start date.
-    private static final Duration BEFORE = Duration.ofDays(1);
+    private static final Duration MAX_CLOCK_SKEW = Duration.ofDays(1);
 
     private final Map<ByteBuffer, Certified> certified = new HashMap<>();
-    private final Map<Named, Node> nodes = new HashMap<>();
-    private @Nullable Credentials own;
+    private final Map<NodeKey, Node> nodes = new HashMap<>();
+    private @Nullable Credentials credentials;
 
     /// A signer whose signatures are valid for append times between `from` and `to`. Using the append time keeps
     /// old records valid, so that replaying a topic always gives the same result.
     record Certified(Identity identity, PublicKey key, Instant from, Instant to) {
-        boolean countsAt(Instant taken) {
-            return !taken.isBefore(from) && taken.isBefore(to);
+        boolean isValidAt(Instant appended) {
+            return !appended.isBefore(from) && appended.isBefore(to);
         }
     }
 
     /// A node and the serial number of the certificate that its keys are bound to.
-    private record Named(String cluster, String node, String certificate) {}
+    private record NodeKey(String cluster, String node, String certificate) {}
 
     /// `name` identifies the node within the fleet. Its signatures are valid until `to`.
-    record Node(Named named, String name, List<SecretKeySpec> keys, Instant to) {}
+    record Node(NodeKey named, String name, List<SecretKeySpec> keys, Instant to) {}
 
     @SuppressWarnings("ReferenceEquality") // every reload creates a new instance, and equals() is too slow per heartbeat
-    void under(Credentials now) {
-        if (now != own) {
-            own = now;
+    void invalidateIfChanged(Credentials current) {
+        if (current != credentials) {
+            credentials = current;
             certified.clear();
             nodes.clear();
         }
@@ -59,28 +59,28 @@ final class KnownSigners {
 
     /// Returns empty if this fleet's CA did not issue the certificate.
     Optional<Certified> certified(byte[] der, TrustedAuthorities trusted) {
-        ByteBuffer written = ByteBuffer.wrap(der);
-        Certified known = certified.get(written);
+        ByteBuffer cacheKey = ByteBuffer.wrap(der);
+        Certified known = certified.get(cacheKey);
         if (known != null) {
             return Optional.of(known);
         }
-        Optional<Certified> found = look(der, trusted);
-        found.ifPresent(signer -> certified.put(written, signer));
+        Optional<Certified> found = verifyCertificate(der, trusted);
+        found.ifPresent(signer -> certified.put(cacheKey, signer));
         return found;
     }
 
-    private static Optional<Certified> look(byte[] der, TrustedAuthorities trusted) {
+    private static Optional<Certified> verifyCertificate(byte[] der, TrustedAuthorities trusted) {
         try {
             X509Certificate certificate = (X509Certificate)
                     CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(der));
             return Identity.of(certificate)
-                    .filter(_ -> trusted.haveIssued(certificate))
+                    .filter(_ -> trusted.isIssuerOf(certificate))
                     .map(identity -> new Certified(
                             identity,
                             certificate.getPublicKey(),
-                            certificate.getNotBefore().toInstant().minus(BEFORE),
+                            certificate.getNotBefore().toInstant().minus(MAX_CLOCK_SKEW),
                             earlier(
-                                    certificate.getNotAfter().toInstant().plus(TrustedAuthorities.OUTLIVED),
+                                    certificate.getNotAfter().toInstant().plus(TrustedAuthorities.EXPIRY_GRACE),
                                     trusted.revokedSince(certificate.getSerialNumber()))));
         } catch (CertificateException e) {
             return Optional.empty();
@@ -93,22 +93,22 @@ final class KnownSigners {
 
     /// Returns the node that a report names, with its keys for `reader`, or empty if the name is invalid. The node
     /// is cached only when [#remember] is called after a successful verification.
-    Optional<Node> node(RecordHead head, byte[] certificate, HeartbeatKeys.Reader reader, Credentials now) {
-        Named named = new Named(head.cluster(), head.node(), new String(certificate, StandardCharsets.US_ASCII));
+    Optional<Node> node(RecordSummary head, byte[] certificate, HeartbeatKeys.Reader reader, Credentials current) {
+        NodeKey named = new NodeKey(head.cluster(), head.node(), new String(certificate, StandardCharsets.US_ASCII));
         Node known = nodes.get(named);
-        return known == null ? derived(named, reader, now) : Optional.of(known);
+        return known == null ? derived(named, reader, current) : Optional.of(known);
     }
 
-    private static Optional<Node> derived(Named named, HeartbeatKeys.Reader reader, Credentials now) {
+    private static Optional<Node> derived(NodeKey named, HeartbeatKeys.Reader reader, Credentials current) {
         try {
-            List<SecretKeySpec> keys = now
+            List<SecretKeySpec> keys = current
                     .heartbeats()
                     .ofNode(new ClusterId(named.cluster), new NodeId(Integer.parseInt(named.node)), named.certificate)
                     .of(reader)
                     .stream()
-                    .map(KeyedHash::key)
+                    .map(ReportHmac::key)
                     .toList();
-            Instant to = now.trusted()
+            Instant to = current.trusted()
                     .revokedSince(new BigInteger(named.certificate, 16))
                     .orElse(Instant.MAX);
             return Optional.of(new Node(named, named.cluster + "/" + named.node, keys, to));

@@ -16,28 +16,28 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param type the record type, the type of a request's `wish`, or the event kind
 /// @param answers whether the record is an event that refers to an operator request
-public record RecordHead(String type, String cluster, String node, boolean answers) {
+public record RecordSummary(String type, String cluster, String node, boolean answers) {
 
     private static final JsonFactory JSON = new JsonFactory();
-    private static final RecordHead OF_NOTHING = new RecordHead("", "", "", false);
+    private static final RecordSummary TOMBSTONE = new RecordSummary("", "", "", false);
 
     /// Returns empty if the value is not a JSON object or has duplicate fields. Only views may have a null value.
-    public static Optional<RecordHead> read(Topic topic, byte @Nullable [] json) {
+    public static Optional<RecordSummary> read(Topic topic, byte @Nullable [] json) {
         if (json == null) {
-            return topic == Topic.VIEWS ? Optional.of(OF_NOTHING) : Optional.empty();
+            return topic == Topic.VIEWS ? Optional.of(TOMBSTONE) : Optional.empty();
         }
         try (JsonParser parser = JSON.createParser(json)) {
-            Draft draft = new Draft(topic);
-            boolean whole = parser.nextToken() == JsonToken.START_OBJECT
-                    && draft.readsObject(parser, true)
+            Builder draft = new Builder(topic);
+            boolean valid = parser.nextToken() == JsonToken.START_OBJECT
+                    && draft.readObject(parser, true)
                     && parser.nextToken() == null;
-            return whole ? Optional.of(draft.head()) : Optional.empty();
+            return valid ? Optional.of(draft.head()) : Optional.empty();
         } catch (IOException e) {
             return Optional.empty();
         }
     }
 
-    private static final class Draft {
+    private static final class Builder {
 
         /// The name of the nested object that holds the type and node, or null if they are at the top level.
         private final @Nullable String inner;
@@ -48,7 +48,7 @@ public record RecordHead(String type, String cluster, String node, boolean answe
         private @Nullable String node;
         private @Nullable String request;
 
-        Draft(Topic topic) {
+        Builder(Topic topic) {
             inner = switch (topic) {
                 case REQUESTS -> "wish";
                 case EVENTS -> "subject";
@@ -58,30 +58,30 @@ public record RecordHead(String type, String cluster, String node, boolean answe
         }
 
         /// Returns false if a relevant field is duplicated or has the wrong type.
-        boolean readsObject(JsonParser parser, boolean outer) throws IOException {
-            boolean speaks = outer == (inner == null);
+        boolean readObject(JsonParser parser, boolean outer) throws IOException {
+            boolean describesRecord = outer == (inner == null);
             for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
                 JsonToken value = parser.nextToken();
-                boolean fits = true;
+                boolean accepted = true;
                 if (outer && name.equals("cluster")) {
-                    fits = cluster == null && isText(value);
+                    accepted = cluster == null && isText(value);
                     cluster = parser.getText();
                 } else if (outer && name.equals(inner)) {
-                    fits = !innerSeen && value == JsonToken.START_OBJECT && readsObject(parser, false);
+                    accepted = !innerSeen && value == JsonToken.START_OBJECT && readObject(parser, false);
                     innerSeen = true;
-                } else if (speaks && name.equals(typeName)) {
-                    fits = type == null && isText(value);
+                } else if (describesRecord && name.equals(typeName)) {
+                    accepted = type == null && isText(value);
                     type = parser.getText();
-                } else if (speaks && name.equals("node")) {
-                    fits = node == null && isText(value);
+                } else if (describesRecord && name.equals("node")) {
+                    accepted = node == null && isText(value);
                     node = parser.getText();
-                } else if (speaks && !outer && name.equals("request")) {
-                    fits = request == null && isText(value);
+                } else if (describesRecord && !outer && name.equals("request")) {
+                    accepted = request == null && isText(value);
                     request = parser.getText();
                 } else {
                     parser.skipChildren();
                 }
-                if (!fits) {
+                if (!accepted) {
                     return false;
                 }
             }
@@ -92,11 +92,11 @@ public record RecordHead(String type, String cluster, String node, boolean answe
             return value == JsonToken.VALUE_STRING || value == JsonToken.VALUE_NUMBER_INT;
         }
 
-        RecordHead head() {
-            return new RecordHead(said(type), said(cluster), said(node), request != null);
+        RecordSummary head() {
+            return new RecordSummary(orEmpty(type), orEmpty(cluster), orEmpty(node), request != null);
         }
 
-        private static String said(@Nullable String text) {
+        private static String orEmpty(@Nullable String text) {
             return text == null ? "" : text;
         }
     }

@@ -1,6 +1,6 @@
 package io.pgbaton.credentials.record;
 
-import io.pgbaton.credentials.record.ReplayWatch.Stamp;
+import io.pgbaton.credentials.record.ReplayDetector.Stamp;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -22,49 +22,49 @@ record RecordSignature(Form form, Stamp stamp, byte[] signer, byte[] signature) 
         CERTIFICATE((byte) 0),
         KEYED_HASH((byte) 1);
 
-        private final byte written;
+        private final byte encoded;
 
-        Form(byte written) {
-            this.written = written;
+        Form(byte encoded) {
+            this.encoded = encoded;
         }
 
-        static Optional<Form> of(byte written) {
-            return Stream.of(values()).filter(form -> form.written == written).findFirst();
+        static Optional<Form> of(byte encoded) {
+            return Stream.of(values()).filter(form -> form.encoded == encoded).findFirst();
         }
     }
 
     private static final byte VERSION = 1;
-    private static final int FIXED = 2 + 3 * Long.BYTES + Short.BYTES;
-    private static final int LONGEST = 8_192;
+    private static final int FIXED_BYTES = 2 + 3 * Long.BYTES + Short.BYTES;
+    private static final int MAX_BYTES = 8_192;
     /// Separates record signatures from other uses of the same key.
-    private static final byte[] PURPOSE = "pgbaton record".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] DOMAIN_SEPARATOR = "pgbaton record".getBytes(StandardCharsets.US_ASCII);
 
-    private static final byte[] NOTHING = {};
+    private static final byte[] EMPTY = {};
 
     /// Creates a header without a signature.
-    static RecordSignature by(Form form, Stamp stamp, byte[] signer) {
-        return new RecordSignature(form, stamp, signer, NOTHING);
+    static RecordSignature unsigned(Form form, Stamp stamp, byte[] signer) {
+        return new RecordSignature(form, stamp, signer, EMPTY);
     }
 
     RecordSignature with(byte[] signed) {
         return new RecordSignature(form, stamp, signer, signed);
     }
 
-    byte[] written() {
-        ByteBuffer out = ByteBuffer.allocate(FIXED + signer.length + signature.length);
-        writeOpening(out);
+    byte[] encoded() {
+        ByteBuffer out = ByteBuffer.allocate(FIXED_BYTES + signer.length + signature.length);
+        writePrefix(out);
         return out.put(signature).array();
     }
 
-    private void writeOpening(ByteBuffer out) {
-        out.put(VERSION).put(form.written);
-        out.putLong(stamp.run()).putLong(stamp.number()).putLong(stamp.millis());
+    private void writePrefix(ByteBuffer out) {
+        out.put(VERSION).put(form.encoded);
+        out.putLong(stamp.producerId()).putLong(stamp.number()).putLong(stamp.millis());
         out.putShort((short) signer.length).put(signer);
     }
 
     /// Returns empty if the header is malformed.
     static Optional<RecordSignature> read(byte[] header) {
-        if (header.length < FIXED || header.length > LONGEST || header[0] != VERSION) {
+        if (header.length < FIXED_BYTES || header.length > MAX_BYTES || header[0] != VERSION) {
             return Optional.empty();
         }
         ByteBuffer in = ByteBuffer.wrap(header, 1, header.length - 1);
@@ -86,10 +86,10 @@ record RecordSignature(Form form, Stamp stamp, byte[] signer, byte[] signature) 
     List<byte[]> content(String topic, byte @Nullable [] key, byte @Nullable [] value) {
         byte[] name = topic.getBytes(StandardCharsets.UTF_8);
         ByteBuffer out = ByteBuffer.allocate(
-                PURPOSE.length + Short.BYTES + name.length + FIXED + signer.length + 2 * Integer.BYTES);
-        out.put(PURPOSE).putShort((short) name.length).put(name);
-        writeOpening(out);
+                DOMAIN_SEPARATOR.length + Short.BYTES + name.length + FIXED_BYTES + signer.length + 2 * Integer.BYTES);
+        out.put(DOMAIN_SEPARATOR).putShort((short) name.length).put(name);
+        writePrefix(out);
         out.putInt(key == null ? -1 : key.length).putInt(value == null ? -1 : value.length);
-        return List.of(out.array(), key == null ? NOTHING : key, value == null ? NOTHING : value);
+        return List.of(out.array(), key == null ? EMPTY : key, value == null ? EMPTY : value);
     }
 }

@@ -20,42 +20,42 @@ public final class RecordSigner {
     public static final String HEADER = "pgbaton-signature";
 
     private final LiveCredentials credentials;
-    private final BusClock clock;
-    private final long run = ThreadLocalRandom.current().nextLong();
-    private final AtomicLong numbers = new AtomicLong();
+    private final KafkaClock clock;
+    private final long producerId = ThreadLocalRandom.current().nextLong();
+    private final AtomicLong sequence = new AtomicLong();
 
-    public RecordSigner(LiveCredentials credentials, BusClock clock) {
+    public RecordSigner(LiveCredentials credentials, KafkaClock clock) {
         this.credentials = credentials;
         this.clock = clock;
     }
 
     /// Returns the header value. `partition` is null if the producer chooses it.
     public byte[] sign(String topic, @Nullable Integer partition, byte @Nullable [] key, byte @Nullable [] value) {
-        Credentials now = credentials.current();
-        ReplayWatch.Stamp stamp = new ReplayWatch.Stamp(run, numbers.incrementAndGet(), clock.millis(topic, partition));
-        HeartbeatKeys keys = now.heartbeats();
-        if (now.identity() instanceof Identity.Node
+        Credentials current = credentials.current();
+        ReplayDetector.Stamp stamp = new ReplayDetector.Stamp(producerId, sequence.incrementAndGet(), clock.millis(topic, partition));
+        HeartbeatKeys keys = current.heartbeats();
+        if (current.identity() instanceof Identity.Node
                 && topic.equals(Topic.HEARTBEATS.topicName())
                 && !keys.certificate().isEmpty()) {
-            RecordSignature bare = RecordSignature.by(
+            RecordSignature unsigned = RecordSignature.unsigned(
                     Form.KEYED_HASH, stamp, keys.certificate().getBytes(StandardCharsets.US_ASCII));
-            return bare.with(new KeyedHash().of(keys, bare.content(topic, key, value)))
-                    .written();
+            return unsigned.with(new ReportHmac().sign(keys, unsigned.content(topic, key, value)))
+                    .encoded();
         }
-        return byCertificate(now.records(), stamp, topic, key, value);
+        return byCertificate(current.records(), stamp, topic, key, value);
     }
 
     private static byte[] byCertificate(
-            Credentials.KeyPairOf own,
-            ReplayWatch.Stamp stamp,
+            Credentials.CertifiedKey signingKey,
+            ReplayDetector.Stamp stamp,
             String topic,
             byte @Nullable [] key,
             byte @Nullable [] value) {
         try {
-            RecordSignature bare = RecordSignature.by(
-                    Form.CERTIFICATE, stamp, own.certificate().getEncoded());
-            return bare.with(CertificateSignature.of(own.key(), bare.content(topic, key, value)))
-                    .written();
+            RecordSignature unsigned = RecordSignature.unsigned(
+                    Form.CERTIFICATE, stamp, signingKey.certificate().getEncoded());
+            return unsigned.with(CertificateSignature.sign(signingKey.key(), unsigned.content(topic, key, value)))
+                    .encoded();
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("Failed to sign with a previously validated key", e);
         }

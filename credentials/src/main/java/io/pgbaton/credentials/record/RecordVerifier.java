@@ -7,7 +7,7 @@ import io.pgbaton.credentials.Credentials;
 import io.pgbaton.credentials.HeartbeatKeys;
 import io.pgbaton.credentials.Identity;
 import io.pgbaton.credentials.LiveCredentials;
-import io.pgbaton.credentials.record.RefusedRecord.Reason;
+import io.pgbaton.credentials.record.SignatureViolation.Reason;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.PublicKey;
@@ -28,23 +28,23 @@ public final class RecordVerifier {
     private static final Map<String, Topic> TOPICS =
             Arrays.stream(Topic.values()).collect(Collectors.toUnmodifiableMap(Topic::topicName, Function.identity()));
 
-    private static final int LONGEST_SHOWN = 300;
+    private static final int MAX_TEXT_LENGTH = 300;
 
     private final LiveCredentials credentials;
     private final SignatureRules rules;
-    private final RefusedRecord.Listener listener;
-    private final KnownSigners signers = new KnownSigners();
-    private final BusClock clock;
-    private final ReplayWatch replays;
-    private final KeyedHash hash = new KeyedHash();
+    private final SignatureViolation.Listener listener;
+    private final SignerCache signers = new SignerCache();
+    private final KafkaClock clock;
+    private final ReplayDetector replays;
+    private final ReportHmac hash = new ReportHmac();
 
     public RecordVerifier(
-            LiveCredentials credentials, SignatureRules rules, BusClock clock, RefusedRecord.Listener listener) {
+            LiveCredentials credentials, SignatureRules rules, KafkaClock clock, SignatureViolation.Listener listener) {
         this.credentials = credentials;
         this.rules = rules;
         this.listener = listener;
         this.clock = clock;
-        this.replays = new ReplayWatch(clock);
+        this.replays = new ReplayDetector(clock);
     }
 
     /// Whether the consumer may see the record. Violations are reported to the listener even if the record is
@@ -56,11 +56,11 @@ public final class RecordVerifier {
     /// Like [#accepts(SignedRecord)], for a misconfigured topic whose timestamps are set by the producer. A revoked
     /// signer could backdate its records, so the signer must be valid at the current time. Decisions and views are
     /// exempt: they must stay valid after a key rotation, or no lease could be held.
-    public boolean acceptsSelfDated(SignedRecord record) {
+    public boolean acceptsWithCreateTime(SignedRecord record) {
         Topic topic = TOPICS.get(record.topic());
         Instant now = Instant.ofEpochMilli(clock.millis(record.topic(), record.partition()));
-        boolean stands = topic == Topic.DECISIONS || topic == Topic.VIEWS || now.isBefore(record.appended());
-        return accepts(record, stands ? record.appended() : now);
+        boolean useRecordTime = topic == Topic.DECISIONS || topic == Topic.VIEWS || now.isBefore(record.appended());
+        return accepts(record, useRecordTime ? record.appended() : now);
     }
 
     /// `at` is the time at which the signer must be valid.
@@ -70,117 +70,117 @@ public final class RecordVerifier {
         if (mode == SignatureRules.Mode.OFF) {
             return true;
         }
-        Wrong wrong = wrong(record, at);
-        if (wrong == null) {
+        Violation violation = violation(record, at);
+        if (violation == null) {
             return true;
         }
         boolean dropped = mode == SignatureRules.Mode.REQUIRE;
         listener.refused(
-                new RefusedRecord(record.topic(), shown(cluster), wrong.reason(), shown(wrong.details()), dropped));
+                new SignatureViolation(record.topic(), sanitize(cluster), violation.reason(), sanitize(violation.details()), dropped));
         return !dropped;
     }
 
     /// The sender of an invalid record controls its content.
-    private static String shown(String foreign) {
-        return PrintableText.shortened(PrintableText.of(foreign), LONGEST_SHOWN);
+    private static String sanitize(String untrusted) {
+        return PrintableText.shortened(PrintableText.of(untrusted), MAX_TEXT_LENGTH);
     }
 
-    private record Wrong(Reason reason, String details) {}
+    private record Violation(Reason reason, String details) {}
 
-    private @Nullable Wrong wrong(SignedRecord record, Instant at) {
+    private @Nullable Violation violation(SignedRecord record, Instant at) {
         if (record.signature() == null) {
-            return new Wrong(Reason.UNSIGNED, "the record has no signature");
+            return new Violation(Reason.UNSIGNED, "the record has no signature");
         }
         try {
             Topic topic = TOPICS.get(record.topic());
             RecordSignature signature = RecordSignature.read(record.signature()).orElse(null);
-            RecordHead head = topic == null
+            RecordSummary head = topic == null
                     ? null
-                    : RecordHead.read(topic, record.value()).orElse(null);
+                    : RecordSummary.read(topic, record.value()).orElse(null);
             if (topic == null || signature == null || head == null) {
-                return new Wrong(Reason.MALFORMED, "the record or its signature is malformed");
+                return new Violation(Reason.MALFORMED, "the record or its signature is malformed");
             }
             Credentials now = credentials.current();
-            signers.under(now);
+            signers.invalidateIfChanged(now);
             return switch (signature.form()) {
-                case KEYED_HASH -> wrongReport(record, signature, head, now, at);
+                case KEYED_HASH -> checkReport(record, signature, head, now, at);
                 case CERTIFICATE ->
-                    wrongSigner(record, signature, who -> SpeakingRights.mayWrite(who, topic, head), now, at);
+                    checkSigner(record, signature, identity -> PublishPermissions.mayWrite(identity, topic, head), now, at);
             };
         } catch (RuntimeException e) {
             // after an exception, the Kafka client would deliver the record unverified
-            return new Wrong(Reason.MALFORMED, "the record or its signature is malformed: " + e);
+            return new Violation(Reason.MALFORMED, "the record or its signature is malformed: " + e);
         }
     }
 
-    private @Nullable Wrong wrongReport(
-            SignedRecord record, RecordSignature signature, RecordHead head, Credentials now, Instant at) {
-        if (!record.topic().equals(Topic.HEARTBEATS.topicName()) || !SpeakingRights.isReport(head)) {
-            return new Wrong(Reason.NOT_ENTITLED, "only node reports may be signed without a certificate");
+    private @Nullable Violation checkReport(
+            SignedRecord record, RecordSignature signature, RecordSummary head, Credentials now, Instant at) {
+        if (!record.topic().equals(Topic.HEARTBEATS.topicName()) || !PublishPermissions.isReport(head)) {
+            return new Violation(Reason.NOT_ENTITLED, "only node reports may be signed without a certificate");
         }
         HeartbeatKeys.Reader reader = now.identity() instanceof Identity.Service(String _, Identity.Kind kind, String _)
                         && kind == Identity.Kind.MONITOR
                 ? HeartbeatKeys.Reader.MONITOR
                 : HeartbeatKeys.Reader.FAILOVER;
-        KnownSigners.Node node =
+        SignerCache.Node node =
                 signers.node(head, signature.signer(), reader, now).orElse(null);
         List<byte[]> content = signature.content(record.topic(), record.key(), record.value());
-        if (node == null || !hash.fits(node.keys(), reader, signature.signature(), content)) {
-            return new Wrong(Reason.FORGED, "the signature does not match the key of " + of(head));
+        if (node == null || !hash.verify(node.keys(), reader, signature.signature(), content)) {
+            return new Violation(Reason.FORGED, "the signature does not match the key of " + describeNode(head));
         }
         signers.remember(node);
         return at.isBefore(node.to())
-                ? wrongTime(record, node.name(), signature.stamp())
-                : new Wrong(Reason.UNTRUSTED, "the certificate of " + of(head) + " is revoked");
+                ? checkReplay(record, node.name(), signature.stamp())
+                : new Violation(Reason.UNTRUSTED, "the certificate of " + describeNode(head) + " is revoked");
     }
 
-    private static String of(RecordHead head) {
+    private static String describeNode(RecordSummary head) {
         return "node " + head.node() + " of cluster " + head.cluster();
     }
 
-    private @Nullable Wrong wrongSigner(
+    private @Nullable Violation checkSigner(
             SignedRecord record, RecordSignature signature, Predicate<Identity> mayWrite, Credentials now, Instant at) {
-        KnownSigners.Certified signer =
+        SignerCache.Certified signer =
                 signers.certified(signature.signer(), now.trusted()).orElse(null);
         if (signer == null || !signer.identity().fleet().equals(now.identity().fleet())) {
-            return new Wrong(Reason.UNTRUSTED, "the signer's certificate was not issued by this fleet's CA");
+            return new Violation(Reason.UNTRUSTED, "the signer's certificate was not issued by this fleet's CA");
         }
-        Identity who = signer.identity();
-        if (!signer.countsAt(at)) {
-            return new Wrong(
+        Identity identity = signer.identity();
+        if (!signer.isValidAt(at)) {
+            return new Violation(
                     Reason.UNTRUSTED,
-                    "the certificate of " + who.uri() + " is expired or revoked: it is valid only from " + signer.from() + " to "
+                    "the certificate of " + identity.uri() + " is expired or revoked: it is valid only from " + signer.from() + " to "
                             + signer.to());
         }
         // cheap checks come first, so that flooding a topic cannot keep consumers busy verifying signatures
-        if (!mayWrite.test(who)) {
-            return new Wrong(Reason.NOT_ENTITLED, who.uri() + " is not authorized to write this record to this topic");
+        if (!mayWrite.test(identity)) {
+            return new Violation(Reason.NOT_ENTITLED, identity.uri() + " is not authorized to write this record to this topic");
         }
-        if (!ReplayWatch.isInTime(
+        if (!ReplayDetector.isInTime(
                 record.topic(), signature.stamp().millis(), record.appended().toEpochMilli())) {
-            return new Wrong(Reason.OUTDATED, late(record, signature.stamp()));
+            return new Violation(Reason.OUTDATED, describeDelay(record, signature.stamp()));
         }
         return isSignedBy(signer.key(), signature, record)
-                ? wrongTime(record, who.uri(), signature.stamp())
-                : new Wrong(Reason.FORGED, "the signature does not match the key of " + who.uri());
+                ? checkReplay(record, identity.uri(), signature.stamp())
+                : new Violation(Reason.FORGED, "the signature does not match the key of " + identity.uri());
     }
 
-    private @Nullable Wrong wrongTime(SignedRecord record, String speaker, ReplayWatch.Stamp stamp) {
-        Optional<Reason> reason = replays.problem(record, speaker, stamp);
+    private @Nullable Violation checkReplay(SignedRecord record, String sender, ReplayDetector.Stamp stamp) {
+        Optional<Reason> reason = replays.problem(record, sender, stamp);
         if (reason.isEmpty()) {
             return null;
         }
-        return new Wrong(reason.get(), reason.get() == Reason.REPLAYED ? "the record is a duplicate of an earlier one" : late(record, stamp));
+        return new Violation(reason.get(), reason.get() == Reason.REPLAYED ? "the record is a duplicate of an earlier one" : describeDelay(record, stamp));
     }
 
-    private static String late(SignedRecord record, ReplayWatch.Stamp stamp) {
+    private static String describeDelay(SignedRecord record, ReplayDetector.Stamp stamp) {
         return "the record was signed " + (record.appended().toEpochMilli() - stamp.millis()) / 1_000
                 + " s before Kafka appended it: it was replayed, or the sender's clock was wrong";
     }
 
     private static boolean isSignedBy(PublicKey key, RecordSignature found, SignedRecord record) {
         try {
-            return CertificateSignature.fits(
+            return CertificateSignature.verify(
                     key, found.content(record.topic(), record.key(), record.value()), found.signature());
         } catch (GeneralSecurityException e) {
             return false;

@@ -4,7 +4,7 @@ import java.util.Locale;
 
 /// A record that failed signature verification, with its topic, its key and the reason. `dropped` is true if it was
 /// withheld from the consumer ([SignatureRules]).
-public record RefusedRecord(String topic, String cluster, Reason reason, String details, boolean dropped) {
+public record SignatureViolation(String topic, String cluster, Reason reason, String details, boolean dropped) {
 
     public enum Reason {
         UNSIGNED,
@@ -27,6 +27,6 @@ public record RefusedRecord(String topic, String cluster, Reason reason, String 
     }
 
     public interface Listener {
-        void refused(RefusedRecord record);
+        void refused(SignatureViolation record);
     }
 }

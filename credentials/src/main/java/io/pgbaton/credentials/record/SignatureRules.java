@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 
 /// How to handle records without a valid signature. The mode is set per cluster, so that signing can be enabled in
 /// a running fleet one cluster at a time.
-public record SignatureRules(Mode usual, Map<String, Mode> clusters) {
+public record SignatureRules(Mode defaultMode, Map<String, Mode> clusters) {
 
     public enum Mode {
         /// Signatures are not checked.
@@ -30,17 +30,17 @@ public record SignatureRules(Mode usual, Map<String, Mode> clusters) {
     /// Parses text such as `require` or `require, orders=warn, billing=off`. Throws `IllegalArgumentException` with
     /// a one-line message if it is invalid.
     public static SignatureRules parse(String text) {
-        Mode usual = Mode.REQUIRE;
+        Mode defaultMode = Mode.REQUIRE;
         Map<String, Mode> clusters = new HashMap<>();
         for (String part : text.split(",", -1)) {
             String[] words = part.strip().split("\\s*=\\s*", 2);
             if (words.length == 1) {
-                usual = mode(words[0], text);
+                defaultMode = mode(words[0], text);
             } else {
                 clusters.put(words[0], mode(words[1], text));
             }
         }
-        return new SignatureRules(usual, clusters);
+        return new SignatureRules(defaultMode, clusters);
     }
 
     private static Mode mode(String word, String text) {
@@ -54,15 +54,15 @@ public record SignatureRules(Mode usual, Map<String, Mode> clusters) {
     }
 
     public Mode of(String cluster) {
-        return clusters.getOrDefault(cluster, usual);
+        return clusters.getOrDefault(cluster, defaultMode);
     }
 
     @Override
     public String toString() {
-        return usual.name().toLowerCase(Locale.ROOT)
+        return defaultMode.name().toLowerCase(Locale.ROOT)
                 + clusters.entrySet().stream()
-                        .map(each -> ", " + each.getKey() + "="
-                                + each.getValue().name().toLowerCase(Locale.ROOT))
+                        .map(entry -> ", " + entry.getKey() + "="
+                                + entry.getValue().name().toLowerCase(Locale.ROOT))
                         .sorted()
                         .collect(Collectors.joining());
     }

@@ -9,13 +9,13 @@ import java.util.stream.Stream;
 
 /// Defines which component may publish which records (rule D3). A node may publish only about itself, and only the
 /// failover service may publish decisions.
-public final class SpeakingRights {
+public final class PublishPermissions {
 
     private static final Set<String> REPORTS = Set.of("heartbeat", "node", "freeze-answer", "view-offer");
     private static final String CLAIM = "claim";
 
     /// The events that an agent may publish about its own node.
-    private static final Set<String> OF_AGENTS = names(
+    private static final Set<String> AGENT_EVENTS = names(
             EventKind.AGENT_START,
             EventKind.AGENT_SHUTDOWN,
             EventKind.AGENT_REFUSED,
@@ -42,64 +42,64 @@ public final class SpeakingRights {
 
     /// The events that every service may publish. The failover service publishes the CA's events: enrollment,
     /// revocation and key rotation.
-    private static final Set<String> OF_SERVICES = names(
+    private static final Set<String> SERVICE_EVENTS = names(
             EventKind.ACCESS_GRANTED, EventKind.ACCESS_DENIED, EventKind.SIGNATURE_REFUSED, EventKind.CONFIG_INSECURE);
-    private static final Set<String> OF_MONITOR =
+    private static final Set<String> MONITOR_EVENTS =
             names(EventKind.CLUSTER_CLEANUP, EventKind.FINDING_OPENED, EventKind.FINDING_RESOLVED);
-    private static final Set<String> OF_NOTIFIER =
+    private static final Set<String> NOTIFIER_EVENTS =
             names(EventKind.DELIVERY_EXHAUSTED, EventKind.INCIDENT_ACKNOWLEDGED, EventKind.INCIDENT_RESOLVED);
 
-    private SpeakingRights() {}
+    private PublishPermissions() {}
 
     private static Set<String> names(EventKind... kinds) {
         return Stream.of(kinds).map(EventKind::wireName).collect(Collectors.toUnmodifiableSet());
     }
 
-    public static boolean mayWrite(Identity speaker, Topic topic, RecordHead record) {
-        return switch (speaker) {
+    public static boolean mayWrite(Identity sender, Topic topic, RecordSummary record) {
+        return switch (sender) {
             case Identity.Node node ->
                 record.cluster().equals(node.cluster().name())
                         && record.node().equals(node.node().toString())
-                        && mayTell(topic, record);
+                        && agentMayWrite(topic, record);
             case Identity.Service service ->
                 switch (service.kind()) {
-                    case FAILOVER -> isDeciding(topic, record);
-                    case MONITOR -> topic == Topic.EVENTS && (tells(OF_SERVICES, record) || tells(OF_MONITOR, record));
+                    case FAILOVER -> failoverServiceMayWrite(topic, record);
+                    case MONITOR -> topic == Topic.EVENTS && (isUnsolicitedEventOf(SERVICE_EVENTS, record) || isUnsolicitedEventOf(MONITOR_EVENTS, record));
                     case NOTIFIER ->
                         topic == Topic.DEAD_LETTERS
                                 // acknowledging an incident can also acknowledge the failover
                                 || (topic == Topic.REQUESTS && record.type().equals("acknowledge"))
                                 || (topic == Topic.EVENTS
-                                        && (tells(OF_SERVICES, record)
+                                        && (isUnsolicitedEventOf(SERVICE_EVENTS, record)
                                                 // may refer to the request of the undelivered event
-                                                || OF_NOTIFIER.contains(record.type())));
+                                                || NOTIFIER_EVENTS.contains(record.type())));
                 };
             case Identity.Server _, Identity.Person _ -> false;
         };
     }
 
     /// An event that refers to a request is a response to it, which only the failover service may send.
-    private static boolean tells(Set<String> kinds, RecordHead event) {
+    private static boolean isUnsolicitedEventOf(Set<String> kinds, RecordSummary event) {
         return !event.answers() && kinds.contains(event.type());
     }
 
     /// Whether the record is a node's report on the heartbeat topic.
-    static boolean isReport(RecordHead record) {
+    static boolean isReport(RecordSummary record) {
         return REPORTS.contains(record.type());
     }
 
-    private static boolean mayTell(Topic topic, RecordHead record) {
+    private static boolean agentMayWrite(Topic topic, RecordSummary record) {
         return switch (topic) {
             case HEARTBEATS -> isReport(record);
             case DECISIONS -> record.type().equals(CLAIM);
             case REQUESTS -> record.type().equals("repeat-view");
-            case EVENTS -> tells(OF_AGENTS, record);
+            case EVENTS -> isUnsolicitedEventOf(AGENT_EVENTS, record);
             case VIEWS, DEAD_LETTERS -> false;
         };
     }
 
     /// The failover service may not publish claims or heartbeats on behalf of a node.
-    private static boolean isDeciding(Topic topic, RecordHead record) {
+    private static boolean failoverServiceMayWrite(Topic topic, RecordSummary record) {
         return switch (topic) {
             case HEARTBEATS -> record.type().equals("marker");
             case DECISIONS -> !record.type().equals(CLAIM);

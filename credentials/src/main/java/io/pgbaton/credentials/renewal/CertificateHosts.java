@@ -62,7 +62,7 @@ public final class CertificateHosts {
 
     /// Matches a host against a pattern such as `*.db.example.org` or `10.0.3.*`. A `*` can span several DNS
     /// labels.
-    public static boolean fits(String pattern, String host) {
+    public static boolean matches(String pattern, String host) {
         String expression = "\\Q" + pattern.replace("*", "\\E.*\\Q") + "\\E";
         return canonical(pattern).equals(canonical(host))
                 || Pattern.compile(expression, Pattern.CASE_INSENSITIVE)

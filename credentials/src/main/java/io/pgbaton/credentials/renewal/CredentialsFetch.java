@@ -1,7 +1,7 @@
 package io.pgbaton.credentials.renewal;
 
 import io.pgbaton.credentials.Credentials;
-import io.pgbaton.credentials.CredentialsFolder;
+import io.pgbaton.credentials.CredentialsDirectory;
 import io.pgbaton.credentials.LiveCredentials;
 import io.pgbaton.credentials.PemFile;
 import io.pgbaton.credentials.PrivateFile;
@@ -19,79 +19,79 @@ import java.util.List;
 import java.util.Optional;
 
 /// Fetches a component's current credentials from the failover service.
-public record CredentialsFetch(LiveCredentials credentials, InstantSource clock) {
+public record CredentialsFetcher(LiveCredentials credentials, InstantSource clock) {
 
-    private record NewPair(CredentialsFolder.KeyFiles files, KeyPair keys) {}
+    private record NewPair(CredentialsDirectory.KeyFiles files, KeyPair keys) {}
 
     /// Updates the trust material and heartbeat keys and, if `renew` is set, the keys and certificates. Returns an
     /// error message on failure.
     public Optional<String> run(boolean renew) {
-        CredentialsFolder folder = credentials.folder();
-        if (!Files.exists(folder.issuer())) {
+        CredentialsDirectory directory = credentials.directory();
+        if (!Files.exists(directory.issuer())) {
             return Optional.of(
-                    folder.issuer() + " is missing: it must contain the URL of the failover service that renews these credentials");
+                    directory.issuer() + " is missing: it must contain the URL of the failover service that renews these credentials");
         }
         // two agents run briefly during a handover
-        try (FileChannel file = PrivateFile.openLock(folder.path().resolve("renewal.lock"));
+        try (FileChannel file = PrivateFile.openLock(directory.path().resolve("renewal.lock"));
                 FileLock lock = file.tryLock()) {
-            return lock == null ? Optional.empty() : run(folder, renew);
+            return lock == null ? Optional.empty() : run(directory, renew);
         } catch (OverlappingFileLockException _) {
             return Optional.empty();
         } catch (IOException e) {
-            return Optional.of("failed to renew the credentials in " + folder.path() + ": " + e);
+            return Optional.of("failed to renew the credentials in " + directory.path() + ": " + e);
         }
     }
 
-    private Optional<String> run(CredentialsFolder folder, boolean renew) throws IOException {
-        Credentials now = credentials.current();
-        List<NewPair> pairs = renew ? newPairs(folder) : List.of();
+    private Optional<String> run(CredentialsDirectory directory, boolean renew) throws IOException {
+        Credentials current = credentials.current();
+        List<NewPair> pairs = renew ? newPairs(directory) : List.of();
         List<byte[]> requests = pairs.stream()
                 .map(pair -> SigningRequest.of(pair.keys(), List.of()))
                 .toList();
-        String issuer = Files.readString(folder.issuer());
+        String issuer = Files.readString(directory.issuer());
         return switch (new IssuerClient(issuer, credentials.trustManager())
-                .renew(RenewalRequest.of(now.tls(), clock.millis(), requests))) {
-            case IssuerClient.Answered(IssuedCredentials issued) -> take(folder, now, pairs, issued);
-            case IssuerClient.Refused(String why) -> Optional.of("the failover service rejected the request: " + why);
-            case IssuerClient.Away(String why) -> Optional.of("the failover service is unreachable: " + why);
+                .renew(RenewalRequest.of(current.tls(), clock.millis(), requests))) {
+            case IssuerClient.Success(IssuedCredentials issued) -> install(directory, current, pairs, issued);
+            case IssuerClient.Refused(String reason) -> Optional.of("the failover service rejected the request: " + reason);
+            case IssuerClient.Unavailable(String reason) -> Optional.of("the failover service is unreachable: " + reason);
         };
     }
 
-    private static List<NewPair> newPairs(CredentialsFolder folder) {
+    private static List<NewPair> newPairs(CredentialsDirectory directory) {
         List<NewPair> pairs = new ArrayList<>();
-        for (CredentialsFolder.KeyFiles files : folder.pairs()) {
-            boolean tls = files.equals(folder.tls());
-            pairs.add(new NewPair(files, tls ? FreshKeys.forTls() : FreshKeys.forDecisions()));
+        for (CredentialsDirectory.KeyFiles files : directory.pairs()) {
+            boolean tls = files.equals(directory.tls());
+            pairs.add(new NewPair(files, tls ? KeyPairs.forTls() : KeyPairs.forDecisions()));
         }
         return pairs;
     }
 
-    private static Optional<String> take(
-            CredentialsFolder folder, Credentials now, List<NewPair> pairs, IssuedCredentials issued)
+    private static Optional<String> install(
+            CredentialsDirectory directory, Credentials current, List<NewPair> pairs, IssuedCredentials issued)
             throws IOException {
         try {
             List<X509Certificate> authorities = IssuedCredentials.read(issued.authorities());
-            if (authorities.stream().noneMatch(now.trusted().authorities()::contains)) {
-                return Optional.of("the failover service trusts none of the CAs in " + folder.authorities()
+            if (authorities.stream().noneMatch(current.trusted().authorities()::contains)) {
+                return Optional.of("the failover service trusts none of the CAs in " + directory.authorities()
                         + ": it belongs to another fleet, or this component missed a CA rotation and must be enrolled again");
             }
             List<X509Certificate> certificates = IssuedCredentials.read(issued.certificates());
-            for (int each = 0; each < pairs.size(); each++) {
+            for (int index = 0; index < pairs.size(); index++) {
                 if (certificates.size() != pairs.size()
-                        || !new Credentials.KeyPairOf(
-                                        certificates.subList(each, each + 1),
-                                        pairs.get(each).keys().getPrivate())
-                                .isPair()) {
+                        || !new Credentials.CertifiedKey(
+                                        certificates.subList(index, index + 1),
+                                        pairs.get(index).keys().getPrivate())
+                                .keyMatches()) {
                     return Optional.of("the failover service returned certificates that do not match the request");
                 }
             }
-            issued.writeTrust(folder);
-            for (int each = 0; each < pairs.size(); each++) {
-                NewPair pair = pairs.get(each);
+            issued.writeTrust(directory);
+            for (int index = 0; index < pairs.size(); index++) {
+                NewPair pair = pairs.get(index);
                 pair.files()
-                        .replace(FreshKeys.written(pair.keys().getPrivate()), PemFile.written(certificates.get(each)));
+                        .replace(KeyPairs.toPem(pair.keys().getPrivate()), PemFile.encode(certificates.get(index)));
             }
-            folder.writeKeyStore();
+            directory.writeKeyStore();
             return Optional.empty();
         } catch (CertificateException e) {
             return Optional.of("the failover service returned an invalid certificate: " + e.getMessage());

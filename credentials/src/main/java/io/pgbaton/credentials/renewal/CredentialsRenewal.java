@@ -16,20 +16,20 @@ public final class CredentialsRenewal implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(CredentialsRenewal.class);
     /// The failover service renews through its own API, which must be started first.
-    private static final Duration AT_FIRST = Duration.ofSeconds(5);
-    private static final Duration WARN_EVERY = Duration.ofDays(1);
+    private static final Duration INITIAL_DELAY = Duration.ofSeconds(5);
+    private static final Duration WARNING_INTERVAL = Duration.ofDays(1);
 
     private final LiveCredentials credentials;
     private final InstantSource clock = InstantSource.system();
-    private final CredentialsFetch fetch;
+    private final CredentialsFetcher fetch;
     private final Thread thread =
             Thread.ofPlatform().daemon().name("pgbaton-credentials").unstarted(this::run);
     /// Initially long before 1970, because a host's clock may be reset to the epoch.
-    private Instant warned = Instant.EPOCH.minus(Duration.ofDays(9_999));
+    private Instant lastWarning = Instant.EPOCH.minus(Duration.ofDays(9_999));
 
     public CredentialsRenewal(LiveCredentials credentials) {
         this.credentials = credentials;
-        this.fetch = new CredentialsFetch(credentials, clock);
+        this.fetch = new CredentialsFetcher(credentials, clock);
     }
 
     public void start() {
@@ -43,11 +43,11 @@ public final class CredentialsRenewal implements AutoCloseable {
 
     private void run() {
         try {
-            Thread.sleep(AT_FIRST);
+            Thread.sleep(INITIAL_DELAY);
             RenewalSchedule schedule = new RenewalSchedule(Instant.EPOCH, 0);
             while (true) {
-                schedule = look(schedule);
-                Thread.sleep(schedule.pause(clock.instant()));
+                schedule = check(schedule);
+                Thread.sleep(schedule.delay(clock.instant()));
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
@@ -55,12 +55,12 @@ public final class CredentialsRenewal implements AutoCloseable {
     }
 
     /// Manually managed credentials have no issuer file, so only their expiry is checked.
-    private RenewalSchedule look(RenewalSchedule schedule) {
+    private RenewalSchedule check(RenewalSchedule schedule) {
         boolean renew = RenewalSchedule.isDue(credentials.current(), clock.instant());
         Optional<String> problem = Optional.empty();
-        if (Files.exists(credentials.folder().issuer())) {
+        if (Files.exists(credentials.directory().issuer())) {
             X509Certificate before = credentials.current().tls().certificate();
-            problem = fetched(renew);
+            problem = tryFetch(renew);
             if (problem.isEmpty() && renew) {
                 LOG.info(
                         "Renewed the certificate that expires at {}",
@@ -69,18 +69,18 @@ public final class CredentialsRenewal implements AutoCloseable {
         }
         // the first failure is not logged, because the service may only be restarting
         if (schedule.failures() == 1) {
-            problem.ifPresent(why -> LOG.warn("Failed to refresh the credentials; will retry: {}", why));
+            problem.ifPresent(reason -> LOG.warn("Failed to refresh the credentials; will retry: {}", reason));
         }
-        if (Duration.between(warned, clock.instant()).abs().compareTo(WARN_EVERY) > 0) {
+        if (Duration.between(lastWarning, clock.instant()).abs().compareTo(WARNING_INTERVAL) > 0) {
             RenewalSchedule.warning(credentials.current(), clock.instant()).ifPresent(warning -> {
                 LOG.warn(warning);
-                warned = clock.instant();
+                lastWarning = clock.instant();
             });
         }
         return schedule.after(problem.isEmpty(), clock.instant());
     }
 
-    private Optional<String> fetched(boolean renew) {
+    private Optional<String> tryFetch(boolean renew) {
         try {
             return fetch.run(renew);
         } catch (RuntimeException e) {

@@ -11,9 +11,9 @@ import java.security.spec.ECGenParameterSpec;
 import java.util.Objects;
 
 /// Generates key pairs. Keys are generated on the host that uses them.
-public final class FreshKeys {
+public final class KeyPairs {
 
-    private FreshKeys() {}
+    private KeyPairs() {}
 
     /// Generates a NIST P-256 key, which browsers, Kafka and PostgreSQL all support.
     public static KeyPair forTls() {
@@ -36,9 +36,9 @@ public final class FreshKeys {
     }
 
     /// Encodes a key as unencrypted PKCS #8 in PEM.
-    public static byte[] written(PrivateKey key) {
+    public static byte[] toPem(PrivateKey key) {
         byte[] encoded = Objects.requireNonNull(key.getEncoded(), "the key cannot be encoded");
-        return PemFile.written("PRIVATE KEY", encoded).getBytes(StandardCharsets.US_ASCII);
+        return PemFile.encode("PRIVATE KEY", encoded).getBytes(StandardCharsets.US_ASCII);
     }
 
     /// Whether the key is of the type that [#forDecisions] generates. Such a key may only sign records.

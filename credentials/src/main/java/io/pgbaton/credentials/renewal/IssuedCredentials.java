@@ -1,6 +1,6 @@
 package io.pgbaton.credentials.renewal;
 
-import io.pgbaton.credentials.CredentialsFolder;
+import io.pgbaton.credentials.CredentialsDirectory;
 import io.pgbaton.credentials.PemFile;
 import io.pgbaton.credentials.PrivateFile;
 import java.io.ByteArrayInputStream;
@@ -34,26 +34,26 @@ public record IssuedCredentials(
 
     /// Writes the trust material that changed. The component's certificates are written separately, with their
     /// keys.
-    void writeTrust(CredentialsFolder folder) throws IOException {
+    void writeTrust(CredentialsDirectory directory) throws IOException {
         String trusted = pem("CERTIFICATE", authorities);
-        if (isNew(folder.authorities(), trusted.getBytes(StandardCharsets.US_ASCII))) {
-            PemFile.write(folder.authorities(), trusted);
+        if (differs(directory.authorities(), trusted.getBytes(StandardCharsets.US_ASCII))) {
+            PemFile.write(directory.authorities(), trusted);
         }
         String revoked = pem("X509 CRL", revocations);
         // every CA has a list, even an empty one, so a response without any must not overwrite the file
-        if (!revocations.isEmpty() && isNew(folder.revoked(), revoked.getBytes(StandardCharsets.US_ASCII))) {
-            PemFile.write(folder.revoked(), revoked);
+        if (!revocations.isEmpty() && differs(directory.revoked(), revoked.getBytes(StandardCharsets.US_ASCII))) {
+            PemFile.write(directory.revoked(), revoked);
         }
-        if (heartbeatKeys.length > 0 && isNew(folder.heartbeatKeys(), heartbeatKeys)) {
-            PrivateFile.write(folder.heartbeatKeys(), heartbeatKeys);
+        if (heartbeatKeys.length > 0 && differs(directory.heartbeatKeys(), heartbeatKeys)) {
+            PrivateFile.write(directory.heartbeatKeys(), heartbeatKeys);
         }
     }
 
     private static String pem(String label, List<byte[]> all) {
-        return all.stream().map(der -> PemFile.written(label, der)).collect(Collectors.joining());
+        return all.stream().map(der -> PemFile.encode(label, der)).collect(Collectors.joining());
     }
 
-    private static boolean isNew(Path file, byte[] content) throws IOException {
+    private static boolean differs(Path file, byte[] content) throws IOException {
         return !Files.exists(file) || !Arrays.equals(Files.readAllBytes(file), content);
     }
 

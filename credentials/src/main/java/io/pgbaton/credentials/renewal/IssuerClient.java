@@ -28,72 +28,72 @@ import org.jspecify.annotations.Nullable;
 /// certificate would fail the handshake without a useful error.
 record IssuerClient(String addresses, X509ExtendedTrustManager trust) {
 
-    private static final Duration TO_CONNECT = Duration.ofSeconds(3);
-    private static final Duration TO_ANSWER = Duration.ofSeconds(10);
-    private static final int MOST_BYTES = 4 << 20;
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration READ_TIMEOUT = Duration.ofSeconds(10);
+    private static final int MAX_RESPONSE_BYTES = 4 << 20;
 
     sealed interface Reply {}
 
-    record Answered(IssuedCredentials credentials) implements Reply {}
+    record Success(IssuedCredentials credentials) implements Reply {}
 
     /// The request was rejected, and a retry would be rejected too.
-    record Refused(String why) implements Reply {}
+    record Refused(String reason) implements Reply {}
 
     /// No failover service responded.
-    record Away(String why) implements Reply {}
+    record Unavailable(String reason) implements Reply {}
 
     private record Refusal(String error) {}
 
     Reply authorities() {
-        return ask("/api/v1/credentials/trust", null);
+        return send("/api/v1/credentials/trust", null);
     }
 
     Reply join(JoinRequest request) {
-        return ask("/api/v1/credentials/join", request);
+        return send("/api/v1/credentials/join", request);
     }
 
     Reply renew(RenewalRequest request) {
-        return ask("/api/v1/credentials/renew", request);
+        return send("/api/v1/credentials/renew", request);
     }
 
-    private Reply ask(String path, @Nullable Object sent) {
+    private Reply send(String path, @Nullable Object payload) {
         List<String> failures = new ArrayList<>();
         for (String address : addresses.strip().split("\\s*,\\s*", -1)) {
             try {
                 URI uri = URI.create(address.replaceAll("/+$", "") + path);
-                if (!isPrivate(uri)) {
+                if (!isSecure(uri)) {
                     return new Refused(
                             address + " cannot be used to transfer keys: the URL must start with https:// or point to"
                                     + " this host");
                 }
-                Reply reply = ask(uri, sent);
-                if (!(reply instanceof Away(String why))) {
+                Reply reply = send(uri, payload);
+                if (!(reply instanceof Unavailable(String reason))) {
                     return reply;
                 }
-                failures.add(address + ": " + why);
+                failures.add(address + ": " + reason);
             } catch (IOException | IllegalArgumentException e) {
                 failures.add(address + ": " + (e.getMessage() == null ? e.toString() : e.getMessage()));
             }
         }
-        return new Away(String.join("; ", failures));
+        return new Unavailable(String.join("; ", failures));
     }
 
-    private static boolean isPrivate(URI uri) {
+    private static boolean isSecure(URI uri) {
         String host = String.valueOf(uri.getHost());
         return "https".equals(uri.getScheme()) || ("http".equals(uri.getScheme()) && CertificateHosts.isLoopback(host));
     }
 
-    private Reply ask(URI uri, @Nullable Object sent) throws IOException {
+    private Reply send(URI uri, @Nullable Object payload) throws IOException {
         HttpURLConnection http = (HttpURLConnection) uri.toURL().openConnection();
-        http.setConnectTimeout((int) TO_CONNECT.toMillis());
-        http.setReadTimeout((int) TO_ANSWER.toMillis());
+        http.setConnectTimeout((int) CONNECT_TIMEOUT.toMillis());
+        http.setReadTimeout((int) READ_TIMEOUT.toMillis());
         http.setInstanceFollowRedirects(false);
         if (http instanceof HttpsURLConnection https) {
-            https.setSSLSocketFactory(sockets(sent == null ? trust : new FailoverOnly(trust)));
+            https.setSSLSocketFactory(sockets(payload == null ? trust : new FailoverServiceTrustManager(trust)));
         }
         try {
-            if (sent != null) {
-                byte[] body = JsonCodec.write(sent);
+            if (payload != null) {
+                byte[] body = JsonCodec.write(payload);
                 http.setRequestProperty("Content-Type", "application/json");
                 http.setDoOutput(true);
                 http.setFixedLengthStreamingMode(body.length);
@@ -103,7 +103,7 @@ record IssuerClient(String addresses, X509ExtendedTrustManager trust) {
             }
             int status = http.getResponseCode();
             try (InputStream in = status < 400 ? http.getInputStream() : http.getErrorStream()) {
-                return reply(status, in == null ? new byte[0] : in.readNBytes(MOST_BYTES));
+                return reply(status, in == null ? new byte[0] : in.readNBytes(MAX_RESPONSE_BYTES));
             }
         } finally {
             http.disconnect();
@@ -114,12 +114,12 @@ record IssuerClient(String addresses, X509ExtendedTrustManager trust) {
         if (status / 100 == 2
                 && JsonCodec.read(body, IssuedCredentials.class)
                         instanceof JsonCodec.Known<IssuedCredentials>(IssuedCredentials issued)) {
-            return new Answered(issued);
+            return new Success(issued);
         }
-        String why = JsonCodec.read(body, Refusal.class) instanceof JsonCodec.Known<Refusal>(Refusal refusal)
+        String reason = JsonCodec.read(body, Refusal.class) instanceof JsonCodec.Known<Refusal>(Refusal refusal)
                 ? refusal.error()
                 : "unexpected response with HTTP status " + status + "; this is not a failover service of this version";
-        return status / 100 == 4 ? new Refused(why) : new Away(why);
+        return status / 100 == 4 ? new Refused(reason) : new Unavailable(reason);
     }
 
     private static SSLSocketFactory sockets(X509ExtendedTrustManager trust) {
@@ -134,21 +134,21 @@ record IssuerClient(String addresses, X509ExtendedTrustManager trust) {
 
     /// Requires the server to be a failover service, because it receives join tokens and supplies the trusted CAs.
     /// Checking the host name is not enough: the monitor and the notifier can run on the same host.
-    private static final class FailoverOnly extends X509ExtendedTrustManager {
+    private static final class FailoverServiceTrustManager extends X509ExtendedTrustManager {
 
         private final X509ExtendedTrustManager fleet;
 
-        FailoverOnly(X509ExtendedTrustManager fleet) {
+        FailoverServiceTrustManager(X509ExtendedTrustManager fleet) {
             this.fleet = fleet;
         }
 
-        private static void requireFailover(X509Certificate shown) throws CertificateException {
-            Optional<Identity> who = Identity.of(shown);
-            if (!(who.orElse(null) instanceof Identity.Service service)
+        private static void requireFailover(X509Certificate peer) throws CertificateException {
+            Optional<Identity> identity = Identity.of(peer);
+            if (!(identity.orElse(null) instanceof Identity.Service service)
                     || service.kind() != Identity.Kind.FAILOVER
-                    || FreshKeys.isForDecisions(shown.getPublicKey())) {
+                    || KeyPairs.isForDecisions(peer.getPublicKey())) {
                 throw new CertificateException("the server's certificate belongs to "
-                        + who.map(Identity::uri).orElse("an unknown identity")
+                        + identity.map(Identity::uri).orElse("an unknown identity")
                         + " and is not the tls.crt of a failover service");
             }
         }

@@ -1,6 +1,6 @@
 package io.pgbaton.credentials.renewal;
 
-import io.pgbaton.credentials.CredentialsProblem;
+import io.pgbaton.credentials.CredentialsException;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -15,19 +15,19 @@ import java.util.HexFormat;
 /// @param authority the SHA-256 fingerprint of the CA certificate, with which a new host authenticates the service
 public record JoinToken(String issuer, String authority, String id, String secret) {
 
-    private static final String MARK = "pgbaton-join.";
+    private static final String PREFIX = "pgbaton-join.";
 
     /// Returns the token as a single word.
-    public String written() {
+    public String encoded() {
         String text = String.join(" ", issuer, authority, id, secret);
-        return MARK + Base64.getUrlEncoder().withoutPadding().encodeToString(text.getBytes(StandardCharsets.UTF_8));
+        return PREFIX + Base64.getUrlEncoder().withoutPadding().encodeToString(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    public static JoinToken parse(String written) {
-        String word = written.strip();
-        if (word.startsWith(MARK)) {
+    public static JoinToken parse(String encoded) {
+        String word = encoded.strip();
+        if (word.startsWith(PREFIX)) {
             try {
-                byte[] text = Base64.getUrlDecoder().decode(word.substring(MARK.length()));
+                byte[] text = Base64.getUrlDecoder().decode(word.substring(PREFIX.length()));
                 String[] parts = new String(text, StandardCharsets.UTF_8).split(" ", -1);
                 if (parts.length == 4) {
                     return new JoinToken(parts[0], parts[1], parts[2], parts[3]);
@@ -36,9 +36,9 @@ public record JoinToken(String issuer, String authority, String id, String secre
                 // reported below without the cause, which could quote the secret
             }
         }
-        throw new CredentialsProblem(
+        throw new CredentialsException(
                 "the join token is invalid or truncated: run `pgbaton security join CLUSTER NODE` to create one; it starts with "
-                        + MARK);
+                        + PREFIX);
     }
 
     /// Returns the SHA-256 fingerprint of a CA certificate.

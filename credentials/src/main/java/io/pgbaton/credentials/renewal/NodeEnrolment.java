@@ -3,7 +3,7 @@ package io.pgbaton.credentials.renewal;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.credentials.Credentials;
-import io.pgbaton.credentials.CredentialsFolder;
+import io.pgbaton.credentials.CredentialsDirectory;
 import io.pgbaton.credentials.Identity;
 import io.pgbaton.credentials.PemFile;
 import io.pgbaton.credentials.PrivateFile;
@@ -23,31 +23,31 @@ import org.jspecify.annotations.Nullable;
 /// Obtains a node's first credentials with a [JoinToken]. The host trusts no CA yet, so it downloads the CA
 /// certificates and selects the one that matches the token's fingerprint. It then sends the token only to a server
 /// with a failover service certificate from that CA.
-public record NodeEnrolment(JoinToken token) {
+public record NodeEnrollment(JoinToken token) {
 
     public sealed interface Outcome {}
 
     public record Enrolled(Identity identity, Instant until) implements Outcome {}
 
     /// `unreachable` is true if no service responded, in which case the token may still be valid.
-    public record NotEnrolled(String why, boolean away) implements Outcome {}
+    public record NotEnrolled(String reason, boolean unreachable) implements Outcome {}
 
     /// The node identity in the host's agent.conf.
-    public record Place(ClusterId cluster, NodeId node) {}
+    public record ConfiguredNode(ClusterId cluster, NodeId node) {}
 
     /// Enrolls the node and writes all its credentials. `hosts` are the node's host names and addresses.
-    public Outcome join(Optional<Place> place, List<String> hosts, CredentialsFolder folder) {
-        return switch (new IssuerClient(token.issuer(), new AnybodyForNow()).authorities()) {
-            case IssuerClient.Answered(IssuedCredentials told) -> join(told, place, hosts, folder);
-            case IssuerClient.Refused(String why) -> new NotEnrolled(why, false);
-            case IssuerClient.Away(String why) -> new NotEnrolled("the failover service is unreachable: " + why, true);
+    public Outcome join(Optional<ConfiguredNode> configured, List<String> hosts, CredentialsDirectory directory) {
+        return switch (new IssuerClient(token.issuer(), new UnverifiedTrustManager()).authorities()) {
+            case IssuerClient.Success(IssuedCredentials trustMaterial) -> join(trustMaterial, configured, hosts, directory);
+            case IssuerClient.Refused(String reason) -> new NotEnrolled(reason, false);
+            case IssuerClient.Unavailable(String reason) -> new NotEnrolled("the failover service is unreachable: " + reason, true);
         };
     }
 
-    private Outcome join(IssuedCredentials told, Optional<Place> place, List<String> hosts, CredentialsFolder folder) {
+    private Outcome join(IssuedCredentials trustMaterial, Optional<ConfiguredNode> configured, List<String> hosts, CredentialsDirectory directory) {
         try {
-            Optional<X509Certificate> authority = IssuedCredentials.read(told.authorities()).stream()
-                    .filter(one -> JoinToken.fingerprint(one).equals(token.authority()))
+            Optional<X509Certificate> authority = IssuedCredentials.read(trustMaterial.authorities()).stream()
+                    .filter(candidate -> JoinToken.fingerprint(candidate).equals(token.authority()))
                     .findFirst();
             if (authority.isEmpty()) {
                 return new NotEnrolled(
@@ -56,43 +56,43 @@ public record NodeEnrolment(JoinToken token) {
                         false);
             }
             X509ExtendedTrustManager trust = new TrustedAuthorities(List.of(authority.get()), List.of()).trustManager();
-            KeyPair pair = FreshKeys.forTls();
+            KeyPair pair = KeyPairs.forTls();
             JoinRequest request = new JoinRequest(
                     token.id(),
                     token.secret(),
-                    place.map(Place::cluster).orElse(null),
-                    place.map(Place::node).orElse(null),
+                    configured.map(ConfiguredNode::cluster).orElse(null),
+                    configured.map(ConfiguredNode::node).orElse(null),
                     SigningRequest.of(pair, hosts));
             return switch (new IssuerClient(token.issuer(), trust).join(request)) {
-                case IssuerClient.Answered(IssuedCredentials issued) -> write(issued, pair, folder);
-                case IssuerClient.Refused(String why) -> new NotEnrolled(why, false);
-                case IssuerClient.Away(String why) ->
-                    new NotEnrolled("the failover service is unreachable: " + why, true);
+                case IssuerClient.Success(IssuedCredentials issued) -> write(issued, pair, directory);
+                case IssuerClient.Refused(String reason) -> new NotEnrolled(reason, false);
+                case IssuerClient.Unavailable(String reason) ->
+                    new NotEnrolled("the failover service is unreachable: " + reason, true);
             };
         } catch (CertificateException | IOException e) {
             return new NotEnrolled(
-                    "failed to write the credentials to " + folder.path() + ": " + e.getMessage(), false);
+                    "failed to write the credentials to " + directory.path() + ": " + e.getMessage(), false);
         }
     }
 
-    private Outcome write(IssuedCredentials issued, KeyPair pair, CredentialsFolder folder)
+    private Outcome write(IssuedCredentials issued, KeyPair pair, CredentialsDirectory directory)
             throws CertificateException, IOException {
         List<X509Certificate> certificates = IssuedCredentials.read(issued.certificates());
         Optional<Identity> identity = certificates.stream().findFirst().flatMap(Identity::of);
-        if (identity.isEmpty() || !new Credentials.KeyPairOf(certificates, pair.getPrivate()).isPair()) {
+        if (identity.isEmpty() || !new Credentials.CertifiedKey(certificates, pair.getPrivate()).keyMatches()) {
             return new NotEnrolled("the failover service returned a certificate that does not match the request", false);
         }
-        PrivateFile.createFolder(folder.path());
-        issued.writeTrust(folder);
-        PemFile.write(folder.issuer(), token.issuer() + "\n");
-        folder.tls().replace(FreshKeys.written(pair.getPrivate()), PemFile.written(certificates.getFirst()));
+        PrivateFile.createDirectory(directory.path());
+        issued.writeTrust(directory);
+        PemFile.write(directory.issuer(), token.issuer() + "\n");
+        directory.tls().replace(KeyPairs.toPem(pair.getPrivate()), PemFile.encode(certificates.getFirst()));
         return new Enrolled(
                 identity.get(), certificates.getFirst().getNotAfter().toInstant());
     }
 
     /// Accepts any server. Used only to download CA certificates, which are then checked against the token's
     /// fingerprint. No secret is sent over such a connection.
-    private static final class AnybodyForNow extends X509ExtendedTrustManager {
+    private static final class UnverifiedTrustManager extends X509ExtendedTrustManager {
 
         @Override
         public void checkClientTrusted(X509Certificate[] chain, String type) {}

@@ -19,11 +19,11 @@ import java.util.List;
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record RenewalRequest(byte[] certificate, long at, List<byte[]> requests, byte[] signature) {
 
-    public static RenewalRequest of(Credentials.KeyPairOf own, long at, List<byte[]> requests) {
+    public static RenewalRequest of(Credentials.CertifiedKey current, long at, List<byte[]> requests) {
         try {
-            byte[] certificate = own.certificate().getEncoded();
-            Signature signature = Signature.getInstance(own.algorithm());
-            signature.initSign(own.key());
+            byte[] certificate = current.certificate().getEncoded();
+            Signature signature = Signature.getInstance(current.algorithm());
+            signature.initSign(current.key());
             signature.update(content(certificate, at, requests));
             return new RenewalRequest(certificate, at, requests, signature.sign());
         } catch (GeneralSecurityException e) {
@@ -34,11 +34,11 @@ public record RenewalRequest(byte[] certificate, long at, List<byte[]> requests,
     /// Whether the request was signed with the key of `signer`, which is the parsed [#certificate].
     public boolean isSignedBy(X509Certificate signer) {
         try {
-            Signature check = Signature.getInstance(
-                    Credentials.KeyPairOf.algorithmOf(signer.getPublicKey().getAlgorithm()));
-            check.initVerify(signer.getPublicKey());
-            check.update(content(certificate, at, requests));
-            return check.verify(signature);
+            Signature verifier = Signature.getInstance(
+                    Credentials.CertifiedKey.algorithmOf(signer.getPublicKey().getAlgorithm()));
+            verifier.initVerify(signer.getPublicKey());
+            verifier.update(content(certificate, at, requests));
+            return verifier.verify(signature);
         } catch (GeneralSecurityException e) {
             return false;
         }

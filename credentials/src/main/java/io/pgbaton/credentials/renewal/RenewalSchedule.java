@@ -8,37 +8,37 @@ import java.time.Instant;
 import java.util.Optional;
 
 /// The schedule for refreshing credentials. `failures` is the number of consecutive failed attempts.
-public record RenewalSchedule(Instant tried, int failures) {
+public record RenewalSchedule(Instant lastAttempt, int failures) {
 
     /// The maximum time until all components learn of a revocation or a new CA.
-    public static final Duration LOOK_EVERY = Duration.ofMinutes(5);
+    public static final Duration POLL_INTERVAL = Duration.ofMinutes(5);
 
     private static final Duration FIRST_RETRY = Duration.ofSeconds(10);
-    private static final int DOUBLED_AT_MOST = 5;
+    private static final int MAX_DOUBLINGS = 5;
 
     /// Whether a certificate should be renewed: after two thirds of its validity, which leaves a month to fix
     /// renewal problems, or as soon as a different CA becomes the issuing one.
     public static boolean isDue(X509Certificate certificate, TrustedAuthorities trusted, Instant now) {
         Instant from = certificate.getNotBefore().toInstant();
-        Duration life = Duration.between(from, certificate.getNotAfter().toInstant());
-        return now.isAfter(from.plus(life.multipliedBy(2).dividedBy(3)))
+        Duration validity = Duration.between(from, certificate.getNotAfter().toInstant());
+        return now.isAfter(from.plus(validity.multipliedBy(2).dividedBy(3)))
                 || !certificate
                         .getIssuerX500Principal()
                         .equals(trusted.authorities().getFirst().getSubjectX500Principal());
     }
 
-    static boolean isDue(Credentials own, Instant now) {
-        return isDue(own.tls().certificate(), own.trusted(), now)
-                || isDue(own.records().certificate(), own.trusted(), now);
+    static boolean isDue(Credentials credentials, Instant now) {
+        return isDue(credentials.tls().certificate(), credentials.trusted(), now)
+                || isDue(credentials.records().certificate(), credentials.trusted(), now);
     }
 
     /// Returns the time until the next attempt, or zero if it is due.
-    public Duration pause(Instant now) {
-        Duration doubled = FIRST_RETRY.multipliedBy(1L << Math.clamp(failures - 1L, 0, DOUBLED_AT_MOST));
-        Duration usual = failures == 0 || doubled.compareTo(LOOK_EVERY) > 0 ? LOOK_EVERY : doubled;
-        Duration left = Duration.between(now, tried.plus(usual));
+    public Duration delay(Instant now) {
+        Duration doubled = FIRST_RETRY.multipliedBy(1L << Math.clamp(failures - 1L, 0, MAX_DOUBLINGS));
+        Duration interval = failures == 0 || doubled.compareTo(POLL_INTERVAL) > 0 ? POLL_INTERVAL : doubled;
+        Duration remaining = Duration.between(now, lastAttempt.plus(interval));
         // setting the clock back must not delay the next attempt
-        return left.isNegative() ? Duration.ZERO : left.compareTo(usual) > 0 ? usual : left;
+        return remaining.isNegative() ? Duration.ZERO : remaining.compareTo(interval) > 0 ? interval : remaining;
     }
 
     public RenewalSchedule after(boolean success, Instant now) {
@@ -46,19 +46,19 @@ public record RenewalSchedule(Instant tried, int failures) {
     }
 
     /// Returns a warning if the certificate is not yet valid, is in the last ninth of its validity, or has expired.
-    public static Optional<String> warning(Credentials own, Instant now) {
-        X509Certificate certificate = own.tls().certificate();
+    public static Optional<String> warning(Credentials credentials, Instant now) {
+        X509Certificate certificate = credentials.tls().certificate();
         Instant start = certificate.getNotBefore().toInstant();
         Instant end = certificate.getNotAfter().toInstant();
         if (now.isBefore(start)) {
             return Optional.of("This host's time is " + now + ", but the certificate of "
-                    + own.identity().uri() + " is not valid yet. Synchronize the clock.");
+                    + credentials.identity().uri() + " is not valid yet. Synchronize the clock.");
         }
-        Duration life = Duration.between(start, end);
-        if (now.isBefore(end.minus(life.dividedBy(9)))) {
+        Duration validity = Duration.between(start, end);
+        if (now.isBefore(end.minus(validity.dividedBy(9)))) {
             return Optional.empty();
         }
-        return Optional.of("The certificate of " + own.identity().uri()
+        return Optional.of("The certificate of " + credentials.identity().uri()
                 + (now.isBefore(end)
                         ? " expires at " + end + " and has not been renewed. Kafka will reject this component after that."
                         : " expired at " + end + ", so Kafka rejects this component. Enroll it again, or allow expired certificates to be renewed"

@@ -44,7 +44,7 @@ public final class SigningRequest {
                 SEQUENCE,
                 content,
                 der(SEQUENCE, elliptic ? ECDSA_WITH_SHA256 : ED25519),
-                der(BITS, new byte[] {0}, signed(pair, elliptic ? "SHA256withECDSA" : "Ed25519", content)));
+                der(BITS, new byte[] {0}, sign(pair, elliptic ? "SHA256withECDSA" : "Ed25519", content)));
     }
 
     private static byte[] extensions(List<String> hosts) {
@@ -59,7 +59,7 @@ public final class SigningRequest {
                 : der(DNS_NAME, host.getBytes(StandardCharsets.US_ASCII));
     }
 
-    private static byte[] signed(KeyPair pair, String algorithm, byte[] content) {
+    private static byte[] sign(KeyPair pair, String algorithm, byte[] content) {
         try {
             Signature signature = Signature.getInstance(algorithm);
             signature.initSign(pair.getPrivate());

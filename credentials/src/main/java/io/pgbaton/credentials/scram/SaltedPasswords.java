@@ -26,21 +26,21 @@ public final class SaltedPasswords extends Provider {
 
     private static final String ALGORITHM = "PBKDF2WithHmacSHA256";
     /// All servers of a cluster use the same salt for a role. The limit protects against a server that varies it.
-    private static final int MOST = 16;
+    private static final int MAX_ENTRIES = 16;
 
-    private SaltedPasswords(Provider deriving) {
+    private SaltedPasswords(Provider delegate) {
         super("pgbaton", "1", "Caches SCRAM salted passwords");
-        Map<Derivation, byte[]> known = new ConcurrentHashMap<>();
-        putService(new Service(this, "SecretKeyFactory", ALGORITHM, Keeping.class.getName(), List.of(), Map.of()) {
+        Map<Derivation, byte[]> cache = new ConcurrentHashMap<>();
+        putService(new Service(this, "SecretKeyFactory", ALGORITHM, CachingKeyFactory.class.getName(), List.of(), Map.of()) {
             @Override
             public Object newInstance(@Nullable Object parameter) throws NoSuchAlgorithmException {
-                return new Keeping(SecretKeyFactory.getInstance(ALGORITHM, deriving), known);
+                return new CachingKeyFactory(SecretKeyFactory.getInstance(ALGORITHM, delegate), cache);
             }
         });
     }
 
     /// Installs the provider for the whole process. A JVM that requires signed providers ignores it.
-    public static synchronized void keep() {
+    public static synchronized void install() {
         try {
             Provider first = SecretKeyFactory.getInstance(ALGORITHM).getProvider();
             if (!(first instanceof SaltedPasswords)) {
@@ -59,46 +59,46 @@ public final class SaltedPasswords extends Provider {
         }
     }
 
-    private static final class Keeping extends SecretKeyFactorySpi {
+    private static final class CachingKeyFactory extends SecretKeyFactorySpi {
 
-        private final SecretKeyFactory deriving;
-        private final Map<Derivation, byte[]> known;
+        private final SecretKeyFactory delegate;
+        private final Map<Derivation, byte[]> cache;
 
-        Keeping(SecretKeyFactory deriving, Map<Derivation, byte[]> known) {
-            this.deriving = deriving;
-            this.known = known;
+        CachingKeyFactory(SecretKeyFactory delegate, Map<Derivation, byte[]> cache) {
+            this.delegate = delegate;
+            this.cache = cache;
         }
 
         /// Returns a copy of the key, which the caller may erase.
         @Override
-        protected SecretKey engineGenerateSecret(KeySpec wanted) throws InvalidKeySpecException {
-            if (!(wanted instanceof PBEKeySpec from) || from.getSalt() == null) {
-                return deriving.generateSecret(wanted);
+        protected SecretKey engineGenerateSecret(KeySpec spec) throws InvalidKeySpecException {
+            if (!(spec instanceof PBEKeySpec from) || from.getSalt() == null) {
+                return delegate.generateSecret(spec);
             }
             Derivation derivation = new Derivation(
                     new String(from.getPassword()),
                     HexFormat.of().formatHex(from.getSalt()),
                     from.getIterationCount(),
                     from.getKeyLength());
-            byte[] key = known.get(derivation);
+            byte[] key = cache.get(derivation);
             if (key == null) {
-                key = deriving.generateSecret(from).getEncoded();
-                if (known.size() >= MOST) {
-                    known.clear();
+                key = delegate.generateSecret(from).getEncoded();
+                if (cache.size() >= MAX_ENTRIES) {
+                    cache.clear();
                 }
-                known.put(derivation, key);
+                cache.put(derivation, key);
             }
             return new SecretKeySpec(key, ALGORITHM);
         }
 
         @Override
         protected KeySpec engineGetKeySpec(SecretKey key, Class<?> kind) throws InvalidKeySpecException {
-            return deriving.getKeySpec(key, kind);
+            return delegate.getKeySpec(key, kind);
         }
 
         @Override
         protected SecretKey engineTranslateKey(SecretKey key) throws InvalidKeyException {
-            return deriving.translateKey(key);
+            return delegate.translateKey(key);
         }
     }
 }

@@ -28,14 +28,14 @@ class SaltedPasswordsTest {
     private final AtomicInteger derived = new AtomicInteger();
 
     @BeforeEach
-    void keep() throws GeneralSecurityException {
+    void install() throws GeneralSecurityException {
         Security.insertProviderAt(new Counting(SecretKeyFactory.getInstance(ALGORITHM), derived), 1);
-        SaltedPasswords.keep();
-        SaltedPasswords.keep();
+        SaltedPasswords.install();
+        SaltedPasswords.install();
     }
 
     @AfterEach
-    void forget() {
+    void uninstall() {
         Security.removeProvider("pgbaton");
         Security.removeProvider("counting");
     }
@@ -44,8 +44,8 @@ class SaltedPasswordsTest {
         return new PBEKeySpec(password.toCharArray(), new byte[] {(byte) salt}, rounds, bits);
     }
 
-    private static byte[] key(PBEKeySpec wanted) throws GeneralSecurityException {
-        return SecretKeyFactory.getInstance(ALGORITHM).generateSecret(wanted).getEncoded();
+    private static byte[] key(PBEKeySpec spec) throws GeneralSecurityException {
+        return SecretKeyFactory.getInstance(ALGORITHM).generateSecret(spec).getEncoded();
     }
 
     @Test
@@ -57,11 +57,11 @@ class SaltedPasswordsTest {
                 of("old", 1, 11, 256),
                 of("old", 1, 10, 128));
         for (int login = 0; login < 3; login++) {
-            for (PBEKeySpec wanted : all) {
-                byte[] key = key(wanted);
+            for (PBEKeySpec spec : all) {
+                byte[] key = key(spec);
                 assertThat(key)
                         .isEqualTo(SecretKeyFactory.getInstance(ALGORITHM, "SunJCE")
-                                .generateSecret(wanted)
+                                .generateSecret(spec)
                                 .getEncoded());
                 Arrays.fill(key, (byte) 0);
             }
@@ -92,9 +92,9 @@ class SaltedPasswordsTest {
                 public Object newInstance(@Nullable Object parameter) {
                     return new SecretKeyFactorySpi() {
                         @Override
-                        protected SecretKey engineGenerateSecret(KeySpec wanted) throws InvalidKeySpecException {
+                        protected SecretKey engineGenerateSecret(KeySpec spec) throws InvalidKeySpecException {
                             derived.incrementAndGet();
-                            return java.generateSecret(wanted);
+                            return java.generateSecret(spec);
                         }
 
                         @Override

@@ -14,7 +14,7 @@ import io.pgbaton.failover.decide.phase.WhileUnregistered;
 import io.pgbaton.failover.decide.request.Feasibility;
 import io.pgbaton.failover.decide.request.PolicyRequests;
 import io.pgbaton.failover.decide.request.RequestCheck;
-import io.pgbaton.failover.decide.request.RequestIntake;
+import io.pgbaton.failover.decide.request.RequestDispatcher;
 import io.pgbaton.failover.decide.result.DecisionBuilder;
 import io.pgbaton.failover.decide.result.DecisionResult;
 import io.pgbaton.failover.decide.state.ClusterState;
@@ -35,25 +35,25 @@ public final class FailoverPolicy {
     public DecisionResult decide(ClusterState state, DecisionTime now) {
         Situation situation = new Situation(state, rules, now);
         DecisionBuilder draft = new DecisionBuilder(situation);
-        PolicyRequests.endPauseInTime(situation, draft);
+        PolicyRequests.endExpiredPause(situation, draft);
         if (draft.hasChange()) {
             return draft.result();
         }
-        new RefusedAgents(situation, draft).look();
+        new RefusedAgents(situation, draft).check();
         switch (state.view().phase()) {
             case Phase.Unregistered _ -> new WhileUnregistered(situation, draft).decide();
             case Phase.Steady _ -> new WhileSteady(situation, draft).decide();
             case Phase.Stopping stopping -> {
                 new WhileStopping(situation, stopping, draft).decide();
-                answerMeanwhile(situation, draft);
+                handleRequestsDuringChange(situation, draft);
             }
             case Phase.Freezing freezing -> {
                 new WhileFreezing(situation, freezing, draft).decide();
-                answerMeanwhile(situation, draft);
+                handleRequestsDuringChange(situation, draft);
             }
             case Phase.Promoting promoting -> {
                 new WhilePromoting(situation, promoting, draft).decide();
-                answerMeanwhile(situation, draft);
+                handleRequestsDuringChange(situation, draft);
             }
             case Phase.Halted halted -> new WhileHalted(situation, halted, draft).decide();
         }
@@ -61,15 +61,15 @@ public final class FailoverPolicy {
     }
 
     /// Requests wait while the primary changes, and are refused if that takes too long.
-    private static void answerMeanwhile(Situation situation, DecisionBuilder draft) {
+    private static void handleRequestsDuringChange(Situation situation, DecisionBuilder draft) {
         if (!draft.hasChange()) {
-            RequestIntake.answer(situation, draft);
+            RequestDispatcher.process(situation, draft);
         }
     }
 
     /// Predicts what would happen if the member `node` failed now. Changes nothing.
     public WhatIf whatIf(ClusterState state, NodeId node, DecisionTime now) {
-        return new WhatIfAnalysis(new Situation(state, rules, now)).ifDied(node);
+        return new WhatIfAnalysis(new Situation(state, rules, now)).ifFailed(node);
     }
 
     /// Checks whether a request could be executed now. Changes nothing.

@@ -30,18 +30,18 @@ import java.util.Optional;
 /// decision code on it.
 record WhatIfAnalysis(Situation live) {
 
-    WhatIf ifDied(NodeId node) {
+    WhatIf ifFailed(NodeId node) {
         return switch (live.view().phase()) {
-            case Phase.Steady _ -> live.view().isPrimary(node) ? primaryDied(node) : otherDied(node);
-            case Phase.Unregistered _ -> nothing(node, Reason.NO_CANDIDATE, "the cluster has no primary yet");
-            case Phase.Stopping _ -> nothing(node, Reason.SWITCHOVER_REQUESTED, "a switchover is in progress");
-            case Phase.Freezing freezing -> nothing(node, freezing.cause(), "an election is already open");
-            case Phase.Promoting promoting -> nothing(node, promoting.cause(), "a promotion is in progress");
-            case Phase.Halted halted -> nothing(node, halted.reason(), "the cluster is halted: " + halted.advice());
+            case Phase.Steady _ -> live.view().isPrimary(node) ? primaryFailed(node) : standbyFailed(node);
+            case Phase.Unregistered _ -> noPrediction(node, Reason.NO_CANDIDATE, "the cluster has no primary yet");
+            case Phase.Stopping _ -> noPrediction(node, Reason.SWITCHOVER_REQUESTED, "a switchover is in progress");
+            case Phase.Freezing freezing -> noPrediction(node, freezing.cause(), "an election is already open");
+            case Phase.Promoting promoting -> noPrediction(node, promoting.cause(), "a promotion is in progress");
+            case Phase.Halted halted -> noPrediction(node, halted.reason(), "the cluster is halted: " + halted.advice());
         };
     }
 
-    private WhatIf nothing(NodeId node, Reason reason, String blocker) {
+    private WhatIf noPrediction(NodeId node, Reason reason, String blocker) {
         NodeId primary = live.view().reign().primary();
         String summary = "No prediction is possible: " + blocker;
         return new WhatIf(
@@ -52,10 +52,10 @@ record WhatIfAnalysis(Situation live) {
                 List.of(blocker));
     }
 
-    private WhatIf primaryDied(NodeId node) {
-        Situation dead = without(live, node);
-        Optional<FailoverHold> hold = FailoverHold.of(dead);
-        Explanation election = election(dead);
+    private WhatIf primaryFailed(NodeId node) {
+        Situation simulated = without(live, node);
+        Optional<FailoverHold> hold = FailoverHold.of(simulated);
+        Explanation election = election(simulated);
         Explanation.Change change = election.decided().change();
         NodeId chosen = change.chosen();
         List<String> blockers = new ArrayList<>();
@@ -78,15 +78,15 @@ record WhatIfAnalysis(Situation live) {
     }
 
     /// The loss of a standby causes no failover, but leaves one candidate fewer for the next one.
-    private WhatIf otherDied(NodeId node) {
+    private WhatIf standbyFailed(NodeId node) {
         Explanation next = election(without(without(live, node), live.primary()));
-        boolean counts =
+        boolean isElectable =
                 live.view().member(node).filter(ClusterView.Member::electable).isPresent();
         long electable = live.view().members().stream()
                 .filter(ClusterView.Member::electable)
                 .filter(member -> !live.view().isPrimary(member.node()))
                 .count();
-        String lost = counts
+        String lost = isElectable
                 ? "; " + (electable - 1) + " of " + electable + " electable standbys would remain"
                 : ", which is not electable at the moment";
         List<String> blockers = next.decided().change().chosen() == null
@@ -110,7 +110,7 @@ record WhatIfAnalysis(Situation live) {
     private static Situation without(Situation situation, NodeId node) {
         MonotonicTime last = situation
                 .moment()
-                .plus(situation.rules().silence().plusMillis(1).negated());
+                .plus(situation.rules().silenceTimeout().plusMillis(1).negated());
         ClusterState state = situation.state();
         ClusterEvidence evidence = state.evidence().silentSince(node, last);
         return new Situation(
@@ -121,17 +121,17 @@ record WhatIfAnalysis(Situation live) {
 
     /// Simulates the election after the loss of the primary, at the point where every reporting node has promised
     /// and all timeouts have expired.
-    private static Explanation election(Situation dead) {
-        Phase.Freezing freezing = new Phase.Freezing(dead.nextTerm(), Reason.PRIMARY_SILENT, false, null);
-        ClusterView view = dead.view();
+    private static Explanation election(Situation simulated) {
+        Phase.Freezing freezing = new Phase.Freezing(simulated.nextTerm(), Reason.PRIMARY_SILENT, false, null);
+        ClusterView view = simulated.view();
         ClusterView frozen = new ClusterView(
                 view.cluster(), view.version() + 1, view.reign(), freezing, view.members(), view.policy());
-        Duration election = dead.rules().timeouts().election();
-        Duration lease = dead.rules().lease();
+        Duration election = simulated.rules().timeouts().election();
+        Duration lease = simulated.rules().lease();
         // the election also waits one lease for a primary that is alone on its timeline
-        MonotonicTime opened = dead.moment().plus((election.compareTo(lease) > 0 ? election : lease).negated());
+        MonotonicTime opened = simulated.moment().plus((election.compareTo(lease) > 0 ? election : lease).negated());
         // a grace period only delays the outcome
-        MonotonicTime longAgo = dead.moment().plus(Duration.ofDays(-1));
+        MonotonicTime longAgo = simulated.moment().plus(Duration.ofDays(-1));
         Map<Milestone, MonotonicTime> marks = Map.of(
                 Milestone.of(Milestone.Kind.FIRST_PROMISE),
                 opened,
@@ -139,32 +139,32 @@ record WhatIfAnalysis(Situation live) {
                 longAgo);
         ServiceMemory memory = new ServiceMemory(opened, marks, Map.of(), List.of(), null);
         ClusterState state = new ClusterState(
-                frozen, dead.state().leaseHistory().entered(view, frozen), promised(dead, freezing), memory);
-        Situation situation = new Situation(state, dead.rules(), dead.now());
+                frozen, simulated.state().leaseHistory().entered(view, frozen), promised(simulated, freezing), memory);
+        Situation situation = new Situation(state, simulated.rules(), simulated.now());
         DecisionBuilder draft = new DecisionBuilder(situation);
         new WhileFreezing(situation, freezing, draft).decide();
         return Objects.requireNonNull(draft.explained(), "an election whose timeouts have expired must end in a choice or a refusal");
     }
 
-    private static ClusterEvidence promised(Situation dead, Phase.Freezing freezing) {
-        ClusterEvidence evidence = dead.evidence();
-        for (ClusterView.Member member : dead.view().members()) {
+    private static ClusterEvidence promised(Situation simulated, Phase.Freezing freezing) {
+        ClusterEvidence evidence = simulated.evidence();
+        for (ClusterView.Member member : simulated.view().members()) {
             Optional<FreezeAnswer> answer =
-                    dead.isHeard(member.node()) && !dead.view().isPrimary(member.node())
-                            ? promise(dead, member.node(), freezing.next())
+                    simulated.isReporting(member.node()) && !simulated.view().isPrimary(member.node())
+                            ? promise(simulated, member.node(), freezing.next())
                             : Optional.empty();
             if (answer.isPresent()) {
-                evidence = evidence.with(answer.get(), dead.moment());
+                evidence = evidence.with(answer.get(), simulated.moment());
             }
         }
         return evidence;
     }
 
-    private static Optional<FreezeAnswer> promise(Situation dead, NodeId node, Term next) {
-        return dead.of(node)
+    private static Optional<FreezeAnswer> promise(Situation simulated, NodeId node, Term next) {
+        return simulated.of(node)
                 .heartbeat()
                 .flatMap(WhatIfAnalysis::position)
-                .map(position -> FreezeAnswer.promised(dead.view().cluster(), node, next, position));
+                .map(position -> FreezeAnswer.promised(simulated.view().cluster(), node, next, position));
     }
 
     private static Optional<FreezeAnswer.Position> position(Heartbeat heartbeat) {

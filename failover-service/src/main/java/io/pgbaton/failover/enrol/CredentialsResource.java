@@ -2,7 +2,7 @@ package io.pgbaton.failover.enrol;
 
 import io.pgbaton.authority.join.CredentialsIssuer;
 import io.pgbaton.contracts.json.JsonCodec;
-import io.pgbaton.credentials.CredentialsProblem;
+import io.pgbaton.credentials.CredentialsException;
 import io.pgbaton.credentials.renewal.JoinRequest;
 import io.pgbaton.credentials.renewal.RenewalRequest;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -22,9 +22,9 @@ import java.util.function.Function;
 @RunOnVirtualThread
 public class CredentialsResource {
 
-    private final FleetAuthority authority;
+    private final LocalCertificateAuthority authority;
 
-    CredentialsResource(FleetAuthority authority) {
+    CredentialsResource(LocalCertificateAuthority authority) {
         this.authority = authority;
     }
 
@@ -33,7 +33,7 @@ public class CredentialsResource {
     @GET
     @Path("/credentials/trust")
     public Response trust() {
-        return answer(issuer -> new CredentialsIssuer.Issued(issuer.trusted()));
+        return respond(issuer -> new CredentialsIssuer.Issued(issuer.trusted()));
     }
 
     /// Accepts a [JoinRequest].
@@ -52,34 +52,34 @@ public class CredentialsResource {
         return read(body, RenewalRequest.class, CredentialsIssuer::renew);
     }
 
-    private interface Question<T> {
-        CredentialsIssuer.Answer ask(CredentialsIssuer issuer, T record);
+    private interface IssuerCall<T> {
+        CredentialsIssuer.Result apply(CredentialsIssuer issuer, T record);
     }
 
-    private <T> Response read(String body, Class<T> type, Question<T> question) {
+    private <T> Response read(String body, Class<T> type, IssuerCall<T> call) {
         return JsonCodec.read(body.getBytes(StandardCharsets.UTF_8), type) instanceof JsonCodec.Known<T>(T record)
-                ? answer(issuer -> question.ask(issuer, record))
+                ? respond(issuer -> call.apply(issuer, record))
                 : error(Response.Status.BAD_REQUEST, "The request body is not a valid " + type.getSimpleName() + " for this version");
     }
 
-    private Response answer(Function<CredentialsIssuer, CredentialsIssuer.Answer> question) {
+    private Response respond(Function<CredentialsIssuer, CredentialsIssuer.Result> call) {
         if (authority.issuer().isEmpty()) {
             return error(
                     Response.Status.NOT_FOUND,
                     "This failover service does not issue certificates: pgbaton.security.authority is not set");
         }
         try {
-            return switch (question.apply(authority.issuer().get())) {
+            return switch (call.apply(authority.issuer().get())) {
                 case CredentialsIssuer.Issued(var credentials) -> json(Response.Status.OK, credentials);
                 case CredentialsIssuer.Refused(String why) -> error(Response.Status.FORBIDDEN, why);
             };
-        } catch (CredentialsProblem e) {
+        } catch (CredentialsException e) {
             return error(Response.Status.SERVICE_UNAVAILABLE, String.valueOf(e.getMessage()));
         }
     }
 
-    private static Response error(Response.Status status, String line) {
-        return json(status, Map.of("error", line));
+    private static Response error(Response.Status status, String message) {
+        return json(status, Map.of("error", message));
     }
 
     private static Response json(Response.Status status, Object value) {

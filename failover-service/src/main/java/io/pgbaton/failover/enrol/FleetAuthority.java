@@ -1,13 +1,13 @@
 package io.pgbaton.failover.enrol;
 
-import io.pgbaton.authority.Authority;
-import io.pgbaton.authority.AuthorityFolder;
-import io.pgbaton.authority.AuthorityJournal;
+import io.pgbaton.authority.CertificateAuthority;
+import io.pgbaton.authority.CaDirectory;
+import io.pgbaton.authority.CaJournal;
 import io.pgbaton.authority.IssuedCertificates;
 import io.pgbaton.authority.KnownHosts;
 import io.pgbaton.authority.TokenIssuer;
 import io.pgbaton.authority.join.CredentialsIssuer;
-import io.pgbaton.credentials.CredentialsProblem;
+import io.pgbaton.credentials.CredentialsException;
 import io.pgbaton.credentials.Identity;
 import io.pgbaton.service.AuditTrail;
 import io.pgbaton.service.SecurityConfig;
@@ -25,47 +25,47 @@ import org.slf4j.LoggerFactory;
 
 /// The CA in `pgbaton.security.authority`, if this instance has one.
 @ApplicationScoped
-class FleetAuthority {
+class LocalCertificateAuthority {
 
-    private static final Logger LOG = LoggerFactory.getLogger(FleetAuthority.class);
-    private static final Duration LOOK_EVERY = Duration.ofSeconds(2);
+    private static final Logger LOG = LoggerFactory.getLogger(LocalCertificateAuthority.class);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
     private final InstantSource clock = InstantSource.system();
-    private final Optional<AuthorityFolder> folder;
-    private final JournalTeller.Audience audience;
+    private final Optional<CaDirectory> directory;
+    private final CaJournalPublisher.EventSink sink;
     private final Thread thread =
             Thread.ofPlatform().daemon().name("pgbaton-authority").unstarted(this::run);
 
     @Inject
-    FleetAuthority(SecurityConfig config, AuditTrail audit) {
-        this(config.authority().map(AuthorityFolder::new), audit::tell);
+    LocalCertificateAuthority(SecurityConfig config, AuditTrail audit) {
+        this(config.authority().map(CaDirectory::new), audit::publish);
     }
 
-    FleetAuthority(Optional<AuthorityFolder> folder, JournalTeller.Audience audience) {
-        this.folder = folder;
-        this.audience = audience;
+    LocalCertificateAuthority(Optional<CaDirectory> directory, CaJournalPublisher.EventSink sink) {
+        this.directory = directory;
+        this.sink = sink;
     }
 
     /// Returns the issuer of login tokens. Throws [CredentialsProblem] if the CA's key is not on this host.
     Optional<TokenIssuer> tokens() {
-        return folder.map(files -> new TokenIssuer(Authority.open(files, clock)));
+        return directory.map(files -> new TokenIssuer(CertificateAuthority.open(files, clock)));
     }
 
     /// Whether `host` is listed in the certificate of one of this fleet's monitors.
     boolean isMonitor(String host) {
         try {
-            return folder.isPresent() && new KnownHosts(folder.get().hosts()).isOf(host, Identity.Kind.MONITOR);
+            return directory.isPresent() && new KnownHosts(directory.get().hosts()).belongsToService(host, Identity.Kind.MONITOR);
         } catch (IOException e) {
             return false;
         }
     }
 
     Optional<CredentialsIssuer> issuer() {
-        return folder.map(files -> new CredentialsIssuer(files, clock));
+        return directory.map(files -> new CredentialsIssuer(files, clock));
     }
 
     void start(@Observes StartupEvent event) {
-        if (folder.isPresent()) {
+        if (directory.isPresent()) {
             thread.start();
         }
     }
@@ -75,22 +75,22 @@ class FleetAuthority {
     }
 
     private void run() {
-        AuthorityFolder files = folder.orElseThrow();
-        JournalTeller teller = new JournalTeller(new AuthorityJournal(files, clock), audience);
+        CaDirectory files = directory.orElseThrow();
+        CaJournalPublisher publisher = new CaJournalPublisher(new CaJournal(files, clock), sink);
         String last = "";
         try {
-            new IssuedCertificates(files).forgetEnded(clock.instant());
-        } catch (CredentialsProblem e) {
+            new IssuedCertificates(files).deleteExpired(clock.instant());
+        } catch (CredentialsException e) {
             LOG.warn("Failed to remove expired certificates from pgbaton.security.authority: {}", e.getMessage());
         }
         while (!Thread.currentThread().isInterrupted()) {
-            String problem = teller.look().orElse("");
+            String problem = publisher.poll().orElse("");
             if (!problem.equals(last) && !problem.isEmpty()) {
                 LOG.warn("Failed to publish the CA journal as events: {}", problem);
             }
             last = problem;
             try {
-                Thread.sleep(LOOK_EVERY);
+                Thread.sleep(POLL_INTERVAL);
             } catch (InterruptedException _) {
                 return;
             }

@@ -1,6 +1,6 @@
 package io.pgbaton.failover.enrol;
 
-import io.pgbaton.authority.AuthorityJournal;
+import io.pgbaton.authority.CaJournal;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.credentials.PrivateFile;
@@ -13,47 +13,47 @@ import java.util.Optional;
 
 /// Publishes each entry of the CA journal as an event, once, even across restarts. The CLI commands that revoke and
 /// rotate keys do not connect to Kafka themselves. Not thread-safe.
-final class JournalTeller {
+final class CaJournalPublisher {
 
     private static final long UNKNOWN = -1;
 
-    private final AuthorityJournal journal;
-    private final Audience audience;
-    private long told = UNKNOWN;
-    private long written = UNKNOWN;
+    private final CaJournal journal;
+    private final EventSink sink;
+    private long publishedOffset = UNKNOWN;
+    private long savedOffset = UNKNOWN;
 
     /// Implemented by [io.pgbaton.service.AuditTrail#tell].
-    interface Audience {
-        void tell(EventKind kind, ClusterId cluster, String details, Map<String, String> data);
+    interface EventSink {
+        void publish(EventKind kind, ClusterId cluster, String details, Map<String, String> data);
     }
 
-    JournalTeller(AuthorityJournal journal, Audience audience) {
+    CaJournalPublisher(CaJournal journal, EventSink sink) {
         this.journal = journal;
-        this.audience = audience;
+        this.sink = sink;
     }
 
-    private Path place() {
+    private Path offsetFile() {
         return journal.folder().path().resolve("journal.told");
     }
 
     /// Publishes new entries and returns the error, if any. Entries are not repeated if the offset cannot be saved,
     /// for example on a full disk.
-    Optional<String> look() {
+    Optional<String> poll() {
         try {
-            if (told == UNKNOWN) {
-                written = Files.exists(place())
-                        ? Long.parseLong(Files.readString(place()).strip())
+            if (publishedOffset == UNKNOWN) {
+                savedOffset = Files.exists(offsetFile())
+                        ? Long.parseLong(Files.readString(offsetFile()).strip())
                         : 0;
-                told = written;
+                publishedOffset = savedOffset;
             }
-            AuthorityJournal.Page page = journal.from(told);
-            told = page.next();
+            CaJournal.Page page = journal.from(publishedOffset);
+            publishedOffset = page.next();
             page.entries()
                     .forEach(entry -> EventKind.named(entry.kind())
-                            .ifPresent(kind -> audience.tell(kind, entry.cluster(), entry.details(), entry.data())));
-            if (told != written) {
-                PrivateFile.write(place(), Long.toString(told).getBytes(StandardCharsets.US_ASCII));
-                written = told;
+                            .ifPresent(kind -> sink.publish(kind, entry.cluster(), entry.details(), entry.data())));
+            if (publishedOffset != savedOffset) {
+                PrivateFile.write(offsetFile(), Long.toString(publishedOffset).getBytes(StandardCharsets.US_ASCII));
+                savedOffset = publishedOffset;
             }
             return Optional.empty();
         } catch (IOException | NumberFormatException e) {

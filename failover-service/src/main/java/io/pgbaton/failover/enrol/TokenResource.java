@@ -2,7 +2,7 @@ package io.pgbaton.failover.enrol;
 
 import io.pgbaton.authority.TokenIssuer.IssuedToken;
 import io.pgbaton.contracts.json.JsonCodec;
-import io.pgbaton.credentials.CredentialsProblem;
+import io.pgbaton.credentials.CredentialsException;
 import io.pgbaton.service.access.Caller;
 import io.pgbaton.service.login.CurrentCaller;
 import io.pgbaton.service.problem.Problem;
@@ -30,12 +30,12 @@ import org.jspecify.annotations.Nullable;
 @RunOnVirtualThread
 public class TokenResource {
 
-    private static final Duration A_WORKING_DAY = Duration.ofHours(8);
+    private static final Duration MAX_TOKEN_LIFETIME = Duration.ofHours(8);
 
-    private final FleetAuthority authority;
+    private final LocalCertificateAuthority authority;
     private final CurrentCaller caller;
 
-    TokenResource(FleetAuthority authority, CurrentCaller caller) {
+    TokenResource(LocalCertificateAuthority authority, CurrentCaller caller) {
         this.authority = authority;
         this.caller = caller;
     }
@@ -49,7 +49,7 @@ public class TokenResource {
     }
 
     Response token(Caller who) {
-        return exchanged(
+        return exchange(
                 who,
                 issued -> Response.ok(
                                 JsonCodec.write(Map.of(
@@ -65,12 +65,12 @@ public class TokenResource {
     /// which browsers do not send to servers.
     @GET
     @Path("/credentials/token")
-    public Response back(@QueryParam("page") @Nullable String page) {
-        return back(caller.get(), page);
+    public Response redirectWithToken(@QueryParam("page") @Nullable String page) {
+        return redirectWithToken(caller.get(), page);
     }
 
-    Response back(Caller who, @Nullable String page) {
-        Optional<URI> monitor = Optional.ofNullable(page).flatMap(this::loginAt);
+    Response redirectWithToken(Caller who, @Nullable String page) {
+        Optional<URI> monitor = Optional.ofNullable(page).flatMap(this::loginUri);
         if (monitor.isEmpty()) {
             return Problem.of(
                             400,
@@ -78,44 +78,44 @@ public class TokenResource {
                                     + " (`pgbaton security issue service/monitor/NAME --hosts HOST`)")
                     .response();
         }
-        return exchanged(
+        return exchange(
                 who,
                 issued -> Response.seeOther(URI.create(monitor.get() + "#token=" + issued.text()))
                         .header(HttpHeaders.CACHE_CONTROL, "no-store")
                         .build());
     }
 
-    private Optional<URI> loginAt(String page) {
+    private Optional<URI> loginUri(String page) {
         try {
-            URI asked = new URI(page);
-            return "https".equals(asked.getScheme()) && asked.getHost() != null && authority.isMonitor(asked.getHost())
-                    ? Optional.of(new URI("https", null, asked.getHost(), asked.getPort(), "/login", null, null))
+            URI uri = new URI(page);
+            return "https".equals(uri.getScheme()) && uri.getHost() != null && authority.isMonitor(uri.getHost())
+                    ? Optional.of(new URI("https", null, uri.getHost(), uri.getPort(), "/login", null, null))
                     : Optional.empty();
         } catch (URISyntaxException e) {
             return Optional.empty();
         }
     }
 
-    private Response exchanged(Caller who, Function<IssuedToken, Response> answer) {
+    private Response exchange(Caller who, Function<IssuedToken, Response> toResponse) {
         Optional<String> certificate = who.certificate();
-        Duration left = Duration.between(Instant.now(), who.until());
-        if (certificate.isEmpty() || !left.isPositive()) {
+        Duration remaining = Duration.between(Instant.now(), who.until());
+        if (certificate.isEmpty() || !remaining.isPositive()) {
             return Problem.of(403, "This route requires a user's client certificate and no other credentials")
                     .response();
         }
         try {
             return authority
                     .tokens()
-                    .map(issuer -> answer.apply(issuer.exchange(
+                    .map(issuer -> toResponse.apply(issuer.exchange(
                             certificate.get(),
                             who.name(),
                             who.grants().getFirst(),
-                            left.compareTo(A_WORKING_DAY) < 0 ? left : A_WORKING_DAY)))
+                            remaining.compareTo(MAX_TOKEN_LIFETIME) < 0 ? remaining : MAX_TOKEN_LIFETIME)))
                     .orElseGet(() -> Problem.of(
                                     404,
                                     "This failover service does not issue tokens: pgbaton.security.authority is not set")
                             .response());
-        } catch (CredentialsProblem e) {
+        } catch (CredentialsException e) {
             return Problem.of(503, String.valueOf(e.getMessage())).response();
         }
     }

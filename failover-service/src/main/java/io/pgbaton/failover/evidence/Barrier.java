@@ -16,7 +16,7 @@ public sealed interface Barrier {
     record Passed(NodeId silent) implements Barrier {}
 
     /// A heartbeat from the silent node restarts the silence and voids the proof.
-    default Barrier heard(NodeId node) {
+    default Barrier afterHeartbeat(NodeId node) {
         return switch (this) {
             case None none -> none;
             case Sent(NodeId silent, Marker _, MonotonicTime _) when silent.equals(node) -> new None();

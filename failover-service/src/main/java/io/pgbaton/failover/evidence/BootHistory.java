@@ -15,29 +15,29 @@ record BootHistory(
         @Nullable MonotonicTime changed) {
 
     /// Records from a killed agent may still arrive, but only for as long as its producer retried.
-    private static final Duration LATE = Duration.ofSeconds(2);
+    private static final Duration LATE_RECORD_WINDOW = Duration.ofSeconds(2);
 
     /// Long enough for two agents at the slowest heartbeat interval to be seen alternating.
-    private static final Duration MEMORY = Duration.ofSeconds(10);
+    private static final Duration ALTERNATION_WINDOW = Duration.ofSeconds(10);
 
-    private static final int REMEMBERED = 4;
+    private static final int MAX_FORMER_BOOTS = 4;
 
     static final BootHistory NONE = new BootHistory(null, List.of(), 0, null, null);
 
-    BootHistory heard(String boot, MonotonicTime now) {
+    BootHistory with(String boot, MonotonicTime now) {
         if (boot.equals(current)) {
             return this;
         }
         if (current == null) {
             return new BootHistory(boot, former, 0, null, now);
         }
-        List<String> left = new ArrayList<>(former);
-        boolean returned = left.remove(boot);
-        left.add(current);
-        if (left.size() > REMEMBERED) {
-            left.removeFirst();
+        List<String> previous = new ArrayList<>(former);
+        boolean returned = previous.remove(boot);
+        previous.add(current);
+        if (previous.size() > MAX_FORMER_BOOTS) {
+            previous.removeFirst();
         }
-        List<String> kept = List.copyOf(left);
+        List<String> kept = List.copyOf(previous);
         return returned
                 ? new BootHistory(boot, kept, recent(now) ? returns + 1 : 1, now, now)
                 : new BootHistory(boot, kept, returns, lastReturn, now);
@@ -48,15 +48,15 @@ record BootHistory(
         return former.contains(boot)
                 && returns == 0
                 && changed != null
-                && now.since(changed).compareTo(LATE) < 0;
+                && now.since(changed).compareTo(LATE_RECORD_WINDOW) < 0;
     }
 
     /// One return may be a late record. A second return within seconds indicates two agents.
-    boolean alternate(MonotonicTime now) {
+    boolean isAlternating(MonotonicTime now) {
         return returns >= 2 && recent(now);
     }
 
     private boolean recent(MonotonicTime now) {
-        return lastReturn != null && now.since(lastReturn).compareTo(MEMORY) < 0;
+        return lastReturn != null && now.since(lastReturn).compareTo(ALTERNATION_WINDOW) < 0;
     }
 }

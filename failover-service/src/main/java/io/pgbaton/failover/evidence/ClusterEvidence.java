@@ -26,33 +26,33 @@ public record ClusterEvidence(
         Map<NodeId, NodeEvidence> nodes,
         Barrier barrier,
         MonotonicTime renewed,
-        BusActivity busActivity,
-        Map<NodeId, Heartbeat.Wal> earlier,
+        ClusterTraffic traffic,
+        Map<NodeId, Heartbeat.Wal> earlierPositions,
         StoredViews storedViews) {
 
     public ClusterEvidence {
         nodes = Collections.unmodifiableMap(new TreeMap<>(nodes));
-        earlier = Map.copyOf(earlier);
+        earlierPositions = Map.copyOf(earlierPositions);
     }
 
     public static ClusterEvidence none(MonotonicTime renewed) {
         return new ClusterEvidence(
-                Map.of(), new Barrier.None(), renewed, new BusActivity(renewed, false), Map.of(), StoredViews.NONE);
+                Map.of(), new Barrier.None(), renewed, new ClusterTraffic(renewed, false), Map.of(), StoredViews.NONE);
     }
 
     /// Restarts the silence of every node.
     public ClusterEvidence renewed(MonotonicTime now) {
-        return new ClusterEvidence(nodes, new Barrier.None(), now, new BusActivity(now, false), earlier, storedViews);
+        return new ClusterEvidence(nodes, new Barrier.None(), now, new ClusterTraffic(now, false), earlierPositions, storedViews);
     }
 
     /// Every heartbeat sent after `since` has been read, so a silence can have started then.
     public ClusterEvidence readSince(MonotonicTime since) {
-        return new ClusterEvidence(nodes, barrier, since, busActivity, earlier, storedViews);
+        return new ClusterEvidence(nodes, barrier, since, traffic, earlierPositions, storedViews);
     }
 
     public ClusterEvidence with(Report report, MonotonicTime now) {
         return switch (report) {
-            case Heartbeat heartbeat -> beaten(heartbeat, now);
+            case Heartbeat heartbeat -> withHeartbeat(heartbeat, now);
             case NodeDescribed described -> changed(described.node(), node -> node.with(described, now));
             case FreezeAnswer answer -> changed(answer.node(), node -> node.with(answer, now));
             case Marker marker -> with(marker, now);
@@ -61,38 +61,38 @@ public record ClusterEvidence(
     }
 
     public ClusterEvidence with(StoredViews views) {
-        return new ClusterEvidence(nodes, barrier, renewed, busActivity, earlier, views);
+        return new ClusterEvidence(nodes, barrier, renewed, traffic, earlierPositions, views);
     }
 
     /// Records only the WAL position of a heartbeat from before this instance took over.
-    public ClusterEvidence saidBefore(Heartbeat heartbeat) {
+    public ClusterEvidence withEarlierPosition(Heartbeat heartbeat) {
         Heartbeat.Wal wal = heartbeat.server().wal();
         if (wal == null) {
             return this;
         }
-        Map<NodeId, Heartbeat.Wal> more = new HashMap<>(earlier);
+        Map<NodeId, Heartbeat.Wal> more = new HashMap<>(earlierPositions);
         more.put(heartbeat.node(), wal);
-        return new ClusterEvidence(nodes, barrier, renewed, busActivity, more, storedViews);
+        return new ClusterEvidence(nodes, barrier, renewed, traffic, more, storedViews);
     }
 
     /// Returns the last WAL position of `node` that this service has read.
     public Optional<Heartbeat.Wal> lastWal(NodeId node) {
-        return of(node).heard().map(LastHeartbeat::wal).or(() -> Optional.ofNullable(earlier.get(node)));
+        return of(node).lastHeartbeat().map(LastHeartbeat::wal).or(() -> Optional.ofNullable(earlierPositions.get(node)));
     }
 
     /// Only a heartbeat from the current agent process shows that the node is alive (rule D2).
-    private ClusterEvidence beaten(Heartbeat heartbeat, MonotonicTime now) {
+    private ClusterEvidence withHeartbeat(Heartbeat heartbeat, MonotonicTime now) {
         NodeId node = heartbeat.node();
-        ClusterEvidence known = afterStillness(now);
+        ClusterEvidence known = afterStall(now);
         ClusterEvidence next = known.changed(node, evidence -> evidence.with(heartbeat, now));
         boolean withSecondAgent =
                 !Objects.equals(known.of(node).secondAgent(), next.of(node).secondAgent());
-        return withSecondAgent ? next.read(now) : next.spoken(node, now);
+        return withSecondAgent ? next.read(now) : next.reported(node, now);
     }
 
     /// Records a report from an agent that is not registered for its node. It only shows that Kafka is working.
     public ClusterEvidence withSecondAgent(Report report, MonotonicTime now) {
-        ClusterEvidence known = afterStillness(now);
+        ClusterEvidence known = afterStall(now);
         return switch (report) {
             case Heartbeat heartbeat ->
                 known.changed(heartbeat.node(), node -> node.withSecondAgent(heartbeat, now))
@@ -110,23 +110,23 @@ public record ClusterEvidence(
     }
 
     private ClusterEvidence read(MonotonicTime now) {
-        return new ClusterEvidence(nodes, barrier, renewed, busActivity.read(now), earlier, storedViews);
+        return new ClusterEvidence(nodes, barrier, renewed, traffic.read(now), earlierPositions, storedViews);
     }
 
     /// A claim is treated as a heartbeat (rule L1c): it restarts the silence and voids its proof.
     public ClusterEvidence claimed(NodeId node, MonotonicTime now) {
-        ClusterEvidence known = changed(node, evidence -> evidence.claiming(now));
-        return new ClusterEvidence(known.nodes, barrier.heard(node), renewed, busActivity, earlier, storedViews);
+        ClusterEvidence known = changed(node, evidence -> evidence.withClaim(now));
+        return new ClusterEvidence(known.nodes, barrier.afterHeartbeat(node), renewed, traffic, earlierPositions, storedViews);
     }
 
     /// Simulates a proven silence of `node` since `last`. For what-if analysis only.
     public ClusterEvidence silentSince(NodeId node, MonotonicTime last) {
         ClusterEvidence silent = changed(node, known -> known.silentSince(last));
-        return new ClusterEvidence(silent.nodes, new Barrier.Passed(node), last, busActivity, earlier, storedViews);
+        return new ClusterEvidence(silent.nodes, new Barrier.Passed(node), last, traffic, earlierPositions, storedViews);
     }
 
-    private ClusterEvidence afterStillness(MonotonicTime now) {
-        return busActivity.wasStill(now) ? renewed(now) : this;
+    private ClusterEvidence afterStall(MonotonicTime now) {
+        return traffic.wasStalled(now) ? renewed(now) : this;
     }
 
     /// The service's own marker ends a stall only once. If the next marker also arrives with no other record, Kafka
@@ -135,26 +135,26 @@ public record ClusterEvidence(
         if (!barrier.awaits(marker)) {
             return this;
         }
-        if (busActivity.wasStill(now) && !busActivity.ownMarker()) {
+        if (traffic.wasStalled(now) && !traffic.ownMarker()) {
             return new ClusterEvidence(
-                    nodes, new Barrier.None(), now, busActivity.readMarker(now), earlier, storedViews);
+                    nodes, new Barrier.None(), now, traffic.readMarker(now), earlierPositions, storedViews);
         }
-        return new ClusterEvidence(nodes, barrier.passed(), renewed, busActivity.readMarker(now), earlier, storedViews);
+        return new ClusterEvidence(nodes, barrier.passed(), renewed, traffic.readMarker(now), earlierPositions, storedViews);
     }
 
-    private ClusterEvidence spoken(NodeId node, MonotonicTime now) {
-        return new ClusterEvidence(nodes, barrier.heard(node), renewed, busActivity.read(now), earlier, storedViews);
+    private ClusterEvidence reported(NodeId node, MonotonicTime now) {
+        return new ClusterEvidence(nodes, barrier.afterHeartbeat(node), renewed, traffic.read(now), earlierPositions, storedViews);
     }
 
     public ClusterEvidence barrierSent(NodeId silent, Marker marker, MonotonicTime now) {
         return new ClusterEvidence(
-                nodes, barrier.sent(silent, marker, now), renewed, busActivity, earlier, storedViews);
+                nodes, barrier.sent(silent, marker, now), renewed, traffic, earlierPositions, storedViews);
     }
 
     private ClusterEvidence changed(NodeId node, UnaryOperator<NodeEvidence> change) {
         Map<NodeId, NodeEvidence> all = new TreeMap<>(nodes);
         all.put(node, change.apply(of(node)));
-        return new ClusterEvidence(all, barrier, renewed, busActivity, earlier, storedViews);
+        return new ClusterEvidence(all, barrier, renewed, traffic, earlierPositions, storedViews);
     }
 
     public NodeEvidence of(NodeId node) {
@@ -164,14 +164,14 @@ public record ClusterEvidence(
 
     /// How long ago the last record of this node was read.
     public Duration silence(NodeId node, MonotonicTime now) {
-        return now.since(of(node).lastSign()
-                .map(sign -> MonotonicTime.later(sign, renewed))
+        return now.since(of(node).lastActivity()
+                .map(activity -> MonotonicTime.later(activity, renewed))
                 .orElse(renewed));
     }
 
     /// Whether `node` has been silent for `atLeast` while heartbeats of other nodes kept arriving.
     public boolean isOnlySilent(NodeId node, Duration atLeast, MonotonicTime now) {
-        return silence(node, now).compareTo(atLeast) >= 0 && !busActivity.wasStill(now) && !busActivity.ownMarker();
+        return silence(node, now).compareTo(atLeast) >= 0 && !traffic.wasStalled(now) && !traffic.ownMarker();
     }
 
     public boolean isSilenceProven(NodeId node) {

@@ -4,7 +4,7 @@ import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.Role;
 
 /// A node's condition, as derived from its heartbeat.
-public enum Condition {
+public enum NodeCondition {
     /// Running and out of recovery: a primary.
     WRITABLE,
     /// A standby whose WAL receiver is streaming.
@@ -20,7 +20,7 @@ public enum Condition {
     /// A witness, which has no server.
     WITNESS;
 
-    public static Condition of(Heartbeat heartbeat) {
+    public static NodeCondition of(Heartbeat heartbeat) {
         if (heartbeat.server().role() == Role.WITNESS) {
             return WITNESS;
         }
@@ -32,7 +32,7 @@ public enum Condition {
         };
     }
 
-    private static Condition ofRunning(Heartbeat heartbeat) {
+    private static NodeCondition ofRunning(Heartbeat heartbeat) {
         if (heartbeat.server().role() == Role.PRIMARY) {
             return WRITABLE;
         }

@@ -12,39 +12,39 @@ import org.jspecify.annotations.Nullable;
 public record LastHeartbeat(
         Heartbeat heartbeat,
         MonotonicTime at,
-        Condition condition,
+        NodeCondition condition,
         MonotonicTime since,
         Heartbeat.@Nullable Wal wal,
         WriteHistory writes) {
 
     /// Far above any `hang_timeout`. Larger values are clamped to prevent an overflow.
-    private static final long LONGEST_WAIT_MILLIS = 3_600_000;
+    private static final long MAX_WAIT_MILLIS = 3_600_000;
 
     static LastHeartbeat first(Heartbeat heartbeat, MonotonicTime now) {
         return new LastHeartbeat(
-                heartbeat, now, Condition.of(heartbeat), now, heartbeat.server().wal(), WriteHistory.first(now));
+                heartbeat, now, NodeCondition.of(heartbeat), now, heartbeat.server().wal(), WriteHistory.first(now));
     }
 
     LastHeartbeat then(Heartbeat next, MonotonicTime now) {
-        Condition condition = Condition.of(next);
+        NodeCondition condition = NodeCondition.of(next);
         boolean same = condition == this.condition && Objects.equals(upstreamOf(next), upstreamOf(heartbeat));
-        Heartbeat.Wal named = next.server().wal();
+        Heartbeat.Wal reported = next.server().wal();
         return new LastHeartbeat(
                 next,
                 now,
                 condition,
                 same ? since : now,
-                named == null ? wal : named,
+                reported == null ? wal : reported,
                 writes.then(heartbeat, next, now));
     }
 
     /// Uses the position `before` if this heartbeat has none.
-    LastHeartbeat knowing(Heartbeat.@Nullable Wal before) {
+    LastHeartbeat withFallbackPosition(Heartbeat.@Nullable Wal before) {
         return wal == null ? new LastHeartbeat(heartbeat, at, condition, since, before, writes) : this;
     }
 
     /// Restarts the node's silence without changing its reported state.
-    LastHeartbeat again(MonotonicTime now) {
+    LastHeartbeat readAgainAt(MonotonicTime now) {
         return new LastHeartbeat(heartbeat, now, condition, since, wal, writes);
     }
 
@@ -61,7 +61,7 @@ public record LastHeartbeat(
 
     static MonotonicTime answeredAt(Heartbeat heartbeat, MonotonicTime at) {
         Long waited = heartbeat.server().unansweredMillis();
-        return waited == null ? at : at.plus(Duration.ofMillis(-Math.clamp(waited, 0, LONGEST_WAIT_MILLIS)));
+        return waited == null ? at : at.plus(Duration.ofMillis(-Math.clamp(waited, 0, MAX_WAIT_MILLIS)));
     }
 
     /// When the heartbeat was sent, as far as that can be estimated.

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 /// The reports from one node.
 public record NodeEvidence(
         NodeId node,
-        @Nullable LastHeartbeat lastHeard,
-        @Nullable NodeDescribed said,
+        @Nullable LastHeartbeat latest,
+        @Nullable NodeDescribed description,
         @Nullable ReceivedAnswer lastAnswer,
         BootHistory boots,
         @Nullable MonotonicTime lastClaim,
@@ -32,55 +32,55 @@ public record NodeEvidence(
     }
 
     NodeEvidence with(Heartbeat heartbeat, MonotonicTime now) {
-        if (lastHeard != null && isOlder(heartbeat, lastHeard.heartbeat())) {
+        if (latest != null && isOlder(heartbeat, latest.heartbeat())) {
             return this;
         }
-        if (lastHeard != null && boots.isLate(heartbeat.beat().boot(), now)) {
-            return new NodeEvidence(node, lastHeard.again(now), said, lastAnswer, boots, lastClaim, secondAgent);
+        if (latest != null && boots.isLate(heartbeat.beat().boot(), now)) {
+            return new NodeEvidence(node, latest.readAgainAt(now), description, lastAnswer, boots, lastClaim, secondAgent);
         }
-        if (lastHeard != null && isElsewhere(heartbeat.beat().boot(), lastHeard, now)) {
+        if (latest != null && isFromOtherHost(heartbeat.beat().boot(), latest, now)) {
             return withSecondAgent(heartbeat, now);
         }
-        LastHeartbeat next = lastHeard == null ? LastHeartbeat.first(heartbeat, now) : lastHeard.then(heartbeat, now);
+        LastHeartbeat next = latest == null ? LastHeartbeat.first(heartbeat, now) : latest.then(heartbeat, now);
         return new NodeEvidence(
-                node, next, said, lastAnswer, boots.heard(heartbeat.beat().boot(), now), lastClaim, secondAgent);
+                node, next, description, lastAnswer, boots.with(heartbeat.beat().boot(), now), lastClaim, secondAgent);
     }
 
     /// Whether `boot` belongs to another host or installation while the current agent may still be running. Such an
     /// agent is not a successor.
-    private static boolean isElsewhere(String boot, LastHeartbeat heard, MonotonicTime now) {
-        Heartbeat.Beat last = heard.heartbeat().beat();
-        Duration patience = Duration.ofMillis(6L * Math.clamp(last.intervalMillis(), 0, 10_000));
-        Duration longest = patience.compareTo(REPLACED_AFTER) > 0 ? patience : REPLACED_AFTER;
+    private static boolean isFromOtherHost(String boot, LastHeartbeat lastHeartbeat, MonotonicTime now) {
+        Heartbeat.Beat last = lastHeartbeat.heartbeat().beat();
+        Duration sixIntervals = Duration.ofMillis(6L * Math.clamp(last.intervalMillis(), 0, 10_000));
+        Duration timeout = sixIntervals.compareTo(REPLACED_AFTER) > 0 ? sixIntervals : REPLACED_AFTER;
         return !last.boot().equals(boot)
                 && !Boot.mayFollow(last.boot(), boot)
-                && now.since(heard.at()).compareTo(longest) < 0;
+                && now.since(lastHeartbeat.at()).compareTo(timeout) < 0;
     }
 
     /// Accepts the description from the current agent process, or from any process before the first heartbeat.
     NodeEvidence with(NodeDescribed described, MonotonicTime now) {
         String boot = described.boot();
-        if (lastHeard != null && isElsewhere(boot, lastHeard, now)) {
+        if (latest != null && isFromOtherHost(boot, latest, now)) {
             return withSecondAgent(described, now);
         }
-        return new NodeEvidence(node, lastHeard, described, lastAnswer, boots, lastClaim, secondAgent);
+        return new NodeEvidence(node, latest, described, lastAnswer, boots, lastClaim, secondAgent);
     }
 
     /// Records a report from an agent that is not registered for this node (rule D2). It has no other effect.
     NodeEvidence withSecondAgent(Heartbeat heartbeat, MonotonicTime now) {
         return new NodeEvidence(
-                node, lastHeard, said, lastAnswer, boots, lastClaim, SecondAgent.speaking(secondAgent, heartbeat, now));
+                node, latest, description, lastAnswer, boots, lastClaim, SecondAgent.withHeartbeat(secondAgent, heartbeat, now));
     }
 
     NodeEvidence withSecondAgent(NodeDescribed described, MonotonicTime now) {
         return new NodeEvidence(
                 node,
-                lastHeard,
-                said,
+                latest,
+                description,
                 lastAnswer,
                 boots,
                 lastClaim,
-                SecondAgent.describing(secondAgent, described, now));
+                SecondAgent.withDescription(secondAgent, described, now));
     }
 
     /// Makes the second agent the current one. Its last reports become the node's state.
@@ -89,23 +89,23 @@ public record NodeEvidence(
             return this;
         }
         LastHeartbeat first = LastHeartbeat.first(secondAgent.heartbeat(), now);
-        LastHeartbeat heard = lastHeard == null ? first : first.knowing(lastHeard.wal());
-        return new NodeEvidence(node, heard, secondAgent.said(), null, BootHistory.NONE, lastClaim, null);
+        LastHeartbeat lastHeartbeat = latest == null ? first : first.withFallbackPosition(latest.wal());
+        return new NodeEvidence(node, lastHeartbeat, secondAgent.description(), null, BootHistory.NONE, lastClaim, null);
     }
 
     /// A claim in the decision log shows that the agent is alive, but not the state of its server.
-    NodeEvidence claiming(MonotonicTime now) {
-        return new NodeEvidence(node, lastHeard, said, lastAnswer, boots, now, secondAgent);
+    NodeEvidence withClaim(MonotonicTime now) {
+        return new NodeEvidence(node, latest, description, lastAnswer, boots, now, secondAgent);
     }
 
     NodeEvidence silentSince(MonotonicTime last) {
         return new NodeEvidence(
-                node, lastHeard == null ? null : lastHeard.again(last), said, lastAnswer, boots, null, secondAgent);
+                node, latest == null ? null : latest.readAgainAt(last), description, lastAnswer, boots, null, secondAgent);
     }
 
     /// When the last heartbeat or claim was read.
-    Optional<MonotonicTime> lastSign() {
-        Optional<MonotonicTime> beat = heard().map(LastHeartbeat::at);
+    Optional<MonotonicTime> lastActivity() {
+        Optional<MonotonicTime> beat = lastHeartbeat().map(LastHeartbeat::at);
         Optional<MonotonicTime> claim = Optional.ofNullable(lastClaim);
         return beat.isPresent() && claim.isPresent()
                 ? Optional.of(MonotonicTime.later(beat.get(), claim.get()))
@@ -114,7 +114,7 @@ public record NodeEvidence(
 
     NodeEvidence with(FreezeAnswer answer, MonotonicTime now) {
         ReceivedAnswer next = lastAnswer == null ? ReceivedAnswer.first(answer, now) : lastAnswer.then(answer, now);
-        return new NodeEvidence(node, lastHeard, said, next, boots, lastClaim, secondAgent);
+        return new NodeEvidence(node, latest, description, next, boots, lastClaim, secondAgent);
     }
 
     /// Detects a duplicate or out-of-order record from the same agent process.
@@ -123,41 +123,41 @@ public record NodeEvidence(
                 && heartbeat.beat().sequence() <= known.beat().sequence();
     }
 
-    public Optional<LastHeartbeat> heard() {
-        return Optional.ofNullable(lastHeard);
+    public Optional<LastHeartbeat> lastHeartbeat() {
+        return Optional.ofNullable(latest);
     }
 
     public Optional<Heartbeat> heartbeat() {
-        return heard().map(LastHeartbeat::heartbeat);
+        return lastHeartbeat().map(LastHeartbeat::heartbeat);
     }
 
     /// Whether the postmaster is running but does not respond. It can only be killed.
-    public boolean hangs() {
+    public boolean isHung() {
         return heartbeat()
                 .filter(heartbeat -> heartbeat.server().state() == ServerState.HUNG)
                 .isPresent();
     }
 
     public Optional<NodeProfile> described() {
-        return Optional.ofNullable(said).map(NodeDescribed::profile);
+        return Optional.ofNullable(description).map(NodeDescribed::profile);
     }
 
     /// The server's readiness for a role change, at most ten seconds old.
     public Optional<Readiness> readiness() {
-        return Optional.ofNullable(said).map(NodeDescribed::readiness);
+        return Optional.ofNullable(description).map(NodeDescribed::readiness);
     }
 
     /// The PgBouncer that the agent manages, if any.
     public Optional<NodeDescribed.Pooler> pooler() {
-        return Optional.ofNullable(said).map(NodeDescribed::pooler);
+        return Optional.ofNullable(description).map(NodeDescribed::pooler);
     }
 
     public Optional<SystemId> systemId() {
         return heartbeat().map(heartbeat -> heartbeat.server().systemId());
     }
 
-    public boolean is(Condition condition) {
-        return lastHeard != null && lastHeard.condition() == condition;
+    public boolean is(NodeCondition condition) {
+        return latest != null && latest.condition() == condition;
     }
 
     /// Returns the response to the freeze of exactly this term.
@@ -184,8 +184,8 @@ public record NodeEvidence(
     }
 
     /// Returns an unregistered agent that has recently reported under this node's ID.
-    public Optional<SecondAgent> secondAgentNow(MonotonicTime now) {
-        return Optional.ofNullable(secondAgent).filter(second -> second.speaks(now));
+    public Optional<SecondAgent> activeSecondAgent(MonotonicTime now) {
+        return Optional.ofNullable(secondAgent).filter(second -> second.isActive(now));
     }
 
     /// Whether the agent process has changed since `moment`.
@@ -195,6 +195,6 @@ public record NodeEvidence(
 
     /// Whether two agents use this node ID. No report under that ID can then be trusted.
     public boolean isDuplicate(MonotonicTime now) {
-        return boots.alternate(now);
+        return boots.isAlternating(now);
     }
 }

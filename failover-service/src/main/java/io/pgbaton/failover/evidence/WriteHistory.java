@@ -53,7 +53,7 @@ public record WriteHistory(
     }
 
     private WriteHistory sentAt(MonotonicTime time, Heartbeat heartbeat, MonotonicTime now, int streak) {
-        if (Condition.of(heartbeat) != Condition.WRITABLE) {
+        if (NodeCondition.of(heartbeat) != NodeCondition.WRITABLE) {
             return new WriteHistory(now, time, streak, last, earlier);
         }
         Writable seen = new Writable(heartbeat.standing().term(), LastHeartbeat.answeredAt(heartbeat, time));

@@ -6,14 +6,14 @@ import java.util.regex.Pattern;
 /// Parses a size such as `1048576`, `16MiB` or `2 GiB`.
 final class ByteSize {
 
-    private static final Pattern WRITTEN =
+    private static final Pattern FORMAT =
             Pattern.compile("(\\d{1,12})\\s*([KMGT]?)(?:i?B)?", Pattern.CASE_INSENSITIVE);
     private static final String UNITS = "KMGT";
 
     private ByteSize() {}
 
     static long parse(String setting, String text) {
-        Matcher matcher = WRITTEN.matcher(text.strip());
+        Matcher matcher = FORMAT.matcher(text.strip());
         if (!matcher.matches()) {
             throw new IllegalArgumentException(
                     setting + " is \"" + text + "\": use a number of bytes, or a number with KiB, MiB, GiB or TiB");

@@ -21,16 +21,16 @@ class DecisionLogReadiness implements HealthCheck {
 
     @Override
     public HealthCheckResponse call() {
-        HealthCheckResponseBuilder answer = HealthCheckResponse.named("caught up with the decision log")
+        HealthCheckResponseBuilder response = HealthCheckResponse.named("caught up with the decision log")
                 .status(service.thread().isReady());
-        add(answer, "problem", service.thread().problems());
-        add(answer, "warning", service.thread().busCondition().warnings());
-        return answer.build();
+        add(response, "problem", service.thread().problems());
+        add(response, "warning", service.thread().kafkaStatus().warnings());
+        return response.build();
     }
 
-    private static void add(HealthCheckResponseBuilder answer, String kind, List<String> lines) {
-        for (int each = 0; each < lines.size(); each++) {
-            answer.withData(kind + " " + (each + 1), lines.get(each));
+    private static void add(HealthCheckResponseBuilder response, String kind, List<String> lines) {
+        for (int index = 0; index < lines.size(); index++) {
+            response.withData(kind + " " + (index + 1), lines.get(index));
         }
     }
 }

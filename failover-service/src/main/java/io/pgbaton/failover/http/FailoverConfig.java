@@ -17,7 +17,7 @@ import java.util.OptionalInt;
 interface FailoverConfig {
 
     /// Kafka's bootstrap servers.
-    @WithDefault(ServiceCredentials.DEFAULT_BUS)
+    @WithDefault(ServiceCredentials.DEFAULT_BOOTSTRAP_SERVERS)
     String bus();
 
     /// Kafka client settings for security, reconnect back-off and the connection setup timeout.
@@ -138,11 +138,11 @@ interface FailoverConfig {
         int synchronousStandbys();
 
         /// Per-cluster overrides, by cluster name.
-        Map<String, OwnSettings> clusters();
+        Map<String, ClusterOverrides> clusters();
     }
 
     /// The settings that can be overridden for one cluster.
-    interface OwnSettings {
+    interface ClusterOverrides {
         @WithName("synchronous-mode")
         Optional<SynchronousRules.Mode> synchronousMode();
 

@@ -8,10 +8,10 @@ import io.pgbaton.failover.decide.state.FailoverRules;
 import io.pgbaton.failover.decide.state.SynchronousRules;
 import io.pgbaton.failover.instance.FailoverThread;
 import io.pgbaton.failover.topic.KafkaSettings;
-import io.pgbaton.failover.trace.TraceExport;
+import io.pgbaton.failover.trace.TraceExporter;
 import io.pgbaton.failover.warmup.DecisionWarmUp;
-import io.pgbaton.kafka.BusAddress;
-import io.pgbaton.kafka.SignedRecords;
+import io.pgbaton.kafka.KafkaEndpoint;
+import io.pgbaton.kafka.RecordSigning;
 import io.pgbaton.service.ServiceCredentials;
 import io.pgbaton.service.access.CommandLabels;
 import io.quarkus.runtime.ShutdownEvent;
@@ -37,20 +37,20 @@ class FailoverService implements CommandLabels {
     private static final String KAFKA = "pgbaton.kafka.";
     private static final int START_SECONDS = 3;
     /// Enough rounds for the JIT to compile the frequently used code.
-    private static final int REHEARSALS = 5;
+    private static final int WARM_UP_ROUNDS = 5;
 
-    private final BusAddress bus;
+    private final KafkaEndpoint bus;
     private final FailoverThread thread;
     private final FailoverPolicy policy;
     private final FailoverRules rules;
-    private final Optional<SignedRecords> records;
-    private final Optional<TraceExport> traces;
+    private final Optional<RecordSigning> records;
+    private final Optional<TraceExporter> traces;
 
     FailoverService(FailoverConfig config, ServiceCredentials credentials, MeterRegistry registry) {
         this.records = credentials.records();
         this.rules = rulesOf(config.failover()).withLeaseGrace(config.failover().leaseGrace());
         this.policy = new FailoverPolicy(rules);
-        this.bus = credentials.bus(config.bus());
+        this.bus = credentials.kafkaEndpoint(config.bus());
         this.traces = tracesOf(config.traces());
         RegistryMeters meters = new RegistryMeters(registry, event -> traces.ifPresent(export -> export.accept(event)));
         this.thread = new FailoverThread(
@@ -63,10 +63,10 @@ class FailoverService implements CommandLabels {
         meters.watch(thread);
     }
 
-    private static Optional<TraceExport> tracesOf(FailoverConfig.Traces config) {
+    private static Optional<TraceExporter> tracesOf(FailoverConfig.Traces config) {
         try {
             return config.endpoint()
-                    .map(endpoint -> new TraceExport(TraceExport.Collector.of(endpoint, config.headers())));
+                    .map(endpoint -> new TraceExporter(TraceExporter.Collector.of(endpoint, config.headers())));
         } catch (IllegalArgumentException e) {
             throw new ConfigurationException("pgbaton.traces.endpoint: " + e.getMessage());
         }
@@ -82,46 +82,46 @@ class FailoverService implements CommandLabels {
                         config.switchoverTimeout(),
                         config.tailRescueTimeout()),
                 ByteSize.parse("pgbaton.failover.maximum-lag", config.maximumLag()),
-                new FailoverRules.Conduct(
+                new FailoverRules.Options(
                         config.minimumFailoverInterval(),
                         config.failoverWhenPrimaryGone(),
                         config.onServerCrash(),
                         synchronousRulesOf(config),
-                        new FailoverRules.Handover(
+                        new FailoverRules.SwitchoverLimits(
                                 config.switchoverArchiveReady(),
                                 config.switchoverOldestTransaction(),
                                 ByteSize.parse("pgbaton.failover.switchover-spare-wal", config.switchoverSpareWal()))));
     }
 
     private static SynchronousRules synchronousRulesOf(FailoverConfig.Failover config) {
-        Map<ClusterId, SynchronousRules.Rule> own = new HashMap<>();
+        Map<ClusterId, SynchronousRules.Rule> overrides = new HashMap<>();
         config.clusters()
-                .forEach((name, settings) -> own.put(
+                .forEach((name, settings) -> overrides.put(
                         new ClusterId(name),
                         new SynchronousRules.Rule(
                                 settings.synchronousMode().orElse(config.synchronousMode()),
                                 settings.synchronousStandbys().orElse(config.synchronousStandbys()))));
         return new SynchronousRules(
-                new SynchronousRules.Rule(config.synchronousMode(), config.synchronousStandbys()), own);
+                new SynchronousRules.Rule(config.synchronousMode(), config.synchronousStandbys()), overrides);
     }
 
     void start(@Observes StartupEvent event) {
         warnings().forEach(LOG::warn);
         thread.start();
-        Thread.ofPlatform().daemon().name("pgbaton-rehearsal").start(this::rehearse);
+        Thread.ofPlatform().daemon().name("pgbaton-rehearsal").start(this::warmUp);
     }
 
     /// Runs once the service is ready, or after a few seconds if Kafka is unavailable. It pauses between rounds, so
     /// that real decisions take priority.
-    private void rehearse() {
-        RegistryMeters nobodys = new RegistryMeters(new SimpleMeterRegistry(), _ -> {});
+    private void warmUp() {
+        RegistryMeters discardedMeters = new RegistryMeters(new SimpleMeterRegistry(), _ -> {});
         try {
             for (int waited = 0; waited < START_SECONDS * 10 && !thread.isReady(); waited++) {
                 Thread.sleep(100);
             }
-            for (int time = 0; time < REHEARSALS; time++) {
-                DecisionWarmUp.play(rules, nobodys);
-                records.ifPresent(SignedRecords::rehearse);
+            for (int round = 0; round < WARM_UP_ROUNDS; round++) {
+                DecisionWarmUp.simulate(rules, discardedMeters);
+                records.ifPresent(RecordSigning::warmUp);
                 Thread.sleep(50);
             }
         } catch (InterruptedException _) {
@@ -133,14 +133,14 @@ class FailoverService implements CommandLabels {
 
     void stop(@Observes ShutdownEvent event) {
         thread.close();
-        traces.ifPresent(TraceExport::close);
+        traces.ifPresent(TraceExporter::close);
     }
 
     /// Returns one line for each insecure aspect of this service's configuration.
     List<String> warnings() {
         return Stream.concat(
                         bus.warning(KAFKA).stream(),
-                        records.stream().flatMap(read -> read.refused().problems().stream()))
+                        records.stream().flatMap(read -> read.violations().problems().stream()))
                 .toList();
     }
 

@@ -20,8 +20,8 @@ final class JsonResponses {
                 .build();
     }
 
-    static Response error(Response.StatusType status, String line) {
-        return json(status, Map.of("error", line));
+    static Response error(Response.StatusType status, String message) {
+        return json(status, Map.of("error", message));
     }
 
     /// Returns the error response, or empty if access is allowed.

@@ -1,7 +1,7 @@
 package io.pgbaton.failover.http;
 
 import io.pgbaton.contracts.id.ClusterId;
-import io.pgbaton.service.SignatureAlarm;
+import io.pgbaton.service.SignatureViolationReporter;
 import io.quarkus.runtime.StartupEvent;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
@@ -11,16 +11,16 @@ import jakarta.enterprise.event.Observes;
 @ApplicationScoped
 class RefusedRecordsEvents {
 
-    private final SignatureAlarm alarm;
+    private final SignatureViolationReporter alarm;
     private final FailoverService service;
 
-    RefusedRecordsEvents(SignatureAlarm alarm, FailoverService service) {
+    RefusedRecordsEvents(SignatureViolationReporter alarm, FailoverService service) {
         this.alarm = alarm;
         this.service = service;
     }
 
-    void begin(@Observes StartupEvent started) {
-        alarm.tellOf((_, cluster) -> service.thread().owns(cluster) && isRegistered(cluster));
+    void start(@Observes StartupEvent started) {
+        alarm.enableEvents((_, cluster) -> service.thread().owns(cluster) && isRegistered(cluster));
     }
 
     private boolean isRegistered(ClusterId cluster) {

@@ -8,7 +8,7 @@ import io.micrometer.core.instrument.Timer;
 import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.failover.instance.FailoverThread;
-import io.pgbaton.failover.run.FleetRun;
+import io.pgbaton.failover.run.DecisionLoop;
 import io.pgbaton.failover.run.Meters;
 import io.pgbaton.failover.trace.ChangePhase;
 import java.time.Duration;
@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 /// Publishes the service's metrics to Prometheus.
 final class RegistryMeters implements Meters {
 
-    private static final Duration[] BOUNDS = {
+    private static final Duration[] BUCKETS = {
         Duration.ofMillis(5),
         Duration.ofMillis(10),
         Duration.ofMillis(25),
@@ -40,19 +40,19 @@ final class RegistryMeters implements Meters {
     private final Timer takeovers;
     private final Counter dropped;
     private final Counter refused;
-    private final Consumer<ClusterEvent> alsoTold;
+    private final Consumer<ClusterEvent> eventListener;
 
     /// `eventListener` is called on the decision thread for each stored event.
-    RegistryMeters(MeterRegistry registry, Consumer<ClusterEvent> alsoTold) {
+    RegistryMeters(MeterRegistry registry, Consumer<ClusterEvent> eventListener) {
         this.registry = registry;
-        this.alsoTold = alsoTold;
+        this.eventListener = eventListener;
         this.decisions = Timer.builder("pgbaton.failover.decision")
                 .description("Time from reading the input of a decision to the end of its transaction")
-                .serviceLevelObjectives(BOUNDS)
+                .serviceLevelObjectives(BUCKETS)
                 .register(registry);
         this.takeovers = Timer.builder("pgbaton.failover.takeover")
                 .description("Time from the assignment of a partition until decisions can be made for it")
-                .serviceLevelObjectives(BOUNDS)
+                .serviceLevelObjectives(BUCKETS)
                 .register(registry);
         this.refused = Counter.builder("pgbaton.failover.decisions.refused")
                 .description("Views in the decision log that were ignored because they were not based on the current view")
@@ -65,7 +65,7 @@ final class RegistryMeters implements Meters {
             resultOf(kind).ifPresent(this::results);
         }
         ChangePhase.NAMES.forEach(this::phase);
-        whole();
+        totalDuration();
     }
 
     private static Optional<String> resultOf(EventKind kind) {
@@ -84,7 +84,7 @@ final class RegistryMeters implements Meters {
         Gauge.builder(
                         "pgbaton.failover.clusters",
                         thread,
-                        watched -> watched.fleet().map(FleetRun::size).orElse(0))
+                        watched -> watched.fleet().map(DecisionLoop::size).orElse(0))
                 .description("Clusters known to this service")
                 .register(registry);
         Gauge.builder(
@@ -96,13 +96,13 @@ final class RegistryMeters implements Meters {
         Gauge.builder(
                         "pgbaton.failover.partitions.undecided",
                         thread,
-                        watched -> watched.busCondition().withoutOwner().size())
+                        watched -> watched.kafkaStatus().withoutOwner().size())
                 .description("Partitions that have had no owner for longer than a lease")
                 .register(registry);
         Gauge.builder(
                         "pgbaton.failover.topics.unsafe",
                         thread,
-                        watched -> watched.busCondition().unsafe().size())
+                        watched -> watched.kafkaStatus().unsafe().size())
                 .description("Kafka topics whose replication or retention settings are unsafe")
                 .register(registry);
         Gauge.builder("pgbaton.failover.clusters.awaiting.restore", thread, FailoverThread::awaitingRestore)
@@ -139,7 +139,7 @@ final class RegistryMeters implements Meters {
     }
 
     @Override
-    public void told(ClusterEvent event) {
+    public void eventStored(ClusterEvent event) {
         Optional<EventKind> kind = event.knownKind();
         kind.flatMap(RegistryMeters::resultOf)
                 .ifPresent(result -> results(result).increment());
@@ -148,9 +148,9 @@ final class RegistryMeters implements Meters {
             phases.forEach(phase -> phase(phase.name()).record(phase.length()));
             phases.stream()
                     .filter(phase -> phase.name().equals(ChangePhase.NAMES.getLast()))
-                    .forEach(last -> whole().record(Duration.ofMillis(last.to())));
+                    .forEach(last -> totalDuration().record(Duration.ofMillis(last.to())));
         }
-        alsoTold.accept(event);
+        eventListener.accept(event);
     }
 
     private Counter results(String result) {
@@ -164,14 +164,14 @@ final class RegistryMeters implements Meters {
         return Timer.builder("pgbaton.failover.phase")
                 .description("Duration of a failover phase, from the end of the previous phase")
                 .tag("phase", name)
-                .serviceLevelObjectives(BOUNDS)
+                .serviceLevelObjectives(BUCKETS)
                 .register(registry);
     }
 
-    private Timer whole() {
+    private Timer totalDuration() {
         return Timer.builder("pgbaton.failover.duration")
                 .description("Time from when the old primary was last known to be writable until the new primary accepts writes")
-                .serviceLevelObjectives(BOUNDS)
+                .serviceLevelObjectives(BUCKETS)
                 .register(registry);
     }
 

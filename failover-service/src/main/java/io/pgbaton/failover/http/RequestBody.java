@@ -20,7 +20,7 @@ record RequestBody(
         @Nullable String id,
         Request.@Nullable Wish wish) {
 
-    private static final int LONGEST_NAME = 100;
+    private static final int MAX_NAME_LENGTH = 100;
     /// A placeholder for the operations that require no node.
     private static final NodeId ANY = new NodeId(1);
 
@@ -68,8 +68,8 @@ record RequestBody(
     }
 
     Request request(ClusterId cluster, Caller caller, String freshId, Instant now) {
-        if (by == null ? !caller.isKnown() : by.isBlank() || by.length() > LONGEST_NAME) {
-            throw new IllegalArgumentException("\"by\" must identify the requester in 1 to " + LONGEST_NAME + " characters");
+        if (by == null ? !caller.isKnown() : by.isBlank() || by.length() > MAX_NAME_LENGTH) {
+            throw new IllegalArgumentException("\"by\" must identify the requester in 1 to " + MAX_NAME_LENGTH + " characters");
         }
         if (wish == null) {
             throw new IllegalArgumentException("The request body has no \"wish\" field");
@@ -77,7 +77,7 @@ record RequestBody(
         return new Request(
                 new RequestId(id == null ? freshId : id),
                 cluster,
-                new Request.Asked(caller.signed(by), now, Boolean.TRUE.equals(dryRun)),
+                new Request.Asked(caller.nameWithRemark(by), now, Boolean.TRUE.equals(dryRun)),
                 wish);
     }
 }

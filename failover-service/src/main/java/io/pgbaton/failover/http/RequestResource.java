@@ -11,9 +11,9 @@ import io.pgbaton.failover.decide.state.ClusterState;
 import io.pgbaton.failover.decide.state.DecisionTime;
 import io.pgbaton.failover.evidence.MonotonicTime;
 import io.pgbaton.failover.instance.OwnershipStatus;
-import io.pgbaton.failover.topic.BusCondition;
+import io.pgbaton.failover.topic.KafkaStatus;
 import io.pgbaton.service.access.AccessRequest;
-import io.pgbaton.service.listen.ListeningCheck;
+import io.pgbaton.service.listen.ExposureCheck;
 import io.pgbaton.service.login.CurrentCaller;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.Consumes;
@@ -43,10 +43,10 @@ public class RequestResource {
 
     private final FailoverService service;
     private final CurrentCaller callers;
-    private final ListeningCheck listening;
+    private final ExposureCheck listening;
     private final InstantSource clock = InstantSource.system();
 
-    RequestResource(FailoverService service, CurrentCaller callers, ListeningCheck listening) {
+    RequestResource(FailoverService service, CurrentCaller callers, ExposureCheck listening) {
         this.service = service;
         this.callers = callers;
         this.listening = listening;
@@ -55,16 +55,16 @@ public class RequestResource {
     @POST
     @Path("/clusters/{cluster}/requests")
     @Consumes(MediaType.WILDCARD)
-    public Response ask(@PathParam("cluster") String name, String body) {
+    public Response submit(@PathParam("cluster") String name, String body) {
         try {
             ClusterId cluster = new ClusterId(name);
             Request request = RequestBody.parse(body)
                     .request(cluster, callers.get(), UUID.randomUUID().toString(), clock.instant());
-            AccessRequest.Body wanted = new AccessRequest.Body(
+            AccessRequest.Body access = new AccessRequest.Body(
                     cluster, request.wish(), request.asked().dryRun());
-            return JsonResponses.refusal(callers.mayAsk(
-                            wanted, Map.of("request", request.id().value())))
-                    .orElseGet(() -> take(request));
+            return JsonResponses.refusal(callers.authorize(
+                            access, Map.of("request", request.id().value())))
+                    .orElseGet(() -> accept(request));
         } catch (IllegalArgumentException e) {
             return JsonResponses.error(Response.Status.BAD_REQUEST, String.valueOf(e.getMessage()));
         }
@@ -72,7 +72,7 @@ public class RequestResource {
 
     /// The cluster's owner has the nodes' reports and answers a dry run immediately. Any other instance forwards
     /// the request through Kafka, even a dry run.
-    private Response take(Request request) {
+    private Response accept(Request request) {
         if (!service.thread().isCaughtUp()) {
             return JsonResponses.notCaughtUp();
         }
@@ -139,10 +139,10 @@ public class RequestResource {
     @Path("/ownership")
     public Response ownership() {
         OwnershipStatus owned = service.thread().ownership();
-        BusCondition bus = service.thread().busCondition();
+        KafkaStatus bus = service.thread().kafkaStatus();
         return JsonResponses.json(
                 Response.Status.OK,
-                new Standing(
+                new OwnershipResponse(
                         owned.deciding(),
                         owned.assigned(),
                         owned.joined(),
@@ -156,12 +156,12 @@ public class RequestResource {
     }
 
     /// `problems` is the human-readable form of `bus`. `warnings` lists what works but is unsafe.
-    private record Standing(
+    private record OwnershipResponse(
             List<Integer> deciding,
             List<Integer> assigned,
             boolean joined,
             boolean caughtUp,
-            BusCondition bus,
+            KafkaStatus bus,
             int awaitingRestore,
             List<String> problems,
             List<String> warnings) {}
@@ -190,7 +190,7 @@ public class RequestResource {
         }
         return service.thread()
                 .ledger()
-                .awaitedOf(status.id())
+                .awaitedNodeOf(status.id())
                 .flatMap(node -> copying(status.cluster(), node))
                 .map(status::with)
                 .orElse(status);
@@ -200,8 +200,8 @@ public class RequestResource {
         return service.thread()
                 .fleet()
                 .flatMap(fleet -> fleet.stateOf(cluster))
-                .flatMap(state -> state.evidence().of(node).heard())
-                .map(heard -> heard.heartbeat().server().copying());
+                .flatMap(state -> state.evidence().of(node).lastHeartbeat())
+                .map(last -> last.heartbeat().server().copying());
     }
 
     @GET

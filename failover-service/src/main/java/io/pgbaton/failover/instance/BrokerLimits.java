@@ -1,7 +1,7 @@
 package io.pgbaton.failover.instance;
 
 import io.pgbaton.contracts.Topic;
-import io.pgbaton.kafka.BusProblem;
+import io.pgbaton.kafka.KafkaErrors;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 ///
 /// @param minSessionTimeout the minimum time for which a group member must be silent before it is replaced
 /// @param maxTransactionTimeout how long a transaction may stay open and block readers of the decision log
-record BrokerLimits(Duration leastSession, Duration longestTransaction) {
+record BrokerLimits(Duration minSessionTimeout, Duration maxTransactionTimeout) {
 
     private static final Logger LOG = LoggerFactory.getLogger(BrokerLimits.class);
     private static final String SESSION = "group.min.session.timeout.ms";
@@ -27,7 +27,7 @@ record BrokerLimits(Duration leastSession, Duration longestTransaction) {
     /// The default `transaction.timeout.ms` of Kafka's producers, which fail if the brokers' limit is lower.
     private static final Duration LONG_TRANSACTION = Duration.ofSeconds(60);
 
-    private static final BrokerLimits KAFKAS_OWN = new BrokerLimits(Duration.ofSeconds(6), Duration.ofMinutes(15));
+    private static final BrokerLimits KAFKA_DEFAULTS = new BrokerLimits(Duration.ofSeconds(6), Duration.ofMinutes(15));
 
     /// Returns the largest value of each limit among the brokers, or Kafka's default if no broker reports it.
     static BrokerLimits of(Admin admin) throws InterruptedException {
@@ -35,21 +35,21 @@ record BrokerLimits(Duration leastSession, Duration longestTransaction) {
             List<ConfigResource> brokers = admin.describeCluster().nodes().get().stream()
                     .map(node -> new ConfigResource(ConfigResource.Type.BROKER, node.idString()))
                     .toList();
-            Collection<Config> told = admin.describeConfigs(brokers).all().get().values();
+            Collection<Config> configs = admin.describeConfigs(brokers).all().get().values();
             return new BrokerLimits(
-                    longest(told, SESSION, KAFKAS_OWN.leastSession()),
-                    longest(told, TRANSACTION, KAFKAS_OWN.longestTransaction()));
+                    maximum(configs, SESSION, KAFKA_DEFAULTS.minSessionTimeout()),
+                    maximum(configs, TRANSACTION, KAFKA_DEFAULTS.maxTransactionTimeout()));
         } catch (ExecutionException e) {
             LOG.warn(
                     "Failed to read {} and {} from the brokers, assuming Kafka's defaults: {}",
                     SESSION,
                     TRANSACTION,
-                    BusProblem.of(e));
-            return KAFKAS_OWN;
+                    KafkaErrors.describe(e));
+            return KAFKA_DEFAULTS;
         }
     }
 
-    private static Duration longest(Collection<Config> brokers, String name, Duration otherwise) {
+    private static Duration maximum(Collection<Config> brokers, String name, Duration fallback) {
         OptionalLong millis = brokers.stream()
                 .map(broker -> broker.get(name))
                 .filter(Objects::nonNull)
@@ -57,25 +57,25 @@ record BrokerLimits(Duration leastSession, Duration longestTransaction) {
                 .filter(Objects::nonNull)
                 .mapToLong(Long::parseLong)
                 .max();
-        return millis.isPresent() ? Duration.ofMillis(millis.getAsLong()) : otherwise;
+        return millis.isPresent() ? Duration.ofMillis(millis.getAsLong()) : fallback;
     }
 
     /// Returns how long an instance may be silent before its partitions are reassigned: the lease (rule O3), or the
     /// brokers' minimum if that is longer.
     Duration session(Duration lease) {
-        return leastSession.compareTo(lease) <= 0 ? lease : leastSession;
+        return minSessionTimeout.compareTo(lease) <= 0 ? lease : minSessionTimeout;
     }
 
     /// Optional broker tuning that would shorten a failover, one line per setting.
     List<String> hints(Duration lease) {
         List<String> hints = new ArrayList<>();
-        if (leastSession.compareTo(lease) > 0) {
-            hints.add("A failed failover service is replaced after " + leastSession.toMillis() + " ms. Optional: "
+        if (minSessionTimeout.compareTo(lease) > 0) {
+            hints.add("A failed failover service is replaced after " + minSessionTimeout.toMillis() + " ms. Optional: "
                     + SESSION + "=" + lease.toMillis() + " on the brokers shortens this to the lease.");
         }
-        if (longestTransaction.compareTo(LONG_TRANSACTION) > 0) {
+        if (maxTransactionTimeout.compareTo(LONG_TRANSACTION) > 0) {
             hints.add("A transaction that another client leaves open on " + Topic.DECISIONS.topicName()
-                    + " can delay failovers for up to " + longestTransaction.toMillis()
+                    + " can delay failovers for up to " + maxTransactionTimeout.toMillis()
                     + " ms. Restrict write access to that topic. Do not lower " + TRANSACTION
                     + " below 60000 on a shared Kafka: it breaks other applications' transactional producers.");
         }

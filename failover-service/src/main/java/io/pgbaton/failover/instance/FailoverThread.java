@@ -9,12 +9,12 @@ import io.pgbaton.failover.kafka.DeferredRecords;
 import io.pgbaton.failover.kafka.NonTransactionalSender;
 import io.pgbaton.failover.kafka.RecordDecoder;
 import io.pgbaton.failover.kafka.TransactionalJournal;
-import io.pgbaton.failover.run.Explanations;
-import io.pgbaton.failover.run.FleetRun;
+import io.pgbaton.failover.run.ExplanationStore;
+import io.pgbaton.failover.run.DecisionLoop;
 import io.pgbaton.failover.run.Inbound;
 import io.pgbaton.failover.run.Meters;
 import io.pgbaton.failover.run.RequestLedger;
-import io.pgbaton.failover.topic.BusCondition;
+import io.pgbaton.failover.topic.KafkaStatus;
 import io.pgbaton.failover.topic.KafkaBackoff;
 import io.pgbaton.failover.topic.KafkaSettings;
 import io.pgbaton.failover.topic.TopicSetup;
@@ -39,25 +39,25 @@ import org.slf4j.LoggerFactory;
 public final class FailoverThread implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(FailoverThread.class);
-    private static final Duration POLL = Duration.ofMillis(20);
+    private static final Duration POLL_TIMEOUT = Duration.ofMillis(20);
     /// Used while a transaction is in progress, because its completion does not wake up the poll.
-    private static final Duration SHORT_POLL = Duration.ofMillis(2);
-    private static final Duration END_PATIENCE = Duration.ofSeconds(10);
+    private static final Duration SHORT_POLL_TIMEOUT = Duration.ofMillis(2);
+    private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(10);
 
     private final KafkaSettings settings;
     private final FailoverRules rules;
     private final Meters meters;
     private final RequestLedger ledger = new RequestLedger();
-    private final Explanations explanations = new Explanations();
+    private final ExplanationStore explanations = new ExplanationStore();
     private final RecordDecoder decoder = new RecordDecoder();
     private final NonTransactionalSender sender;
     private final TopicWatch topics;
     private final DeferredRecords backlog;
     private final InstantSource clock;
     private final Thread thread;
-    private volatile @Nullable FleetRun fleet;
-    private volatile @Nullable KafkaBus bus;
-    private volatile @Nullable TransactionalJournal writing;
+    private volatile @Nullable DecisionLoop fleet;
+    private volatile @Nullable KafkaRecordSource bus;
+    private volatile @Nullable TransactionalJournal activeJournal;
     private volatile boolean caughtUp;
 
     public FailoverThread(KafkaSettings settings, FailoverRules rules, Meters meters, Origin origin) {
@@ -98,30 +98,30 @@ public final class FailoverThread implements AutoCloseable {
     }
 
     private void runOnce(KafkaBackoff backoff) throws InterruptedException, ExecutionException {
-        KafkaBus.Shape shape = prepare();
+        KafkaRecordSource.Parameters shape = prepare();
         backoff.reset();
         caughtUp = false;
         ledger.readAgain();
         try (TransactionalJournal journal = new TransactionalJournal(settings, backlog);
-                KafkaBus opened = new KafkaBus(shape, decoder, journal, meters)) {
+                KafkaRecordSource opened = new KafkaRecordSource(shape, decoder, journal, meters)) {
             opened.open(clock.millis());
-            FleetRun run = new FleetRun(
+            DecisionLoop run = new DecisionLoop(
                     new FailoverPolicy(rules),
-                    rules.suspicion(),
-                    new FleetRun.Ports(opened, journal, sender, meters),
-                    new FleetRun.Told(ledger, explanations));
+                    rules.suspicionTimeout(),
+                    new DecisionLoop.Ports(opened, journal, sender, meters),
+                    new DecisionLoop.ReadModels(ledger, explanations));
             fleet().ifPresent(previous -> run.remember(previous.views()));
             fleet = run;
             bus = opened;
-            writing = journal;
-            turn(opened, run);
+            activeJournal = journal;
+            loop(opened, run);
         } finally {
             bus = null;
-            writing = null;
+            activeJournal = null;
         }
     }
 
-    private KafkaBus.Shape prepare() throws InterruptedException, ExecutionException {
+    private KafkaRecordSource.Parameters prepare() throws InterruptedException, ExecutionException {
         try (Admin admin = Admin.create(settings.admin())) {
             TopicSetup setup = new TopicSetup(admin, settings);
             // running agents have cached the partition count, so a new log gets the previous one
@@ -137,24 +137,24 @@ public final class FailoverThread implements AutoCloseable {
             topics.keep(found);
             BrokerLimits limits = BrokerLimits.of(admin);
             limits.hints(rules.lease()).forEach(LOG::info);
-            return new KafkaBus.Shape(settings, partitions, limits.session(rules.lease()), rules.lease(), topics);
+            return new KafkaRecordSource.Parameters(settings, partitions, limits.session(rules.lease()), rules.lease(), topics);
         }
     }
 
-    private void turn(KafkaBus bus, FleetRun run) {
-        MonotonicTime begun = new MonotonicTime(System.nanoTime());
+    private void loop(KafkaRecordSource bus, DecisionLoop run) {
+        MonotonicTime started = new MonotonicTime(System.nanoTime());
         MonotonicTime last = new MonotonicTime(System.nanoTime());
         while (!Thread.currentThread().isInterrupted()) {
             if (topics.hasNewLog()) {
                 caughtUp = false;
                 return;
             }
-            List<Inbound> inbound = bus.poll(run.isWriting() ? SHORT_POLL : POLL);
+            List<Inbound> inbound = bus.poll(run.isWriting() ? SHORT_POLL_TIMEOUT : POLL_TIMEOUT);
             DecisionTime now = new DecisionTime(new MonotonicTime(System.nanoTime()), clock.instant());
-            Duration stoodStill = now.moment().since(last);
-            if (stoodStill.compareTo(rules.lease()) >= 0) {
+            Duration stall = now.moment().since(last);
+            if (stall.compareTo(rules.lease()) >= 0) {
                 caughtUp = false;
-                LOG.warn("Decision loop stalled for {} ms; reloading state from Kafka", stoodStill.toMillis());
+                LOG.warn("Decision loop stalled for {} ms; reloading state from Kafka", stall.toMillis());
                 return;
             }
             last = now.moment();
@@ -166,13 +166,13 @@ public final class FailoverThread implements AutoCloseable {
                 LOG.info(
                         "Caught up with the decision log at {} in {} ms: {} clusters",
                         settings.bootstrapServers(),
-                        now.moment().since(begun).toMillis(),
+                        now.moment().since(started).toMillis(),
                         run.size());
             }
         }
     }
 
-    public Optional<FleetRun> fleet() {
+    public Optional<DecisionLoop> fleet() {
         return Optional.ofNullable(fleet);
     }
 
@@ -180,7 +180,7 @@ public final class FailoverThread implements AutoCloseable {
         return ledger;
     }
 
-    public Explanations explanations() {
+    public ExplanationStore explanations() {
         return explanations;
     }
 
@@ -198,24 +198,24 @@ public final class FailoverThread implements AutoCloseable {
 
     /// The partitions that this instance owns.
     public OwnershipStatus ownership() {
-        KafkaBus open = bus;
+        KafkaRecordSource open = bus;
         return open == null ? OwnershipStatus.NONE : open.ownership();
     }
 
     /// The Kafka problems that this instance has detected.
-    public BusCondition busCondition() {
-        TransactionalJournal journal = writing;
+    public KafkaStatus kafkaStatus() {
+        TransactionalJournal journal = activeJournal;
         return topics.condition(journal == null ? Map.of() : journal.failures(), backlog.size());
     }
 
     /// The number of clusters whose agents are bound to a term but which have no view in the decision log.
     public int awaitingRestore() {
-        return fleet().filter(_ -> caughtUp).map(FleetRun::awaitingRestore).orElse(0);
+        return fleet().filter(_ -> caughtUp).map(DecisionLoop::awaitingRestore).orElse(0);
     }
 
     /// Everything that prevents or delays failovers, one line each.
     public List<String> problems() {
-        List<String> problems = new ArrayList<>(busCondition().problems());
+        List<String> problems = new ArrayList<>(kafkaStatus().problems());
         int awaiting = awaitingRestore();
         if (awaiting > 0) {
             problems.add((awaiting == 1 ? "1 cluster has" : awaiting + " clusters have")
@@ -227,7 +227,7 @@ public final class FailoverThread implements AutoCloseable {
 
     /// Whether this instance owns `cluster`.
     public boolean owns(ClusterId cluster) {
-        KafkaBus open = bus;
+        KafkaRecordSource open = bus;
         return open != null && open.owns(cluster);
     }
 
@@ -239,7 +239,7 @@ public final class FailoverThread implements AutoCloseable {
     /// Whether this instance can make and store decisions for all of its partitions. An instance without partitions
     /// is ready if the other instances own them all.
     public boolean isReady() {
-        return isCaughtUp() && ownership().isSettled() && !busCondition().stopsDecisions();
+        return isCaughtUp() && ownership().isSettled() && !kafkaStatus().stopsDecisions();
     }
 
     @Override
@@ -248,7 +248,7 @@ public final class FailoverThread implements AutoCloseable {
         try {
             // join fails on a thread that was never started
             if (thread.isAlive()) {
-                thread.join(END_PATIENCE);
+                thread.join(SHUTDOWN_TIMEOUT);
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();

@@ -10,13 +10,13 @@ import io.pgbaton.failover.kafka.HeartbeatOffsets;
 import io.pgbaton.failover.kafka.LogReader;
 import io.pgbaton.failover.kafka.RecordDecoder;
 import io.pgbaton.failover.kafka.TransactionalJournal;
-import io.pgbaton.failover.run.Bus;
+import io.pgbaton.failover.run.RecordSource;
 import io.pgbaton.failover.run.Inbound;
 import io.pgbaton.failover.run.Meters;
 import io.pgbaton.failover.topic.KafkaSettings;
-import io.pgbaton.failover.topic.MemberRoll;
+import io.pgbaton.failover.topic.VerifiedGroupMembers;
 import io.pgbaton.failover.topic.TopicWatch;
-import io.pgbaton.kafka.BusProblem;
+import io.pgbaton.kafka.KafkaErrors;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -45,10 +45,10 @@ import org.slf4j.LoggerFactory;
 ///
 /// Of the reports from before a takeover, only node descriptions and WAL positions are used, because the rest may
 /// be outdated (rule O1).
-public final class KafkaBus implements Bus, AutoCloseable {
+public final class KafkaRecordSource implements RecordSource, AutoCloseable {
 
-    private static final Logger LOG = LoggerFactory.getLogger(KafkaBus.class);
-    private static final byte[] OF_SERVICES = ClusterId.FLEET.name().getBytes(StandardCharsets.UTF_8);
+    private static final Logger LOG = LoggerFactory.getLogger(KafkaRecordSource.class);
+    private static final byte[] SERVICES_KEY = ClusterId.FLEET.name().getBytes(StandardCharsets.UTF_8);
 
     private final TopicWatch watch;
     private final LogReader log;
@@ -62,22 +62,22 @@ public final class KafkaBus implements Bus, AutoCloseable {
     private volatile OwnershipStatus ownership = OwnershipStatus.NONE;
 
     /// `session` is the consumer group's session timeout.
-    record Shape(KafkaSettings settings, int partitions, Duration session, Duration lease, TopicWatch topics) {}
+    record Parameters(KafkaSettings settings, int partitions, Duration session, Duration lease, TopicWatch topics) {}
 
-    KafkaBus(Shape shape, RecordDecoder decoder, TransactionalJournal journal, Meters meters) {
-        this.watch = shape.topics();
-        this.log = new LogReader(shape.settings(), shape.partitions(), watch);
+    KafkaRecordSource(Parameters parameters, RecordDecoder decoder, TransactionalJournal journal, Meters meters) {
+        this.watch = parameters.topics();
+        this.log = new LogReader(parameters.settings(), parameters.partitions(), watch);
         try {
-            this.group = new OwnerGroup(shape.settings(), shape.session(), shape.lease());
+            this.group = new OwnerGroup(parameters.settings(), parameters.session(), parameters.lease());
         } catch (KafkaException e) {
             log.close();
             throw e;
         }
-        this.sampled = new HeartbeatOffsets(shape.settings(), shape.lease());
+        this.sampled = new HeartbeatOffsets(parameters.settings(), parameters.lease());
         this.owned = new OwnedPartitions(log, journal, meters, sampled);
         this.decoder = decoder;
         this.journal = journal;
-        this.placement = new Placement(shape.partitions());
+        this.placement = new Placement(parameters.partitions());
         this.topics = Arrays.stream(Topic.values()).collect(Collectors.toMap(Topic::topicName, Function.identity()));
     }
 
@@ -87,12 +87,12 @@ public final class KafkaBus implements Bus, AutoCloseable {
     }
 
     @Override
-    public List<Inbound> poll(Duration patience) {
+    public List<Inbound> poll(Duration timeout) {
         List<Inbound> inbound = new ArrayList<>();
         try {
-            own();
-            for (ConsumerRecord<byte[], byte[]> record : log.poll(patience)) {
-                if (isOfServices(record)) {
+            updateOwnership();
+            for (ConsumerRecord<byte[], byte[]> record : log.poll(timeout)) {
+                if (isServiceMessage(record)) {
                     watch.members().read(record.value());
                     continue;
                 }
@@ -104,27 +104,27 @@ public final class KafkaBus implements Bus, AutoCloseable {
         } catch (InterruptException | InvalidSessionTimeoutException e) {
             throw e;
         } catch (OffsetOutOfRangeException e) {
-            lost(e.offsetOutOfRangePartitions().keySet());
+            handleLostRecords(e.offsetOutOfRangePartitions().keySet());
         } catch (KafkaException e) {
-            LOG.warn("Failed to read from Kafka, retrying: {}", BusProblem.of(e));
+            LOG.warn("Failed to read from Kafka, retrying: {}", KafkaErrors.describe(e));
         }
         ownership = new OwnershipStatus(owned.live(), owned.all(), group.hasJoined(), log.hasReadHistory());
         return inbound;
     }
 
     /// Whether the record is a message between failover service instances.
-    private static boolean isOfServices(ConsumerRecord<byte[], byte[]> record) {
-        return record.topic().equals(Topic.REQUESTS.topicName()) && Arrays.equals(record.key(), OF_SERVICES);
+    private static boolean isServiceMessage(ConsumerRecord<byte[], byte[]> record) {
+        return record.topic().equals(Topic.REQUESTS.topicName()) && Arrays.equals(record.key(), SERVICES_KEY);
     }
 
     /// Returns the introduction to send to the other instances, if one is due. Called on the decision thread.
-    Optional<MemberRoll.Introduction> introduction() {
-        return watch.members().due(group.member(), new MonotonicTime(System.nanoTime()));
+    Optional<VerifiedGroupMembers.Introduction> introduction() {
+        return watch.members().nextIntroduction(group.member(), new MonotonicTime(System.nanoTime()));
     }
 
-    private void own() {
-        Set<Integer> left = group.poll();
-        owned.end(left, group.assigned());
+    private void updateOwnership() {
+        Set<Integer> revoked = group.poll();
+        owned.end(revoked, group.assigned());
         log.checkPartitions();
         if (log.haveBrokersChanged()) {
             journal.reconnect();
@@ -138,11 +138,11 @@ public final class KafkaBus implements Bus, AutoCloseable {
                             .toList(),
                     new MonotonicTime(System.nanoTime()));
         }
-        log.readWhatCame(System.currentTimeMillis());
+        log.addLateTopics(System.currentTimeMillis());
     }
 
     /// Handles the loss of acknowledged records: a topic was recreated or truncated, or a broker lost its disk.
-    private void lost(Set<TopicPartition> logs) {
+    private void handleLostRecords(Set<TopicPartition> logs) {
         LOG.error("Partitions {} do not contain the next offset to read, so records were lost. Reading them again from the start.", logs);
         owned.restart(logs);
         Set<TopicPartition> again = new HashSet<>(logs);

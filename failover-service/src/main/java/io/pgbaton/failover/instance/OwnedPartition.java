@@ -12,7 +12,7 @@ import org.apache.kafka.common.TopicPartition;
 /// `liveSince` is a time by which every earlier heartbeat had been sent, if one was sampled.
 record OwnedPartition(
         long number,
-        MonotonicTime begun,
+        MonotonicTime started,
         Step step,
         Map<TopicPartition, Long> ends,
         long liveFrom,
@@ -33,17 +33,17 @@ record OwnedPartition(
     }
 
     OwnedPartition fenced(Map<TopicPartition, Long> historyEnds) {
-        return new OwnedPartition(number, begun, Step.HISTORY, historyEnds, liveFrom, liveSince);
+        return new OwnedPartition(number, started, Step.HISTORY, historyEnds, liveFrom, liveSince);
     }
 
     OwnedPartition listening(TopicPartition heartbeats, long end, Optional<HeartbeatOffsets.Sample> sample) {
         long from = sample.map(HeartbeatOffsets.Sample::offset).orElse(end);
         return new OwnedPartition(
-                number, begun, Step.HEARTBEATS, Map.of(heartbeats, end), from, sample.map(HeartbeatOffsets.Sample::at));
+                number, started, Step.HEARTBEATS, Map.of(heartbeats, end), from, sample.map(HeartbeatOffsets.Sample::at));
     }
 
     OwnedPartition live() {
-        return new OwnedPartition(number, begun, Step.LIVE, Map.of(), liveFrom, liveSince);
+        return new OwnedPartition(number, started, Step.LIVE, Map.of(), liveFrom, liveSince);
     }
 
     boolean isAt(Step other) {

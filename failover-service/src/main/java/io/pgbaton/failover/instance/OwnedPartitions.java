@@ -1,7 +1,7 @@
 package io.pgbaton.failover.instance;
 
 import io.pgbaton.contracts.Topic;
-import io.pgbaton.credentials.record.ReplayWatch;
+import io.pgbaton.credentials.record.ReplayDetector;
 import io.pgbaton.failover.evidence.MonotonicTime;
 import io.pgbaton.failover.kafka.HeartbeatOffsets;
 import io.pgbaton.failover.kafka.LogReader;
@@ -33,9 +33,9 @@ final class OwnedPartitions {
     private static final Logger LOG = LoggerFactory.getLogger(OwnedPartitions.class);
     /// Covers the node descriptions, which agents send every ten seconds. It also covers all recently signed
     /// records, so that a replay of one is detected (rule D3).
-    private static final Duration DESCRIPTIONS_BACK = ReplayWatch.IN_TIME.plusSeconds(5);
+    private static final Duration HEARTBEAT_LOOKBACK = ReplayDetector.MAX_DELAY.plusSeconds(5);
     /// Gives the consumer group time to settle the ownership after another instance has fenced this one.
-    private static final Duration AFTER_A_FENCE = Duration.ofMillis(250);
+    private static final Duration DELAY_AFTER_FENCE = Duration.ofMillis(250);
 
     private final LogReader reader;
     private final TransactionalJournal journal;
@@ -56,9 +56,9 @@ final class OwnedPartitions {
     }
 
     /// Immediately releases the partitions that are in `revoked` or not in `assigned`.
-    void end(Set<Integer> left, Set<Integer> assigned) {
+    void end(Set<Integer> revoked, Set<Integer> assigned) {
         Set<Integer> gone = new TreeSet<>(owned.keySet());
-        gone.removeIf(partition -> !left.contains(partition) && assigned.contains(partition));
+        gone.removeIf(partition -> !revoked.contains(partition) && assigned.contains(partition));
         gone.forEach(this::end);
         if (!gone.isEmpty()) {
             LOG.info("Released partitions {}; owned partitions: {}", gone, live());
@@ -82,7 +82,7 @@ final class OwnedPartitions {
             }
         }
         fence();
-        hear(now);
+        startReadingHeartbeats(now);
         goLive(now);
     }
 
@@ -97,7 +97,7 @@ final class OwnedPartitions {
 
     private boolean mayBegin(int partition, MonotonicTime now) {
         MonotonicTime fenced = fencedAt.get(partition);
-        if (fenced != null && now.since(fenced).compareTo(AFTER_A_FENCE) < 0) {
+        if (fenced != null && now.since(fenced).compareTo(DELAY_AFTER_FENCE) < 0) {
             return false;
         }
         fencedAt.remove(partition);
@@ -122,7 +122,7 @@ final class OwnedPartitions {
         }
     }
 
-    private void hear(MonotonicTime now) {
+    private void startReadingHeartbeats(MonotonicTime now) {
         List<Integer> ready = in(OwnedPartition.Step.HISTORY).stream()
                 .filter(partition -> reader.hasReadHistory() && isRead(partition))
                 .toList();
@@ -131,7 +131,7 @@ final class OwnedPartitions {
                 batch -> reader.offsets()
                         .since(
                                 batch.stream().map(LogReader::heartbeatsOf).toList(),
-                                Instant.now().minus(DESCRIPTIONS_BACK)));
+                                Instant.now().minus(HEARTBEAT_LOOKBACK)));
         for (int partition : ready) {
             result(partition).ifPresent(offsets -> {
                 TopicPartition heartbeats = LogReader.heartbeatsOf(partition);
@@ -188,7 +188,7 @@ final class OwnedPartitions {
                 in(OwnedPartition.Step.HEARTBEATS).stream().filter(this::isRead).toList();
         for (int partition : ready) {
             owned.computeIfPresent(partition, (_, ownedPartition) -> {
-                meters.tookOver(now.since(ownedPartition.begun()));
+                meters.tookOver(now.since(ownedPartition.started()));
                 return ownedPartition.live();
             });
         }
@@ -214,7 +214,7 @@ final class OwnedPartitions {
     /// heartbeats, or if the takeover is still in progress.
     void restart(Set<TopicPartition> logs) {
         for (TopicPartition log : logs) {
-            boolean needed = TopicSurvey.NEEDED.stream()
+            boolean needed = TopicSurvey.REQUIRED.stream()
                     .anyMatch(topic -> topic.topicName().equals(log.topic()));
             if (needed || !live().contains(log.partition())) {
                 end(log.partition());

@@ -19,7 +19,7 @@ final class OwnerGroup implements ConsumerRebalanceListener, AutoCloseable {
 
     private final KafkaConsumer<byte[], byte[]> consumer;
     private final Set<Integer> assigned = new TreeSet<>();
-    private final Set<Integer> left = new TreeSet<>();
+    private final Set<Integer> revoked = new TreeSet<>();
     private final Duration lease;
     private final Metric heartbeatResponses;
     private boolean joined;
@@ -38,10 +38,10 @@ final class OwnerGroup implements ConsumerRebalanceListener, AutoCloseable {
 
     /// Polls the group without blocking and returns the revoked partitions.
     Set<Integer> poll() {
-        left.clear();
+        revoked.clear();
         consumer.poll(Duration.ZERO);
         rebalanceAfterCoordinatorLoss();
-        return Set.copyOf(left);
+        return Set.copyOf(revoked);
     }
 
     /// A zone failure can take the group coordinator and another failover service at once. The new coordinator gives
@@ -86,7 +86,7 @@ final class OwnerGroup implements ConsumerRebalanceListener, AutoCloseable {
     public void onPartitionsRevoked(Collection<TopicPartition> partitions) {
         for (TopicPartition partition : partitions) {
             assigned.remove(partition.partition());
-            left.add(partition.partition());
+            revoked.add(partition.partition());
         }
     }
 

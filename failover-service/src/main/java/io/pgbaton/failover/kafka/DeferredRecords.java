@@ -3,7 +3,7 @@ package io.pgbaton.failover.kafka;
 import io.pgbaton.contracts.Topic;
 import io.pgbaton.failover.topic.KafkaSettings;
 import io.pgbaton.failover.topic.TopicWatch;
-import io.pgbaton.kafka.BusProblem;
+import io.pgbaton.kafka.KafkaErrors;
 import io.pgbaton.kafka.Producers;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -25,20 +25,20 @@ import org.slf4j.LoggerFactory;
 public final class DeferredRecords implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(DeferredRecords.class);
-    private static final int MOST = 20_000;
-    private static final Duration AGAIN = Duration.ofMillis(250);
-    private static final Duration END_PATIENCE = Duration.ofSeconds(2);
+    private static final int CAPACITY = 20_000;
+    private static final Duration RETRY_INTERVAL = Duration.ofMillis(250);
+    private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(2);
 
     private final KafkaSettings settings;
     private final TopicWatch topics;
     private final Thread thread =
             Thread.ofPlatform().daemon().name("pgbaton-backlog").unstarted(this::run);
-    private final Map<Log, Queue<OutgoingRecord>> waiting = new HashMap<>();
+    private final Map<Destination, Queue<OutgoingRecord>> waiting = new HashMap<>();
     private int size;
 
-    private record Log(Topic topic, int partition) {
-        static Log of(OutgoingRecord outgoing) {
-            return new Log(outgoing.topic(), outgoing.partition());
+    private record Destination(Topic topic, int partition) {
+        static Destination of(OutgoingRecord outgoing) {
+            return new Destination(outgoing.topic(), outgoing.partition());
         }
     }
 
@@ -49,28 +49,28 @@ public final class DeferredRecords implements AutoCloseable {
 
     /// Whether a transaction may write to this partition: it is writable and no deferred records are queued for it.
     synchronized boolean isClear(Topic topic, int partition) {
-        return !waiting.containsKey(new Log(topic, partition)) && topics.takes(topic, partition);
+        return !waiting.containsKey(new Destination(topic, partition)) && topics.isWritable(topic, partition);
     }
 
     public synchronized int size() {
         return size;
     }
 
-    synchronized void add(List<OutgoingRecord> leftOut) {
-        for (OutgoingRecord each : leftOut) {
-            Queue<OutgoingRecord> log = waiting.computeIfAbsent(Log.of(each), _ -> new ArrayDeque<>());
+    synchronized void add(List<OutgoingRecord> deferred) {
+        for (OutgoingRecord each : deferred) {
+            Queue<OutgoingRecord> log = waiting.computeIfAbsent(Destination.of(each), _ -> new ArrayDeque<>());
             log.add(each);
             size++;
-            if (size > MOST) {
+            if (size > CAPACITY) {
                 log.remove();
                 size--;
                 LOG.error(
                         "Cannot write to topic {} and {} records are already queued; dropped the oldest record",
                         each.topic().topicName(),
-                        MOST);
+                        CAPACITY);
             }
         }
-        if (!leftOut.isEmpty()) {
+        if (!deferred.isEmpty()) {
             if (thread.getState() == Thread.State.NEW) {
                 thread.start();
             }
@@ -82,9 +82,9 @@ public final class DeferredRecords implements AutoCloseable {
         try {
             while (!Thread.currentThread().isInterrupted()) {
                 send(logs().stream()
-                        .filter(log -> topics.takes(log.topic(), log.partition()))
+                        .filter(log -> topics.isWritable(log.topic(), log.partition()))
                         .toList());
-                Thread.sleep(AGAIN);
+                Thread.sleep(RETRY_INTERVAL);
             }
         } catch (InterruptedException | InterruptException _) {
             Thread.currentThread().interrupt();
@@ -92,7 +92,7 @@ public final class DeferredRecords implements AutoCloseable {
     }
 
     /// Blocks until records are queued.
-    private synchronized List<Log> logs() throws InterruptedException {
+    private synchronized List<Destination> logs() throws InterruptedException {
         while (waiting.isEmpty()) {
             wait();
         }
@@ -100,26 +100,26 @@ public final class DeferredRecords implements AutoCloseable {
     }
 
     /// Uses a new producer each time, so that no producer state outlives a loss of Kafka's data.
-    private void send(List<Log> logs) throws InterruptedException {
+    private void send(List<Destination> logs) throws InterruptedException {
         if (logs.isEmpty()) {
             return;
         }
         try (KafkaProducer<byte[], byte[]> producer = Producers.create(settings.producer())) {
-            for (Log log : logs) {
+            for (Destination log : logs) {
                 send(producer, log);
             }
         } catch (InterruptException e) {
             throw e;
         } catch (KafkaException e) {
-            LOG.debug("Failed to create a producer for deferred records: {}", BusProblem.of(e));
+            LOG.debug("Failed to create a producer for deferred records: {}", KafkaErrors.describe(e));
         }
     }
 
     /// Sends the queued records in order and stops at the first failure.
-    private void send(KafkaProducer<byte[], byte[]> producer, Log log) throws InterruptedException {
+    private void send(KafkaProducer<byte[], byte[]> producer, Destination log) throws InterruptedException {
         try {
             Optional<OutgoingRecord> next = first(log);
-            while (next.isPresent() && topics.takes(log.topic(), log.partition())) {
+            while (next.isPresent() && topics.isWritable(log.topic(), log.partition())) {
                 var _ = producer.send(next.get().record()).get();
                 sent(log, next.get());
                 next = first(log);
@@ -127,16 +127,16 @@ public final class DeferredRecords implements AutoCloseable {
         } catch (InterruptException e) {
             throw e;
         } catch (KafkaException | ExecutionException e) {
-            LOG.debug("Failed to send deferred records to {}: {}", log, BusProblem.of(e));
+            LOG.debug("Failed to send deferred records to {}: {}", log, KafkaErrors.describe(e));
         }
     }
 
-    private synchronized Optional<OutgoingRecord> first(Log log) {
+    private synchronized Optional<OutgoingRecord> first(Destination log) {
         return Optional.ofNullable(waiting.get(log)).map(Queue::peek);
     }
 
     /// The record may already have been dropped because the queue was full.
-    private synchronized void sent(Log log, OutgoingRecord one) {
+    private synchronized void sent(Destination log, OutgoingRecord one) {
         Queue<OutgoingRecord> queue = waiting.getOrDefault(log, new ArrayDeque<>());
         if (one.equals(queue.peek())) {
             queue.remove();
@@ -156,7 +156,7 @@ public final class DeferredRecords implements AutoCloseable {
         try {
             // join fails on a thread that was never started
             if (thread.isAlive()) {
-                thread.join(END_PATIENCE);
+                thread.join(SHUTDOWN_TIMEOUT);
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();

@@ -4,7 +4,7 @@ import io.pgbaton.contracts.Topic;
 import io.pgbaton.failover.topic.KafkaSettings;
 import io.pgbaton.failover.topic.TopicSurvey;
 import io.pgbaton.failover.topic.TopicWatch;
-import io.pgbaton.kafka.LogStart;
+import io.pgbaton.kafka.StartOffsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -32,11 +32,11 @@ import org.apache.kafka.common.errors.TimeoutException;
 /// blocks; offsets are looked up in the background by [#offsets].
 public final class LogReader implements AutoCloseable {
 
-    private static final Duration AT_START = Duration.ofSeconds(10);
-    private static final Duration REQUESTS_BACK = Duration.ofHours(1);
-    private static final Duration EVENTS_BACK = Duration.ofHours(2);
+    private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration REQUESTS_LOOKBACK = Duration.ofHours(1);
+    private static final Duration EVENTS_LOOKBACK = Duration.ofHours(2);
     /// Decisions can be made without these topics for a while.
-    private static final List<Topic> USEFUL = List.of(Topic.REQUESTS, Topic.EVENTS);
+    private static final List<Topic> OPTIONAL_TOPICS = List.of(Topic.REQUESTS, Topic.EVENTS);
 
     private final KafkaConsumer<byte[], byte[]> consumer;
     private final OffsetLookup offsets;
@@ -68,21 +68,21 @@ public final class LogReader implements AutoCloseable {
     /// Starts to read the decisions, requests and events of all partitions. `nowMillis` is the wall-clock time,
     /// used to find recent records.
     public void open(long nowMillis) {
-        USEFUL.stream().filter(topic -> topics.takes(topic, partitions - 1)).forEach(read::add);
+        OPTIONAL_TOPICS.stream().filter(topic -> topics.isWritable(topic, partitions - 1)).forEach(read::add);
         List<TopicPartition> history = new ArrayList<>();
         IntStream.range(0, partitions).forEach(partition -> history.addAll(historyOf(partition)));
         consumer.assign(history);
-        unread = consumer.endOffsets(history, AT_START);
+        unread = consumer.endOffsets(history, STARTUP_TIMEOUT);
         Instant now = Instant.ofEpochMilli(nowMillis);
-        read.forEach(topic -> LogStart.since(consumer, of(topic), now.minus(backOf(topic)), AT_START)
+        read.forEach(topic -> StartOffsets.since(consumer, of(topic), now.minus(lookbackOf(topic)), STARTUP_TIMEOUT)
                 .forEach(consumer::seek));
         Map<TopicPartition, Long> decisions = new HashMap<>(unread);
         decisions.keySet().retainAll(of(Topic.DECISIONS));
-        LogStart.ofDecisions(consumer, decisions, now, AT_START).forEach(consumer::seek);
+        StartOffsets.ofDecisions(consumer, decisions, now, STARTUP_TIMEOUT).forEach(consumer::seek);
     }
 
-    private static Duration backOf(Topic useful) {
-        return useful == Topic.EVENTS ? EVENTS_BACK : REQUESTS_BACK;
+    private static Duration lookbackOf(Topic topic) {
+        return topic == Topic.EVENTS ? EVENTS_LOOKBACK : REQUESTS_LOOKBACK;
     }
 
     private List<TopicPartition> of(Topic topic) {
@@ -99,13 +99,13 @@ public final class LogReader implements AutoCloseable {
     }
 
     /// Starts to read the optional topics that were missing at startup, with the same lookback.
-    public void readWhatCame(long nowMillis) {
-        for (Topic topic : USEFUL) {
-            if (!read.contains(topic) && topics.takes(topic, partitions - 1)) {
+    public void addLateTopics(long nowMillis) {
+        for (Topic topic : OPTIONAL_TOPICS) {
+            if (!read.contains(topic) && topics.isWritable(topic, partitions - 1)) {
                 CompletableFuture<OffsetLookup.Offsets> lookup = lateTopics.computeIfAbsent(
                         topic,
                         _ -> offsets.since(
-                                of(topic), Instant.ofEpochMilli(nowMillis).minus(backOf(topic))));
+                                of(topic), Instant.ofEpochMilli(nowMillis).minus(lookbackOf(topic))));
                 if (lookup.state() == Future.State.SUCCESS) {
                     add(lookup.resultNow().starts());
                     read.add(topic);
@@ -124,8 +124,8 @@ public final class LogReader implements AutoCloseable {
     }
 
     /// Throws [OffsetOutOfRangeException] if a partition does not contain the next offset to read.
-    public Iterable<ConsumerRecord<byte[], byte[]>> poll(Duration patience) {
-        return consumer.poll(patience);
+    public Iterable<ConsumerRecord<byte[], byte[]>> poll(Duration timeout) {
+        return consumer.poll(timeout);
     }
 
     public boolean hasReadHistory() {
@@ -141,7 +141,7 @@ public final class LogReader implements AutoCloseable {
     }
 
     private boolean isGone(TopicPartition log) {
-        return USEFUL.stream().anyMatch(topic -> topic.topicName().equals(log.topic()) && !topics.has(topic));
+        return OPTIONAL_TOPICS.stream().anyMatch(topic -> topic.topicName().equals(log.topic()) && !topics.has(topic));
     }
 
     /// The next offset to read, or -1 while the consumer validates or resets it, as it does after a leader change.
@@ -193,7 +193,7 @@ public final class LogReader implements AutoCloseable {
     /// Throws `IllegalStateException` if the partition count has changed, because clusters would then map to the
     /// wrong partitions.
     public void checkPartitions() {
-        for (Topic topic : TopicSurvey.NEEDED) {
+        for (Topic topic : TopicSurvey.REQUIRED) {
             int found = topics.partitionsOf(topic);
             if (found != 0 && found != partitions) {
                 throw new IllegalStateException("topic " + topic.topicName() + " has " + found

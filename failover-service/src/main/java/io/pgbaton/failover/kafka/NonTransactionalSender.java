@@ -7,8 +7,8 @@ import io.pgbaton.contracts.report.Marker;
 import io.pgbaton.contracts.request.Request;
 import io.pgbaton.failover.run.MarkerSender;
 import io.pgbaton.failover.topic.KafkaSettings;
-import io.pgbaton.failover.topic.MemberRoll;
-import io.pgbaton.kafka.BusProblem;
+import io.pgbaton.failover.topic.VerifiedGroupMembers;
+import io.pgbaton.kafka.KafkaErrors;
 import io.pgbaton.kafka.Producers;
 import io.pgbaton.kafka.SignedSend;
 import java.nio.charset.StandardCharsets;
@@ -64,22 +64,22 @@ public final class NonTransactionalSender implements MarkerSender, AutoCloseable
     }
 
     /// Sends an introduction to the other instances. A lost one is sent again later.
-    public void send(MemberRoll.Introduction introduction) {
+    public void send(VerifiedGroupMembers.Introduction introduction) {
         sendLater(
                 new ProducerRecord<>(Topic.REQUESTS.topicName(), keyOf(ClusterId.FLEET), JsonCodec.write(introduction)),
                 "this instance's introduction to the other failover services");
     }
 
-    private void sendLater(ProducerRecord<byte[], byte[]> record, String what) {
+    private void sendLater(ProducerRecord<byte[], byte[]> record, String description) {
         threads.execute(() -> {
             try {
-                var _ = producer.send(record, (_, problem) -> {
-                    if (problem != null) {
-                        LOG.warn("Failed to send {}: {}", what, BusProblem.of(problem));
+                var _ = producer.send(record, (_, failure) -> {
+                    if (failure != null) {
+                        LOG.warn("Failed to send {}: {}", description, KafkaErrors.describe(failure));
                     }
                 });
             } catch (KafkaException | IllegalStateException e) {
-                LOG.warn("Failed to send {}: {}", what, BusProblem.of(e));
+                LOG.warn("Failed to send {}: {}", description, KafkaErrors.describe(e));
             }
         });
     }
@@ -93,11 +93,11 @@ public final class NonTransactionalSender implements MarkerSender, AutoCloseable
                     producer,
                     new ProducerRecord<>(
                             Topic.REQUESTS.topicName(), keyOf(request.cluster()), JsonCodec.write(request)),
-                    (_, problem) -> {
-                        if (problem == null) {
+                    (_, failure) -> {
+                        if (failure == null) {
                             sent.complete(null);
                         } else {
-                            sent.completeExceptionally(problem);
+                            sent.completeExceptionally(failure);
                         }
                     });
         } catch (KafkaException | IllegalStateException e) {

@@ -1,8 +1,8 @@
 package io.pgbaton.failover.kafka;
 
 import io.pgbaton.failover.topic.KafkaSettings;
-import io.pgbaton.kafka.BusProblem;
-import io.pgbaton.kafka.LogStart;
+import io.pgbaton.kafka.KafkaErrors;
+import io.pgbaton.kafka.StartOffsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -56,7 +56,7 @@ public final class OffsetLookup implements AutoCloseable {
         try {
             consumer.poll(Duration.ZERO);
         } catch (KafkaException e) {
-            LOG.debug("Failed to refresh Kafka metadata: {}", BusProblem.of(e));
+            LOG.debug("Failed to refresh Kafka metadata: {}", KafkaErrors.describe(e));
         }
     }
 
@@ -69,7 +69,7 @@ public final class OffsetLookup implements AutoCloseable {
     public CompletableFuture<Offsets> since(Collection<TopicPartition> logs, Instant since) {
         return submit(timeout -> {
             Map<TopicPartition, Long> ends = consumer.endOffsets(logs, timeout);
-            return new Offsets(LogStart.since(consumer, ends, since, timeout), ends);
+            return new Offsets(StartOffsets.since(consumer, ends, since, timeout), ends);
         });
     }
 
@@ -91,7 +91,7 @@ public final class OffsetLookup implements AutoCloseable {
             }
             if (!closed && System.nanoTime() - loggedAt >= LOG_INTERVAL_NANOS) {
                 loggedAt = System.nanoTime();
-                LOG.warn("Failed to look up offsets in Kafka, retrying: {}", BusProblem.of(e));
+                LOG.warn("Failed to look up offsets in Kafka, retrying: {}", KafkaErrors.describe(e));
             }
             throw e;
         }

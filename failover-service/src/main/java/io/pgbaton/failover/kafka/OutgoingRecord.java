@@ -29,17 +29,17 @@ record OutgoingRecord(Topic topic, ProducerRecord<byte[], byte[]> record) {
     }
 
     /// Returns the events and view copies, which are not needed to execute the decisions.
-    static List<OutgoingRecord> newsOf(List<Journal.Entry> batch, int partition) {
-        List<OutgoingRecord> news = new ArrayList<>();
+    static List<OutgoingRecord> secondaryOf(List<Journal.Entry> batch, int partition) {
+        List<OutgoingRecord> secondary = new ArrayList<>();
         for (Journal.Entry entry : batch) {
             for (Decision decision : entry.decisions()) {
                 if (decision instanceof Decision.ViewChanged change) {
-                    news.add(to(Topic.VIEWS, partition, change.cluster(), change.view()));
+                    secondary.add(to(Topic.VIEWS, partition, change.cluster(), change.view()));
                 }
             }
-            entry.events().forEach(event -> news.add(event(event, partition)));
+            entry.events().forEach(event -> secondary.add(event(event, partition)));
         }
-        return news;
+        return secondary;
     }
 
     private static OutgoingRecord event(ClusterEvent event, int partition) {

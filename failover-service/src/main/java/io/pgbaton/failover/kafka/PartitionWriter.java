@@ -5,7 +5,7 @@ import io.pgbaton.failover.evidence.MonotonicTime;
 import io.pgbaton.failover.run.Journal;
 import io.pgbaton.failover.topic.KafkaBackoff;
 import io.pgbaton.failover.topic.KafkaSettings;
-import io.pgbaton.kafka.BusProblem;
+import io.pgbaton.kafka.KafkaErrors;
 import io.pgbaton.kafka.Producers;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -33,11 +33,11 @@ final class PartitionWriter implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PartitionWriter.class);
 
     /// Limits how long an event or a view copy can delay an election.
-    private static final Duration NEWS_PATIENCE = Duration.ofMillis(500);
+    private static final Duration SECONDARY_TIMEOUT = Duration.ofMillis(500);
     /// Allows for one request to a broker that is gone.
     private static final Duration METADATA_TIMEOUT = Duration.ofSeconds(2);
 
-    private static final Set<Topic> NEWS = Set.of(Topic.VIEWS, Topic.EVENTS);
+    private static final Set<Topic> SECONDARY_TOPICS = Set.of(Topic.VIEWS, Topic.EVENTS);
 
     private final KafkaSettings settings;
     private final int partition;
@@ -84,19 +84,19 @@ final class PartitionWriter implements AutoCloseable {
     }
 
     /// Retries until the writer is open or released, or its thread is interrupted.
-    synchronized void open(KafkaBackoff patience) throws InterruptedException {
+    synchronized void open(KafkaBackoff delay) throws InterruptedException {
         state = State.OPENING;
-        end();
+        closeProducer();
         while (state != State.OPEN && !released) {
             try {
                 producer().initTransactions();
                 state = State.OPEN;
             } catch (TimeoutException e) {
                 // keep the producer: a new one would restart the wait for a new broker's coordinator
-                patience.afterFailure("failed to initialize transactions for partition " + partition, e);
+                delay.afterFailure("failed to initialize transactions for partition " + partition, e);
             } catch (KafkaException e) {
-                end();
-                patience.afterFailure("failed to initialize transactions for partition " + partition, e);
+                closeProducer();
+                delay.afterFailure("failed to initialize transactions for partition " + partition, e);
             }
         }
     }
@@ -113,8 +113,8 @@ final class PartitionWriter implements AutoCloseable {
     ///
     /// The transaction writes a tombstone with an empty key to the views topic. It avoids the decision log, where
     /// an open transaction would block every claim.
-    synchronized void rehearse(Duration patience, KafkaBackoff after) throws InterruptedException {
-        if (producer == null || state != State.OPEN || released || !isIdleFor(patience) || !isWhole()) {
+    synchronized void warmUp(Duration delay, KafkaBackoff backoff) throws InterruptedException {
+        if (producer == null || state != State.OPEN || released || !isIdleFor(delay) || !areAllTopicsWritable()) {
             return;
         }
         KafkaProducer<byte[], byte[]> open = producer.producer();
@@ -136,37 +136,37 @@ final class PartitionWriter implements AutoCloseable {
                 fenced();
             } else {
                 // the producer may be unusable, so replace it before a real transaction needs it
-                LOG.debug("Reopening the writer of partition {}: {}", partition, BusProblem.of(e));
-                open(after);
+                LOG.debug("Reopening the writer of partition {}: {}", partition, KafkaErrors.describe(e));
+                open(backoff);
             }
         }
     }
 
     /// The warm-up would block on an unavailable topic and delay real decisions.
-    private boolean isWhole() {
-        return taking().equals(NEWS);
+    private boolean areAllTopicsWritable() {
+        return writableTopics().equals(SECONDARY_TOPICS);
     }
 
-    private boolean isIdleFor(Duration patience) {
+    private boolean isIdleFor(Duration delay) {
         MonotonicTime last = lastUsed;
-        return last == null || new MonotonicTime(System.nanoTime()).since(last).compareTo(patience) >= 0;
+        return last == null || new MonotonicTime(System.nanoTime()).since(last).compareTo(delay) >= 0;
     }
 
     /// Returns empty if another instance has taken over the partition. The batch was then either not written, or
     /// written before that instance started to read.
-    synchronized Optional<Journal.Outcome> write(List<Journal.Entry> batch, KafkaBackoff patience)
+    synchronized Optional<Journal.Outcome> write(List<Journal.Entry> batch, KafkaBackoff delay)
             throws InterruptedException {
         if (producer == null) {
-            open(patience);
+            open(delay);
             return Optional.of(new Journal.Dropped(partition));
         }
         lastUsed = new MonotonicTime(System.nanoTime());
         try {
-            long end = store(producer.producer(), batch);
+            long closeProducer = store(producer.producer(), batch);
             failure = "";
-            return Optional.of(new Journal.Stored(partition, end));
+            return Optional.of(new Journal.Stored(partition, closeProducer));
         } catch (KafkaException | ExecutionException e) {
-            return recover(e, patience);
+            return recover(e, delay);
         }
     }
 
@@ -174,34 +174,34 @@ final class PartitionWriter implements AutoCloseable {
     /// the transaction is repeated without it and its records are deferred.
     private long store(KafkaProducer<byte[], byte[]> open, List<Journal.Entry> batch)
             throws ExecutionException, InterruptedException {
-        List<OutgoingRecord> news = OutgoingRecord.newsOf(batch, partition);
+        List<OutgoingRecord> secondary = OutgoingRecord.secondaryOf(batch, partition);
         while (true) {
-            Set<Topic> taking = taking();
+            Set<Topic> writableTopics = writableTopics();
             List<OutgoingRecord> with =
-                    news.stream().filter(each -> taking.contains(each.topic())).toList();
+                    secondary.stream().filter(each -> writableTopics.contains(each.topic())).toList();
             open.beginTransaction();
             List<Future<RecordMetadata>> decisions = send(open, OutgoingRecord.decisionsOf(batch, partition));
-            List<Future<RecordMetadata>> told = send(open, with);
-            long end = endOf(decisions);
-            Set<Topic> refusing = refusing(with, told);
-            if (refusing.isEmpty()) {
+            List<Future<RecordMetadata>> acknowledgments = send(open, with);
+            long closeProducer = endOf(decisions);
+            Set<Topic> failedTopics = failedTopics(with, acknowledgments);
+            if (failedTopics.isEmpty()) {
                 open.commitTransaction();
-                backlog.add(news.stream()
-                        .filter(each -> !taking.contains(each.topic()))
+                backlog.add(secondary.stream()
+                        .filter(each -> !writableTopics.contains(each.topic()))
                         .toList());
                 refused.clear();
-                return end;
+                return closeProducer;
             }
-            LOG.warn("Failed to write to partition {} of {}; storing the decisions and deferring those records", partition, refusing);
-            refused.addAll(refusing);
+            LOG.warn("Failed to write to partition {} of {}; storing the decisions and deferring those records", partition, failedTopics);
+            refused.addAll(failedTopics);
             open.abortTransaction();
         }
     }
 
-    private Set<Topic> taking() {
-        Set<Topic> taking = EnumSet.copyOf(NEWS);
-        taking.removeIf(topic -> refused.contains(topic) || !backlog.isClear(topic, partition));
-        return taking;
+    private Set<Topic> writableTopics() {
+        Set<Topic> writableTopics = EnumSet.copyOf(SECONDARY_TOPICS);
+        writableTopics.removeIf(topic -> refused.contains(topic) || !backlog.isClear(topic, partition));
+        return writableTopics;
     }
 
     private static List<Future<RecordMetadata>> send(KafkaProducer<byte[], byte[]> open, List<OutgoingRecord> records) {
@@ -209,56 +209,56 @@ final class PartitionWriter implements AutoCloseable {
     }
 
     private static long endOf(List<Future<RecordMetadata>> decisions) throws ExecutionException, InterruptedException {
-        long end = 0;
+        long closeProducer = 0;
         for (Future<RecordMetadata> decision : decisions) {
-            end = Math.max(end, decision.get().offset() + 1);
+            closeProducer = Math.max(closeProducer, decision.get().offset() + 1);
         }
-        return end;
+        return closeProducer;
     }
 
     /// Returns the topics that have not acknowledged their records within [#NEWS_PATIENCE] after the decisions.
-    private static Set<Topic> refusing(List<OutgoingRecord> news, List<Future<RecordMetadata>> told)
+    private static Set<Topic> failedTopics(List<OutgoingRecord> secondary, List<Future<RecordMetadata>> acknowledgments)
             throws ExecutionException, InterruptedException {
-        Set<Topic> refusing = EnumSet.noneOf(Topic.class);
-        long until = System.nanoTime() + NEWS_PATIENCE.toNanos();
-        for (int each = 0; each < told.size(); each++) {
+        Set<Topic> failedTopics = EnumSet.noneOf(Topic.class);
+        long until = System.nanoTime() + SECONDARY_TIMEOUT.toNanos();
+        for (int each = 0; each < acknowledgments.size(); each++) {
             try {
-                var _ = told.get(each).get(Math.max(0, until - System.nanoTime()), TimeUnit.NANOSECONDS);
+                var _ = acknowledgments.get(each).get(Math.max(0, until - System.nanoTime()), TimeUnit.NANOSECONDS);
             } catch (java.util.concurrent.TimeoutException _) {
-                refusing.add(news.get(each).topic());
+                failedTopics.add(secondary.get(each).topic());
             } catch (ExecutionException e) {
                 if (isFencing(e)) {
                     throw e;
                 }
-                refusing.add(news.get(each).topic());
+                failedTopics.add(secondary.get(each).topic());
             }
         }
-        return refusing;
+        return failedTopics;
     }
 
     /// The outcome is unknown, and an open transaction would block every reader. Reopening the writer ends it.
-    private Optional<Journal.Outcome> recover(Exception why, KafkaBackoff patience) throws InterruptedException {
-        if (isFencing(why)) {
+    private Optional<Journal.Outcome> recover(Exception cause, KafkaBackoff delay) throws InterruptedException {
+        if (isFencing(cause)) {
             fenced();
             return Optional.empty();
         }
-        LOG.warn("Failed to commit a transaction on partition {}, reading the decision log again: {}", partition, BusProblem.of(why));
-        failure = BusProblem.of(why);
+        LOG.warn("Failed to commit a transaction on partition {}, reading the decision log again: {}", partition, KafkaErrors.describe(cause));
+        failure = KafkaErrors.describe(cause);
         // whatever the cause, a secondary topic must not make the next decision fail
-        refused.addAll(NEWS);
-        patience.reset();
-        open(patience);
+        refused.addAll(SECONDARY_TOPICS);
+        delay.reset();
+        open(delay);
         return Optional.of(new Journal.Uncertain(partition));
     }
 
     private void fenced() {
         state = State.FENCED;
-        end();
+        closeProducer();
         LOG.warn("Partition {} was taken over by another failover service; discarding the pending decisions", partition);
     }
 
-    private static boolean isFencing(Throwable why) {
-        for (Throwable each = why; each != null; each = each.getCause()) {
+    private static boolean isFencing(Throwable cause) {
+        for (Throwable each = cause; each != null; each = each.getCause()) {
             if (each instanceof ProducerFencedException || each instanceof InvalidProducerEpochException) {
                 return true;
             }
@@ -266,7 +266,7 @@ final class PartitionWriter implements AutoCloseable {
         return false;
     }
 
-    private void end() {
+    private void closeProducer() {
         if (producer != null) {
             producer.producer().close(Duration.ofSeconds(1));
             producer = null;
@@ -275,6 +275,6 @@ final class PartitionWriter implements AutoCloseable {
 
     @Override
     public synchronized void close() {
-        end();
+        closeProducer();
     }
 }

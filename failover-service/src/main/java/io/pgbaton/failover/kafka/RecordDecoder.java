@@ -26,12 +26,12 @@ public final class RecordDecoder {
 
     private static final Logger LOG = LoggerFactory.getLogger(RecordDecoder.class);
 
-    private static final Duration SAY_AGAIN = Duration.ofMinutes(1);
+    private static final Duration LOG_INTERVAL = Duration.ofMinutes(1);
 
     private final AtomicLong unknown = new AtomicLong();
     private final AtomicLong malformed = new AtomicLong();
     private final AtomicLong misplaced = new AtomicLong();
-    private final Map<String, MonotonicTime> said = new ConcurrentHashMap<>();
+    private final Map<String, MonotonicTime> lastLogged = new ConcurrentHashMap<>();
 
     public Optional<Inbound> read(Topic topic, ConsumerRecord<byte[], byte[]> record, Placement placement) {
         int partition = record.partition();
@@ -61,24 +61,24 @@ public final class RecordDecoder {
             }
             case JsonCodec.Malformed<T>(String why) -> {
                 malformed.incrementAndGet();
-                say("malformed", record, why);
+                logSkipped("malformed", record, why);
                 yield Optional.empty();
             }
             case JsonCodec.Misplaced<T>(String why) -> {
                 misplaced.incrementAndGet();
-                say("misplaced", record, why);
+                logSkipped("misplaced", record, why);
                 yield Optional.empty();
             }
         };
     }
 
     /// Rate-limited, so that a flood of invalid records does not flood the service's log.
-    private void say(String kind, ConsumerRecord<byte[], byte[]> record, String why) {
+    private void logSkipped(String kind, ConsumerRecord<byte[], byte[]> record, String why) {
         MonotonicTime now = new MonotonicTime(System.nanoTime());
-        String place = kind + " " + record.topic() + "/" + record.partition();
-        MonotonicTime before = said.get(place);
-        if (before == null || now.since(before).compareTo(SAY_AGAIN) >= 0) {
-            said.put(place, now);
+        String key = kind + " " + record.topic() + "/" + record.partition();
+        MonotonicTime before = lastLogged.get(key);
+        if (before == null || now.since(before).compareTo(LOG_INTERVAL) >= 0) {
+            lastLogged.put(key, now);
             LOG.warn(
                     "Skipped a {} record in {} partition {} at offset {}: {}",
                     kind,

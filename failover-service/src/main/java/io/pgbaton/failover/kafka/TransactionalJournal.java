@@ -23,29 +23,29 @@ import org.slf4j.LoggerFactory;
 public final class TransactionalJournal implements Journal, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(TransactionalJournal.class);
-    private static final Duration END_PATIENCE = Duration.ofSeconds(5);
-    private static final Duration REHEARSED_FOR = Duration.ofMinutes(8);
-    private static final Duration BETWEEN = Duration.ofSeconds(2);
+    private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration WARM_UP_IDLE_TIME = Duration.ofMinutes(8);
+    private static final Duration WARM_UP_CHECK_INTERVAL = Duration.ofSeconds(2);
 
     private final KafkaSettings settings;
     private final DeferredRecords backlog;
     private final Map<Integer, PartitionWriter> writers = new ConcurrentHashMap<>();
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final Queue<Outcome> outcomes = new ConcurrentLinkedQueue<>();
-    private final Thread rehearsal =
-            Thread.ofPlatform().daemon().name("pgbaton-rehearsal").unstarted(this::rehearseAgain);
+    private final Thread warmUpThread =
+            Thread.ofPlatform().daemon().name("pgbaton-rehearsal").unstarted(this::warmUpPeriodically);
 
     public TransactionalJournal(KafkaSettings settings, DeferredRecords backlog) {
         this.settings = settings;
         this.backlog = backlog;
-        rehearsal.start();
+        warmUpThread.start();
     }
 
-    private void rehearseAgain() {
+    private void warmUpPeriodically() {
         try {
             while (!Thread.currentThread().isInterrupted()) {
-                Thread.sleep(BETWEEN);
-                rehearse();
+                Thread.sleep(WARM_UP_CHECK_INTERVAL);
+                warmUp();
             }
         } catch (InterruptedException | InterruptException _) {
             Thread.currentThread().interrupt();
@@ -57,7 +57,7 @@ public final class TransactionalJournal implements Journal, AutoCloseable {
         PartitionWriter writer = new PartitionWriter(settings, partition, backlog);
         PartitionWriter before = writers.put(partition, writer);
         if (before != null) {
-            give(before);
+            closeAsync(before);
         }
         threads.execute(() -> {
             try {
@@ -95,21 +95,21 @@ public final class TransactionalJournal implements Journal, AutoCloseable {
             outcomes.removeIf(outcome -> outcome.partition() == partition);
         }
         if (writer != null) {
-            give(writer);
+            closeAsync(writer);
         }
     }
 
     /// Closing may wait for a transaction in progress, and the decision thread must not.
-    private void give(PartitionWriter writer) {
+    private void closeAsync(PartitionWriter writer) {
         writer.release();
         threads.execute(writer::close);
     }
 
     /// Warms up each idle writer in turn. The first transaction of a failover must find its connections open, even
     /// after months without one. Brokers close connections that are idle for ten minutes.
-    void rehearse() throws InterruptedException {
+    void warmUp() throws InterruptedException {
         for (PartitionWriter writer : List.copyOf(writers.values())) {
-            writer.rehearse(REHEARSED_FOR, backoff());
+            writer.warmUp(WARM_UP_IDLE_TIME, backoff());
         }
     }
 
@@ -120,7 +120,7 @@ public final class TransactionalJournal implements Journal, AutoCloseable {
                 .filter(PartitionWriter::isHealthy)
                 .forEach(writer -> threads.execute(() -> {
                     try {
-                        writer.rehearse(Duration.ZERO, backoff());
+                        writer.warmUp(Duration.ZERO, backoff());
                     } catch (InterruptedException | InterruptException _) {
                         Thread.currentThread().interrupt();
                     }
@@ -140,7 +140,7 @@ public final class TransactionalJournal implements Journal, AutoCloseable {
         }
         threads.execute(() -> {
             try {
-                writer.write(batch, backoff()).ifPresent(outcome -> tell(writer, outcome));
+                writer.write(batch, backoff()).ifPresent(outcome -> publish(writer, outcome));
             } catch (InterruptedException | InterruptException _) {
                 // the service is stopping; closing the producer or the next owner ends the transaction
                 Thread.currentThread().interrupt();
@@ -148,7 +148,7 @@ public final class TransactionalJournal implements Journal, AutoCloseable {
         });
     }
 
-    private void tell(PartitionWriter writer, Outcome outcome) {
+    private void publish(PartitionWriter writer, Outcome outcome) {
         synchronized (outcomes) {
             if (writers.get(outcome.partition()) == writer) {
                 outcomes.add(outcome);
@@ -164,11 +164,11 @@ public final class TransactionalJournal implements Journal, AutoCloseable {
     @Override
     public void close() {
         writers.values().forEach(PartitionWriter::release);
-        rehearsal.interrupt();
+        warmUpThread.interrupt();
         threads.shutdownNow();
         try {
             // a writer must not be closed while another thread uses it
-            if (!threads.awaitTermination(END_PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (!threads.awaitTermination(SHUTDOWN_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
                 LOG.warn("Timed out waiting for a transaction at shutdown; the partition's next owner will end it");
                 return;
             }

@@ -7,10 +7,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /// The source of incoming records. Used by one thread.
-public interface Bus {
+public interface RecordSource {
 
     /// Returns the new records, in log order within each partition, or an empty list after `timeout`.
-    List<Inbound> poll(Duration patience);
+    List<Inbound> poll(Duration timeout);
 
     /// Whether every record that was in the decision log at startup has been returned.
     boolean isCaughtUp();

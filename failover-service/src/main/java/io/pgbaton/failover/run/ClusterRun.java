@@ -30,18 +30,18 @@ import org.slf4j.LoggerFactory;
 final class ClusterRun {
 
     private static final Logger LOG = LoggerFactory.getLogger(ClusterRun.class);
-    private static final Duration SAY_AGAIN = Duration.ofSeconds(10);
-    private static final Duration WRITE_AGAIN = Duration.ofDays(1);
+    private static final Duration LOG_INTERVAL = Duration.ofSeconds(10);
+    private static final Duration REWRITE_INTERVAL = Duration.ofDays(1);
 
     private final int partition;
     private volatile ClusterState state;
     private @Nullable DecisionResult awaited;
-    private @Nullable MonotonicTime news;
-    private @Nullable MonotonicTime complained;
+    private @Nullable MonotonicTime changedAt;
+    private @Nullable MonotonicTime lastErrorLogged;
     private Decision.@Nullable ViewChanged lastView;
     private Instant lastWritten = Instant.EPOCH;
-    private boolean viewWanted;
-    private @Nullable MonotonicTime givenUpAt;
+    private boolean rewriteNeeded;
+    private @Nullable MonotonicTime releasedAt;
 
     ClusterRun(int partition, ClusterState state) {
         this.partition = partition;
@@ -61,25 +61,25 @@ final class ClusterRun {
     }
 
     void read(FailoverEvent event, MonotonicTime now) {
-        boolean isNews = !(event instanceof FailoverEvent.ReportRead(Report report)) || isNews(report);
+        boolean isChange = !(event instanceof FailoverEvent.ReportRead(Report report)) || isChange(report);
         state = state.after(event, now);
         // an agent offers its view only if it found none in the decision log
-        viewWanted |= event instanceof FailoverEvent.ReportRead(ViewOffer _);
-        if (isNews && news == null) {
-            news = now;
+        rewriteNeeded |= event instanceof FailoverEvent.ReportRead(ViewOffer _);
+        if (isChange && changedAt == null) {
+            changedAt = now;
         }
     }
 
     /// A heartbeat that is equivalent to the previous one can wait for the next tick.
-    private boolean isNews(Report report) {
+    private boolean isChange(Report report) {
         if (!(report instanceof Heartbeat heartbeat) || !(state.view().phase() instanceof Phase.Steady)) {
             return true;
         }
         Optional<Heartbeat> before = state.evidence().of(heartbeat.node()).heartbeat();
-        return before.filter(last -> saysTheSame(last, heartbeat)).isEmpty();
+        return before.filter(last -> isEquivalent(last, heartbeat)).isEmpty();
     }
 
-    private static boolean saysTheSame(Heartbeat last, Heartbeat next) {
+    private static boolean isEquivalent(Heartbeat last, Heartbeat next) {
         return last.standing().equals(next.standing())
                 && last.beat().boot().equals(next.beat().boot())
                 && last.server().state() == next.server().state()
@@ -88,7 +88,7 @@ final class ClusterRun {
 
     /// Whether something new was read, or the primary has been silent for `silence`.
     boolean isDue(Duration silence, MonotonicTime now) {
-        return awaited == null && (news != null || isPrimarySilent(silence, now));
+        return awaited == null && (changedAt != null || isPrimarySilent(silence, now));
     }
 
     private boolean isPrimarySilent(Duration silence, MonotonicTime now) {
@@ -105,20 +105,20 @@ final class ClusterRun {
     }
 
     /// When the input of the current decision was read.
-    MonotonicTime newsSince(MonotonicTime now) {
-        return news != null ? news : now;
+    MonotonicTime changedSince(MonotonicTime now) {
+        return changedAt != null ? changedAt : now;
     }
 
     void decided() {
-        news = null;
+        changedAt = null;
     }
 
     /// Logs, with rate limiting, that the decision logic failed for this cluster.
-    void failed(RuntimeException why, MonotonicTime now) {
-        news = null;
-        if (complained == null || now.since(complained).compareTo(SAY_AGAIN) >= 0) {
-            complained = now;
-            LOG.error("Failed to make a decision for cluster {} with view {}: {}", cluster(), state.view(), why.toString());
+    void failed(RuntimeException cause, MonotonicTime now) {
+        changedAt = null;
+        if (lastErrorLogged == null || now.since(lastErrorLogged).compareTo(LOG_INTERVAL) >= 0) {
+            lastErrorLogged = now;
+            LOG.error("Failed to make a decision for cluster {} with view {}: {}", cluster(), state.view(), cause.toString());
         }
     }
 
@@ -130,30 +130,30 @@ final class ClusterRun {
     /// one.
     void stored() {
         if (awaited != null) {
-            state = state.stored(awaited.notes());
+            state = state.stored(awaited.memoryUpdate());
             awaited = null;
         }
     }
 
     /// Called when the decision log has been read to its end after a failed write. Whatever was not stored is
     /// decided again.
-    void given(MonotonicTime now) {
+    void discardAwaited(MonotonicTime now) {
         awaited = null;
-        news = now;
+        changedAt = now;
     }
 
     /// Called when another instance takes over. Discards the pending decision and the nodes' reports, which would
     /// become stale.
-    void givenUp(MonotonicTime now) {
-        givenUpAt = now;
+    void released(MonotonicTime now) {
+        releasedAt = now;
         awaited = null;
-        news = null;
-        ServiceMemory asked =
+        changedAt = null;
+        ServiceMemory requestsOnly =
                 new ServiceMemory(now, Map.of(), Map.of(), state.memory().pendingRequests(), null);
         StoredViews own =
                 new StoredViews(Map.of(), state.evidence().storedViews().recalled());
         state = new ClusterState(
-                state.view(), state.leaseHistory(), ClusterEvidence.none(now).with(own), asked);
+                state.view(), state.leaseHistory(), ClusterEvidence.none(now).with(own), requestsOnly);
     }
 
     /// Called when this instance takes over. Request timeouts restart, and every lease is treated as renewed at
@@ -168,29 +168,29 @@ final class ClusterRun {
         state = new ClusterState(
                 renewed.view(),
                 renewed.leaseHistory(),
-                renewed.evidence().readSince(givenUpAt == null ? since : MonotonicTime.later(since, givenUpAt)),
+                renewed.evidence().readSince(releasedAt == null ? since : MonotonicTime.later(since, releasedAt)),
                 new ServiceMemory(memory.phaseSince(), memory.marks(), memory.facts(), waiting, memory.explained()));
-        news = now;
+        changedAt = now;
     }
 
     /// Applies a view from the decision log and returns whether it is the current one. `at` is its Kafka timestamp.
     boolean read(Decision.ViewChanged change, Instant at, MonotonicTime now) {
         read(new FailoverEvent.DecisionRead(change), now);
-        boolean inForce = change.view().equals(state.view());
-        if (inForce) {
+        boolean isCurrent = change.view().equals(state.view());
+        if (isCurrent) {
             lastView = change;
             lastWritten = at;
         }
-        viewWanted = !inForce;
-        return inForce;
+        rewriteNeeded = !isCurrent;
+        return isCurrent;
     }
 
     /// Returns the current view if it must be written again. That happens once a day, so that it never expires
     /// (rule O5), after it was lost, and after a rejected view, which compaction would otherwise keep (rule O4).
     /// Readers that have a view ignore the copy.
-    Optional<Decision.ViewChanged> viewAgain(Instant now) {
-        boolean old = Duration.between(lastWritten, now).compareTo(WRITE_AGAIN) >= 0;
-        return Optional.ofNullable(lastView).filter(_ -> awaited == null && (viewWanted || old));
+    Optional<Decision.ViewChanged> viewToRewrite(Instant now) {
+        boolean old = Duration.between(lastWritten, now).compareTo(REWRITE_INTERVAL) >= 0;
+        return Optional.ofNullable(lastView).filter(_ -> awaited == null && (rewriteNeeded || old));
     }
 
     /// The view that is valid, or else the one recalled from an earlier run.
@@ -211,12 +211,12 @@ final class ClusterRun {
     }
 
     /// Called when Kafka has lost the view.
-    void wantView() {
-        viewWanted = true;
+    void requestRewrite() {
+        rewriteNeeded = true;
     }
 
-    void noted(DecisionResult result) {
-        state = state.stored(result.notes());
+    void applyMemoryUpdate(DecisionResult result) {
+        state = state.stored(result.memoryUpdate());
     }
 
     void barrierSent(NodeId silent, Marker marker, MonotonicTime now) {

@@ -14,15 +14,15 @@ import java.util.Map;
 
 /// The explanations of each cluster's latest decisions. They are read from the events, so every instance has all of
 /// them.
-public final class Explanations {
+public final class ExplanationStore {
 
     /// Older explanations are available only in the history database.
-    private static final int KEPT = 20;
+    private static final int MAX_PER_CLUSTER = 20;
 
     private final Map<ClusterId, Map<String, Explanation>> byEvent = new HashMap<>();
 
     /// Idempotent.
-    synchronized void told(ClusterEvent event) {
+    synchronized void onEvent(ClusterEvent event) {
         String json = event.outcome().data().get(Explanation.IN_EVENT);
         boolean explains =
                 event.knownKind().filter(EventKind.DECISION_EXPLAINED::equals).isPresent();
@@ -36,7 +36,7 @@ public final class Explanations {
 
     private static void put(Map<String, Explanation> known, String event, Explanation explanation) {
         known.put(event, explanation);
-        if (known.size() > KEPT) {
+        if (known.size() > MAX_PER_CLUSTER) {
             known.remove(known.keySet().iterator().next());
         }
     }

@@ -33,20 +33,20 @@ import org.slf4j.LoggerFactory;
 
 /// Holds the state of all clusters and makes the decisions for those whose partition this instance owns. One thread
 /// reads and decides; other threads may call [#stateOf].
-public final class FleetRun {
+public final class DecisionLoop {
 
-    private static final Logger LOG = LoggerFactory.getLogger(FleetRun.class);
+    private static final Logger LOG = LoggerFactory.getLogger(DecisionLoop.class);
 
     /// How often a steady cluster is evaluated without new input. Other clusters are evaluated on every turn.
     private static final Duration TICK = Duration.ofMillis(250);
 
     /// After a gap of this length between turns, records may have been missed, so every proof of silence is void.
-    private static final Duration STANDSTILL = Duration.ofSeconds(1);
+    private static final Duration STALL_THRESHOLD = Duration.ofSeconds(1);
 
     private final FailoverPolicy policy;
     private final Duration silence;
     private final Ports ports;
-    private final Told told;
+    private final ReadModels readModels;
     private final Map<ClusterId, ClusterRun> clusters = new ConcurrentHashMap<>();
     private final Map<Integer, PartitionTransactions> partitions = new TreeMap<>();
     private final Map<ClusterId, ClusterView> recalled = new HashMap<>();
@@ -54,23 +54,23 @@ public final class FleetRun {
     private @Nullable MonotonicTime lastTurn;
 
     /// The loop's connections to Kafka and the metrics.
-    public record Ports(Bus bus, Journal journal, MarkerSender markers, Meters meters) {}
+    public record Ports(RecordSource bus, Journal journal, MarkerSender markers, Meters meters) {}
 
     /// The request status and the explanations that the HTTP API serves.
-    public record Told(RequestLedger ledger, Explanations explanations) {
+    public record ReadModels(RequestLedger ledger, ExplanationStore explanations) {
 
-        private void by(ClusterEvent event) {
-            ledger.told(event);
-            explanations.told(event);
+        private void onEvent(ClusterEvent event) {
+            ledger.onEvent(event);
+            explanations.onEvent(event);
         }
     }
 
     /// A cluster whose primary has been silent for `silence` is decided on every turn, without waiting for a tick.
-    public FleetRun(FailoverPolicy policy, Duration silence, Ports ports, Told told) {
+    public DecisionLoop(FailoverPolicy policy, Duration silence, Ports ports, ReadModels readModels) {
         this.policy = policy;
         this.silence = silence;
         this.ports = ports;
-        this.told = told;
+        this.readModels = readModels;
     }
 
     public Optional<ClusterState> stateOf(ClusterId cluster) {
@@ -107,33 +107,33 @@ public final class FleetRun {
     /// Applies one record. An exception affects only that record.
     public void read(Inbound inbound, MonotonicTime now) {
         try {
-            take(inbound, now);
+            apply(inbound, now);
         } catch (RuntimeException e) {
             ports.meters().unreadable();
             LOG.warn("Skipped an invalid record {}: {}", inbound, e.toString());
         }
     }
 
-    private void take(Inbound inbound, MonotonicTime now) {
+    private void apply(Inbound inbound, MonotonicTime now) {
         switch (inbound) {
             case Inbound.ReportIn(int partition, var report) ->
-                run(report.cluster(), partition, now).read(new FailoverEvent.ReportRead(report), now);
+                contextOf(report.cluster(), partition, now).read(new FailoverEvent.ReportRead(report), now);
             case Inbound.PositionIn(int partition, var heartbeat) ->
-                run(heartbeat.cluster(), partition, now).read(new FailoverEvent.PositionRead(heartbeat), now);
+                contextOf(heartbeat.cluster(), partition, now).read(new FailoverEvent.PositionRead(heartbeat), now);
             case Inbound.DecisionIn(int partition, Decision.ViewChanged change, var at) -> {
-                if (!run(change.cluster(), partition, now).read(change, at, now)) {
+                if (!contextOf(change.cluster(), partition, now).read(change, at, now)) {
                     ports.meters().refused();
                 }
             }
             case Inbound.DecisionIn(int partition, var decision, var _) ->
-                run(decision.cluster(), partition, now).read(new FailoverEvent.DecisionRead(decision), now);
+                contextOf(decision.cluster(), partition, now).read(new FailoverEvent.DecisionRead(decision), now);
             case Inbound.RequestIn(int partition, var request) -> {
-                if (told.ledger().asked(request)) {
-                    run(request.cluster(), partition, now).read(new FailoverEvent.RequestRead(request), now);
+                if (readModels.ledger().onRequest(request)) {
+                    contextOf(request.cluster(), partition, now).read(new FailoverEvent.RequestRead(request), now);
                 }
             }
             case Inbound.EventIn(var event) -> {
-                told.by(event);
+                readModels.onEvent(event);
                 ClusterRun known = clusters.get(event.cluster());
                 RequestId answered = event.subject().request();
                 if (known != null && answered != null) {
@@ -143,7 +143,7 @@ public final class FleetRun {
         }
     }
 
-    private ClusterRun run(ClusterId cluster, int partition, MonotonicTime now) {
+    private ClusterRun contextOf(ClusterId cluster, int partition, MonotonicTime now) {
         return clusters.computeIfAbsent(cluster, name -> {
             ClusterState unknown = ClusterState.unknown(name, now);
             ClusterView earlier = recalled.remove(name);
@@ -154,7 +154,7 @@ public final class FleetRun {
     /// Runs one iteration. Call it after all polled records have been applied.
     public void turn(DecisionTime now) {
         changeOwner(now.moment());
-        if (lastTurn != null && now.moment().since(lastTurn).compareTo(STANDSTILL) >= 0) {
+        if (lastTurn != null && now.moment().since(lastTurn).compareTo(STALL_THRESHOLD) >= 0) {
             renewAll(now.moment());
         }
         lastTurn = now.moment();
@@ -162,7 +162,7 @@ public final class FleetRun {
         boolean tick = now.moment().since(lastTick).compareTo(TICK) >= 0;
         lastTick = tick ? now.moment() : lastTick;
         if (tick && ports.bus().hasLostViews()) {
-            clusters.values().forEach(ClusterRun::wantView);
+            clusters.values().forEach(ClusterRun::requestRewrite);
         }
         for (ClusterRun cluster : clusters.values()) {
             if (!isOwned(cluster)) {
@@ -170,10 +170,10 @@ public final class FleetRun {
             }
             boolean timed = !cluster.isAwaiting() && (tick || !cluster.isSteady());
             if (timed || cluster.isDue(silence, now.moment())) {
-                decideAlone(cluster, now);
+                decideSafely(cluster, now);
             }
             if (tick) {
-                writeAgain(cluster, now);
+                rewriteView(cluster, now);
             }
         }
         partitions.values().forEach(partition -> partition.flush(ports.journal()));
@@ -198,7 +198,7 @@ public final class FleetRun {
 
     private void changeOwner(int partition, OptionalLong ownershipEpoch, MonotonicTime now) {
         if (partitions.remove(partition) != null) {
-            of(partition).forEach(cluster -> cluster.givenUp(now));
+            of(partition).forEach(cluster -> cluster.released(now));
         }
         ownershipEpoch.ifPresent(number -> {
             partitions.put(partition, new PartitionTransactions(partition, number));
@@ -217,8 +217,8 @@ public final class FleetRun {
         return partitions.containsKey(cluster.partition());
     }
 
-    private void writeAgain(ClusterRun cluster, DecisionTime now) {
-        cluster.viewAgain(now.instant())
+    private void rewriteView(ClusterRun cluster, DecisionTime now) {
+        cluster.viewToRewrite(now.instant())
                 .map(view -> new DecisionResult(List.of(view), List.of(), MemoryUpdate.NONE, Optional.empty()))
                 .ifPresent(result -> partition(cluster.partition()).add(cluster, result, now.moment()));
     }
@@ -241,7 +241,7 @@ public final class FleetRun {
     }
 
     /// A failure in one cluster must not block decisions for the others.
-    private void decideAlone(ClusterRun cluster, DecisionTime now) {
+    private void decideSafely(ClusterRun cluster, DecisionTime now) {
         try {
             decide(cluster, now);
         } catch (RuntimeException e) {
@@ -251,11 +251,11 @@ public final class FleetRun {
 
     private void decide(ClusterRun cluster, DecisionTime now) {
         DecisionResult result = policy.decide(cluster.state(), now);
-        MonotonicTime since = cluster.newsSince(now.moment());
+        MonotonicTime since = cluster.changedSince(now.moment());
         cluster.decided();
         result.barrier().ifPresent(silent -> prove(cluster, silent, now.moment()));
-        if (result.isSilent()) {
-            cluster.noted(result);
+        if (result.isEmpty()) {
+            cluster.applyMemoryUpdate(result);
         } else {
             partition(cluster.partition()).add(cluster, result, since);
         }

@@ -12,7 +12,7 @@ public interface Meters {
     void dropped();
 
     /// Records the time from the assignment of a partition to the end of its takeover.
-    default void tookOver(Duration took) {}
+    default void tookOver(Duration duration) {}
 
     /// Counts a view that is not based on the current one, because another writer was first (rule O4).
     default void refused() {}
@@ -21,5 +21,5 @@ public interface Meters {
     default void unreadable() {}
 
     /// Called for each event whose transaction has committed.
-    default void told(ClusterEvent event) {}
+    default void eventStored(ClusterEvent event) {}
 }

@@ -12,8 +12,8 @@ final class PartitionTransactions {
 
     private final int partition;
     private final long ownershipEpoch;
-    private List<Pending> gathered = new ArrayList<>();
-    private List<Pending> underWay = List.of();
+    private List<Pending> queued = new ArrayList<>();
+    private List<Pending> inFlight = List.of();
     private Stage stage = Stage.IDLE;
     private OptionalLong awaitedEnd = OptionalLong.empty();
 
@@ -43,30 +43,30 @@ final class PartitionTransactions {
 
     void add(ClusterRun cluster, DecisionResult result, MonotonicTime since) {
         cluster.await(result);
-        gathered.add(new Pending(cluster, result, since));
+        queued.add(new Pending(cluster, result, since));
     }
 
     void flush(Journal journal) {
-        if (stage != Stage.IDLE || gathered.isEmpty()) {
+        if (stage != Stage.IDLE || queued.isEmpty()) {
             return;
         }
-        underWay = gathered;
-        gathered = new ArrayList<>();
+        inFlight = queued;
+        queued = new ArrayList<>();
         stage = Stage.WRITING;
         journal.write(
                 partition,
-                underWay.stream()
+                inFlight.stream()
                         .map(pending -> new Journal.Entry(
                                 pending.result().decisions(), pending.result().events()))
                         .toList());
     }
 
-    void settle(Journal.Outcome outcome, Bus bus, Meters meters, MonotonicTime now) {
+    void settle(Journal.Outcome outcome, RecordSource bus, Meters meters, MonotonicTime now) {
         switch (outcome) {
             case Journal.Stored(int _, long decisionsEnd) -> {
-                for (Pending pending : underWay) {
+                for (Pending pending : inFlight) {
                     meters.decided(now.since(pending.since()));
-                    pending.result().events().forEach(meters::told);
+                    pending.result().events().forEach(meters::eventStored);
                 }
                 awaitedEnd = OptionalLong.of(decisionsEnd);
                 stage = Stage.READING_BACK;
@@ -84,22 +84,22 @@ final class PartitionTransactions {
         }
     }
 
-    void release(Bus bus, MonotonicTime now) {
+    void release(RecordSource bus, MonotonicTime now) {
         if (stage == Stage.IDLE || stage == Stage.WRITING || !isReadBack(bus)) {
             return;
         }
-        for (Pending pending : underWay) {
+        for (Pending pending : inFlight) {
             if (stage == Stage.READING_BACK) {
                 pending.cluster().stored();
             } else {
-                pending.cluster().given(now);
+                pending.cluster().discardAwaited(now);
             }
         }
-        underWay = List.of();
+        inFlight = List.of();
         stage = Stage.IDLE;
     }
 
-    private boolean isReadBack(Bus bus) {
+    private boolean isReadBack(RecordSource bus) {
         if (awaitedEnd.isEmpty()) {
             awaitedEnd = bus.decisionsEnd(partition);
         }

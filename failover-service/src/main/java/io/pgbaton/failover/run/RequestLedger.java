@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class RequestLedger {
 
     /// Far more than the requests of one hour. The oldest entries are evicted.
-    private static final int KEPT = 10_000;
+    private static final int CAPACITY = 10_000;
 
     private final Map<RequestId, Entry> entries = new LinkedHashMap<>();
 
@@ -34,7 +34,7 @@ public final class RequestLedger {
     }
 
     private record Entry(
-            RequestStatus status, Stage stage, @Nullable Awaited awaited) {}
+            RequestStatus status, Stage stage, @Nullable CompletionEvents awaited) {}
 
     public synchronized RequestStatus announced(Request request) {
         return entries.computeIfAbsent(request.id(), _ -> entryOf(request, Stage.ANNOUNCED))
@@ -48,7 +48,7 @@ public final class RequestLedger {
     }
 
     /// Records the request and returns whether it is new, that is, neither read before nor answered.
-    public synchronized boolean asked(Request request) {
+    public synchronized boolean onRequest(Request request) {
         Entry known = entries.get(request.id());
         if (known == null || known.stage() == Stage.ANNOUNCED) {
             put(request.id(), entryOf(request, Stage.READ));
@@ -68,20 +68,20 @@ public final class RequestLedger {
     }
 
     /// Returns the node events that complete a request, or null if an event from the service completes it.
-    private static @Nullable Awaited awaitedBy(Request.Wish wish) {
+    private static @Nullable CompletionEvents awaitedBy(Request.Wish wish) {
         return switch (wish) {
             case Request.CloneStandby clone ->
                 // an interrupted clone is resumed as a rejoin
-                Awaited.of(clone.node(), EventKind.STANDBY_CLONE, EventKind.STANDBY_REGISTER, EventKind.NODE_REJOIN);
+                CompletionEvents.of(clone.node(), EventKind.STANDBY_CLONE, EventKind.STANDBY_REGISTER, EventKind.NODE_REJOIN);
             case Request.RejoinNode(NodeId node) ->
-                Awaited.of(node, EventKind.NODE_REJOIN, EventKind.STANDBY_FOLLOW, EventKind.STANDBY_REGISTER);
+                CompletionEvents.of(node, EventKind.NODE_REJOIN, EventKind.STANDBY_FOLLOW, EventKind.STANDBY_REGISTER);
             case Request.RegisterNode(NodeId node) ->
-                Awaited.of(node, EventKind.STANDBY_REGISTER, EventKind.WITNESS_REGISTER);
+                CompletionEvents.of(node, EventKind.STANDBY_REGISTER, EventKind.WITNESS_REGISTER);
             case Request.UnregisterNode(NodeId node, boolean _) ->
-                Awaited.of(node, EventKind.STANDBY_UNREGISTER, EventKind.WITNESS_UNREGISTER);
+                CompletionEvents.of(node, EventKind.STANDBY_UNREGISTER, EventKind.WITNESS_UNREGISTER);
             case Request.FollowUpstream(NodeId node, NodeId _) ->
-                Awaited.of(node, EventKind.STANDBY_FOLLOW, EventKind.NODE_REJOIN);
-            case Request.ServeNode(NodeId node, ServiceAction _) -> Awaited.of(node, EventKind.NODE_SERVICE);
+                CompletionEvents.of(node, EventKind.STANDBY_FOLLOW, EventKind.NODE_REJOIN);
+            case Request.ServeNode(NodeId node, ServiceAction _) -> CompletionEvents.of(node, EventKind.NODE_SERVICE);
             case Request.RegisterPrimary _,
                     Request.Switchover _,
                     Request.Pause _,
@@ -96,25 +96,25 @@ public final class RequestLedger {
     }
 
     /// The events of a node that complete a request, whether they report success or failure.
-    private record Awaited(NodeId node, Set<EventKind> kinds) {
-        static Awaited of(NodeId node, EventKind... kinds) {
-            return new Awaited(node, Set.of(kinds));
+    private record CompletionEvents(NodeId node, Set<EventKind> kinds) {
+        static CompletionEvents of(NodeId node, EventKind... kinds) {
+            return new CompletionEvents(node, Set.of(kinds));
         }
 
-        boolean endsWith(ClusterEvent event) {
+        boolean matches(ClusterEvent event) {
             return node.equals(event.subject().node())
                     && event.knownKind().filter(kinds::contains).isPresent();
         }
     }
 
-    public synchronized void told(ClusterEvent event) {
+    public synchronized void onEvent(ClusterEvent event) {
         RequestId request = event.subject().request();
         if (request != null) {
             Entry known = entries.getOrDefault(request, empty(request, event.cluster()));
             put(request, new Entry(after(known.status(), event), Stage.ANSWERED, known.awaited()));
         } else {
             entries.replaceAll((_, entry) -> entry.awaited() != null
-                            && entry.awaited().endsWith(event)
+                            && entry.awaited().matches(event)
                             && entry.status().cluster().equals(event.cluster())
                             && entry.status().state() == RequestStatus.State.RUNNING
                     ? new Entry(after(entry.status(), event), Stage.ANSWERED, entry.awaited())
@@ -150,14 +150,14 @@ public final class RequestLedger {
 
     private void put(RequestId id, Entry entry) {
         entries.put(id, entry);
-        if (entries.size() > KEPT) {
+        if (entries.size() > CAPACITY) {
             entries.remove(entries.keySet().iterator().next());
         }
     }
 
     /// Returns the node whose event completes the request.
-    public synchronized Optional<NodeId> awaitedOf(RequestId id) {
-        return Optional.ofNullable(entries.get(id)).map(Entry::awaited).map(Awaited::node);
+    public synchronized Optional<NodeId> awaitedNodeOf(RequestId id) {
+        return Optional.ofNullable(entries.get(id)).map(Entry::awaited).map(CompletionEvents::node);
     }
 
     public synchronized Optional<RequestStatus> status(RequestId id) {

@@ -21,20 +21,20 @@ import org.slf4j.LoggerFactory;
 /// Ensures that the topics use `LogAppendTime`. With `CreateTime` the writer sets the timestamp, which is used to
 /// detect replays and to apply revocations (rule D3). A wrong setting is reported but does not stop the service,
 /// because that would end every lease.
-final class AppendTimes {
+final class TimestampTypeCheck {
 
-    private static final Logger LOG = LoggerFactory.getLogger(AppendTimes.class);
+    private static final Logger LOG = LoggerFactory.getLogger(TimestampTypeCheck.class);
     private static final String SETTING = TopicConfig.MESSAGE_TIMESTAMP_TYPE_CONFIG;
     private static final String BY_BROKER = TimestampType.LOG_APPEND_TIME.name;
 
     /// Topics for which Kafka rejected the change. Brokers log each rejection, so it is left to the administrator.
     private final Set<String> forbidden = new HashSet<>();
 
-    private volatile List<String> selfDated = List.of();
+    private volatile List<String> misconfigured = List.of();
 
     /// The topics that had the wrong setting at the last check and could not be repaired.
-    List<String> selfDated() {
-        return selfDated;
+    List<String> misconfigured() {
+        return misconfigured;
     }
 
     static String problem(String topic) {
@@ -42,22 +42,22 @@ final class AppendTimes {
                 + " kafka-configs.sh --alter --topic " + topic + " --add-config " + SETTING + "=" + BY_BROKER;
     }
 
-    void look(Admin admin, Map<Topic, Config> configs) throws InterruptedException {
-        List<String> left = new ArrayList<>();
+    void check(Admin admin, Map<Topic, Config> configs) throws InterruptedException {
+        List<String> remaining = new ArrayList<>();
         for (Map.Entry<Topic, Config> each : configs.entrySet()) {
             String name = each.getKey().topicName();
             ConfigEntry set = each.getValue().get(SETTING);
             if (set != null
                     && !BY_BROKER.equals(set.value())
-                    && !mend(admin, new ConfigResource(ConfigResource.Type.TOPIC, name))) {
-                left.add(name);
+                    && !repair(admin, new ConfigResource(ConfigResource.Type.TOPIC, name))) {
+                remaining.add(name);
             }
         }
-        left.stream().filter(topic -> !selfDated.contains(topic)).forEach(topic -> LOG.error(problem(topic)));
-        selfDated = left.stream().sorted().toList();
+        remaining.stream().filter(topic -> !misconfigured.contains(topic)).forEach(topic -> LOG.error(problem(topic)));
+        misconfigured = remaining.stream().sorted().toList();
     }
 
-    private boolean mend(Admin admin, ConfigResource topic) throws InterruptedException {
+    private boolean repair(Admin admin, ConfigResource topic) throws InterruptedException {
         if (forbidden.contains(topic.name())) {
             return false;
         }

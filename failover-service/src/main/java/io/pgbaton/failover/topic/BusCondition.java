@@ -16,7 +16,7 @@ import java.util.TreeMap;
 /// @param failed the last error of each partition whose most recent transaction failed
 /// @param leftOut the number of events and view copies that are waiting for their topic
 /// @param unsafe by topic, the settings that work but put records or failovers at risk
-public record BusCondition(
+public record KafkaStatus(
         List<String> missing,
         Map<String, Integer> differing,
         List<String> selfDated,
@@ -26,7 +26,7 @@ public record BusCondition(
         int leftOut,
         Map<String, List<String>> unsafe) {
 
-    public BusCondition {
+    public KafkaStatus {
         missing = List.copyOf(missing);
         differing = Map.copyOf(differing);
         selfDated = List.copyOf(selfDated);
@@ -52,7 +52,7 @@ public record BusCondition(
     /// Whether any cluster is left without decisions.
     public boolean stopsDecisions() {
         return !withoutOwner.isEmpty()
-                || TopicSurvey.NEEDED.stream()
+                || TopicSurvey.REQUIRED.stream()
                         .map(Topic::topicName)
                         .anyMatch(topic -> missing.contains(topic) || differing.containsKey(topic));
     }
@@ -76,7 +76,7 @@ public record BusCondition(
         new TreeMap<>(failed)
                 .forEach((partition, why) -> problems.add("The last transaction of partition " + partition + " failed: "
                         + why + ". It is retried with the next decision."));
-        selfDated.stream().map(AppendTimes::problem).forEach(problems::add);
+        selfDated.stream().map(TimestampTypeCheck::problem).forEach(problems::add);
         if (leftOut > 0) {
             problems.add(leftOut + " events and view copies are queued and will be sent when their topic is available.");
         }

@@ -1,6 +1,6 @@
 package io.pgbaton.failover.topic;
 
-import io.pgbaton.kafka.BusProblem;
+import io.pgbaton.kafka.KafkaErrors;
 import java.time.Duration;
 import java.util.Locale;
 import org.slf4j.Logger;
@@ -10,37 +10,37 @@ import org.slf4j.LoggerFactory;
 public final class KafkaBackoff {
 
     private static final Logger LOG = LoggerFactory.getLogger(KafkaBackoff.class);
-    private static final Duration SAY_AGAIN = Duration.ofSeconds(10);
+    private static final Duration LOG_INTERVAL = Duration.ofSeconds(10);
     /// Kept short, because a retry is cheap and every cluster waits for it.
-    private static final long LONGEST_MILLIS = 500;
+    private static final long MAX_BACKOFF_MILLIS = 500;
 
     private final String bootstrapServers;
-    private long saidAt = System.nanoTime() - SAY_AGAIN.toNanos();
+    private long loggedAt = System.nanoTime() - LOG_INTERVAL.toNanos();
     private long backoffMillis = 100;
 
     public KafkaBackoff(String bootstrapServers) {
         this.bootstrapServers = bootstrapServers;
     }
 
-    public void afterFailure(String what, Exception why) throws InterruptedException {
-        Thread.sleep(sayAndBackOff(what, why));
+    public void afterFailure(String description, Exception cause) throws InterruptedException {
+        Thread.sleep(logAndBackOff(description, cause));
     }
 
     /// Threads that share an instance also share its log rate limit.
-    private synchronized long sayAndBackOff(String what, Exception why) {
-        if (System.nanoTime() - saidAt >= SAY_AGAIN.toNanos()) {
-            saidAt = System.nanoTime();
+    private synchronized long logAndBackOff(String description, Exception cause) {
+        if (System.nanoTime() - loggedAt >= LOG_INTERVAL.toNanos()) {
+            loggedAt = System.nanoTime();
             LOG.warn(
                     "{}",
                     String.format(
                             Locale.ROOT,
                             "Waiting for Kafka at %s: %s: %s",
                             bootstrapServers,
-                            what,
-                            BusProblem.of(why)));
+                            description,
+                            KafkaErrors.describe(cause)));
         }
         long wait = backoffMillis;
-        backoffMillis = Math.min(backoffMillis * 2, LONGEST_MILLIS);
+        backoffMillis = Math.min(backoffMillis * 2, MAX_BACKOFF_MILLIS);
         return wait;
     }
 

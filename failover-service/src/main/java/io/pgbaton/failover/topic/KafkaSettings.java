@@ -1,6 +1,6 @@
 package io.pgbaton.failover.topic;
 
-import io.pgbaton.kafka.BusAddress;
+import io.pgbaton.kafka.KafkaEndpoint;
 import io.pgbaton.kafka.ClientSettings;
 import java.time.Duration;
 import java.util.List;
@@ -14,13 +14,13 @@ import org.apache.kafka.clients.producer.ProducerConfig;
 /// The Kafka address and the client settings that the failover service needs in addition to the shared ones.
 ///
 /// @param replicationFactor for new topics; if empty, it is derived from the size of the Kafka cluster
-public record KafkaSettings(BusAddress bus, int partitions, OptionalInt replicationFactor) {
+public record KafkaSettings(KafkaEndpoint bus, int partitions, OptionalInt replicationFactor) {
 
     /// The consumer group, the client ID and the prefix of the transactional IDs.
     static final String GROUP = "pgbaton-failover";
 
     /// Ten years, in milliseconds.
-    private static final long FOR_EVER = Duration.ofDays(3650).toMillis();
+    private static final long FOREVER_MILLIS = Duration.ofDays(3650).toMillis();
 
     /// A silent broker causes no error that would trigger a metadata refresh, so clients poll for new leaders.
     private static final int METADATA_MAX_AGE_MILLIS = 1_000;
@@ -38,7 +38,7 @@ public record KafkaSettings(BusAddress bus, int partitions, OptionalInt replicat
         }
     }
 
-    public KafkaSettings(BusAddress bus, int partitions) {
+    public KafkaSettings(KafkaEndpoint bus, int partitions) {
         this(bus, partitions, OptionalInt.empty());
     }
 
@@ -47,18 +47,18 @@ public record KafkaSettings(BusAddress bus, int partitions, OptionalInt replicat
     }
 
     public Map<String, Object> admin() {
-        return soon(ClientSettings.admin(bus, GROUP));
+        return withFastRetries(ClientSettings.admin(bus, GROUP));
     }
 
     /// Retries quickly, because every cluster waits for these requests.
-    private static Map<String, Object> soon(Map<String, Object> settings) {
+    private static Map<String, Object> withFastRetries(Map<String, Object> settings) {
         settings.put(CommonClientConfigs.RETRY_BACKOFF_MS_CONFIG, 50);
         settings.put(CommonClientConfigs.RETRY_BACKOFF_MAX_MS_CONFIG, 250);
         return settings;
     }
 
     public Map<String, Object> consumer() {
-        Map<String, Object> settings = soon(ClientSettings.consumer(bus, GROUP));
+        Map<String, Object> settings = withFastRetries(ClientSettings.consumer(bus, GROUP));
         // lost records must cause a new takeover, not a silent offset reset
         settings.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "none");
         // a stalled broker keeps its connections open, so only a timeout reveals that its partitions have a new
@@ -93,7 +93,7 @@ public record KafkaSettings(BusAddress bus, int partitions, OptionalInt replicat
     }
 
     public Map<String, Object> producer() {
-        Map<String, Object> settings = soon(ClientSettings.producer(bus, GROUP));
+        Map<String, Object> settings = withFastRetries(ClientSettings.producer(bus, GROUP));
         settings.put(ProducerConfig.BUFFER_MEMORY_CONFIG, 8L * 1024 * 1024);
         settings.put(ProducerConfig.METADATA_MAX_AGE_CONFIG, METADATA_MAX_AGE_MILLIS);
         return settings;
@@ -109,8 +109,8 @@ public record KafkaSettings(BusAddress bus, int partitions, OptionalInt replicat
         settings.put(CommonClientConfigs.RETRY_BACKOFF_MS_CONFIG, 5);
         settings.put(CommonClientConfigs.RETRY_BACKOFF_MAX_MS_CONFIG, 200);
         // a failover may be the first transaction in months, so keep the metadata and the connections
-        settings.put(ProducerConfig.METADATA_MAX_IDLE_CONFIG, FOR_EVER);
-        settings.put(CommonClientConfigs.CONNECTIONS_MAX_IDLE_MS_CONFIG, FOR_EVER);
+        settings.put(ProducerConfig.METADATA_MAX_IDLE_CONFIG, FOREVER_MILLIS);
+        settings.put(CommonClientConfigs.CONNECTIONS_MAX_IDLE_MS_CONFIG, FOREVER_MILLIS);
         // limits the commit, and the first start against a broker that must create its transaction log
         settings.put(ProducerConfig.MAX_BLOCK_MS_CONFIG, 5000);
         return settings;

@@ -13,35 +13,35 @@ import org.jspecify.annotations.Nullable;
 /// them.
 ///
 /// Instances send introductions when one of them is new, and for as long as the group has an unverified member.
-public final class MemberRoll {
+public final class VerifiedGroupMembers {
 
-    private static final Duration AGAIN = Duration.ofMillis(500);
-    private static final Duration ASK_AGAIN = Duration.ofSeconds(10);
+    private static final Duration RESEND_INTERVAL = Duration.ofMillis(500);
+    private static final Duration QUERY_INTERVAL = Duration.ofSeconds(10);
 
     private final Set<String> known = ConcurrentHashMap.newKeySet();
     private volatile String self = "";
-    private volatile boolean strangers;
-    private boolean asked;
-    private @Nullable MonotonicTime spoke;
+    private volatile boolean hasUnverified;
+    private boolean replyRequested;
+    private @Nullable MonotonicTime lastSent;
 
     /// `member` is the sender's member ID. If `asks` is true, the other instances reply with theirs.
     public record Introduction(String member, boolean asks) {}
 
     /// Returns the introduction that this instance should send now, if any. Called on the decision thread.
-    public Optional<Introduction> due(String member, MonotonicTime now) {
+    public Optional<Introduction> nextIntroduction(String member, MonotonicTime now) {
         self = member;
         boolean isNew = !known.contains(member);
-        if (member.isEmpty() || !(isNew || asked || strangers)) {
+        if (member.isEmpty() || !(isNew || replyRequested || hasUnverified)) {
             return Optional.empty();
         }
-        Duration pause = isNew || asked ? AGAIN : ASK_AGAIN;
-        if (spoke != null && now.since(spoke).compareTo(pause) < 0) {
+        Duration pause = isNew || replyRequested ? RESEND_INTERVAL : QUERY_INTERVAL;
+        if (lastSent != null && now.since(lastSent).compareTo(pause) < 0) {
             return Optional.empty();
         }
-        spoke = now;
-        boolean answers = asked && !isNew;
-        asked = false;
-        return Optional.of(new Introduction(member, !answers));
+        lastSent = now;
+        boolean isReply = replyRequested && !isNew;
+        replyRequested = false;
+        return Optional.of(new Introduction(member, !isReply));
     }
 
     /// Records an introduction. Called on the decision thread.
@@ -50,16 +50,16 @@ public final class MemberRoll {
                 && JsonCodec.read(value, Introduction.class)
                         instanceof JsonCodec.Known<Introduction>(Introduction(String member, boolean asks))) {
             known.add(member);
-            asked |= asks && !member.equals(self);
+            replyRequested |= asks && !member.equals(self);
         }
     }
 
     /// Whether `member` has not introduced itself. Always false until this instance has read its own introduction.
-    boolean isStranger(String member) {
+    boolean isUnverified(String member) {
         return known.contains(self) && !known.contains(member);
     }
 
-    void foundStrangers(boolean any) {
-        strangers = any;
+    void setHasUnverified(boolean any) {
+        hasUnverified = any;
     }
 }

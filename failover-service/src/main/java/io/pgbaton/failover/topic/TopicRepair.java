@@ -1,7 +1,7 @@
 package io.pgbaton.failover.topic;
 
 import io.pgbaton.contracts.Topic;
-import io.pgbaton.kafka.BusProblem;
+import io.pgbaton.kafka.KafkaErrors;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -57,7 +57,7 @@ final class TopicRepair {
             throws ExecutionException, InterruptedException {
         for (Map.Entry<Topic, Config> each : configs.entrySet()) {
             Topic topic = each.getKey();
-            TopicDescription description = survey.there().get(topic);
+            TopicDescription description = survey.existing().get(topic);
             if (description != null
                     && isAutoCreated(each.getValue())
                     && survey.countOf(topic) == survey.shared()
@@ -84,7 +84,7 @@ final class TopicRepair {
                 LOG.warn(
                         "Failed to repair auto-created topic {}: {}. Repair it manually (docs/reference/topics.md).",
                         topic.topicName(),
-                        BusProblem.of(e));
+                        KafkaErrors.describe(e));
             }
         }
     }

@@ -1,7 +1,7 @@
 package io.pgbaton.failover.topic;
 
 import io.pgbaton.contracts.Topic;
-import io.pgbaton.kafka.BusProblem;
+import io.pgbaton.kafka.KafkaErrors;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.EnumMap;
@@ -34,7 +34,7 @@ public final class TopicSetup {
 
     private static final Logger LOG = LoggerFactory.getLogger(TopicSetup.class);
     /// The checks are 50 ms apart.
-    private static final int VISIBLE_AFTER = 60;
+    private static final int MAX_VISIBILITY_CHECKS = 60;
 
     private final Admin admin;
     private final KafkaSettings settings;
@@ -81,14 +81,14 @@ public final class TopicSetup {
     /// Creates missing topics, adds missing partitions and returns the result. Throws `IllegalStateException` if the
     /// heartbeats topic or the decision log is unusable.
     public TopicSurvey ensure(int shared) throws ExecutionException, InterruptedException {
-        Map<Topic, String> failures = mend(survey(shared));
+        Map<Topic, String> failures = createMissing(survey(shared));
         TopicSurvey found = survey(shared);
-        for (int again = 0; again < VISIBLE_AFTER && isIncomplete(found, failures.keySet()); again++) {
+        for (int attempt = 0; attempt < MAX_VISIBILITY_CHECKS && isIncomplete(found, failures.keySet()); attempt++) {
             // a broker may not yet know a topic that the controller has created
             Thread.sleep(50);
             found = survey(shared);
         }
-        for (Topic topic : TopicSurvey.NEEDED) {
+        for (Topic topic : TopicSurvey.REQUIRED) {
             if (found.countOf(topic) != shared) {
                 throw new IllegalStateException(failures.getOrDefault(
                         topic,
@@ -105,21 +105,21 @@ public final class TopicSetup {
     }
 
     TopicSurvey survey(int shared) throws ExecutionException, InterruptedException {
-        Map<Topic, TopicDescription> there = new EnumMap<>(Topic.class);
-        Map<String, KafkaFuture<TopicDescription>> asked =
+        Map<Topic, TopicDescription> existing = new EnumMap<>(Topic.class);
+        Map<String, KafkaFuture<TopicDescription>> descriptions =
                 admin.describeTopics(names()).topicNameValues();
         for (Topic topic : Topic.values()) {
             try {
-                there.put(
+                existing.put(
                         topic,
-                        Objects.requireNonNull(asked.get(topic.topicName())).get());
+                        Objects.requireNonNull(descriptions.get(topic.topicName())).get());
             } catch (ExecutionException e) {
                 if (!(e.getCause() instanceof UnknownTopicOrPartitionException)) {
                     throw e;
                 }
             }
         }
-        return new TopicSurvey(shared, there);
+        return new TopicSurvey(shared, existing);
     }
 
     Map<Topic, Config> configs(Collection<Topic> topics) throws ExecutionException, InterruptedException {
@@ -134,7 +134,7 @@ public final class TopicSetup {
     }
 
     /// Creates missing topics and adds missing partitions. Returns an error message for each topic where that failed.
-    Map<Topic, String> mend(TopicSurvey found) throws ExecutionException, InterruptedException {
+    Map<Topic, String> createMissing(TopicSurvey found) throws ExecutionException, InterruptedException {
         Map<Topic, String> failures = new EnumMap<>(Topic.class);
         if (!found.missing().isEmpty()) {
             failures.putAll(create(found, ReplicationFactor.of(admin, settings.replicationFactor())));
@@ -174,7 +174,7 @@ public final class TopicSetup {
                             ? " Start the missing brokers or set pgbaton.topics.replication-factor."
                             : "";
                     failures.put(
-                            topic, "Failed to create topic " + topic.topicName() + ": " + BusProblem.of(e) + advice);
+                            topic, "Failed to create topic " + topic.topicName() + ": " + KafkaErrors.describe(e) + advice);
                 }
             }
         }
@@ -199,7 +199,7 @@ public final class TopicSetup {
             // InvalidPartitionsException: the partitions were added in the meantime
             if (!(e.getCause() instanceof InvalidPartitionsException)) {
                 return Optional.of("Failed to raise the partition count of topic " + topic.topicName() + " from "
-                        + found.countOf(topic) + " to " + found.shared() + ": " + BusProblem.of(e));
+                        + found.countOf(topic) + " to " + found.shared() + ": " + KafkaErrors.describe(e));
             }
         }
         return Optional.empty();

@@ -11,21 +11,21 @@ import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.Uuid;
 
 /// A snapshot of the existing topics and of the partition count that they should share.
-public record TopicSurvey(int shared, Map<Topic, TopicDescription> there) {
+public record TopicSurvey(int shared, Map<Topic, TopicDescription> existing) {
 
     /// No decision is possible without these topics. The service can run without the others.
-    public static final Set<Topic> NEEDED = Set.copyOf(EnumSet.of(Topic.HEARTBEATS, Topic.DECISIONS));
+    public static final Set<Topic> REQUIRED = Set.copyOf(EnumSet.of(Topic.HEARTBEATS, Topic.DECISIONS));
 
     public TopicSurvey {
-        there = Map.copyOf(there);
+        existing = Map.copyOf(existing);
     }
 
     private Optional<TopicDescription> of(Topic topic) {
-        return Optional.ofNullable(there.get(topic));
+        return Optional.ofNullable(existing.get(topic));
     }
 
     boolean has(Topic topic) {
-        return there.containsKey(topic);
+        return existing.containsKey(topic);
     }
 
     /// Zero if the topic is missing.
@@ -43,7 +43,7 @@ public record TopicSurvey(int shared, Map<Topic, TopicDescription> there) {
     }
 
     /// Whether the partition exists and has a leader.
-    boolean takes(Topic topic, int partition) {
+    boolean isWritable(Topic topic, int partition) {
         return partition < countOf(topic)
                 && of(topic)
                         .map(description ->

@@ -3,7 +3,7 @@ package io.pgbaton.failover.topic;
 import io.pgbaton.contracts.Topic;
 import io.pgbaton.contracts.text.PrintableText;
 import io.pgbaton.failover.evidence.MonotonicTime;
-import io.pgbaton.kafka.BusProblem;
+import io.pgbaton.kafka.KafkaErrors;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -32,8 +32,8 @@ import org.slf4j.LoggerFactory;
 public final class TopicWatch implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(TopicWatch.class);
-    private static final Duration LOOK = Duration.ofSeconds(1);
-    private static final Duration END_PATIENCE = Duration.ofSeconds(2);
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(2);
     /// Kafka reports no assignments during a rebalance. The first one takes 3 s by default.
     private static final Duration REBALANCE_ALLOWANCE = Duration.ofSeconds(5);
 
@@ -41,19 +41,19 @@ public final class TopicWatch implements AutoCloseable {
     private final Duration lease;
     private final Thread thread =
             Thread.ofPlatform().daemon().name("pgbaton-topics").unstarted(this::run);
-    private final MemberRoll members = new MemberRoll();
-    private final AppendTimes times = new AppendTimes();
+    private final VerifiedGroupMembers members = new VerifiedGroupMembers();
+    private final TimestampTypeCheck timestamps = new TimestampTypeCheck();
     private final TopicRepair repair;
     private final Map<Integer, MonotonicTime> ownerless = new HashMap<>();
     private volatile Optional<TopicSurvey> found = Optional.empty();
     private volatile List<Integer> withoutOwner = List.of();
-    private volatile List<String> strangers = List.of();
+    private volatile List<String> unverifiedMembers = List.of();
     private volatile Map<String, List<String>> unsafe = Map.of();
     /// The topics as they were when the current run started.
     private Optional<TopicSurvey> atStart = Optional.empty();
     private Map<Topic, String> loggedFailures = Map.of();
-    private List<Integer> told = List.of();
-    private List<Uuid> withViews = List.of();
+    private List<Integer> loggedWithoutOwner = List.of();
+    private List<Uuid> viewTopicIds = List.of();
 
     public TopicWatch(KafkaSettings settings, Duration lease) {
         this.settings = settings;
@@ -65,7 +65,7 @@ public final class TopicWatch implements AutoCloseable {
         thread.start();
     }
 
-    public MemberRoll members() {
+    public VerifiedGroupMembers members() {
         return members;
     }
 
@@ -116,8 +116,8 @@ public final class TopicWatch implements AutoCloseable {
     }
 
     /// Whether the partition was writable at the last check.
-    public boolean takes(Topic topic, int partition) {
-        return found.filter(survey -> survey.takes(topic, partition)).isPresent();
+    public boolean isWritable(Topic topic, int partition) {
+        return found.filter(survey -> survey.isWritable(topic, partition)).isPresent();
     }
 
     /// Whether the decision log or the views topic was recreated since the last call.
@@ -126,28 +126,28 @@ public final class TopicWatch implements AutoCloseable {
                 .flatMap(topic -> found.flatMap(survey -> survey.idOf(topic)).stream())
                 .toList();
         // after a new log, the next run is the one that must rewrite the views
-        if (now.size() < 2 || now.equals(withViews) || hasNewLog()) {
+        if (now.size() < 2 || now.equals(viewTopicIds) || hasNewLog()) {
             return false;
         }
-        boolean others = !withViews.isEmpty();
-        withViews = now;
+        boolean others = !viewTopicIds.isEmpty();
+        viewTopicIds = now;
         return others;
     }
 
     /// `failed` and `deferred` come from the partition writers.
-    public BusCondition condition(Map<Integer, String> failed, int leftOut) {
+    public KafkaStatus condition(Map<Integer, String> failed, int deferred) {
         List<Topic> missing = found.map(TopicSurvey::missing).orElse(List.of());
         Map<String, Integer> differing = found.map(survey ->
                         survey.differing().stream().collect(Collectors.toMap(Topic::topicName, survey::countOf)))
                 .orElse(Map.of());
-        return new BusCondition(
+        return new KafkaStatus(
                 missing.stream().map(Topic::topicName).toList(),
                 differing,
-                times.selfDated(),
+                timestamps.misconfigured(),
                 withoutOwner,
-                strangers,
+                unverifiedMembers,
                 failed,
-                leftOut,
+                deferred,
                 unsafe);
     }
 
@@ -155,18 +155,18 @@ public final class TopicWatch implements AutoCloseable {
         while (!Thread.currentThread().isInterrupted()) {
             try (Admin admin = Admin.create(settings.admin())) {
                 while (!Thread.currentThread().isInterrupted()) {
-                    Thread.sleep(LOOK);
-                    look(admin);
+                    Thread.sleep(CHECK_INTERVAL);
+                    check(admin);
                 }
             } catch (InterruptedException | InterruptException _) {
                 Thread.currentThread().interrupt();
             } catch (KafkaException e) {
-                LOG.debug("Failed to check the topics: {}", BusProblem.of(e));
+                LOG.debug("Failed to check the topics: {}", KafkaErrors.describe(e));
             }
         }
     }
 
-    private void look(Admin admin) throws InterruptedException {
+    private void check(Admin admin) throws InterruptedException {
         Optional<TopicSurvey> before = found;
         if (before.isEmpty()) {
             return;
@@ -175,7 +175,7 @@ public final class TopicWatch implements AutoCloseable {
             TopicSetup topics = new TopicSetup(admin, settings);
             TopicSurvey now = topics.survey(before.get().shared());
             replace(before.get(), now);
-            Map<Topic, String> failures = topics.mend(now);
+            Map<Topic, String> failures = topics.createMissing(now);
             if (!failures.equals(loggedFailures)) {
                 loggedFailures = failures;
                 failures.values().forEach(LOG::warn);
@@ -186,13 +186,13 @@ public final class TopicWatch implements AutoCloseable {
                 now = topics.survey(now.shared());
                 replace(incomplete, now);
             }
-            Map<Topic, Config> configs = topics.configs(now.there().keySet());
+            Map<Topic, Config> configs = topics.configs(now.existing().keySet());
             audit(now, configs);
-            times.look(admin, configs);
+            timestamps.check(admin, configs);
             repair.advance(admin, now, configs);
-            lookForOwners(admin, now.shared());
+            checkOwners(admin, now.shared());
         } catch (ExecutionException e) {
-            LOG.debug("Failed to check the topics: {}", BusProblem.of(e));
+            LOG.debug("Failed to check the topics: {}", KafkaErrors.describe(e));
         }
     }
 
@@ -204,7 +204,7 @@ public final class TopicWatch implements AutoCloseable {
         }
     }
 
-    private void lookForOwners(Admin admin, int partitions) throws ExecutionException, InterruptedException {
+    private void checkOwners(Admin admin, int partitions) throws ExecutionException, InterruptedException {
         Set<Integer> owned = new HashSet<>();
         Set<String> others = new TreeSet<>();
         Collection<ConsumerGroupDescription> groups = admin.describeConsumerGroups(List.of(KafkaSettings.GROUP))
@@ -216,13 +216,13 @@ public final class TopicWatch implements AutoCloseable {
                 .anyMatch(state -> state == GroupState.PREPARING_REBALANCE || state == GroupState.COMPLETING_REBALANCE);
         Duration limit = rebalancing ? lease.plus(REBALANCE_ALLOWANCE) : lease;
         groups.stream().flatMap(group -> group.members().stream()).forEach(member -> {
-            if (members.isStranger(member.consumerId())) {
+            if (members.isUnverified(member.consumerId())) {
                 others.add(PrintableText.of(member.clientId()) + " at " + member.host());
             } else {
                 member.assignment().topicPartitions().forEach(log -> owned.add(log.partition()));
             }
         });
-        members.foundStrangers(!others.isEmpty());
+        members.setHasUnverified(!others.isEmpty());
         MonotonicTime now = new MonotonicTime(System.nanoTime());
         ownerless.keySet().removeIf(partition -> owned.contains(partition) || partition >= partitions);
         IntStream.range(0, partitions)
@@ -233,9 +233,9 @@ public final class TopicWatch implements AutoCloseable {
                 .map(Map.Entry::getKey)
                 .sorted()
                 .toList();
-        strangers = withoutOwner.isEmpty() ? List.of() : List.copyOf(others);
-        if (!withoutOwner.equals(told)) {
-            told = withoutOwner;
+        unverifiedMembers = withoutOwner.isEmpty() ? List.of() : List.copyOf(others);
+        if (!withoutOwner.equals(loggedWithoutOwner)) {
+            loggedWithoutOwner = withoutOwner;
             condition(Map.of(), 0).problems().forEach(LOG::error);
         }
     }
@@ -246,7 +246,7 @@ public final class TopicWatch implements AutoCloseable {
         try {
             // join fails on a thread that was never started
             if (thread.isAlive()) {
-                thread.join(END_PATIENCE);
+                thread.join(SHUTDOWN_TIMEOUT);
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();

@@ -16,9 +16,9 @@ public record ChangePhase(String name, long from, long to) {
         List<ChangePhase> phases = new ArrayList<>();
         long before = 0;
         for (String name : NAMES) {
-            String over = event.outcome().data().get(name + "_ms");
-            if (over != null) {
-                long until = Math.max(before, Long.parseLong(over));
+            String end = event.outcome().data().get(name + "_ms");
+            if (end != null) {
+                long until = Math.max(before, Long.parseLong(end));
                 phases.add(new ChangePhase(name, before, until));
                 before = until;
             }

@@ -20,8 +20,8 @@ record ChangeSpans(ClusterEvent event, Traceparent trace, String name) {
             case STANDBY_SWITCHOVER -> Optional.of("switchover");
             default -> Optional.empty();
         });
-        return name.flatMap(said -> Traceparent.parse(event.outcome().data().get(Traceparent.NAME))
-                .map(trace -> new ChangeSpans(event, trace, said)));
+        return name.flatMap(spanName -> Traceparent.parse(event.outcome().data().get(Traceparent.NAME))
+                .map(trace -> new ChangeSpans(event, trace, spanName)));
     }
 
     List<OtlpSpan> spans() {
@@ -35,15 +35,15 @@ record ChangeSpans(ClusterEvent event, Traceparent trace, String name) {
 
     /// The event's time is the end of the change, `length` milliseconds after its start.
     private OtlpSpan span(String id, @Nullable String parent, ChangePhase phase, long length) {
-        Instant begun = event.at().minusMillis(length);
+        Instant start = event.at().minusMillis(length);
         return new OtlpSpan(
                 trace.trace(),
                 id,
                 parent,
                 phase.name(),
                 INTERNAL,
-                OtlpSpan.nanos(begun.plusMillis(phase.from())),
-                OtlpSpan.nanos(begun.plusMillis(phase.to())),
+                OtlpSpan.nanos(start.plusMillis(phase.from())),
+                OtlpSpan.nanos(start.plusMillis(phase.to())),
                 attributes(),
                 new OtlpSpan.Status(event.outcome().successful() ? 1 : 2));
     }

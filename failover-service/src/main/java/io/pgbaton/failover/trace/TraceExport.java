@@ -19,20 +19,20 @@ import org.slf4j.LoggerFactory;
 
 /// Exports each change of primary as a trace to an OpenTelemetry collector (OTLP over HTTP, in JSON). It never
 /// blocks the decision thread. After three failed attempts, a trace is dropped and a warning is logged.
-public final class TraceExport implements Consumer<ClusterEvent>, AutoCloseable {
+public final class TraceExporter implements Consumer<ClusterEvent>, AutoCloseable {
 
-    private static final Logger LOG = LoggerFactory.getLogger(TraceExport.class);
+    private static final Logger LOG = LoggerFactory.getLogger(TraceExporter.class);
     private static final String PATH = "/v1/traces";
-    private static final int BACKLOG = 10_000;
-    private static final int AT_ONCE = 200;
+    private static final int QUEUE_CAPACITY = 10_000;
+    private static final int BATCH_SIZE = 200;
     private static final int ATTEMPTS = 3;
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
-    private static final Duration LAST_WORDS = Duration.ofSeconds(1);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(1);
 
     private final Collector collector;
     private final HttpClient http =
-            HttpClient.newBuilder().connectTimeout(PATIENCE).build();
-    private final BlockingQueue<ChangeSpans> waiting = new ArrayBlockingQueue<>(BACKLOG);
+            HttpClient.newBuilder().connectTimeout(REQUEST_TIMEOUT).build();
+    private final BlockingQueue<ChangeSpans> waiting = new ArrayBlockingQueue<>(QUEUE_CAPACITY);
     private final Thread thread;
 
     /// `endpoint` is the OTLP endpoint, `http://HOST:4318`. `headers` may contain credentials.
@@ -58,7 +58,7 @@ public final class TraceExport implements Consumer<ClusterEvent>, AutoCloseable 
         }
     }
 
-    public TraceExport(Collector collector) {
+    public TraceExporter(Collector collector) {
         this.collector = collector;
         this.thread = Thread.ofPlatform().daemon().name("pgbaton-traces").start(this::run);
     }
@@ -73,7 +73,7 @@ public final class TraceExport implements Consumer<ClusterEvent>, AutoCloseable 
         try {
             while (true) {
                 List<ChangeSpans> changes = new ArrayList<>(List.of(waiting.take()));
-                waiting.drainTo(changes, AT_ONCE);
+                waiting.drainTo(changes, BATCH_SIZE);
                 send(changes);
             }
         } catch (InterruptedException _) {
@@ -85,11 +85,11 @@ public final class TraceExport implements Consumer<ClusterEvent>, AutoCloseable 
         List<OtlpSpan> spans =
                 changes.stream().flatMap(change -> change.spans().stream()).toList();
         HttpRequest.Builder request = HttpRequest.newBuilder(collector.target())
-                .timeout(PATIENCE)
+                .timeout(REQUEST_TIMEOUT)
                 .header("Content-Type", "application/json")
                 .POST(HttpRequest.BodyPublishers.ofByteArray(JsonCodec.write(OtlpSpan.request(spans))));
         collector.headers().forEach(request::header);
-        String why = "";
+        String failure = "";
         for (int attempt = 1; attempt <= ATTEMPTS; attempt++) {
             try {
                 int status = http.send(request.build(), HttpResponse.BodyHandlers.discarding())
@@ -97,20 +97,20 @@ public final class TraceExport implements Consumer<ClusterEvent>, AutoCloseable 
                 if (status < 300) {
                     return;
                 }
-                why = "HTTP " + status;
+                failure = "HTTP " + status;
             } catch (IOException e) {
-                why = e.toString();
+                failure = e.toString();
             }
             Thread.sleep(Duration.ofSeconds(attempt));
         }
-        LOG.warn("Failed to export {} traces to the collector at {}, dropping them: {}", changes.size(), collector, why);
+        LOG.warn("Failed to export {} traces to the collector at {}, dropping them: {}", changes.size(), collector, failure);
     }
 
     /// Waits briefly for queued traces to be sent.
     @Override
     public void close() {
         try {
-            long until = System.nanoTime() + LAST_WORDS.toNanos();
+            long until = System.nanoTime() + SHUTDOWN_TIMEOUT.toNanos();
             while (!waiting.isEmpty() && System.nanoTime() < until) {
                 Thread.sleep(20);
             }

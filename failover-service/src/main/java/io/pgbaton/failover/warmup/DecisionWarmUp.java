@@ -11,8 +11,8 @@ import io.pgbaton.failover.decide.state.ClusterState;
 import io.pgbaton.failover.decide.state.DecisionTime;
 import io.pgbaton.failover.decide.state.FailoverRules;
 import io.pgbaton.failover.evidence.MonotonicTime;
-import io.pgbaton.failover.run.Explanations;
-import io.pgbaton.failover.run.FleetRun;
+import io.pgbaton.failover.run.ExplanationStore;
+import io.pgbaton.failover.run.DecisionLoop;
 import io.pgbaton.failover.run.Meters;
 import io.pgbaton.failover.run.RequestLedger;
 import java.time.Duration;
@@ -30,60 +30,60 @@ import java.util.stream.IntStream;
 public final class DecisionWarmUp {
 
     private static final Duration STEP = Duration.ofMillis(50);
-    private static final int BEAT_EVERY = 10;
-    private static final int MOST_STEPS = 400;
+    private static final int STEPS_PER_HEARTBEAT = 10;
+    private static final int MAX_STEPS = 400;
 
     private final ClusterId cluster = new ClusterId("rehearsal");
-    private final List<MadeUpAgent> agents = IntStream.rangeClosed(1, 3)
-            .mapToObj(node -> new MadeUpAgent(cluster, node))
+    private final List<WarmUpAgent> agents = IntStream.rangeClosed(1, 3)
+            .mapToObj(node -> new WarmUpAgent(cluster, node))
             .toList();
-    private final InMemoryBus bus = new InMemoryBus(agents);
-    private final FleetRun run;
+    private final InMemoryKafka bus = new InMemoryKafka(agents);
+    private final DecisionLoop run;
     private MonotonicTime moment = new MonotonicTime(0);
     private Instant instant = Instant.EPOCH;
     private int steps;
     private int requests;
 
     private DecisionWarmUp(FailoverRules rules, Meters meters) {
-        FailoverRules.Conduct conduct = new FailoverRules.Conduct(Duration.ZERO, true);
+        FailoverRules.Options options = new FailoverRules.Options(Duration.ZERO, true);
         FailoverRules own =
-                new FailoverRules(rules.lease(), rules.drift(), rules.timeouts(), rules.maximumLag(), conduct);
-        this.run = new FleetRun(
+                new FailoverRules(rules.lease(), rules.drift(), rules.timeouts(), rules.maximumLag(), options);
+        this.run = new DecisionLoop(
                 new FailoverPolicy(own),
-                own.suspicion(),
-                new FleetRun.Ports(bus, bus, bus, meters),
-                new FleetRun.Told(new RequestLedger(), new Explanations()));
+                own.suspicionTimeout(),
+                new DecisionLoop.Ports(bus, bus, bus, meters),
+                new DecisionLoop.ReadModels(new RequestLedger(), new ExplanationStore()));
     }
 
     /// Returns how many of the four scenarios completed. All do, unless the rules are unusual.
-    public static int play(FailoverRules rules, Meters meters) {
-        return new DecisionWarmUp(rules, meters).play();
+    public static int simulate(FailoverRules rules, Meters meters) {
+        return new DecisionWarmUp(rules, meters).simulate();
     }
 
-    private int play() {
+    private int simulate() {
         int reached = 0;
-        ask(new Request.RegisterPrimary(new NodeId(1)));
+        submit(new Request.RegisterPrimary(new NodeId(1)));
         reached += settled(1) ? 1 : 0;
-        primary().ifPresent(MadeUpAgent::crash);
+        primary().ifPresent(WarmUpAgent::crash);
         reached += settled(2) ? 1 : 0;
-        Optional<MadeUpAgent> lost = primary();
-        lost.ifPresent(MadeUpAgent::lose);
+        Optional<WarmUpAgent> lost = primary();
+        lost.ifPresent(WarmUpAgent::loseHost);
         reached += settled(3) ? 1 : 0;
-        lost.ifPresent(MadeUpAgent::comeBack);
-        steps(4 * BEAT_EVERY);
-        ask(new Request.Switchover(null));
+        lost.ifPresent(WarmUpAgent::restoreHost);
+        steps(4 * STEPS_PER_HEARTBEAT);
+        submit(new Request.Switchover(null));
         reached += settled(4) ? 1 : 0;
         return reached;
     }
 
     /// Runs until the cluster is steady under `term` or a newer one, and returns whether that happened.
     private boolean settled(long term) {
-        int until = steps + MOST_STEPS;
+        int until = steps + MAX_STEPS;
         while (steps < until && !isSteady(term)) {
             step();
         }
         boolean steady = isSteady(term);
-        steps(2 * BEAT_EVERY);
+        steps(2 * STEPS_PER_HEARTBEAT);
         return steady;
     }
 
@@ -104,25 +104,25 @@ public final class DecisionWarmUp {
         moment = moment.plus(STEP);
         instant = instant.plus(STEP);
         bus.at(instant);
-        if (steps++ % BEAT_EVERY == 0) {
-            agents.forEach(agent -> agent.says().forEach(bus::say));
+        if (steps++ % STEPS_PER_HEARTBEAT == 0) {
+            agents.forEach(agent -> agent.reports().forEach(bus::publish));
         }
-        bus.claims();
+        bus.appendClaims();
         bus.poll(Duration.ZERO).forEach(each -> run.read(each, moment));
         run.turn(new DecisionTime(moment, instant));
     }
 
-    private void ask(Request.Wish wish) {
+    private void submit(Request.Wish wish) {
         RequestId id = new RequestId("rehearsal-" + ++requests);
-        steps(BEAT_EVERY);
-        bus.ask(new Request(id, cluster, new Request.Asked("rehearsal", instant, false), wish));
+        steps(STEPS_PER_HEARTBEAT);
+        bus.submit(new Request(id, cluster, new Request.Asked("rehearsal", instant, false), wish));
     }
 
     private Optional<ClusterView> view() {
         return run.stateOf(cluster).map(ClusterState::view);
     }
 
-    private Optional<MadeUpAgent> primary() {
+    private Optional<WarmUpAgent> primary() {
         return agents.stream()
                 .filter(agent ->
                         view().filter(view -> view.isPrimary(agent.node())).isPresent())

@@ -8,7 +8,7 @@ import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.contracts.report.Marker;
 import io.pgbaton.contracts.report.Report;
 import io.pgbaton.contracts.request.Request;
-import io.pgbaton.failover.run.Bus;
+import io.pgbaton.failover.run.RecordSource;
 import io.pgbaton.failover.run.Inbound;
 import io.pgbaton.failover.run.Journal;
 import io.pgbaton.failover.run.MarkerSender;
@@ -22,9 +22,9 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /// An in-memory replacement for Kafka with one partition. Records are serialized and parsed as in production.
-final class InMemoryBus implements Bus, Journal, MarkerSender {
+final class InMemoryKafka implements RecordSource, Journal, MarkerSender {
 
-    private final List<MadeUpAgent> agents;
+    private final List<WarmUpAgent> agents;
     private final Deque<Inbound> waiting = new ArrayDeque<>();
     private final Deque<Outcome> outcomes = new ArrayDeque<>();
     private Instant now = Instant.EPOCH;
@@ -32,7 +32,7 @@ final class InMemoryBus implements Bus, Journal, MarkerSender {
     private long readTo;
     private long markers;
 
-    InMemoryBus(List<MadeUpAgent> agents) {
+    InMemoryKafka(List<WarmUpAgent> agents) {
         this.agents = List.copyOf(agents);
     }
 
@@ -40,30 +40,30 @@ final class InMemoryBus implements Bus, Journal, MarkerSender {
         now = instant;
     }
 
-    void say(Report report) {
-        if (trip(JsonCodec.write(report), Report.class) instanceof Report read) {
+    void publish(Report report) {
+        if (roundTrip(JsonCodec.write(report), Report.class) instanceof Report read) {
             waiting.add(new Inbound.ReportIn(0, read));
         }
     }
 
-    void ask(Request request) {
+    void submit(Request request) {
         waiting.add(new Inbound.RequestIn(0, request));
     }
 
     /// Appends the agents' claims to the decision log.
-    void claims() {
-        agents.forEach(agent -> agent.claims().ifPresent(this::append));
+    void appendClaims() {
+        agents.forEach(agent -> agent.pendingClaim().ifPresent(this::append));
     }
 
     private void append(Decision decision) {
         end++;
-        if (trip(JsonCodec.write(decision), Decision.class) instanceof Decision read) {
+        if (roundTrip(JsonCodec.write(decision), Decision.class) instanceof Decision read) {
             waiting.add(new Inbound.DecisionIn(0, read, now));
-            agents.forEach(agent -> agent.read(read).forEach(this::say));
+            agents.forEach(agent -> agent.read(read).forEach(this::publish));
         }
     }
 
-    private static <T> Object trip(byte[] written, Class<T> type) {
+    private static <T> Object roundTrip(byte[] written, Class<T> type) {
         return switch (JsonCodec.read(written, type)) {
             case JsonCodec.Known<T>(T value) -> value;
             case JsonCodec.Unknown<T> unknown -> unknown;
@@ -99,14 +99,14 @@ final class InMemoryBus implements Bus, Journal, MarkerSender {
     public void write(int partition, List<Entry> batch) {
         for (Entry entry : batch) {
             entry.decisions().forEach(this::append);
-            entry.events().forEach(this::tell);
+            entry.events().forEach(this::publishEvent);
         }
         outcomes.add(new Stored(partition, end));
     }
 
-    private void tell(ClusterEvent event) {
+    private void publishEvent(ClusterEvent event) {
         var _ = CloudEvents.kafkaHeaders(event);
-        if (trip(JsonCodec.write(event), ClusterEvent.class) instanceof ClusterEvent read) {
+        if (roundTrip(JsonCodec.write(event), ClusterEvent.class) instanceof ClusterEvent read) {
             waiting.add(new Inbound.EventIn(read));
         }
     }
@@ -123,6 +123,6 @@ final class InMemoryBus implements Bus, Journal, MarkerSender {
 
     @Override
     public void send(int partition, Marker marker) {
-        say(marker);
+        publish(marker);
     }
 }

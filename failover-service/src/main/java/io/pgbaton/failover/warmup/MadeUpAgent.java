@@ -21,7 +21,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// A simulated agent and server for the warm-up. It sends the reports and responses that the protocol requires.
-final class MadeUpAgent {
+final class WarmUpAgent {
 
     private static final SystemId SYSTEM = new SystemId("1");
     private static final Lsn END = new Lsn(0x3000000);
@@ -41,7 +41,7 @@ final class MadeUpAgent {
     private boolean gone;
     private long sequence;
 
-    MadeUpAgent(ClusterId cluster, int node) {
+    WarmUpAgent(ClusterId cluster, int node) {
         this.cluster = cluster;
         this.node = new NodeId(node);
         this.view = ClusterView.empty(cluster);
@@ -58,12 +58,12 @@ final class MadeUpAgent {
     }
 
     /// Simulates the loss of the host. The agent stops reporting.
-    void lose() {
+    void loseHost() {
         gone = true;
     }
 
     /// Simulates the return of the host.
-    void comeBack() {
+    void restoreHost() {
         gone = false;
         fence();
     }
@@ -75,8 +75,8 @@ final class MadeUpAgent {
         claim = null;
     }
 
-    List<Report> says() {
-        return gone ? List.of() : List.of(described(), beat());
+    List<Report> reports() {
+        return gone ? List.of() : List.of(described(), heartbeat());
     }
 
     private NodeDescribed described() {
@@ -89,7 +89,7 @@ final class MadeUpAgent {
         return new NodeDescribed(cluster, node, "rehearsal", profile, null, null);
     }
 
-    private Heartbeat beat() {
+    private Heartbeat heartbeat() {
         boolean runs = state == ServerState.RUNNING;
         boolean primary = runs && role == Role.PRIMARY;
         Heartbeat.Wal wal = primary
@@ -109,10 +109,10 @@ final class MadeUpAgent {
     List<Report> read(Decision decision) {
         return switch (decision) {
             case Decision.ViewChanged changed -> enter(changed.view());
-            case Decision.Claim own -> own.equals(claim) ? lead(own.term()) : List.of();
+            case Decision.Claim own -> own.equals(claim) ? becomePrimary(own.term()) : List.of();
             case Decision.Freeze freeze ->
                 gone ? List.of() : answer(freeze.term()).stream().toList();
-            case Decision.NodeCommand command -> command.node().equals(node) && !gone ? obey(command) : List.of();
+            case Decision.NodeCommand command -> command.node().equals(node) && !gone ? execute(command) : List.of();
         };
     }
 
@@ -125,14 +125,14 @@ final class MadeUpAgent {
         return List.of();
     }
 
-    private List<Report> lead(Term next) {
+    private List<Report> becomePrimary(Term next) {
         claim = null;
         role = Role.PRIMARY;
         term = next;
         promised = next;
         timeline++;
         upstream = null;
-        return says();
+        return reports();
     }
 
     private Optional<Report> answer(Term next) {
@@ -148,7 +148,7 @@ final class MadeUpAgent {
         return Optional.of(FreezeAnswer.promised(cluster, node, next, end).after(steps));
     }
 
-    private List<Report> obey(Decision.NodeCommand command) {
+    private List<Report> execute(Decision.NodeCommand command) {
         switch (command) {
             case Decision.Promote promote -> {
                 claim = new Decision.Claim(
@@ -164,7 +164,7 @@ final class MadeUpAgent {
             // the warm-up never sends these commands
             case Decision.Clone _, Decision.Start _, Decision.Stop _, Decision.Serve _ -> {}
         }
-        return says();
+        return reports();
     }
 
     private void follow(NodeId primary, Term under) {
@@ -178,7 +178,7 @@ final class MadeUpAgent {
     }
 
     /// Returns the claim to write to the decision log, once.
-    Optional<Decision.Claim> claims() {
+    Optional<Decision.Claim> pendingClaim() {
         boolean due = claim != null && !sent && !gone;
         sent = true;
         return due ? Optional.ofNullable(claim) : Optional.empty();

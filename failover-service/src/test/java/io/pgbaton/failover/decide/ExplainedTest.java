@@ -22,12 +22,12 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-class ExplainedTest {
+class DecisionExplanationTest {
 
     private static final Duration SOON = Duration.ofSeconds(1);
     private static final Duration LATER = Duration.ofSeconds(30);
 
-    private static Explanation explained(World world) {
+    private static Explanation explanation(World world) {
         ClusterEvent event = world.last(EventKind.DECISION_EXPLAINED);
         assertThat(event.subject().request())
                 .as("an explanation is not the response to a request")
@@ -44,8 +44,8 @@ class ExplainedTest {
         world.read(world.get(1).beat());
     }
 
-    private static List<String> why(Explanation explained) {
-        return explained.candidates().stream()
+    private static List<String> candidateReasons(Explanation explanation) {
+        return explanation.candidates().stream()
                 .map(one -> one.name() + (one.chosen() ? "*" : "") + ": " + one.why())
                 .toList();
     }
@@ -58,37 +58,37 @@ class ExplainedTest {
         crash(world);
         assertThat(world.runUntil(() -> world.isSteady(2), SOON)).isTrue();
 
-        Explanation explained = explained(world);
-        assertThat(explained.decided())
+        Explanation explanation = explanation(world);
+        assertThat(explanation.decided())
                 .isEqualTo(new Explanation.Decided(
                         Explanation.Kind.FAILOVER,
                         Reason.PRIMARY_RELEASED,
                         Reason.FURTHEST_LSN,
                         new Explanation.Change(world.view().term(), new NodeId(1), new NodeId(2), 100L),
-                        explained.decided().summary()));
-        assertThat(explained.decided().summary()).contains("n2 is primary under term 2, after n1 was lost");
-        assertThat(explained.evidence())
+                        explanation.decided().summary()));
+        assertThat(explanation.decided().summary()).contains("n2 is primary under term 2, after n1 was lost");
+        assertThat(explanation.evidence())
                 .extracting(one -> one.name() + ": " + one.says())
                 .containsExactly(
                         "n1: server is crashed at 0/3000064, fenced up to term 1",
                         "n2: standby, streaming from n1 at 0/3000000, promised term 2 at 0/3000000",
                         "n3: standby, streaming from n1 at 0/3000000, promised term 2 at 0/3000000");
-        assertThat(explained.evidence())
+        assertThat(explanation.evidence())
                 .extracting(Explanation.Observation::ageMillis)
                 .allMatch(age -> age != null && age < 1000);
-        assertThat(why(explained))
+        assertThat(candidateReasons(explanation))
                 .containsExactly(
                         "n2*: the node has the most advanced WAL position",
                         "n3: has a higher node ID",
                         "n1: is the primary that was lost");
-        assertThat(explained.phases()).containsOnlyKeys("detected", "frozen", "answered", "decided", "promoted");
-        assertThat(world.told(EventKind.DECISION_EXPLAINED)).isEqualTo(1);
+        assertThat(explanation.phases()).containsOnlyKeys("detected", "frozen", "answered", "decided", "promoted");
+        assertThat(world.count(EventKind.DECISION_EXPLAINED)).isEqualTo(1);
     }
 
     @Test
     void reportsSlowestResponseAndItsLongestStep() {
         World world = World.ofNodes(3);
-        world.get(3).stubborn = true;
+        world.get(3).ignoresCommands = true;
         crash(world);
         assertThat(world.runUntil(() -> world.phase() instanceof Phase.Freezing, SOON))
                 .isTrue();
@@ -104,26 +104,26 @@ class ExplainedTest {
         world.read(answer.after(List.of(new FreezeAnswer.Took("promise", 1))));
         assertThat(world.runUntil(() -> world.isSteady(2), SOON)).isTrue();
 
-        Explanation explained = explained(world);
-        long frozen = explained.phases().getOrDefault("frozen", -1L);
-        assertThat(explained.answers()).extracting(Explanation.Answer::name).containsExactly("n2", "n3");
-        Explanation.Answer last = explained.answers().getLast();
+        Explanation explanation = explanation(world);
+        long frozen = explanation.phases().getOrDefault("frozen", -1L);
+        assertThat(explanation.answers()).extracting(Explanation.Answer::name).containsExactly("n2", "n3");
+        Explanation.Answer last = explanation.answers().getLast();
         assertThat(last.readMillis()).isEqualTo(frozen + 100);
         assertThat(last.steps()).isEqualTo(Map.of("promise", 4L, "receiver", 81L, "bus", 15L));
-        assertThat(explained.answers().getFirst().steps())
+        assertThat(explanation.answers().getFirst().steps())
                 .as("an older agent reports no steps")
                 .isEmpty();
-        assertThat(explained.waitedFor()).isEqualTo("n3, 100 ms, of which 81 ms: stopping its WAL receiver");
+        assertThat(explanation.waitedFor()).isEqualTo("n3, 100 ms, of which 81 ms: stopping its WAL receiver");
     }
 
     @Test
     void reportsNodeThatDidNotRespond() {
         World world = World.ofNodes(3);
-        world.get(3).stubborn = true;
+        world.get(3).ignoresCommands = true;
         crash(world);
         assertThat(world.runUntil(() -> world.isSteady(2), LATER)).isTrue();
 
-        assertThat(explained(world).waitedFor()).isEqualTo("n3 (no promise before the election timeout)");
+        assertThat(explanation(world).waitedFor()).isEqualTo("n3 (no promise before the election timeout)");
     }
 
     @Test
@@ -136,56 +136,56 @@ class ExplainedTest {
         world.get(2).promotes = true;
         assertThat(world.runUntil(() -> world.isSteady(2), LATER)).isTrue();
 
-        Explanation explained = explained(world);
-        assertThat(explained.decided().kind()).isEqualTo(Explanation.Kind.FAILOVER);
-        assertThat(explained.decided().change().chosen()).isEqualTo(new NodeId(2));
-        assertThat(explained.candidates()).isEmpty();
+        Explanation explanation = explanation(world);
+        assertThat(explanation.decided().kind()).isEqualTo(Explanation.Kind.FAILOVER);
+        assertThat(explanation.decided().change().chosen()).isEqualTo(new NodeId(2));
+        assertThat(explanation.candidates()).isEmpty();
     }
 
     @Test
     void explainsSwitchover() {
         World world = World.ofNodes(3);
-        world.ask(new Request.Switchover(new NodeId(3)));
+        world.submit(new Request.Switchover(new NodeId(3)));
         assertThat(world.runUntil(() -> world.isSteady(3), LATER)).isTrue();
 
-        Explanation explained = explained(world);
-        assertThat(explained.decided().kind()).isEqualTo(Explanation.Kind.SWITCHOVER);
-        assertThat(explained.decided().cause()).isEqualTo(Reason.SWITCHOVER_REQUESTED);
-        assertThat(why(explained)).contains("n3*: an operator selected the node", "n2: was not the requested node");
+        Explanation explanation = explanation(world);
+        assertThat(explanation.decided().kind()).isEqualTo(Explanation.Kind.SWITCHOVER);
+        assertThat(explanation.decided().cause()).isEqualTo(Reason.SWITCHOVER_REQUESTED);
+        assertThat(candidateReasons(explanation)).contains("n3*: an operator selected the node", "n2: was not the requested node");
     }
 
     @Test
     void explainsPrimaryThatRecovered() {
         World world = World.ofNodes(3);
-        world.get(2).hearsPrimary = true;
-        world.get(3).hearsPrimary = true;
+        world.get(2).reachesPrimary = true;
+        world.get(3).reachesPrimary = true;
         world.get(1).silent = true;
         world.runUntil(() -> world.phase() instanceof Phase.Freezing, LATER);
         world.run(SOON);
         world.get(1).silent = false;
         assertThat(world.runUntil(() -> world.isSteady(1), LATER)).isTrue();
 
-        Explanation explained = explained(world);
-        assertThat(explained.decided().kind()).isEqualTo(Explanation.Kind.REAFFIRMED);
-        assertThat(explained.decided().reason()).isEqualTo(Reason.PRIMARY_CAME_BACK);
-        assertThat(why(explained)).contains("n2: is still in contact with the primary and did not promise");
-        assertThat(explained.evidence().get(1).says()).contains("still in contact with the primary (");
-        assertThat(explained.waitedFor()).isNull();
+        Explanation explanation = explanation(world);
+        assertThat(explanation.decided().kind()).isEqualTo(Explanation.Kind.REAFFIRMED);
+        assertThat(explanation.decided().reason()).isEqualTo(Reason.PRIMARY_CAME_BACK);
+        assertThat(candidateReasons(explanation)).contains("n2: is still in contact with the primary and did not promise");
+        assertThat(explanation.evidence().get(1).says()).contains("still in contact with the primary (");
+        assertThat(explanation.waitedFor()).isNull();
     }
 
     @Test
     void explainsFailoverBlockedByPause() {
         World world = World.ofNodes(3);
-        world.ask(new Request.Pause("maintenance", null));
+        world.submit(new Request.Pause("maintenance", null));
         world.run(SOON);
         crash(world);
         world.run(LATER);
 
-        Explanation explained = explained(world);
-        assertThat(explained.decided().kind()).isEqualTo(Explanation.Kind.REFUSED);
-        assertThat(explained.decided().reason()).isEqualTo(Reason.PAUSED);
-        assertThat(explained.decided().change().chosen()).isNull();
-        assertThat(world.told(EventKind.DECISION_EXPLAINED)).isEqualTo(1);
+        Explanation explanation = explanation(world);
+        assertThat(explanation.decided().kind()).isEqualTo(Explanation.Kind.REFUSED);
+        assertThat(explanation.decided().reason()).isEqualTo(Reason.PAUSED);
+        assertThat(explanation.decided().change().chosen()).isNull();
+        assertThat(world.count(EventKind.DECISION_EXPLAINED)).isEqualTo(1);
     }
 
     @Test
@@ -195,13 +195,13 @@ class ExplainedTest {
         world.get(3).election(100, "default", false);
         world.run(Duration.ofSeconds(3));
         world.get(1).silent = true;
-        assertThat(world.runUntil(() -> world.told(EventKind.FAILOVER_REFUSED) > 0, LATER))
+        assertThat(world.runUntil(() -> world.count(EventKind.FAILOVER_REFUSED) > 0, LATER))
                 .isTrue();
 
-        Explanation explained = explained(world);
-        assertThat(explained.decided().kind()).isEqualTo(Explanation.Kind.REFUSED);
-        assertThat(explained.decided().reason()).isEqualTo(Reason.FAILOVER_MANUAL);
-        assertThat(why(explained)).contains("n2: has priority 0", "n3: has failover=manual");
+        Explanation explanation = explanation(world);
+        assertThat(explanation.decided().kind()).isEqualTo(Explanation.Kind.REFUSED);
+        assertThat(explanation.decided().reason()).isEqualTo(Reason.FAILOVER_MANUAL);
+        assertThat(candidateReasons(explanation)).contains("n2: has priority 0", "n3: has failover=manual");
     }
 
     @Test
@@ -213,10 +213,10 @@ class ExplainedTest {
         assertThat(world.runUntil(() -> world.phase() instanceof Phase.Halted, LATER))
                 .isTrue();
 
-        Explanation explained = explained(world);
-        assertThat(explained.decided().kind()).isEqualTo(Explanation.Kind.HALTED);
-        assertThat(explained.decided().reason()).isEqualTo(Reason.LAG_ABOVE_LIMIT);
-        assertThat(explained.decided().change().gapBytes()).isEqualTo(1001L);
-        assertThat(why(explained)).contains("n2: is behind by 1001 bytes, above the limit of 1000");
+        Explanation explanation = explanation(world);
+        assertThat(explanation.decided().kind()).isEqualTo(Explanation.Kind.HALTED);
+        assertThat(explanation.decided().reason()).isEqualTo(Reason.LAG_ABOVE_LIMIT);
+        assertThat(explanation.decided().change().gapBytes()).isEqualTo(1001L);
+        assertThat(candidateReasons(explanation)).contains("n2: is behind by 1001 bytes, above the limit of 1000");
     }
 }

@@ -37,7 +37,7 @@ class FailoverTest {
         assertThat(world.runUntil(() -> world.isSteady(2), Duration.ofMillis(200)))
                 .isTrue();
         assertThat(world.view().term().value()).isEqualTo(2);
-        assertThat(world.told(EventKind.FAILOVER_STARTED)).isEqualTo(1);
+        assertThat(world.count(EventKind.FAILOVER_STARTED)).isEqualTo(1);
         assertThat(world.last(EventKind.FAILOVER_PROMOTE).outcome().data())
                 .containsKeys("detected_ms", "frozen_ms", "decided_ms", "promoted_ms", "candidates", "lsn_gap_bytes");
     }
@@ -70,11 +70,11 @@ class FailoverTest {
         assertThat(world.phase()).isInstanceOf(Phase.Freezing.class);
         assertThat(world.view().primary()).contains(new NodeId(1));
         assertThat(world.logged(Decision.Promote.class)).hasSize(promotions);
-        assertThat(world.told(EventKind.FAILOVER_STARTED)).isZero();
+        assertThat(world.count(EventKind.FAILOVER_STARTED)).isZero();
 
         world.get(1).crash();
         assertThat(world.runUntil(() -> world.isSteady(2), SOON)).isTrue();
-        assertThat(world.told(EventKind.FAILOVER_STARTED)).isEqualTo(1);
+        assertThat(world.count(EventKind.FAILOVER_STARTED)).isEqualTo(1);
     }
 
     @Test
@@ -85,7 +85,7 @@ class FailoverTest {
         // the election is open and the standbys have promised, but the lease is not proven to have expired
         assertThat(world.phase()).isInstanceOf(Phase.Freezing.class);
         assertThat(world.view().primary()).contains(new NodeId(1));
-        assertThat(world.told(EventKind.FAILOVER_STARTED)).isZero();
+        assertThat(world.count(EventKind.FAILOVER_STARTED)).isZero();
 
         world.markersPass = true;
         assertThat(world.runUntil(() -> world.isSteady(2), Duration.ofSeconds(3)))
@@ -97,17 +97,17 @@ class FailoverTest {
     @Test
     void reportsStartAfterBriefWaitForOtherPromises() {
         world.get(1).silent = true;
-        world.get(3).stubborn = true;
+        world.get(3).ignoresCommands = true;
         Term next = world.view().term().next();
 
         assertThat(world.runUntil(() -> world.get(2).promised.equals(next), LATER))
                 .isTrue();
         world.run(Duration.ofMillis(100));
-        assertThat(world.told(EventKind.FAILOVER_STARTED)).isZero();
+        assertThat(world.count(EventKind.FAILOVER_STARTED)).isZero();
 
         world.run(Duration.ofMillis(200));
         assertThat(world.phase()).isInstanceOf(Phase.Freezing.class);
-        assertThat(world.told(EventKind.FAILOVER_STARTED)).isEqualTo(1);
+        assertThat(world.count(EventKind.FAILOVER_STARTED)).isEqualTo(1);
     }
 
     @Test
@@ -142,29 +142,29 @@ class FailoverTest {
 
     @Test
     void doesNotFailOverWhileStandbysReachPrimary() {
-        world.get(2).hearsPrimary = true;
-        world.get(3).hearsPrimary = true;
+        world.get(2).reachesPrimary = true;
+        world.get(3).reachesPrimary = true;
         world.get(1).silent = true;
         world.run(LATER);
         assertThat(world.phase()).isInstanceOf(Phase.Freezing.class);
-        assertThat(world.told(EventKind.PRIMARY_AGENT_UNREACHABLE)).isEqualTo(1);
-        assertThat(world.told(EventKind.FAILOVER_STARTED)).isZero();
+        assertThat(world.count(EventKind.PRIMARY_AGENT_UNREACHABLE)).isEqualTo(1);
+        assertThat(world.count(EventKind.FAILOVER_STARTED)).isZero();
 
         world.get(1).silent = false;
         assertThat(world.runUntil(() -> world.isSteady(1), SOON)).isTrue();
-        assertThat(world.told(EventKind.FAILOVER_ABORTED)).isEqualTo(1);
+        assertThat(world.count(EventKind.FAILOVER_ABORTED)).isEqualTo(1);
         assertThat(world.view().term().value()).isEqualTo(2);
         assertThat(world.get(2).upstream).isEqualTo(new NodeId(1));
     }
 
     @Test
     void continuesElectionWhenStandbysLosePrimary() {
-        world.get(2).hearsPrimary = true;
-        world.get(3).hearsPrimary = true;
+        world.get(2).reachesPrimary = true;
+        world.get(3).reachesPrimary = true;
         world.get(1).silent = true;
         world.run(Duration.ofSeconds(10));
-        world.get(2).hearsPrimary = false;
-        world.get(3).hearsPrimary = false;
+        world.get(2).reachesPrimary = false;
+        world.get(3).reachesPrimary = false;
         assertThat(world.runUntil(() -> world.isSteady(2), Duration.ofSeconds(3)))
                 .isTrue();
     }
@@ -184,7 +184,7 @@ class FailoverTest {
         world.get(3).silent = true;
         crashPrimary();
         world.run(LATER);
-        assertThat(world.told(EventKind.FAILOVER_REFUSED)).isEqualTo(1);
+        assertThat(world.count(EventKind.FAILOVER_REFUSED)).isEqualTo(1);
         assertThat(world.last(EventKind.FAILOVER_REFUSED).outcome().details()).startsWith("No failover: ");
 
         world.get(3).silent = false;
@@ -224,11 +224,11 @@ class FailoverTest {
         world.get(1).silent = true;
         assertThat(world.runUntil(() -> world.phase() instanceof Phase.Halted, Duration.ofSeconds(10)))
                 .isTrue();
-        assertThat(world.told(EventKind.FAILOVER_HALTED)).isEqualTo(1);
+        assertThat(world.count(EventKind.FAILOVER_HALTED)).isEqualTo(1);
         world.run(LATER);
         assertThat(world.phase()).isInstanceOf(Phase.Halted.class);
 
-        world.ask(new Request.Switchover(new NodeId(3)));
+        world.submit(new Request.Switchover(new NodeId(3)));
         assertThat(world.runUntil(() -> world.isSteady(3), Duration.ofSeconds(10)))
                 .isTrue();
     }
@@ -274,7 +274,7 @@ class FailoverTest {
 
     @Test
     void replacesFailedCandidateOnlyAfterItsLeaseExpires() {
-        world.get(2).stubborn = true;
+        world.get(2).ignoresCommands = true;
         world.get(2).lsn += 100;
         world.read(FreezeAnswer.promised(
                 world.cluster,
@@ -290,7 +290,7 @@ class FailoverTest {
         assertThat(world.logged(Decision.Promote.class).getLast().node()).isEqualTo(new NodeId(2));
         assertThat(world.runUntil(() -> world.isSteady(3), Duration.ofSeconds(10)))
                 .isTrue();
-        assertThat(world.told(EventKind.PROMOTE_ERROR)).isEqualTo(1);
+        assertThat(world.count(EventKind.PROMOTE_ERROR)).isEqualTo(1);
         assertThat(world.view().term().value()).isGreaterThan(2);
     }
 
@@ -323,7 +323,7 @@ class FailoverTest {
 
     @Test
     void completesPromotionAfterServiceRestart() {
-        world.get(2).stubborn = true;
+        world.get(2).ignoresCommands = true;
         world.get(3).silent = true;
         world.read(FreezeAnswer.promised(
                 world.cluster,
@@ -334,7 +334,7 @@ class FailoverTest {
         assertThat(world.runUntil(() -> world.phase() instanceof Phase.Promoting, SOON))
                 .isTrue();
         world.restartService();
-        world.get(2).stubborn = false;
+        world.get(2).ignoresCommands = false;
         assertThat(world.runUntil(() -> world.isSteady(2), Duration.ofSeconds(10)))
                 .isTrue();
         assertThat(world.view().term().value()).isEqualTo(2);
@@ -342,18 +342,18 @@ class FailoverTest {
 
     @Test
     void switchoverMovesPrimaryAndCompletesRequest() {
-        var id = world.ask(new Request.Switchover(new NodeId(3)));
+        var id = world.submit(new Request.Switchover(new NodeId(3)));
         assertThat(world.runUntil(() -> world.isSteady(3), SOON)).isTrue();
         assertThat(world.last(EventKind.STANDBY_SWITCHOVER).subject().request()).isEqualTo(id);
-        assertThat(world.told(EventKind.FAILOVER_STARTED)).isZero();
+        assertThat(world.count(EventKind.FAILOVER_STARTED)).isZero();
         assertThat(world.get(1).upstream).isEqualTo(new NodeId(3));
     }
 
     @Test
     void primaryThatDoesNotStopInTimeStaysPrimary() {
-        world.get(1).stubborn = true;
-        var id = world.ask(new Request.Switchover(null));
-        assertThat(world.runUntil(() -> world.told(EventKind.REQUEST_FAILED) == 1, Duration.ofSeconds(70)))
+        world.get(1).ignoresCommands = true;
+        var id = world.submit(new Request.Switchover(null));
+        assertThat(world.runUntil(() -> world.count(EventKind.REQUEST_FAILED) == 1, Duration.ofSeconds(70)))
                 .isTrue();
         assertThat(world.isSteady(1)).isTrue();
         assertThat(world.last(EventKind.REQUEST_FAILED).subject().request()).isEqualTo(id);
@@ -361,15 +361,15 @@ class FailoverTest {
 
     @Test
     void refusesInfeasibleRequests() {
-        world.ask(new Request.Switchover(new NodeId(1)));
-        world.ask(new Request.Switchover(new NodeId(9)));
-        world.ask(new Request.RegisterPrimary(new NodeId(2)));
-        world.ask(new Request.CloneStandby(new NodeId(2)));
-        world.ask(new Request.RejoinNode(new NodeId(1)));
-        world.ask(new Request.Switchover(null), world.now().minusSeconds(120));
+        world.submit(new Request.Switchover(new NodeId(1)));
+        world.submit(new Request.Switchover(new NodeId(9)));
+        world.submit(new Request.RegisterPrimary(new NodeId(2)));
+        world.submit(new Request.CloneStandby(new NodeId(2)));
+        world.submit(new Request.RejoinNode(new NodeId(1)));
+        world.submit(new Request.Switchover(null), world.now().minusSeconds(120));
         world.run(SOON);
-        assertThat(world.told(EventKind.REQUEST_REFUSED)).isEqualTo(6);
-        assertThat(world.told(EventKind.REQUEST_ACCEPTED)).isZero();
+        assertThat(world.count(EventKind.REQUEST_REFUSED)).isEqualTo(6);
+        assertThat(world.count(EventKind.REQUEST_ACCEPTED)).isZero();
     }
 
     @Test
@@ -377,7 +377,7 @@ class FailoverTest {
         ScriptedAgent empty = world.agent(4);
         empty.state = ServerState.NO_DATA;
         world.run(SOON);
-        world.ask(new Request.CloneStandby(new NodeId(4)));
+        world.submit(new Request.CloneStandby(new NodeId(4)));
         world.run(Duration.ofSeconds(3));
         assertThat(world.view().member(new NodeId(4)).orElseThrow().electable()).isTrue();
     }
@@ -386,13 +386,13 @@ class FailoverTest {
     void clonesEmptyNodeFromItsUpstreamStandby() {
         ScriptedAgent empty = world.agent(4);
         empty.state = ServerState.NO_DATA;
-        CloneOptions how = new CloneOptions(true, true, null);
+        CloneOptions options = new CloneOptions(true, true, null);
         world.run(SOON);
-        world.ask(new Request.CloneStandby(new NodeId(4), new NodeId(2), how));
+        world.submit(new Request.CloneStandby(new NodeId(4), new NodeId(2), options));
         world.run(Duration.ofSeconds(3));
-        Decision.Clone ordered = world.logged(Decision.Clone.class).getLast();
-        assertThat(ordered.upstream()).isEqualTo(new NodeId(2));
-        assertThat(ordered.options()).isEqualTo(how);
+        Decision.Clone command = world.logged(Decision.Clone.class).getLast();
+        assertThat(command.upstream()).isEqualTo(new NodeId(2));
+        assertThat(command.options()).isEqualTo(options);
         // a standby becomes an upstream only after it has been stable for a while
         world.run(Duration.ofSeconds(40));
         assertThat(world.view().member(new NodeId(4)).orElseThrow().upstream()).isEqualTo(new NodeId(2));
@@ -402,9 +402,9 @@ class FailoverTest {
     void refusesCloneFromSelfOrUnknownNode() {
         world.agent(4).state = ServerState.NO_DATA;
         world.run(SOON);
-        world.ask(new Request.CloneStandby(new NodeId(4), new NodeId(4), null));
+        world.submit(new Request.CloneStandby(new NodeId(4), new NodeId(4), null));
         assertThat(refusal()).contains("node 4 is not another server of this cluster");
-        world.ask(new Request.CloneStandby(new NodeId(4), new NodeId(9), null));
+        world.submit(new Request.CloneStandby(new NodeId(4), new NodeId(9), null));
         assertThat(refusal()).contains("node 9 is not another server of this cluster");
         assertThat(world.logged(Decision.Clone.class)).isEmpty();
     }
@@ -414,7 +414,7 @@ class FailoverTest {
     void refusesCloneOfNodeThatIsBeingRebuilt() {
         world.agent(4).state = ServerState.REBUILDING;
         world.run(SOON);
-        world.ask(new Request.CloneStandby(new NodeId(4), null, null));
+        world.submit(new Request.CloneStandby(new NodeId(4), null, null));
         assertThat(refusal()).contains("is being rebuilt; wait until it finishes");
         assertThat(world.logged(Decision.Clone.class)).isEmpty();
     }

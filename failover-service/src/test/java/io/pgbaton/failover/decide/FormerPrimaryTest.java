@@ -34,14 +34,14 @@ class FormerPrimaryTest {
         assertThat(world.runUntil(() -> world.phase() instanceof Phase.Promoting, SOON))
                 .isTrue();
         assertThat(world.get(1).promised).isEqualTo(world.view().term());
-        world.get(1).stubborn = true;
+        world.get(1).ignoresCommands = true;
         assertThat(world.runUntil(() -> world.isSteady(2), SOON)).isTrue();
         assertThat(isElectable(N1)).isFalse();
 
         world.get(3).silent = true;
         world.get(2).crash();
         world.read(world.get(2).beat());
-        world.get(1).stubborn = false;
+        world.get(1).ignoresCommands = false;
         world.run(Duration.ofSeconds(10));
 
         assertThat(world.get(1).promised).isEqualTo(new Term(3));
@@ -58,14 +58,14 @@ class FormerPrimaryTest {
         world.get(1).crash();
         world.read(world.get(1).beat());
         world.get(1).startAsStandby();
-        world.get(1).stubborn = true;
+        world.get(1).ignoresCommands = true;
         assertThat(world.runUntil(() -> world.isSteady(2), SOON)).isTrue();
         world.get(3).silent = true;
         world.get(2).crash();
         world.read(world.get(2).beat());
         world.get(2).promotes = false;
         world.get(2).startAsStandby();
-        world.get(1).stubborn = false;
+        world.get(1).ignoresCommands = false;
         assertThat(world.runUntil(
                         () -> world.view().term().equals(new Term(3)) && world.phase() instanceof Phase.Promoting,
                         Duration.ofSeconds(10)))
@@ -117,10 +117,10 @@ class FormerPrimaryTest {
 
     @Test
     void failedCandidatesDoNotChangeLastPrimary() {
-        ClusterView.Reign begun = reign(4, N1, new Timeline(2), null);
+        ClusterView.Reign confirmed = reign(4, N1, new Timeline(2), null);
         ClusterView.Held first = new ClusterView.Held(N1, new Term(4));
-        assertThat(begun.held()).contains(first);
-        ClusterView.Reign failed = reign(5, N2, null, begun.held().orElse(null));
+        assertThat(confirmed.held()).contains(first);
+        ClusterView.Reign failed = reign(5, N2, null, confirmed.held().orElse(null));
         assertThat(failed.held()).contains(first);
         assertThat(reign(6, N2, null, failed.held().orElse(null)).held()).contains(first);
         assertThat(reign(6, N2, new Timeline(3), first).held()).contains(new ClusterView.Held(N2, new Term(6)));
@@ -141,10 +141,10 @@ class FormerPrimaryTest {
         two.get(1).silent = true;
         assertThat(two.runUntil(() -> two.phase() instanceof Phase.Promoting, Duration.ofSeconds(10)))
                 .isTrue();
-        two.get(2).unasked = true;
+        two.get(2).positionUnknown = true;
         two.get(2).promotes = true;
         assertThat(two.runUntil(() -> two.isSteady(2), Duration.ofSeconds(10))).isTrue();
-        two.get(2).unasked = false;
+        two.get(2).positionUnknown = false;
         two.run(SOON);
         assertThat(two.view().reign().timeline()).isEqualTo(new Timeline(two.get(2).timeline));
         assertThat(two.view().reign().opened())

@@ -49,14 +49,14 @@ class LeaseEndTest {
 
     @Test
     void claimInvalidatesProvenSilence() {
-        world.get(2).hearsPrimary = true;
-        world.get(3).hearsPrimary = true;
+        world.get(2).reachesPrimary = true;
+        world.get(3).reachesPrimary = true;
         world.get(1).silent = true;
         assertThat(world.runUntil(() -> world.phase() instanceof Phase.Freezing, Duration.ofSeconds(5)))
                 .isTrue();
         world.append(claimOf(1));
-        world.get(2).hearsPrimary = false;
-        world.get(3).hearsPrimary = false;
+        world.get(2).reachesPrimary = false;
+        world.get(3).reachesPrimary = false;
         world.run(Duration.ofMillis(2900));
         assertThat(world.phase()).isInstanceOf(Phase.Freezing.class);
         assertThat(world.runUntil(() -> world.isSteady(2), Duration.ofSeconds(3)))
@@ -96,21 +96,21 @@ class LeaseEndTest {
 
     @Test
     void onePromiseSufficesAfterGracePeriod() {
-        world.get(2).hearsPrimary = true;
+        world.get(2).reachesPrimary = true;
         world.get(1).silent = true;
         assertThat(world.runUntil(() -> !world.view().isPrimary(new NodeId(1)), World.RULES.leaseGrace()))
                 .isFalse();
         assertThat(world.runUntil(() -> world.isSteady(3), Duration.ofSeconds(5)))
                 .isTrue();
-        assertThat(world.told(EventKind.PRIMARY_AGENT_UNREACHABLE)).isZero();
+        assertThat(world.count(EventKind.PRIMARY_AGENT_UNREACHABLE)).isZero();
     }
 
     @Test
     void memberUnknownToPrimaryIsNoCandidateWhileLeaseMayBeHeld() {
         // the primary stops reading and its peers keep granting, so it uses a view without node 4
-        world.get(1).cut = true;
-        world.get(2).hearsPrimary = true;
-        world.get(3).hearsPrimary = true;
+        world.get(1).kafkaCut = true;
+        world.get(2).reachesPrimary = true;
+        world.get(3).reachesPrimary = true;
         ScriptedAgent newcomer = world.agent(4);
         newcomer.upstream = new NodeId(1);
         newcomer.lsn += 900;
@@ -121,26 +121,26 @@ class LeaseEndTest {
         assertThat(world.view().primary()).contains(new NodeId(1));
 
         world.get(1).crash();
-        world.get(1).cut = false;
+        world.get(1).kafkaCut = false;
         assertThat(world.runUntil(() -> world.isSteady(4), Duration.ofSeconds(5)))
                 .isTrue();
     }
 
     @Test
     void recoveredPrimaryFencedBeforeReadingNewTermClaimsIt() {
-        world.get(2).hearsPrimary = true;
-        world.get(3).hearsPrimary = true;
+        world.get(2).reachesPrimary = true;
+        world.get(3).reachesPrimary = true;
         world.get(1).silent = true;
         world.run(Duration.ofSeconds(10));
         assertThat(world.phase()).isInstanceOf(Phase.Freezing.class);
         world.read(world.get(1).beat());
-        world.get(1).cut = true;
+        world.get(1).kafkaCut = true;
         world.decide();
         assertThat(world.phase()).isInstanceOf(Phase.Promoting.class);
         world.get(1).crash();
         world.get(1).startAsStandby();
         assertThat(world.get(1).fenced).isEqualTo(new Term(1));
-        world.get(1).cut = false;
+        world.get(1).kafkaCut = false;
         world.get(1).silent = false;
         assertThat(world.runUntil(() -> world.isSteady(1), Duration.ofSeconds(8)))
                 .isTrue();
@@ -149,21 +149,21 @@ class LeaseEndTest {
 
     @Test
     void doesNotWaitForPrimaryThatReleasedOldTermAndNeverClaimedNewTerm() {
-        world.get(2).hearsPrimary = true;
-        world.get(3).hearsPrimary = true;
+        world.get(2).reachesPrimary = true;
+        world.get(3).reachesPrimary = true;
         world.get(1).silent = true;
         world.run(Duration.ofSeconds(10));
         world.read(world.get(1).beat());
-        world.get(1).cut = true;
+        world.get(1).kafkaCut = true;
         world.decide();
         assertThat(world.phase()).isInstanceOf(Phase.Promoting.class);
         world.get(1).crash();
         world.get(1).startAsStandby();
         assertThat(world.runUntil(() -> world.phase() instanceof Phase.Freezing, Duration.ofSeconds(10)))
                 .isTrue();
-        world.get(2).hearsPrimary = false;
-        world.get(3).hearsPrimary = false;
-        world.get(1).cut = false;
+        world.get(2).reachesPrimary = false;
+        world.get(3).reachesPrimary = false;
+        world.get(1).kafkaCut = false;
         world.get(1).silent = false;
         assertThat(world.runUntil(() -> world.phase() instanceof Phase.Steady, Duration.ofSeconds(5)))
                 .as("the old primary sends heartbeats but holds no lease that it could release")

@@ -21,14 +21,14 @@ class LonePrimaryTest {
 
     /// Kills the new primary's agent during the promotion. The restarted agent must release the lease before it has
     /// queried the server.
-    private void promoteTheSecondAndKillItsAgent() {
+    private void promoteNode2AndKillItsAgent() {
         world.get(2).promotes = false;
         world.get(1).crash();
         world.get(1).silent = true;
         assertThat(world.runUntil(() -> world.phase() instanceof Phase.Promoting, SOON))
                 .isTrue();
         world.get(2).boot = "boot-2";
-        world.get(2).unasked = true;
+        world.get(2).positionUnknown = true;
         world.get(2).promotes = true;
         assertThat(world.runUntil(() -> world.isSteady(2), SOON)).isTrue();
         assertThat(world.view().reign().timeline()).isNull();
@@ -37,11 +37,11 @@ class LonePrimaryTest {
 
     @Test
     void waitsForLonePrimaryAndChoosesIt() {
-        promoteTheSecondAndKillItsAgent();
+        promoteNode2AndKillItsAgent();
         world.run(Duration.ofSeconds(3));
         assertThat(world.phase()).isInstanceOf(Phase.Freezing.class);
 
-        world.get(2).unasked = false;
+        world.get(2).positionUnknown = false;
         world.get(2).state = ServerState.RUNNING;
         world.get(2).role = Role.STANDBY;
         assertThat(world.runUntil(() -> world.isSteady(2), SOON)).isTrue();
@@ -52,7 +52,7 @@ class LonePrimaryTest {
 
     /// Kills the candidate's agent after it has sent its claim. The restarted agent reports only after the lease
     /// has expired.
-    private ScriptedAgent killTheAgentOfWhoIsPromoted() {
+    private ScriptedAgent killCandidateAgent() {
         world.agents.values().forEach(agent -> agent.promotes = false);
         ScriptedAgent old = world.get(world.view().primary().orElseThrow().value());
         old.crash();
@@ -72,7 +72,7 @@ class LonePrimaryTest {
         return next;
     }
 
-    private void comesBack(ScriptedAgent agent) {
+    private void restart(ScriptedAgent agent) {
         agent.boot += "+";
         agent.crash();
         agent.silent = false;
@@ -83,9 +83,9 @@ class LonePrimaryTest {
 
     @Test
     void waitsForLonePrimaryBeforeItsNextHeartbeat() {
-        ScriptedAgent next = killTheAgentOfWhoIsPromoted();
+        ScriptedAgent next = killCandidateAgent();
         world.run(Duration.ofSeconds(2));
-        comesBack(next);
+        restart(next);
         assertThat(world.runUntil(() -> world.isSteady(next.node.value()), SOON))
                 .isTrue();
     }
@@ -93,8 +93,8 @@ class LonePrimaryTest {
     @Test
     void waitsAgainAfterStandbyReachedPreviousTimeline() {
         for (int round = 0; round < 3; round++) {
-            ScriptedAgent next = killTheAgentOfWhoIsPromoted();
-            comesBack(next);
+            ScriptedAgent next = killCandidateAgent();
+            restart(next);
             assertThat(world.runUntil(() -> world.isSteady(next.node.value()), SOON))
                     .as("round " + round)
                     .isTrue();
@@ -111,7 +111,7 @@ class LonePrimaryTest {
 
     @Test
     void waitsAtMostOneLeaseForSilentCandidate() {
-        ScriptedAgent next = killTheAgentOfWhoIsPromoted();
+        ScriptedAgent next = killCandidateAgent();
         world.agents.values().forEach(each -> each.promotes = true);
         assertThat(world.runUntil(
                         () -> world.phase() instanceof Phase.Steady,
@@ -122,26 +122,26 @@ class LonePrimaryTest {
 
     @Test
     void promotesAnotherNodeWhenHostIsLost() {
-        promoteTheSecondAndKillItsAgent();
+        promoteNode2AndKillItsAgent();
         world.get(2).silent = true;
         assertThat(world.runUntil(() -> world.isSteady(3), SOON)).isTrue();
     }
 
     @Test
     void promotesAnotherNodeWhenServerDoesNotStart() {
-        promoteTheSecondAndKillItsAgent();
+        promoteNode2AndKillItsAgent();
         assertThat(world.runUntil(() -> world.isSteady(3), Duration.ofSeconds(60)))
                 .isTrue();
     }
 
     @Test
     void waitsForLonePrimaryAfterServiceRestart() {
-        promoteTheSecondAndKillItsAgent();
+        promoteNode2AndKillItsAgent();
         world.restartService();
         world.run(Duration.ofSeconds(3));
         assertThat(world.phase()).isInstanceOf(Phase.Freezing.class);
 
-        world.get(2).unasked = false;
+        world.get(2).positionUnknown = false;
         world.get(2).startAsStandby();
         assertThat(world.runUntil(() -> world.isSteady(2), SOON)).isTrue();
     }
@@ -173,15 +173,15 @@ class LonePrimaryTest {
         world.get(1).silent = true;
         assertThat(world.runUntil(() -> world.phase() instanceof Phase.Promoting, SOON))
                 .isTrue();
-        world.get(3).stubborn = true;
+        world.get(3).ignoresCommands = true;
         assertThat(world.runUntil(() -> world.isSteady(2), SOON)).isTrue();
         world.get(2).lsn += 100;
         world.get(2).silent = true;
         assertThat(world.runUntil(() -> world.phase() instanceof Phase.Freezing, SOON))
                 .isTrue();
-        world.get(3).stubborn = false;
+        world.get(3).ignoresCommands = false;
         world.run(Duration.ofSeconds(2));
-        comesBack(world.get(2));
+        restart(world.get(2));
         assertThat(world.runUntil(() -> world.isSteady(2), SOON)).isTrue();
     }
 }

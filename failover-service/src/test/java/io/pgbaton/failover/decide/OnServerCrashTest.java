@@ -20,7 +20,7 @@ class OnServerCrashTest {
 
     private static final Duration SOON = Duration.ofSeconds(2);
 
-    private final World world = World.ofNodes(3, World.RULES.conduct().with(FailoverRules.OnServerCrash.RESTART));
+    private final World world = World.ofNodes(3, World.RULES.options().with(FailoverRules.OnServerCrash.RESTART));
 
     /// The primary crashes with WAL that no standby has, and the chosen standby cannot fetch it.
     private void crashAndMissTheTail() {
@@ -86,8 +86,8 @@ class OnServerCrashTest {
     /// primary.
     @Test
     void instanceThatTakesOverElectionOffersWalTail() {
-        world.get(2).cut = true;
-        world.get(3).cut = true;
+        world.get(2).kafkaCut = true;
+        world.get(3).kafkaCut = true;
         world.get(1).lsn += 500;
         world.get(1).crash();
         world.read(world.get(1).beat());
@@ -96,8 +96,8 @@ class OnServerCrashTest {
 
         world.get(1).silent = true;
         world.restartService();
-        world.get(2).cut = false;
-        world.get(3).cut = false;
+        world.get(2).kafkaCut = false;
+        world.get(3).kafkaCut = false;
         assertThat(world.runUntil(() -> world.phase() instanceof Phase.Promoting, Duration.ofSeconds(10)))
                 .isTrue();
 

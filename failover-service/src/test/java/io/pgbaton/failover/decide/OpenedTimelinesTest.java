@@ -59,8 +59,8 @@ class OpenedTimelinesTest {
     void reaffirmedPrimaryOpensNoTimeline() {
         List<ClusterView.Opened> before = opened();
         Term term = world.view().term();
-        world.get(2).hearsPrimary = true;
-        world.get(3).hearsPrimary = true;
+        world.get(2).reachesPrimary = true;
+        world.get(3).reachesPrimary = true;
         world.get(1).silent = true;
         world.run(Duration.ofSeconds(10));
         world.get(1).silent = false;

@@ -40,8 +40,8 @@ class RandomWalkTest {
         for (int turn = 0; turn < 40; turn++) {
             ScriptedAgent agent = agents.get(random.nextInt(agents.size()));
             switch (random.nextInt(9)) {
-                case 0, 1, 2 -> agent.cut = true;
-                case 3, 4 -> agent.apart = true;
+                case 0, 1, 2 -> agent.kafkaCut = true;
+                case 3, 4 -> agent.peersCut = true;
                 case 5 -> agent.crash();
                 case 6 -> world.restartService();
                 case 7 -> agent.lsn += random.nextInt(900);
@@ -50,12 +50,12 @@ class RandomWalkTest {
             world.run(Duration.ofMillis(100 + random.nextInt(3000)));
         }
         assertLog(world.log, seed);
-        assertOneNodeATerm(world.log, seed);
+        assertOneNodePerTerm(world.log, seed);
         agents.forEach(RandomWalkTest::heal);
-        boolean well = world.runUntil(
+        boolean recovered = world.runUntil(
                 () -> agents.stream().anyMatch(agent -> world.isSteady(agent.node.value()) && agent.isPrimary()),
                 Duration.ofMinutes(3));
-        assertThat(well).as("seed %d ends in %s", seed, world.view()).isTrue();
+        assertThat(recovered).as("seed %d ends in %s", seed, world.view()).isTrue();
     }
 
     @ParameterizedTest
@@ -65,22 +65,22 @@ class RandomWalkTest {
         World world = World.ofNodes(3);
         world.afterStep = () -> assertOneWriterAtMost(world, seed);
         for (int turn = 0; turn < 120; turn++) {
-            disturb(world, random);
+            injectFault(world, random);
             world.run(Duration.ofMillis(100 + random.nextInt(3000)));
             assertLog(world.log, seed);
         }
-        assertOneNodeATerm(world.log, seed);
+        assertOneNodePerTerm(world.log, seed);
 
         world.agents.values().forEach(RandomWalkTest::heal);
         world.markersPass = true;
-        boolean well = world.runUntil(
+        boolean recovered = world.runUntil(
                 () -> world.agents.values().stream()
                         .anyMatch(agent -> world.isSteady(agent.node.value()) && agent.isPrimary()),
                 Duration.ofMinutes(3));
-        assertThat(well).as("seed %d ends in %s", seed, world.view()).isTrue();
+        assertThat(recovered).as("seed %d ends in %s", seed, world.view()).isTrue();
     }
 
-    private static void disturb(World world, Random random) {
+    private static void injectFault(World world, Random random) {
         List<ScriptedAgent> agents = new ArrayList<>(world.agents.values());
         ScriptedAgent agent = agents.get(random.nextInt(agents.size()));
         switch (random.nextInt(12)) {
@@ -90,15 +90,15 @@ class RandomWalkTest {
                 agent.crash();
                 agent.silent = true;
             }
-            case 2 -> agent.stubborn = true;
+            case 2 -> agent.ignoresCommands = true;
             case 3 -> world.restartService();
             case 4 -> world.markersPass = random.nextBoolean();
-            case 5 -> world.ask(new Request.Switchover(random.nextBoolean() ? agent.node : null));
-            case 7 -> world.pause(Duration.ofMillis(random.nextInt(70_000)));
+            case 5 -> world.submit(new Request.Switchover(random.nextBoolean() ? agent.node : null));
+            case 7 -> world.stallService(Duration.ofMillis(random.nextInt(70_000)));
             case 8 -> {
-                world.blind = true;
+                world.kafkaDown = true;
                 world.run(Duration.ofMillis(random.nextInt(70_000)));
-                world.blind = false;
+                world.kafkaDown = false;
             }
             case 6 -> agent.lsn += random.nextInt(900);
             default -> heal(agent);
@@ -107,9 +107,9 @@ class RandomWalkTest {
 
     private static void heal(ScriptedAgent agent) {
         agent.silent = false;
-        agent.stubborn = false;
-        agent.cut = false;
-        agent.apart = false;
+        agent.ignoresCommands = false;
+        agent.kafkaCut = false;
+        agent.peersCut = false;
         if (agent.state != ServerState.RUNNING) {
             agent.startAsStandby();
         }
@@ -138,7 +138,7 @@ class RandomWalkTest {
         }
     }
 
-    private static void assertOneNodeATerm(List<Decision> log, long seed) {
+    private static void assertOneNodePerTerm(List<Decision> log, long seed) {
         Map<Term, NodeId> promoted = new HashMap<>();
         for (Decision decision : log) {
             if (decision instanceof Decision.Promote promote) {

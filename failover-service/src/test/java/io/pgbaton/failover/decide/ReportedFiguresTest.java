@@ -37,12 +37,12 @@ class ReportedFiguresTest {
     @Test
     void delayedHeartbeatsDoNotShortenOutage() {
         List<Heartbeat> delayed = new ArrayList<>();
-        world.blind = true;
+        world.kafkaDown = true;
         beatInto(delayed, 4);
         Instant stopped = world.now();
         primary.crash();
         beatInto(delayed, 12);
-        world.blind = false;
+        world.kafkaDown = false;
         delayed.forEach(world::read);
 
         assertOutageSince(stopped, completed(2, EventKind.FAILOVER_PROMOTE));
@@ -51,12 +51,12 @@ class ReportedFiguresTest {
     @Test
     void backlogReadByNewInstanceYieldsNoDuration() {
         List<Heartbeat> delayed = new ArrayList<>();
-        world.blind = true;
+        world.kafkaDown = true;
         beatInto(delayed, 4);
         primary.crash();
         beatInto(delayed, 12);
         world.restartService();
-        world.blind = false;
+        world.kafkaDown = false;
         delayed.forEach(world::read);
 
         assertNoDuration(completed(2, EventKind.FAILOVER_PROMOTE));
@@ -64,9 +64,9 @@ class ReportedFiguresTest {
 
     @Test
     void earlierHeartbeatDelayDoesNotLengthenOutage() {
-        world.blind = true;
+        world.kafkaDown = true;
         world.run(Duration.ofSeconds(1));
-        world.blind = false;
+        world.kafkaDown = false;
         world.run(Duration.ofSeconds(5));
         Instant stopped = crash();
 
@@ -76,7 +76,7 @@ class ReportedFiguresTest {
     @Test
     void outageIncludesTimeThatPrimaryHangs() {
         Instant stopped = world.now();
-        primary.loseAnswers();
+        primary.hang();
         world.run(Duration.ofSeconds(10));
         crash();
 
@@ -85,7 +85,7 @@ class ReportedFiguresTest {
 
     @Test
     void outageIncludesPauseThatDelaysElection() {
-        world.ask(new Request.Pause("maintenance", world.now().plusSeconds(20)));
+        world.submit(new Request.Pause("maintenance", world.now().plusSeconds(20)));
         world.run(HEARTBEAT);
         Instant stopped = crash();
 
@@ -105,7 +105,7 @@ class ReportedFiguresTest {
 
         ClusterEvent event = completed(3, EventKind.FAILOVER_PROMOTE);
         assertOutageSince(stopped, event);
-        assertThat(explained().decided().change().former()).isEqualTo(primary.node);
+        assertThat(explanation().decided().change().former()).isEqualTo(primary.node);
         assertLoss(event, 100);
     }
 
@@ -125,7 +125,7 @@ class ReportedFiguresTest {
         Instant stopped = world.now();
         primary.state = ServerState.STOPPING;
         world.run(Duration.ofSeconds(16));
-        primary.stubborn = false;
+        primary.ignoresCommands = false;
 
         assertOutageSince(stopped, completed(2, EventKind.STANDBY_SWITCHOVER));
     }
@@ -137,7 +137,7 @@ class ReportedFiguresTest {
         Instant held = world.now();
         startSlowSwitchover();
         world.run(Duration.ofSeconds(5));
-        primary.stubborn = false;
+        primary.ignoresCommands = false;
 
         ClusterEvent event = completed(2, EventKind.STANDBY_SWITCHOVER);
         // the switchover starts in the step after the request
@@ -151,13 +151,13 @@ class ReportedFiguresTest {
         startSlowSwitchover();
         world.restartService();
         world.run(Duration.ofSeconds(5));
-        primary.stubborn = false;
+        primary.ignoresCommands = false;
         assertNoDuration(completed(2, EventKind.STANDBY_SWITCHOVER));
 
         world.run(Duration.ofSeconds(5));
         Instant stopped = world.now();
         world.get(2).crash();
-        assertThat(world.runUntil(() -> world.told(EventKind.FAILOVER_PROMOTE) > 0, LIMIT))
+        assertThat(world.runUntil(() -> world.count(EventKind.FAILOVER_PROMOTE) > 0, LIMIT))
                 .isTrue();
         assertOutageSince(stopped, world.last(EventKind.FAILOVER_PROMOTE));
     }
@@ -202,7 +202,7 @@ class ReportedFiguresTest {
         world.get(2).promotes = true;
 
         assertThat(completed(2, EventKind.FAILOVER_PROMOTE).outcome().data()).doesNotContainKey("lsn_gap_bytes");
-        assertThat(explained().decided().change().gapBytes()).isNull();
+        assertThat(explanation().decided().change().gapBytes()).isNull();
     }
 
     private void beatInto(List<Heartbeat> delayed, int count) {
@@ -219,8 +219,8 @@ class ReportedFiguresTest {
     }
 
     private void startSlowSwitchover() {
-        primary.stubborn = true;
-        world.ask(new Request.Switchover(new NodeId(2)));
+        primary.ignoresCommands = true;
+        world.submit(new Request.Switchover(new NodeId(2)));
         assertThat(world.runUntil(() -> world.phase() instanceof Phase.Stopping, LIMIT))
                 .isTrue();
     }
@@ -240,7 +240,7 @@ class ReportedFiguresTest {
         long reported = Long.parseLong(event.outcome().data().getOrDefault("promoted_ms", "-1"));
         assertThat(reported).isBetween(outage, outage + HEARTBEAT.toMillis());
         assertThat(event.outcome().details()).contains("(" + reported + " ms)");
-        assertThat(explained().phases()).containsEntry("promoted", reported);
+        assertThat(explanation().phases()).containsEntry("promoted", reported);
         assertThat(ChangePhase.of(event)).extracting(ChangePhase::name).isEqualTo(ChangePhase.NAMES);
         assertThat(ChangePhase.of(event).getLast().to()).isEqualTo(reported);
     }
@@ -248,15 +248,15 @@ class ReportedFiguresTest {
     private void assertNoDuration(ClusterEvent event) {
         assertThat(ChangePhase.of(event)).isEmpty();
         assertThat(event.outcome().details()).doesNotContain(" ms");
-        assertThat(explained().phases()).isEmpty();
+        assertThat(explanation().phases()).isEmpty();
     }
 
     private void assertLoss(ClusterEvent event, long bytes) {
         assertThat(event.outcome().data()).containsEntry("lsn_gap_bytes", Long.toString(bytes));
-        assertThat(explained().decided().change().gapBytes()).isEqualTo(bytes);
+        assertThat(explanation().decided().change().gapBytes()).isEqualTo(bytes);
     }
 
-    private Explanation explained() {
+    private Explanation explanation() {
         String json = world.last(EventKind.DECISION_EXPLAINED).outcome().data().getOrDefault(Explanation.IN_EVENT, "");
         return JsonCodec.read(json.getBytes(StandardCharsets.UTF_8), Explanation.class)
                         instanceof JsonCodec.Known<Explanation>(Explanation known)

@@ -46,7 +46,7 @@ class SecondAgentTest {
         return copy;
     }
 
-    private void speak(ScriptedAgent copy, int times) {
+    private void sendReports(ScriptedAgent copy, int times) {
         for (int i = 0; i < times; i++) {
             world.read(copy.beat());
             copy.describe().ifPresent(world::read);
@@ -57,11 +57,11 @@ class SecondAgentTest {
     @Test
     void keepsRegisteredProfileAndReportsSecondAgentOnce() {
         NodeProfile before = profile(1);
-        speak(copyOf(1), 20);
+        sendReports(copyOf(1), 20);
 
         assertThat(profile(1)).isEqualTo(before);
         assertThat(world.isSteady(1)).isTrue();
-        assertThat(world.told(EventKind.AGENT_REFUSED)).isEqualTo(1);
+        assertThat(world.count(EventKind.AGENT_REFUSED)).isEqualTo(1);
         assertThat(world.last(EventKind.AGENT_REFUSED).outcome().data())
                 .containsEntry("reason", Reason.DUPLICATE_NODE.name());
         assertThat(world.last(EventKind.AGENT_REFUSED).outcome().details()).contains("A second agent");
@@ -106,10 +106,10 @@ class SecondAgentTest {
     @Test
     void replacesStandbyAgentAfterOneLeaseOfSilence() {
         world.get(3).silent = true;
-        speak(copyOf(3), 1);
+        sendReports(copyOf(3), 1);
         assertThat(profile(3).installation()).isEqualTo("own-3");
 
-        speak(copyOf(3), 20);
+        sendReports(copyOf(3), 20);
         assertThat(profile(3).installation()).isEqualTo("copy");
         assertThat(profile(3).election().location()).isEqualTo("elsewhere");
     }
@@ -121,13 +121,13 @@ class SecondAgentTest {
         world.decide();
 
         assertThat(world.phase()).isInstanceOf(Phase.Freezing.class);
-        assertThat(world.told(EventKind.AGENT_REFUSED)).isZero();
+        assertThat(world.count(EventKind.AGENT_REFUSED)).isZero();
     }
 
     /// Restarts the agent of `node` with a new state directory and the same server, which is down.
-    private void losesItsState(World in, int node) {
-        ScriptedAgent before = in.get(node);
-        ScriptedAgent fresh = in.agent(node).installed("new-" + node, 1, "host-" + node + "-again");
+    private void loseStateDirectory(World target, int node) {
+        ScriptedAgent before = target.get(node);
+        ScriptedAgent fresh = target.agent(node).installed("new-" + node, 1, "host-" + node + "-again");
         fresh.lsn = before.lsn;
         fresh.timeline = before.timeline;
     }
@@ -138,7 +138,7 @@ class SecondAgentTest {
         World alone = World.ofNodes(1);
         alone.get(1).installed("own-1", 1, "host-1");
         alone.run(Duration.ofSeconds(2));
-        losesItsState(alone, 1);
+        loseStateDirectory(alone, 1);
 
         assertThat(alone.runUntil(
                         () -> alone.isSteady(1)
@@ -151,7 +151,7 @@ class SecondAgentTest {
     @Test
     void electsPrimaryWhenAllInstallationsAreNew() {
         for (int node = 1; node <= 3; node++) {
-            losesItsState(world, node);
+            loseStateDirectory(world, node);
         }
         assertThat(world.runUntil(
                         () -> world.phase() instanceof Phase.Steady
@@ -179,7 +179,7 @@ class SecondAgentTest {
                         Duration.ofSeconds(20)))
                 .isTrue();
         world.run(Duration.ofSeconds(1));
-        losesItsState(world, 1);
+        loseStateDirectory(world, 1);
 
         assertThat(world.runUntil(
                         () -> world.isSteady(1) && world.view().term().equals(new Term(2)), Duration.ofSeconds(20)))
@@ -195,7 +195,7 @@ class SecondAgentTest {
         assertThat(world.runUntil(() -> world.phase() instanceof Phase.Halted, Duration.ofSeconds(20)))
                 .isTrue();
 
-        losesItsState(world, 1);
+        loseStateDirectory(world, 1);
         assertThat(world.runUntil(() -> world.isSteady(1), Duration.ofSeconds(30)))
                 .isTrue();
     }
@@ -210,11 +210,11 @@ class SecondAgentTest {
         assertThat(world.runUntil(() -> world.phase() instanceof Phase.Halted, Duration.ofSeconds(20)))
                 .isTrue();
 
-        losesItsState(world, 1);
+        loseStateDirectory(world, 1);
         world.get(1).lsn = 0x1000000;
         world.run(Duration.ofMinutes(2));
         assertThat(world.phase()).isInstanceOf(Phase.Halted.class);
-        world.ask(new Request.AcceptLoss(null));
+        world.submit(new Request.AcceptLoss(null));
         assertThat(world.runUntil(() -> world.isSteady(2), Duration.ofSeconds(10)))
                 .isTrue();
         assertThat(world.logged(Decision.Promote.class).stream()
@@ -234,7 +234,7 @@ class SecondAgentTest {
             for (int node = 1; node <= 3; node++) {
                 ScriptedAgent copy = copyOf(node);
                 // a copy is not reachable at its advertised address, so it reports no installation
-                copy.profile = unnamed(copy.profile);
+                copy.profile = withoutInstallation(copy.profile);
                 world.read(copy.beat());
                 copy.describe().ifPresent(world::read);
             }
@@ -244,7 +244,7 @@ class SecondAgentTest {
         assertThat(profile(2).installation()).isEqualTo("own-2");
     }
 
-    private static NodeProfile unnamed(NodeProfile profile) {
+    private static NodeProfile withoutInstallation(NodeProfile profile) {
         return new NodeProfile(
                 profile.name(),
                 profile.kind(),
@@ -258,7 +258,7 @@ class SecondAgentTest {
     void acceptsAgentWithoutInstallation() {
         ScriptedAgent older = world.get(1);
         older.boot = "boot-of-an-older-agent";
-        older.profile = unnamed(older.profile);
+        older.profile = withoutInstallation(older.profile);
         world.run(Duration.ofSeconds(10));
 
         assertThat(world.isSteady(1)).isTrue();
@@ -272,10 +272,10 @@ class SecondAgentTest {
     /// The second event needs a new ID, or consumers drop it as a duplicate.
     @Test
     void reportsLaterCopyInNewEvent() {
-        speak(copyOf(1), 3);
+        sendReports(copyOf(1), 3);
         world.run(Duration.ofSeconds(30));
         ScriptedAgent another = copyOf(1).installed("another-copy", 1, "a-third-host");
-        speak(another, 3);
+        sendReports(another, 3);
 
         assertThat(world.events.stream()
                         .filter(event -> event.subject().kind().equals(EventKind.AGENT_REFUSED.wireName()))
@@ -290,9 +290,9 @@ class SecondAgentTest {
         ScriptedAgent clone = new ScriptedAgent(world.cluster, 1).installed("own-1", 2, "host-1-cloned");
         clone.term = world.view().term();
         clone.fenced = Term.highest(clone.term, new Term(99));
-        speak(clone, 10);
+        sendReports(clone, 10);
 
         assertThat(world.isSteady(1)).isTrue();
-        assertThat(world.told(EventKind.AGENT_REFUSED)).isEqualTo(1);
+        assertThat(world.count(EventKind.AGENT_REFUSED)).isEqualTo(1);
     }
 }

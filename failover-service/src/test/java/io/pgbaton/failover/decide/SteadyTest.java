@@ -69,18 +69,18 @@ class SteadyTest {
     void reportsUnavailableStandbyAndExcludesItUntilItReturns() {
         world.get(2).silent = true;
         world.run(Duration.ofSeconds(10));
-        assertThat(world.told(EventKind.STANDBY_FAILURE)).isEqualTo(1);
+        assertThat(world.count(EventKind.STANDBY_FAILURE)).isEqualTo(1);
         assertThat(world.view().member(new NodeId(2)).orElseThrow().electable()).isFalse();
 
         world.get(2).silent = false;
         world.run(Duration.ofSeconds(3));
-        assertThat(world.told(EventKind.STANDBY_RECOVERY)).isEqualTo(1);
+        assertThat(world.count(EventKind.STANDBY_RECOVERY)).isEqualTo(1);
         assertThat(world.view().member(new NodeId(2)).orElseThrow().electable()).isTrue();
     }
 
     @Test
     void repeatsFollowCommandAtLimitedRate() {
-        world.get(2).stubborn = true;
+        world.get(2).ignoresCommands = true;
         world.get(2).upstream = null;
         long before = world.logged(Decision.Follow.class).size();
         world.run(Duration.ofSeconds(20));
@@ -98,7 +98,7 @@ class SteadyTest {
     @Test
     void sendsRejoinToSecondWritableNode() {
         world.get(3).role = Role.PRIMARY;
-        world.get(3).stubborn = true;
+        world.get(3).ignoresCommands = true;
         world.run(Duration.ofSeconds(6));
         assertThat(world.logged(Decision.Rejoin.class)).isNotEmpty();
         assertThat(world.isSteady(1)).isTrue();
@@ -109,7 +109,7 @@ class SteadyTest {
         ScriptedAgent newcomer = world.agent(4);
         newcomer.upstream = new NodeId(1);
         world.run(Duration.ofSeconds(3));
-        assertThat(world.told(EventKind.STANDBY_REGISTER)).isEqualTo(1);
+        assertThat(world.count(EventKind.STANDBY_REGISTER)).isEqualTo(1);
         assertThat(world.view().member(new NodeId(4)).orElseThrow().electable()).isTrue();
     }
 
@@ -117,7 +117,7 @@ class SteadyTest {
     void refusesNodeWithDifferentSystemIdOnce() {
         world.agent(4).system = new SystemId("42");
         world.run(Duration.ofSeconds(30));
-        assertThat(world.told(EventKind.AGENT_REFUSED)).isEqualTo(1);
+        assertThat(world.count(EventKind.AGENT_REFUSED)).isEqualTo(1);
         assertThat(world.last(EventKind.AGENT_REFUSED).outcome().data())
                 .containsEntry("reason", Reason.SYSTEM_ID_MISMATCH.name());
         assertThat(world.view().member(new NodeId(4))).isEmpty();
@@ -125,13 +125,13 @@ class SteadyTest {
 
     @Test
     void reportsDuplicateNodeIdOnceAndExcludesNode() {
-        ScriptedAgent twin = new ScriptedAgent(world.cluster, 3);
-        twin.boot = "boot-2";
+        ScriptedAgent duplicate = new ScriptedAgent(world.cluster, 3);
+        duplicate.boot = "boot-2";
         for (int i = 0; i < 10; i++) {
-            world.read(twin.beat());
+            world.read(duplicate.beat());
             world.run(Duration.ofMillis(500));
         }
-        assertThat(world.told(EventKind.AGENT_REFUSED)).isEqualTo(1);
+        assertThat(world.count(EventKind.AGENT_REFUSED)).isEqualTo(1);
         assertThat(world.last(EventKind.AGENT_REFUSED).outcome().data())
                 .containsEntry("reason", Reason.DUPLICATE_NODE.name());
         assertThat(world.view().member(new NodeId(3)).orElseThrow().electable()).isFalse();
@@ -139,15 +139,15 @@ class SteadyTest {
 
     @Test
     void duplicateOfPrimaryCannotReleaseLease() {
-        ScriptedAgent twin = new ScriptedAgent(world.cluster, 1);
-        twin.boot = "boot-2";
+        ScriptedAgent duplicate = new ScriptedAgent(world.cluster, 1);
+        duplicate.boot = "boot-2";
         for (int i = 0; i < 6; i++) {
-            world.read(twin.beat());
+            world.read(duplicate.beat());
             world.run(Duration.ofMillis(500));
         }
-        twin.term = world.view().term();
-        twin.crash();
-        world.read(twin.beat());
+        duplicate.term = world.view().term();
+        duplicate.crash();
+        world.read(duplicate.beat());
         world.decide();
         assertThat(world.phase()).isInstanceOf(Phase.Steady.class);
     }
@@ -185,9 +185,9 @@ class SteadyTest {
     @Test
     void kafkaOutageDoesNotCountAsSilence() {
         for (int seconds : new int[] {2, 3, 60, 300}) {
-            world.blind = true;
+            world.kafkaDown = true;
             world.run(Duration.ofSeconds(seconds).plusMillis(50));
-            world.blind = false;
+            world.kafkaDown = false;
             // worst case: the service reconnects before the agents, and its marker is delivered
             world.agents.values().forEach(agent -> agent.silent = true);
             world.run(Duration.ofMillis(1200));
@@ -201,10 +201,10 @@ class SteadyTest {
 
     @Test
     void replacesPrimaryLostDuringKafkaOutageAfterFullLease() {
-        world.blind = true;
+        world.kafkaDown = true;
         world.run(Duration.ofMillis(60_050));
         world.get(1).silent = true;
-        world.blind = false;
+        world.kafkaDown = false;
         world.run(Duration.ofMillis(2900));
         assertThat(world.phase()).isInstanceOf(Phase.Steady.class);
         assertThat(world.runUntil(() -> world.isSteady(2), Duration.ofSeconds(3)))
@@ -214,7 +214,7 @@ class SteadyTest {
     @Test
     void stalledServiceStartsNoFailover() {
         for (int seconds : new int[] {1, 2, 4, 60}) {
-            world.pause(Duration.ofSeconds(seconds));
+            world.stallService(Duration.ofSeconds(seconds));
             world.run(Duration.ofSeconds(10));
             assertThat(world.isSteady(1)).isTrue();
             assertThat(world.view().term().value())
@@ -233,7 +233,7 @@ class SteadyTest {
         world.read(world.get(1).beat());
         world.decide();
         assertThat(world.phase()).isInstanceOf(Phase.Freezing.class);
-        assertThat(world.told(EventKind.AGENT_REFUSED)).isZero();
+        assertThat(world.count(EventKind.AGENT_REFUSED)).isZero();
     }
 
     @Test

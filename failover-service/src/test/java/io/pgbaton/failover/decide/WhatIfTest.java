@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 class WhatIfTest {
 
-    private static final Duration A_WHILE = Duration.ofSeconds(3);
+    private static final Duration SETTLE_TIME = Duration.ofSeconds(3);
 
     private final World world = World.ofNodes(3);
 
@@ -25,16 +25,16 @@ class WhatIfTest {
     void predictionMatchesActualFailover() {
         world.get(3).lsn += 60;
         world.get(1).lsn += 100;
-        world.run(A_WHILE);
+        world.run(SETTLE_TIME);
         ClusterView before = world.view();
 
-        WhatIf foretold = world.whatIf(1);
+        WhatIf prediction = world.whatIf(1);
 
-        assertThat(foretold.outcome())
+        assertThat(prediction.outcome())
                 .isEqualTo(new WhatIf.Outcome(
                         true, new NodeId(3), Reason.FURTHEST_LSN, 40L, "n3 would take over from n1"));
-        assertThat(foretold.blockers()).isEmpty();
-        assertThat(foretold.candidates())
+        assertThat(prediction.blockers()).isEmpty();
+        assertThat(prediction.candidates())
                 .extracting(Explanation.Weighed::name, Explanation.Weighed::why)
                 .contains(tuple("n2", "is behind by 60 bytes"));
         assertThat(world.view()).as("the view is unchanged").isEqualTo(before);
@@ -46,37 +46,37 @@ class WhatIfTest {
 
     @Test
     void reportsPauseAsBlocker() {
-        world.ask(new Request.Pause("maintenance", null));
-        world.run(A_WHILE);
+        world.submit(new Request.Pause("maintenance", null));
+        world.run(SETTLE_TIME);
 
-        WhatIf foretold = world.whatIf(1);
+        WhatIf prediction = world.whatIf(1);
 
-        assertThat(foretold.outcome().failsOver()).isFalse();
-        assertThat(foretold.outcome().primary()).isNull();
-        assertThat(foretold.outcome().reason()).isEqualTo(Reason.PAUSED);
-        assertThat(foretold.blockers())
+        assertThat(prediction.outcome().failsOver()).isFalse();
+        assertThat(prediction.outcome().primary()).isNull();
+        assertThat(prediction.outcome().reason()).isEqualTo(Reason.PAUSED);
+        assertThat(prediction.blockers())
                 .singleElement()
                 .asString()
                 .contains("paused by alice", "pgbaton service unpause");
-        assertThat(foretold.candidates()).as("the candidate that would be chosen").anyMatch(Explanation.Weighed::chosen);
+        assertThat(prediction.candidates()).as("the candidate that would be chosen").anyMatch(Explanation.Weighed::chosen);
     }
 
     @Test
     void reportsExcessiveLagAsBlocker() {
         world.get(1).lsn += World.RULES.maximumLag() + 1;
-        world.run(A_WHILE);
+        world.run(SETTLE_TIME);
 
-        WhatIf foretold = world.whatIf(1);
+        WhatIf prediction = world.whatIf(1);
 
-        assertThat(foretold.outcome().reason()).isEqualTo(Reason.LAG_ABOVE_LIMIT);
-        assertThat(foretold.blockers()).containsExactly(Reason.LAG_ABOVE_LIMIT.meaning());
+        assertThat(prediction.outcome().reason()).isEqualTo(Reason.LAG_ABOVE_LIMIT);
+        assertThat(prediction.blockers()).containsExactly(Reason.LAG_ABOVE_LIMIT.meaning());
     }
 
     @Test
     void reportsManualFailoverAsBlocker() {
         world.get(2).election(100, "default", false);
         world.get(3).election(100, "default", false);
-        world.run(A_WHILE);
+        world.run(SETTLE_TIME);
 
         assertThat(world.whatIf(1).outcome().reason()).isEqualTo(Reason.FAILOVER_MANUAL);
     }
@@ -87,15 +87,15 @@ class WhatIfTest {
         world.get(3).silent = true;
         world.run(Duration.ofSeconds(5));
 
-        WhatIf foretold = world.whatIf(1);
+        WhatIf prediction = world.whatIf(1);
 
-        assertThat(foretold.outcome().failsOver()).isFalse();
-        assertThat(foretold.outcome().reason()).isEqualTo(Reason.NO_CANDIDATE);
+        assertThat(prediction.outcome().failsOver()).isFalse();
+        assertThat(prediction.outcome().reason()).isEqualTo(Reason.NO_CANDIDATE);
     }
 
     @Test
     void reportsRecentFailoverAsBlocker() {
-        World fresh = World.ofNodes(3, new FailoverRules.Conduct(Duration.ofMinutes(10), false));
+        World fresh = World.ofNodes(3, new FailoverRules.Options(Duration.ofMinutes(10), false));
         fresh.get(1).crash();
         fresh.read(fresh.get(1).beat());
         assertThat(fresh.runUntil(() -> fresh.isSteady(2), Duration.ofSeconds(20)))
@@ -108,13 +108,13 @@ class WhatIfTest {
 
     @Test
     void standbyFailureKeepsPrimaryAndReducesCandidates() {
-        WhatIf foretold = world.whatIf(3);
+        WhatIf prediction = world.whatIf(3);
 
-        assertThat(foretold.outcome().failsOver()).isFalse();
-        assertThat(foretold.outcome().primary()).isEqualTo(new NodeId(1));
-        assertThat(foretold.outcome().summary())
+        assertThat(prediction.outcome().failsOver()).isFalse();
+        assertThat(prediction.outcome().primary()).isEqualTo(new NodeId(1));
+        assertThat(prediction.outcome().summary())
                 .isEqualTo("n1 would stay primary without n3; 1 of 2 electable standbys would remain");
-        assertThat(foretold.blockers()).isEmpty();
+        assertThat(prediction.blockers()).isEmpty();
     }
 
     @Test
@@ -132,7 +132,7 @@ class WhatIfTest {
         world.get(2).promotes = false;
         world.get(1).crash();
         world.read(world.get(1).beat());
-        assertThat(world.runUntil(() -> world.phase() instanceof Phase.Promoting, A_WHILE))
+        assertThat(world.runUntil(() -> world.phase() instanceof Phase.Promoting, SETTLE_TIME))
                 .isTrue();
 
         assertThat(world.whatIf(2).blockers()).containsExactly("a promotion is in progress");
@@ -144,8 +144,8 @@ class WhatIfTest {
         world.get(1).silent = true;
         assertThat(world.runUntil(() -> world.phase() instanceof Phase.Promoting, Duration.ofSeconds(10)))
                 .isTrue();
-        world.get(3).stubborn = true;
-        assertThat(world.runUntil(() -> world.isSteady(2), A_WHILE)).isTrue();
+        world.get(3).ignoresCommands = true;
+        assertThat(world.runUntil(() -> world.isSteady(2), SETTLE_TIME)).isTrue();
         assertThat(world.whatIf(2).outcome().primary()).isEqualTo(new NodeId(3));
     }
 }

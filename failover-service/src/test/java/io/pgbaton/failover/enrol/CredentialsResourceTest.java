@@ -2,13 +2,13 @@ package io.pgbaton.failover.enrol;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.authority.Authority;
-import io.pgbaton.authority.AuthorityFolder;
+import io.pgbaton.authority.CertificateAuthority;
+import io.pgbaton.authority.CaDirectory;
 import io.pgbaton.authority.join.JoinTokens;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.json.JsonCodec;
-import io.pgbaton.credentials.renewal.FreshKeys;
+import io.pgbaton.credentials.renewal.KeyPairs;
 import io.pgbaton.credentials.renewal.IssuedCredentials;
 import io.pgbaton.credentials.renewal.JoinRequest;
 import io.pgbaton.credentials.renewal.JoinToken;
@@ -26,30 +26,30 @@ import org.junit.jupiter.api.io.TempDir;
 /// Calls the resource methods directly, as Quarkus does.
 class CredentialsResourceTest {
 
-    private static CredentialsResource resource(Optional<AuthorityFolder> folder) {
-        return new CredentialsResource(new FleetAuthority(folder, (_, _, _, _) -> {}));
+    private static CredentialsResource resource(Optional<CaDirectory> directory) {
+        return new CredentialsResource(new LocalCertificateAuthority(directory, (_, _, _, _) -> {}));
     }
 
     private static String body(Response response) {
         return new String((byte[]) response.getEntity(), StandardCharsets.UTF_8);
     }
 
-    private static void assertError(Response response, int status, String why) {
+    private static void assertError(Response response, int status, String message) {
         assertThat(response.getStatus()).isEqualTo(status);
-        assertThat(body(response)).startsWith("{\"error\":\"").contains(why);
+        assertThat(body(response)).startsWith("{\"error\":\"").contains(message);
     }
 
     @Test
     void nodeJoinsWithTokenOnly(@TempDir Path path) throws Exception {
-        AuthorityFolder folder = new AuthorityFolder(path.resolve("authority"));
-        Authority.create(folder, "prod", InstantSource.system());
-        Files.writeString(folder.issuer(), "https://s1:8741");
-        JoinToken token = new JoinTokens(folder, InstantSource.system())
-                .create(new ClusterId("orders"), new NodeId(1), List.of(), JoinTokens.USUAL_LIFE);
-        CredentialsResource resource = resource(Optional.of(folder));
+        CaDirectory directory = new CaDirectory(path.resolve("authority"));
+        CertificateAuthority.create(directory, "prod", InstantSource.system());
+        Files.writeString(directory.issuer(), "https://s1:8741");
+        JoinToken token = new JoinTokens(directory, InstantSource.system())
+                .create(new ClusterId("orders"), new NodeId(1), List.of(), JoinTokens.DEFAULT_VALIDITY);
+        CredentialsResource resource = resource(Optional.of(directory));
         String request = new String(
                 JsonCodec.write(new JoinRequest(
-                        token.id(), token.secret(), null, null, SigningRequest.of(FreshKeys.forTls(), List.of("db1")))),
+                        token.id(), token.secret(), null, null, SigningRequest.of(KeyPairs.forTls(), List.of("db1")))),
                 StandardCharsets.UTF_8);
 
         Response joined = resource.join(request);
@@ -70,6 +70,6 @@ class CredentialsResourceTest {
 
     @Test
     void returnsServiceUnavailableWhenCaIsUnreadable(@TempDir Path path) {
-        assertError(resource(Optional.of(new AuthorityFolder(path))).trust(), 503, "failed to read");
+        assertError(resource(Optional.of(new CaDirectory(path))).trust(), 503, "failed to read");
     }
 }

@@ -2,8 +2,8 @@ package io.pgbaton.failover.enrol;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.authority.AuthorityFolder;
-import io.pgbaton.authority.AuthorityJournal;
+import io.pgbaton.authority.CaDirectory;
+import io.pgbaton.authority.CaJournal;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.id.ClusterId;
 import java.io.IOException;
@@ -16,43 +16,43 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class JournalTellerTest {
+class CaJournalPublisherTest {
 
     @Test
-    void publishesEachEntryOnceAcrossRestarts(@TempDir Path folder) {
-        AuthorityJournal journal = new AuthorityJournal(new AuthorityFolder(folder), InstantSource.system());
-        List<String> told = new ArrayList<>();
-        JournalTeller.Audience audience = (kind, cluster, details, data) -> told.add(kind + " " + cluster + " " + data);
-        assertThat(new JournalTeller(journal, audience).look()).isEmpty();
+    void publishesEachEntryOnceAcrossRestarts(@TempDir Path directory) {
+        CaJournal journal = new CaJournal(new CaDirectory(directory), InstantSource.system());
+        List<String> published = new ArrayList<>();
+        CaJournalPublisher.EventSink sink = (kind, cluster, details, data) -> published.add(kind + " " + cluster + " " + data);
+        assertThat(new CaJournalPublisher(journal, sink).poll()).isEmpty();
 
         journal.add(
                 EventKind.CREDENTIALS_REVOKED, new ClusterId("orders"), "node 1 was revoked", Map.of("principal", "alice"));
-        new JournalTeller(journal, audience).look();
-        new JournalTeller(journal, audience).look();
+        new CaJournalPublisher(journal, sink).poll();
+        new CaJournalPublisher(journal, sink).poll();
         journal.add(EventKind.KEY_ROTATED, ClusterId.FLEET, "a new key", Map.of());
-        new JournalTeller(journal, audience).look();
+        new CaJournalPublisher(journal, sink).poll();
 
-        assertThat(told)
+        assertThat(published)
                 .containsExactly("CREDENTIALS_REVOKED orders {principal=alice}", "KEY_ROTATED pgbaton-fleet {}");
     }
 
     @Test
-    void publishesOnceWhenPositionCannotBeSaved(@TempDir Path folder) throws IOException {
-        AuthorityJournal journal = new AuthorityJournal(new AuthorityFolder(folder), InstantSource.system());
-        List<String> told = new ArrayList<>();
-        JournalTeller teller = new JournalTeller(journal, (kind, _, _, _) -> told.add(kind.name()));
+    void publishesOnceWhenPositionCannotBeSaved(@TempDir Path directory) throws IOException {
+        CaJournal journal = new CaJournal(new CaDirectory(directory), InstantSource.system());
+        List<String> published = new ArrayList<>();
+        CaJournalPublisher publisher = new CaJournalPublisher(journal, (kind, _, _, _) -> published.add(kind.name()));
         journal.add(EventKind.KEY_ROTATED, ClusterId.FLEET, "a new key", Map.of());
         // blocks the file that stores the published position
-        Path place = Files.createDirectory(folder.resolve("journal.told"));
-        Files.createFile(place.resolve("x"));
-        assertThat(teller.look()).isPresent();
-        assertThat(teller.look()).isPresent();
+        Path obstacle = Files.createDirectory(directory.resolve("journal.told"));
+        Files.createFile(obstacle.resolve("x"));
+        assertThat(publisher.poll()).isPresent();
+        assertThat(publisher.poll()).isPresent();
 
-        Files.delete(place.resolve("x"));
-        Files.delete(place);
-        assertThat(teller.look()).isEmpty();
-        assertThat(new JournalTeller(journal, (kind, _, _, _) -> told.add(kind.name())).look())
+        Files.delete(obstacle.resolve("x"));
+        Files.delete(obstacle);
+        assertThat(publisher.poll()).isEmpty();
+        assertThat(new CaJournalPublisher(journal, (kind, _, _, _) -> published.add(kind.name())).poll())
                 .isEmpty();
-        assertThat(told).containsExactly("KEY_ROTATED");
+        assertThat(published).containsExactly("KEY_ROTATED");
     }
 }

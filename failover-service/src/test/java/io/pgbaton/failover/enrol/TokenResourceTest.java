@@ -2,12 +2,12 @@ package io.pgbaton.failover.enrol;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.authority.Authority;
-import io.pgbaton.authority.AuthorityFolder;
+import io.pgbaton.authority.CertificateAuthority;
+import io.pgbaton.authority.CaDirectory;
 import io.pgbaton.credentials.Identity;
 import io.pgbaton.credentials.access.AccessRole;
 import io.pgbaton.credentials.access.Grant;
-import io.pgbaton.credentials.renewal.FreshKeys;
+import io.pgbaton.credentials.renewal.KeyPairs;
 import io.pgbaton.service.access.Caller;
 import io.pgbaton.service.login.CurrentCaller;
 import jakarta.ws.rs.core.Response;
@@ -37,18 +37,18 @@ class TokenResourceTest {
 
     @BeforeEach
     void createCa() {
-        AuthorityFolder folder = new AuthorityFolder(path.resolve("authority"));
-        Authority.create(folder, "prod", InstantSource.system())
+        CaDirectory directory = new CaDirectory(path.resolve("authority"));
+        CertificateAuthority.create(directory, "prod", InstantSource.system())
                 .issue(
                         new Identity.Service("prod", Identity.Kind.MONITOR, "m1"),
-                        FreshKeys.forTls().getPublic(),
+                        KeyPairs.forTls().getPublic(),
                         List.of("m1.example.org", "localhost"),
                         Duration.ofDays(1));
-        resource = resource(Optional.of(folder));
+        resource = resource(Optional.of(directory));
     }
 
-    private static TokenResource resource(Optional<AuthorityFolder> folder) {
-        return new TokenResource(new FleetAuthority(folder, (_, _, _, _) -> {}), CurrentCaller.anybody());
+    private static TokenResource resource(Optional<CaDirectory> directory) {
+        return new TokenResource(new LocalCertificateAuthority(directory, (_, _, _, _) -> {}), CurrentCaller.anonymous());
     }
 
     private Caller alice(String proof) {
@@ -61,9 +61,9 @@ class TokenResourceTest {
 
     @Test
     void tokenExpiresNoLaterThanCertificate() {
-        Response answer = resource.token(alice("certificate 4f2a"));
-        assertThat(answer.getStatus()).as(body(answer)).isEqualTo(200);
-        Instant until = Instant.parse(body(answer).replaceFirst("(?s).*\"until\":\"([^\"]+)\".*", "$1"));
+        Response response = resource.token(alice("certificate 4f2a"));
+        assertThat(response.getStatus()).as(body(response)).isEqualTo(200);
+        Instant until = Instant.parse(body(response).replaceFirst("(?s).*\"until\":\"([^\"]+)\".*", "$1"));
         assertThat(until).isBetween(soon.minusSeconds(60), soon);
     }
 
@@ -77,7 +77,7 @@ class TokenResourceTest {
 
     @Test
     void redirectsBrowserToMonitor() {
-        Response back = resource.back(alice("certificate 4f2a"), "https://m1.example.org:8742");
+        Response back = resource.redirectWithToken(alice("certificate 4f2a"), "https://m1.example.org:8742");
         assertThat(back.getStatus()).isEqualTo(303);
         assertThat(back.getHeaderString("Cache-Control")).isEqualTo("no-store");
         assertThat(back.getLocation().toString()).startsWith("https://m1.example.org:8742/login#token=ey");
@@ -97,7 +97,7 @@ class TokenResourceTest {
                 ""
             })
     void refusesRedirectToOtherAddresses(String page) {
-        Response refused = resource.back(alice("certificate 4f2a"), page);
+        Response refused = resource.redirectWithToken(alice("certificate 4f2a"), page);
         assertThat(refused.getStatus()).isEqualTo(400);
         assertThat(refused.getLocation()).isNull();
     }

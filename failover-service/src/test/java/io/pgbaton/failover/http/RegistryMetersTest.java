@@ -12,9 +12,9 @@ import io.pgbaton.contracts.id.Term;
 import io.pgbaton.failover.instance.FailoverThread;
 import io.pgbaton.failover.script.World;
 import io.pgbaton.failover.topic.KafkaSettings;
-import io.pgbaton.fleet.ask.MetricsPage;
+import io.pgbaton.fleet.ask.MetricsReference;
 import io.pgbaton.fleet.ask.Promtool;
-import io.pgbaton.kafka.BusAddress;
+import io.pgbaton.kafka.KafkaEndpoint;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -28,8 +28,8 @@ import org.junit.jupiter.api.Test;
 class RegistryMetersTest {
 
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-    private final List<ClusterEvent> alsoTold = new ArrayList<>();
-    private final RegistryMeters meters = new RegistryMeters(registry, alsoTold::add);
+    private final List<ClusterEvent> forwarded = new ArrayList<>();
+    private final RegistryMeters meters = new RegistryMeters(registry, forwarded::add);
 
     private double millisOf(String phase) {
         return registry.get("pgbaton.failover.phase")
@@ -49,20 +49,20 @@ class RegistryMetersTest {
 
     @Test
     void recordsWaitForFirstResponseAsSeparatePhase() {
-        meters.told(promoted(Map.of("frozen_ms", "20", "answered_ms", "61", "decided_ms", "63", "promoted_ms", "90")));
+        meters.eventStored(promoted(Map.of("frozen_ms", "20", "answered_ms", "61", "decided_ms", "63", "promoted_ms", "90")));
 
         assertThat(millisOf("answered")).isEqualTo(41);
         assertThat(millisOf("decided")).isEqualTo(2);
         assertThat(registry.get("pgbaton.failover.duration").timer().totalTime(TimeUnit.MILLISECONDS))
                 .isEqualTo(90);
-        assertThat(alsoTold).hasSize(1);
+        assertThat(forwarded).hasSize(1);
     }
 
     /// The metrics match docs/reference/metrics.md and pass promtool's checks.
     @Test
     void registersAllDocumentedMetricsAtStartup() {
         meters.watch(new FailoverThread(
-                new KafkaSettings(BusAddress.plain("127.0.0.1:1"), 2),
+                new KafkaSettings(KafkaEndpoint.plain("127.0.0.1:1"), 2),
                 World.RULES,
                 meters,
                 new FailoverThread.Origin(InstantSource.system(), "nobody")));
@@ -70,6 +70,6 @@ class RegistryMetersTest {
 
         assertThat(metrics).contains("pgbaton_failover_phase_seconds_bucket{phase=\"promoted\",le=\"0.25\",} 0.0");
         assertThat(Promtool.problems(metrics)).isEmpty();
-        assertThat(MetricsPage.difference("failover", metrics)).isEmpty();
+        assertThat(MetricsReference.difference("failover", metrics)).isEmpty();
     }
 }

@@ -16,7 +16,7 @@ class RequestBodyTest {
     private static final Caller ALICE =
             new Caller("alice", List.of(Grant.everywhere(AccessRole.ADMIN)), "token 1", Instant.MAX);
 
-    private static String askedBy(Caller caller, String by) {
+    private static String requester(Caller caller, String by) {
         return RequestBody.parse("{" + by + "\"wish\":{\"type\":\"resume\"}}")
                 .request(new ClusterId("orders"), caller, "id", Instant.EPOCH)
                 .asked()
@@ -25,13 +25,13 @@ class RequestBodyTest {
 
     @Test
     void recordsAuthenticatedNameRegardlessOfByField() {
-        assertThat(askedBy(ALICE, "")).isEqualTo("alice");
-        assertThat(askedBy(ALICE, "\"by\":\"the DBA\",")).isEqualTo("alice (the DBA)");
+        assertThat(requester(ALICE, "")).isEqualTo("alice");
+        assertThat(requester(ALICE, "\"by\":\"the DBA\",")).isEqualTo("alice (the DBA)");
     }
 
     @Test
     void requiresByFieldWithoutAuthentication() {
-        assertThat(askedBy(Caller.ANYBODY, "\"by\":\"bob\",")).isEqualTo("bob");
-        assertThatThrownBy(() -> askedBy(Caller.ANYBODY, "")).hasMessageContaining("must identify the requester");
+        assertThat(requester(Caller.ANONYMOUS, "\"by\":\"bob\",")).isEqualTo("bob");
+        assertThatThrownBy(() -> requester(Caller.ANONYMOUS, "")).hasMessageContaining("must identify the requester");
     }
 }

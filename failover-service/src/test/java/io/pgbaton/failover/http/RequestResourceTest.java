@@ -14,7 +14,7 @@ import io.pgbaton.failover.script.ScriptedAgent;
 import io.pgbaton.fleet.junit.RealKafka;
 import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.service.ServiceCredentials;
-import io.pgbaton.service.listen.ListeningCheck;
+import io.pgbaton.service.listen.ExposureCheck;
 import io.pgbaton.service.login.CurrentCaller;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 @RealKafka
 class RequestResourceTest {
 
-    private static final String NOWHERE = "127.0.0.1:1";
+    private static final String UNREACHABLE = "127.0.0.1:1";
     private static final String REGISTER =
             "{\"by\":\"alice\",\"dryRun\":%s,\"wish\":{\"type\":\"register-primary\",\"node\":1}}";
 
@@ -46,8 +46,8 @@ class RequestResourceTest {
 
     RequestResourceTest(KafkaBroker broker) {
         this.broker = broker;
-        this.service = serviceAt(NOWHERE);
-        this.resource = new RequestResource(service, CurrentCaller.anybody(), ListeningCheck.onLoopback());
+        this.service = serviceAt(UNREACHABLE);
+        this.resource = new RequestResource(service, CurrentCaller.anonymous(), ExposureCheck.onLoopback());
     }
 
     @AfterEach
@@ -62,12 +62,12 @@ class RequestResourceTest {
     private void start() {
         service.stop(new ShutdownEvent());
         service = serviceAt(broker.bootstrapServers());
-        resource = new RequestResource(service, CurrentCaller.anybody(), ListeningCheck.onLoopback());
+        resource = new RequestResource(service, CurrentCaller.anonymous(), ExposureCheck.onLoopback());
         service.start(new StartupEvent());
         await().atMost(Duration.ofSeconds(60)).until(service.thread()::isReady);
     }
 
-    private void hearOfNode() {
+    private void publishNodeReports() {
         ScriptedAgent agent = new ScriptedAgent(new ClusterId(cluster), 1);
         try (KafkaProducer<byte[], byte[]> producer = new KafkaProducer<>(
                 Map.of("bootstrap.servers", broker.bootstrapServers()),
@@ -96,8 +96,8 @@ class RequestResourceTest {
 
     @Test
     void rejectsRequestsBeforeCatchingUp() {
-        assertError(resource.ask(cluster, REGISTER.formatted(false)), 503);
-        assertError(resource.ask(cluster, REGISTER.formatted(true)), 503);
+        assertError(resource.submit(cluster, REGISTER.formatted(false)), 503);
+        assertError(resource.submit(cluster, REGISTER.formatted(true)), 503);
         assertError(new ExplainResource(service).explanations(cluster), 503);
     }
 
@@ -117,9 +117,9 @@ class RequestResourceTest {
             "{\"by\":\"alice\",\"wish\":{\"type\":\"register-primary\"}}",
             "{\"by\":\"alice\",\"id\":\"\",\"wish\":{\"type\":\"switchover\",\"to\":2}}"
         }) {
-            assertError(resource.ask(cluster, body), 400);
+            assertError(resource.submit(cluster, body), 400);
         }
-        assertError(resource.ask("no such name!", REGISTER.formatted(false)), 400);
+        assertError(resource.submit("no such name!", REGISTER.formatted(false)), 400);
         assertError(resource.view("no such name!"), 400);
         assertError(new ExplainResource(service).explanations("no such name!"), 400);
         assertError(new ExplainResource(service).whatIf(cluster, "first"), 400);
@@ -130,7 +130,7 @@ class RequestResourceTest {
     @Test
     void returnsNotFoundForUnknownClusterOrRequest() {
         start();
-        assertError(resource.ask(cluster, REGISTER.formatted(false)), 404);
+        assertError(resource.submit(cluster, REGISTER.formatted(false)), 404);
         assertError(resource.view(cluster), 404);
         assertError(new ExplainResource(service).explanations(cluster), 404);
         assertError(new ExplainResource(service).whatIf(cluster, "1"), 404);
@@ -140,14 +140,14 @@ class RequestResourceTest {
     @Test
     void exposesLabelsSetByCommandForAuthorization() {
         start();
-        hearOfNode();
-        assertThat(resource.ask(cluster, REGISTER.formatted(false)).getStatus()).isEqualTo(202);
+        publishNodeReports();
+        assertThat(resource.submit(cluster, REGISTER.formatted(false)).getStatus()).isEqualTo(202);
         await().atMost(Duration.ofSeconds(60))
                 .until(() -> body(resource.view(cluster)).contains("promoting"));
         assertThat(service.labelsOf(new ClusterId(cluster))).isEmpty();
 
         String label = "{\"by\":\"alice\",\"wish\":{\"type\":\"label-cluster\",\"labels\":{\"team\":\"payments\"}}}";
-        assertThat(resource.ask(cluster, label).getStatus()).isEqualTo(202);
+        assertThat(resource.submit(cluster, label).getStatus()).isEqualTo(202);
 
         await().atMost(Duration.ofSeconds(60))
                 .until(() -> service.labelsOf(new ClusterId(cluster)).equals(Map.of("team", "payments")));
@@ -156,25 +156,25 @@ class RequestResourceTest {
     @Test
     void answersDryRunAndAcceptsRequest() {
         start();
-        hearOfNode();
+        publishNodeReports();
         assertThat(body(new ExplainResource(service).explanations(cluster))).isEqualTo("[]");
-        Response dry = resource.ask(cluster, REGISTER.formatted(true));
+        Response dry = resource.submit(cluster, REGISTER.formatted(true));
         assertThat(dry.getStatus()).isEqualTo(200);
-        Response taken = resource.ask(cluster, REGISTER.formatted(false));
-        assertThat(taken.getStatus()).as(body(taken)).isEqualTo(202);
-        assertThat(body(taken)).contains("\"id\"", "Requested by alice");
+        Response accepted = resource.submit(cluster, REGISTER.formatted(false));
+        assertThat(accepted.getStatus()).as(body(accepted)).isEqualTo(202);
+        assertThat(body(accepted)).contains("\"id\"", "Requested by alice");
     }
 
     @Test
     void warnsAboutPlaintextToRemoteKafka() {
-        FailoverService far =
+        FailoverService remote =
                 new FailoverService(new Config("192.0.2.1:9092"), ServiceCredentials.none(), new SimpleMeterRegistry());
-        assertThat(far.warnings())
+        assertThat(remote.warnings())
                 .singleElement()
                 .asString()
                 .startsWith("The connection to Kafka at 192.0.2.1:9092 is not encrypted")
                 .contains("pgbaton.kafka.security.protocol");
-        far.thread().close();
+        remote.thread().close();
     }
 
     private record Config(String bus) implements FailoverConfig {
@@ -300,7 +300,7 @@ class RequestResourceTest {
         }
 
         @Override
-        public Map<String, FailoverConfig.OwnSettings> clusters() {
+        public Map<String, FailoverConfig.ClusterOverrides> clusters() {
             return Map.of();
         }
     }

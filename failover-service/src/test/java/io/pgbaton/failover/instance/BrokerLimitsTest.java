@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pgbaton.fleet.kafka.BrokerSettings;
 import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.fleet.process.FreePort;
-import io.pgbaton.kafka.BusAddress;
+import io.pgbaton.kafka.KafkaEndpoint;
 import io.pgbaton.kafka.ClientSettings;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -37,14 +37,14 @@ class BrokerLimitsTest {
     }
 
     @Test
-    void readsLimitsFromBroker(@TempDir Path folder) throws InterruptedException {
-        BrokerSettings single = BrokerSettings.single(folder, FreePort.next(), FreePort.next());
+    void readsLimitsFromBroker(@TempDir Path directory) throws InterruptedException {
+        BrokerSettings single = BrokerSettings.single(directory, FreePort.next(), FreePort.next());
         Map<String, String> limits =
                 Map.of("group.min.session.timeout.ms", "4000", "transaction.max.timeout.ms", "70000");
-        try (KafkaBroker broker = new KafkaBroker(new BrokerSettings(folder, single.self(), single.all(), limits))) {
+        try (KafkaBroker broker = new KafkaBroker(new BrokerSettings(directory, single.self(), single.all(), limits))) {
             broker.start();
             try (Admin admin =
-                    Admin.create(ClientSettings.admin(BusAddress.plain(broker.bootstrapServers()), "limits-test"))) {
+                    Admin.create(ClientSettings.admin(KafkaEndpoint.plain(broker.bootstrapServers()), "limits-test"))) {
                 assertThat(BrokerLimits.of(admin))
                         .isEqualTo(new BrokerLimits(Duration.ofSeconds(4), Duration.ofSeconds(70)));
             }

@@ -1,6 +1,6 @@
 package io.pgbaton.failover.kafka;
 
-import static io.pgbaton.failover.kafka.BusProbe.until;
+import static io.pgbaton.failover.kafka.KafkaProbe.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -12,7 +12,7 @@ import io.pgbaton.failover.topic.TopicSetup;
 import io.pgbaton.fleet.kafka.BrokerSettings;
 import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.fleet.process.FreePort;
-import io.pgbaton.kafka.BusAddress;
+import io.pgbaton.kafka.KafkaEndpoint;
 import io.pgbaton.kafka.Producers;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -48,22 +48,22 @@ class AutoCreationTest {
     }
 
     @Test
-    void topicsEndUpSafeInAnyStartOrder(@TempDir Path folder) throws ExecutionException, InterruptedException {
+    void topicsEndUpSafeInAnyStartOrder(@TempDir Path directory) throws ExecutionException, InterruptedException {
         List<BrokerSettings.Address> all = IntStream.rangeClosed(1, 3)
                 .mapToObj(id -> new BrokerSettings.Address(id, "127.0.0.1", FreePort.next(), FreePort.next()))
                 .toList();
         all.forEach(self ->
-                brokers.add(new KafkaBroker(new BrokerSettings(folder.resolve("b" + self.id()), self, all, STOCK))));
+                brokers.add(new KafkaBroker(new BrokerSettings(directory.resolve("b" + self.id()), self, all, STOCK))));
         // the controller quorum needs two brokers, so neither start returns without the other
         Thread second = Thread.ofPlatform().start(brokers.get(1)::start);
         brokers.getFirst().start();
         second.join();
         KafkaSettings settings =
-                new KafkaSettings(BusAddress.plain(brokers.getFirst().bootstrapServers()), PARTITIONS);
+                new KafkaSettings(KafkaEndpoint.plain(brokers.getFirst().bootstrapServers()), PARTITIONS);
 
         try (Admin admin = Admin.create(settings.admin());
                 FailoverThread service =
-                        InstanceMain.service(settings, InstanceMain.RULES, new InstanceMain.Silent())) {
+                        InstanceMain.service(settings, InstanceMain.RULES, new InstanceMain.NoOpMeters())) {
             try (KafkaProducer<byte[], byte[]> current = Producers.create(settings.producer());
                     KafkaProducer<byte[], byte[]> older = new KafkaProducer<>(settings.producer())) {
                 assertThatThrownBy(() -> current.partitionsFor(Topic.EVENTS.topicName()))
@@ -82,7 +82,7 @@ class AutoCreationTest {
             TopicSetup setup = new TopicSetup(admin, settings);
             eventually(() -> assertThat(setup.count(PARTITIONS)).isEqualTo(PARTITIONS));
             eventually(() ->
-                    assertThat(setup.ensure(PARTITIONS).there()).containsOnlyKeys(Topic.HEARTBEATS, Topic.DECISIONS));
+                    assertThat(setup.ensure(PARTITIONS).existing()).containsOnlyKeys(Topic.HEARTBEATS, Topic.DECISIONS));
 
             brokers.getLast().start();
             service.start();
@@ -90,12 +90,12 @@ class AutoCreationTest {
                 eventually(() -> assertSafe(admin, topic));
             }
             until(service::isReady);
-            until(() -> service.busCondition().unsafe().isEmpty());
+            until(() -> service.kafkaStatus().unsafe().isEmpty());
         }
     }
 
     private static void eventually(ThrowingRunnable assertion) {
-        await().atMost(BusProbe.PATIENCE).ignoreExceptions().untilAsserted(assertion);
+        await().atMost(KafkaProbe.AWAIT_TIMEOUT).ignoreExceptions().untilAsserted(assertion);
     }
 
     private static void assertSafe(Admin admin, Topic topic) throws ExecutionException, InterruptedException {

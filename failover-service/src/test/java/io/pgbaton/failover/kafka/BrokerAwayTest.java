@@ -1,6 +1,6 @@
 package io.pgbaton.failover.kafka;
 
-import static io.pgbaton.failover.kafka.BusProbe.until;
+import static io.pgbaton.failover.kafka.KafkaProbe.until;
 import static org.awaitility.Awaitility.await;
 
 import io.pgbaton.contracts.decision.Decision;
@@ -9,7 +9,7 @@ import io.pgbaton.failover.instance.FailoverThread;
 import io.pgbaton.failover.script.ScriptedAgent;
 import io.pgbaton.failover.topic.KafkaSettings;
 import io.pgbaton.fleet.kafka.KafkaBroker;
-import io.pgbaton.kafka.BusAddress;
+import io.pgbaton.kafka.KafkaEndpoint;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Kills a dedicated broker and restarts it on the same port.
-class BrokerAwayTest {
+class BrokerOutageTest {
 
     private static final FailoverRules RULES = new FailoverRules(
             Duration.ofSeconds(3),
@@ -27,27 +27,27 @@ class BrokerAwayTest {
             16 << 20);
 
     @Test
-    void brokerOutageCausesNoFailoverAndFailoverWorksAfterward(@TempDir Path folder) {
-        try (KafkaBroker broker = KafkaBroker.startIn(folder.resolve("broker"))) {
-            KafkaSettings settings = new KafkaSettings(BusAddress.plain(broker.bootstrapServers()), 2);
-            try (FailoverThread service = InstanceMain.service(settings, RULES, new InstanceMain.Silent());
-                    BusProbe bus = new BusProbe(settings)) {
+    void brokerOutageCausesNoFailoverAndFailoverWorksAfterward(@TempDir Path directory) {
+        try (KafkaBroker broker = KafkaBroker.startIn(directory.resolve("broker"))) {
+            KafkaSettings settings = new KafkaSettings(KafkaEndpoint.plain(broker.bootstrapServers()), 2);
+            try (FailoverThread service = InstanceMain.service(settings, RULES, new InstanceMain.NoOpMeters());
+                    KafkaProbe probe = new KafkaProbe(settings)) {
                 service.start();
                 until(service::isReady);
-                bus.start();
-                List<ScriptedAgent> agents = bus.nodes(2);
+                probe.start();
+                List<ScriptedAgent> agents = probe.nodes(2);
 
                 broker.kill();
                 // longer than a lease, so counting the outage as silence would open an election
-                await().atMost(BusProbe.PATIENCE).during(Duration.ofSeconds(8)).until(() -> !broker.isRunning());
+                await().atMost(KafkaProbe.AWAIT_TIMEOUT).during(Duration.ofSeconds(8)).until(() -> !broker.isRunning());
                 broker.start();
-                await().atMost(BusProbe.PATIENCE)
+                await().atMost(KafkaProbe.AWAIT_TIMEOUT)
                         .during(Duration.ofSeconds(8))
-                        .until(() -> bus.decisions.stream().noneMatch(Decision.Freeze.class::isInstance));
+                        .until(() -> probe.decisions.stream().noneMatch(Decision.Freeze.class::isInstance));
                 until(service::isReady);
 
                 agents.get(0).crash();
-                until(() -> bus.lastView()
+                until(() -> probe.lastView()
                         .filter(change -> change.view().isPrimary(agents.get(1).node))
                         .isPresent());
             }

@@ -44,9 +44,9 @@ import org.apache.kafka.common.errors.InterruptException;
 
 /// Runs the scripted agents of one cluster against a real Kafka broker. One thread sends their heartbeats every 100
 /// ms and reads the decision log.
-final class BusProbe implements AutoCloseable {
+final class KafkaProbe implements AutoCloseable {
 
-    static final Duration PATIENCE = Duration.ofSeconds(60);
+    static final Duration AWAIT_TIMEOUT = Duration.ofSeconds(60);
     private static final long INTERVAL_NANOS = Duration.ofMillis(100).toNanos();
     private static final long DESCRIBE_NANOS = Duration.ofSeconds(2).toNanos();
 
@@ -54,39 +54,39 @@ final class BusProbe implements AutoCloseable {
     final List<ScriptedAgent> agents = new CopyOnWriteArrayList<>();
     final List<Decision> decisions = new CopyOnWriteArrayList<>();
     final List<ClusterEvent> events = new CopyOnWriteArrayList<>();
-    private final Map<NodeId, KafkaProducer<byte[], byte[]>> voices = new ConcurrentHashMap<>();
+    private final Map<NodeId, KafkaProducer<byte[], byte[]>> nodeProducers = new ConcurrentHashMap<>();
     private final KafkaProducer<byte[], byte[]> producer;
     private final KafkaSettings settings;
-    private final Speaking speaking;
+    private final NodeSettings nodeSettings;
     private final Thread thread;
 
     /// Supplies the Kafka settings that a node writes with.
-    interface Speaking {
-        KafkaSettings as(ClusterId cluster, NodeId node);
+    interface NodeSettings {
+        KafkaSettings forNode(ClusterId cluster, NodeId node);
     }
 
-    BusProbe(KafkaSettings settings) {
+    KafkaProbe(KafkaSettings settings) {
         this(settings, settings, (_, _) -> settings);
     }
 
     /// Reads with `settings`. Records that do not come from a node are written with `others`.
-    BusProbe(KafkaSettings settings, KafkaSettings others, Speaking speaking) {
+    KafkaProbe(KafkaSettings settings, KafkaSettings others, NodeSettings nodeSettings) {
         this(
                 settings,
                 others,
-                speaking,
+                nodeSettings,
                 new ClusterId("t" + UUID.randomUUID().toString().substring(0, 8)));
     }
 
     /// New clients for an existing cluster.
-    BusProbe(KafkaSettings settings, ClusterId cluster) {
+    KafkaProbe(KafkaSettings settings, ClusterId cluster) {
         this(settings, settings, (_, _) -> settings, cluster);
     }
 
-    private BusProbe(KafkaSettings settings, KafkaSettings others, Speaking speaking, ClusterId cluster) {
+    private KafkaProbe(KafkaSettings settings, KafkaSettings others, NodeSettings nodeSettings, ClusterId cluster) {
         this.cluster = cluster;
         this.settings = settings;
-        this.speaking = speaking;
+        this.nodeSettings = nodeSettings;
         this.producer = new KafkaProducer<>(others.producer());
         this.thread = Thread.ofPlatform().daemon().name("scripted-agents").unstarted(this::run);
     }
@@ -107,7 +107,7 @@ final class BusProbe implements AutoCloseable {
         List<ScriptedAgent> started =
                 IntStream.rangeClosed(1, count).mapToObj(this::agent).toList();
         started.stream().skip(1).forEach(agent -> agent.upstream = new NodeId(1));
-        ask(wish(new Request.RegisterPrimary(new NodeId(1))));
+        submit(wish(new Request.RegisterPrimary(new NodeId(1))));
         until(() -> isSteady(1, count) && hasAcknowledgedLeaseTerms());
         return started;
     }
@@ -156,7 +156,7 @@ final class BusProbe implements AutoCloseable {
     }
 
     static void until(Callable<Boolean> condition) {
-        await().atMost(PATIENCE).pollInterval(Duration.ofMillis(10)).until(condition);
+        await().atMost(AWAIT_TIMEOUT).pollInterval(Duration.ofMillis(10)).until(condition);
     }
 
     void send(Report report) {
@@ -169,16 +169,16 @@ final class BusProbe implements AutoCloseable {
     }
 
     private void sendAs(NodeId node, Topic topic, byte[] value) {
-        KafkaProducer<byte[], byte[]> voice = voices.computeIfAbsent(
-                node, _ -> new KafkaProducer<>(speaking.as(cluster, node).producer()));
-        var _ = voice.send(new ProducerRecord<>(topic.topicName(), keyOf(cluster), value));
+        KafkaProducer<byte[], byte[]> nodeProducer = nodeProducers.computeIfAbsent(
+                node, _ -> new KafkaProducer<>(nodeSettings.forNode(cluster, node).producer()));
+        var _ = nodeProducer.send(new ProducerRecord<>(topic.topicName(), keyOf(cluster), value));
     }
 
     private static byte[] keyOf(ClusterId cluster) {
         return cluster.name().getBytes(StandardCharsets.UTF_8);
     }
 
-    void ask(Request request) {
+    void submit(Request request) {
         send(Topic.REQUESTS, JsonCodec.write(request));
     }
 
@@ -187,7 +187,7 @@ final class BusProbe implements AutoCloseable {
     }
 
     /// Sends `value` to every other partition, both with this cluster's key and with another cluster's key.
-    void sendToWrongPlaces(Topic topic, byte[] value) {
+    void sendMisplaced(Topic topic, byte[] value) {
         byte[] key = cluster.name().getBytes(StandardCharsets.UTF_8);
         Placement placement = new Placement(settings.partitions());
         int own = placement.partitionOf(key);
@@ -218,7 +218,7 @@ final class BusProbe implements AutoCloseable {
             }
             consumer.assign(all);
             consumer.seekToBeginning(all);
-            long spoken = 0;
+            long lastHeartbeat = 0;
             long described = 0;
             while (!Thread.currentThread().isInterrupted()) {
                 try {
@@ -231,8 +231,8 @@ final class BusProbe implements AutoCloseable {
                     described = System.nanoTime();
                     agents.forEach(agent -> agent.describe().ifPresent(this::send));
                 }
-                if (System.nanoTime() - spoken > INTERVAL_NANOS) {
-                    spoken = System.nanoTime();
+                if (System.nanoTime() - lastHeartbeat > INTERVAL_NANOS) {
+                    lastHeartbeat = System.nanoTime();
                     agents.forEach(agent -> agent.heartbeat().ifPresent(this::send));
                 }
             }
@@ -257,7 +257,7 @@ final class BusProbe implements AutoCloseable {
             decisions.add(decision);
             agents.forEach(agent -> {
                 agent.on(decision).forEach(this::send);
-                agent.claims().ifPresent(claim -> sendAs(claim.node(), Topic.DECISIONS, JsonCodec.write(claim)));
+                agent.pendingClaim().ifPresent(claim -> sendAs(claim.node(), Topic.DECISIONS, JsonCodec.write(claim)));
             });
         }
     }
@@ -282,6 +282,6 @@ final class BusProbe implements AutoCloseable {
             Thread.currentThread().interrupt();
         }
         producer.close(Duration.ofSeconds(1));
-        voices.values().forEach(voice -> voice.close(Duration.ofSeconds(1)));
+        nodeProducers.values().forEach(nodeProducer -> nodeProducer.close(Duration.ofSeconds(1)));
     }
 }

@@ -2,21 +2,21 @@ package io.pgbaton.failover.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.authority.Authority;
-import io.pgbaton.authority.AuthorityFolder;
-import io.pgbaton.authority.NewCredentials;
+import io.pgbaton.authority.CertificateAuthority;
+import io.pgbaton.authority.CaDirectory;
+import io.pgbaton.authority.CredentialsWriter;
 import io.pgbaton.contracts.Topic;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
-import io.pgbaton.credentials.CredentialsFolder;
+import io.pgbaton.credentials.CredentialsDirectory;
 import io.pgbaton.credentials.Identity;
 import io.pgbaton.credentials.LiveCredentials;
 import io.pgbaton.fleet.kafka.BrokerSettings;
 import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.fleet.process.FreePort;
-import io.pgbaton.kafka.BusAddress;
-import io.pgbaton.kafka.BusSecurity;
-import io.pgbaton.kafka.check.BusCheck;
+import io.pgbaton.kafka.KafkaEndpoint;
+import io.pgbaton.kafka.KafkaSecurity;
+import io.pgbaton.kafka.check.KafkaConnectionCheck;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,29 +39,29 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests the errors reported for a broker that authenticates clients with the fleet's certificates.
-class CertifiedBusTest {
+class KafkaMutualTlsTest {
 
     private static final String LOOPBACK = "127.0.0.1";
     private static final String TOPIC = Topic.HEARTBEATS.topicName();
 
     @TempDir
-    Path folder;
+    Path directory;
 
-    private NewCredentials authority(String name) {
-        return new NewCredentials(
-                Authority.create(new AuthorityFolder(folder.resolve(name)), "prod", InstantSource.system()),
-                NewCredentials.USUAL_LIFE);
+    private CredentialsWriter newCa(String name) {
+        return new CredentialsWriter(
+                CertificateAuthority.create(new CaDirectory(directory.resolve(name)), "prod", InstantSource.system()),
+                CredentialsWriter.DEFAULT_VALIDITY);
     }
 
-    private KafkaBroker broker(NewCredentials fleet, int port) throws IOException {
-        CredentialsFolder own =
-                fleet.write(new Identity.Server("prod", "kafka-1"), List.of(LOOPBACK), folder.resolve("kafka-1"));
-        Path pair = folder.resolve("broker.pem");
+    private KafkaBroker broker(CredentialsWriter fleet, int port) throws IOException {
+        CredentialsDirectory own =
+                fleet.write(new Identity.Server("prod", "kafka-1"), List.of(LOOPBACK), directory.resolve("kafka-1"));
+        Path pair = directory.resolve("broker.pem");
         Files.writeString(pair, Files.readString(own.key()) + Files.readString(own.certificate()));
-        BrokerSettings plain = BrokerSettings.single(folder.resolve("broker"), FreePort.next(), FreePort.next());
+        BrokerSettings plain = BrokerSettings.single(directory.resolve("broker"), FreePort.next(), FreePort.next());
         String clients = "CLIENT://127.0.0.1:" + plain.self().port() + ",SECURED://127.0.0.1:" + port;
         KafkaBroker broker = new KafkaBroker(new BrokerSettings(
-                plain.folder(),
+                plain.directory(),
                 plain.self(),
                 plain.all(),
                 Map.ofEntries(
@@ -84,26 +84,26 @@ class CertifiedBusTest {
         return broker;
     }
 
-    private static Optional<String> problem(CredentialsFolder own, int port) throws InterruptedException {
-        BusAddress bus = new BusAddress(LOOPBACK + ":" + port, BusSecurity.of(new LiveCredentials(own)));
-        return new BusCheck(bus, "kafka.").problem(Map.of(TOPIC, Set.of(AclOperation.WRITE)));
+    private static Optional<String> problem(CredentialsDirectory own, int port) throws InterruptedException {
+        KafkaEndpoint endpoint = new KafkaEndpoint(LOOPBACK + ":" + port, KafkaSecurity.of(new LiveCredentials(own)));
+        return new KafkaConnectionCheck(endpoint, "kafka.").problem(Map.of(TOPIC, Set.of(AclOperation.WRITE)));
     }
 
     @Test
     void reportsCertificateErrorsInOneLine() throws Exception {
-        NewCredentials fleet = authority("fleet");
-        NewCredentials others = authority("others");
+        CredentialsWriter fleet = newCa("fleet");
+        CredentialsWriter others = newCa("others");
         Identity node = new Identity.Node("prod", new ClusterId("orders"), new NodeId(1));
-        CredentialsFolder good = fleet.write(node, List.of(LOOPBACK), folder.resolve("good"));
-        CredentialsFolder strange = others.write(node, List.of(LOOPBACK), folder.resolve("strange"));
-        CredentialsFolder refused = others.write(node, List.of(LOOPBACK), folder.resolve("refused"));
+        CredentialsDirectory good = fleet.write(node, List.of(LOOPBACK), directory.resolve("good"));
+        CredentialsDirectory foreign = others.write(node, List.of(LOOPBACK), directory.resolve("strange"));
+        CredentialsDirectory refused = others.write(node, List.of(LOOPBACK), directory.resolve("refused"));
         Files.copy(good.authorities(), refused.authorities(), StandardCopyOption.REPLACE_EXISTING);
         int port = FreePort.next();
         try (KafkaBroker broker = broker(fleet, port);
                 Admin admin = Admin.create(Map.of("bootstrap.servers", (Object) broker.bootstrapServers()))) {
             admin.createTopics(List.of(new NewTopic(TOPIC, 1, (short) 1))).all().get();
 
-            assertThat(problem(strange, port).orElseThrow())
+            assertThat(problem(foreign, port).orElseThrow())
                     .contains("the broker's certificate was issued by an untrusted CA");
             assertThat(problem(refused, port).orElseThrow()).contains("the broker rejected this component's certificate");
             assertThat(problem(good, port).orElseThrow()).contains("does not authorize [WRITE] on topic " + TOPIC);

@@ -1,6 +1,6 @@
 package io.pgbaton.failover.kafka;
 
-import static io.pgbaton.failover.kafka.BusProbe.until;
+import static io.pgbaton.failover.kafka.KafkaProbe.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.contracts.Reason;
@@ -20,7 +20,7 @@ import io.pgbaton.failover.script.ScriptedAgent;
 import io.pgbaton.failover.topic.KafkaSettings;
 import io.pgbaton.fleet.junit.RealKafka;
 import io.pgbaton.fleet.kafka.KafkaBroker;
-import io.pgbaton.kafka.BusAddress;
+import io.pgbaton.kafka.KafkaEndpoint;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -44,12 +44,12 @@ class FailoverOverKafkaTest {
     private final List<Duration> latencies = new CopyOnWriteArrayList<>();
     private final KafkaSettings settings;
     private FailoverThread service;
-    private BusProbe bus;
+    private KafkaProbe probe;
 
     FailoverOverKafkaTest(KafkaBroker broker) {
-        this.settings = new KafkaSettings(BusAddress.plain(broker.bootstrapServers()), 4);
+        this.settings = new KafkaSettings(KafkaEndpoint.plain(broker.bootstrapServers()), 4);
         this.service = newService();
-        this.bus = new BusProbe(settings);
+        this.probe = new KafkaProbe(settings);
     }
 
     private FailoverThread newService() {
@@ -69,42 +69,42 @@ class FailoverOverKafkaTest {
     void start() {
         service.start();
         until(service::isReady);
-        bus.start();
+        probe.start();
     }
 
     @AfterEach
     void stop() {
-        bus.close();
+        probe.close();
         service.close();
     }
 
     @Test
     void promotesPromptlyAfterLeaseRelease() {
-        List<ScriptedAgent> agents = bus.nodes(3);
+        List<ScriptedAgent> agents = probe.nodes(3);
         // durations are reported only once the service has seen the primary accept writes
         until(() -> service.fleet()
-                .flatMap(fleet -> fleet.stateOf(bus.cluster))
-                .flatMap(state -> state.evidence().of(new NodeId(1)).heard())
+                .flatMap(fleet -> fleet.stateOf(probe.cluster))
+                .flatMap(state -> state.evidence().of(new NodeId(1)).lastHeartbeat())
                 .filter(heard -> heard.writes().last() != null)
                 .isPresent());
         agents.get(1).lsn += 4096;
         agents.get(0).crash();
-        bus.send(agents.get(0).beat());
+        probe.send(agents.get(0).beat());
 
-        until(() -> bus.isSteady(2));
-        assertThat(bus.hasEvent("failover_started")).isTrue();
-        until(() -> bus.hasEvent("failover_promote"));
+        until(() -> probe.isSteady(2));
+        assertThat(probe.hasEvent("failover_started")).isTrue();
+        until(() -> probe.hasEvent("failover_promote"));
         agents.get(0).startAsStandby();
         until(() -> agents.get(0).upstream != null && agents.get(2).upstream != null);
         assertThat(agents)
                 .filteredOn(ScriptedAgent::isPrimary)
                 .extracting(agent -> agent.node.value())
                 .containsExactly(2);
-        until(() -> bus.events.stream().anyMatch(event -> event.outcome().data().containsKey("promoted_ms")));
+        until(() -> probe.events.stream().anyMatch(event -> event.outcome().data().containsKey("promoted_ms")));
         latencies.sort(null);
         System.out.println("decision latencies: "
                 + latencies.stream().map(Duration::toMillis).toList() + " ms; "
-                + bus.events.stream()
+                + probe.events.stream()
                         .filter(event -> event.subject().kind().equals("failover_promote"))
                         .map(event -> event.outcome().toString())
                         .toList());
@@ -112,38 +112,38 @@ class FailoverOverKafkaTest {
 
     @Test
     void replacesSilentPrimaryOnlyAfterLeaseAndBarrier() {
-        List<ScriptedAgent> agents = bus.nodes(3);
+        List<ScriptedAgent> agents = probe.nodes(3);
         agents.get(0).silent = true;
         long silentSince = System.nanoTime();
 
         // on a busy host either standby may respond first
-        until(() -> bus.isSteady(2) || bus.isSteady(3));
-        Duration took = Duration.ofNanos(System.nanoTime() - silentSince);
-        assertThat(took).isGreaterThan(RULES.lease().minusMillis(100));
-        until(() -> bus.hasEvent("failover_promote"));
+        until(() -> probe.isSteady(2) || probe.isSteady(3));
+        Duration elapsed = Duration.ofNanos(System.nanoTime() - silentSince);
+        assertThat(elapsed).isGreaterThan(RULES.lease().minusMillis(100));
+        until(() -> probe.hasEvent("failover_promote"));
     }
 
     @Test
     void keepsPrimaryThatStandbysStillReach() {
-        List<ScriptedAgent> agents = bus.nodes(3);
-        agents.get(1).hearsPrimary = true;
-        agents.get(2).hearsPrimary = true;
+        List<ScriptedAgent> agents = probe.nodes(3);
+        agents.get(1).reachesPrimary = true;
+        agents.get(2).reachesPrimary = true;
         agents.get(0).silent = true;
 
-        until(() -> bus.hasEvent("primary_agent_unreachable"));
+        until(() -> probe.hasEvent("primary_agent_unreachable"));
         agents.get(0).silent = false;
-        until(() -> bus.hasEvent("failover_aborted") && bus.isSteady(1));
-        assertThat(bus.lastView().orElseThrow().term().value()).isEqualTo(2);
-        assertThat(bus.hasEvent("failover_promote")).isFalse();
+        until(() -> probe.hasEvent("failover_aborted") && probe.isSteady(1));
+        assertThat(probe.lastView().orElseThrow().term().value()).isEqualTo(2);
+        assertThat(probe.hasEvent("failover_promote")).isFalse();
     }
 
     @Test
     void completesElectionAfterRestart() {
-        List<ScriptedAgent> agents = bus.nodes(3);
+        List<ScriptedAgent> agents = probe.nodes(3);
         agents.get(1).silent = true;
         agents.get(2).silent = true;
         agents.get(0).crash();
-        until(() -> bus.isIn(Phase.Freezing.class));
+        until(() -> probe.isIn(Phase.Freezing.class));
         service.close();
 
         service = newService();
@@ -151,56 +151,56 @@ class FailoverOverKafkaTest {
         until(service::isReady);
         agents.get(1).silent = false;
         agents.get(2).silent = false;
-        until(() -> bus.isSteady(2) || bus.isSteady(3));
+        until(() -> probe.isSteady(2) || probe.isSteady(3));
     }
 
     @Test
     void completesPromotionAfterRestart() {
-        List<ScriptedAgent> agents = bus.nodes(3);
+        List<ScriptedAgent> agents = probe.nodes(3);
         agents.get(1).lsn += 4096;
         agents.get(1).promotes = false;
         agents.get(0).crash();
-        bus.send(agents.get(0).beat());
-        until(() -> bus.isIn(Phase.Promoting.class));
+        probe.send(agents.get(0).beat());
+        until(() -> probe.isIn(Phase.Promoting.class));
         service.close();
 
         service = newService();
         service.start();
         until(service::isReady);
         agents.get(1).promotes = true;
-        until(() -> bus.isSteady(2));
+        until(() -> probe.isSteady(2));
     }
 
     @Test
     void switchoverCompletesItsRequest() {
-        List<ScriptedAgent> agents = bus.nodes(3);
-        Request request = bus.wish(new Request.Switchover(new NodeId(3)));
-        bus.ask(request);
+        List<ScriptedAgent> agents = probe.nodes(3);
+        Request request = probe.wish(new Request.Switchover(new NodeId(3)));
+        probe.submit(request);
 
-        until(() -> bus.isSteady(3));
+        until(() -> probe.isSteady(3));
         until(() -> service.ledger()
                 .status(request.id())
                 .filter(status -> status.state() == RequestStatus.State.DONE)
                 .isPresent());
         until(() -> agents.get(0).upstream != null);
-        bus.ask(request);
-        Request impossible = bus.wish(new Request.Switchover(new NodeId(3)));
-        bus.ask(impossible);
+        probe.submit(request);
+        Request impossible = probe.wish(new Request.Switchover(new NodeId(3)));
+        probe.submit(impossible);
         until(() -> service.ledger()
                 .status(impossible.id())
                 .filter(status -> status.state() == RequestStatus.State.REFUSED)
                 .isPresent());
-        assertThat(bus.isSteady(3)).isTrue();
+        assertThat(probe.isSteady(3)).isTrue();
     }
 
     @Test
     void skipsMalformedAndUnknownRecords() {
         for (Topic topic : List.of(Topic.HEARTBEATS, Topic.DECISIONS, Topic.REQUESTS, Topic.EVENTS)) {
-            bus.send(topic, "not json".getBytes(StandardCharsets.UTF_8));
-            bus.send(topic, "{\"type\":\"from-the-future\"}".getBytes(StandardCharsets.UTF_8));
-            bus.send(topic, "{}".getBytes(StandardCharsets.UTF_8));
+            probe.send(topic, "not json".getBytes(StandardCharsets.UTF_8));
+            probe.send(topic, "{\"type\":\"from-the-future\"}".getBytes(StandardCharsets.UTF_8));
+            probe.send(topic, "{}".getBytes(StandardCharsets.UTF_8));
         }
-        bus.nodes(3);
+        probe.nodes(3);
         assertThat(service.decoder().malformed()).isGreaterThanOrEqualTo(8);
         assertThat(service.decoder().unknown()).isGreaterThanOrEqualTo(2);
         assertThat(service.isReady()).isTrue();
@@ -210,11 +210,11 @@ class FailoverOverKafkaTest {
     /// cluster.
     @Test
     void ignoresMisplacedRecords() {
-        List<ScriptedAgent> agents = bus.nodes(3);
-        Decision view = bus.lastView().orElseThrow();
-        bus.sendToWrongPlaces(Topic.DECISIONS, JsonCodec.write(view));
-        bus.sendToWrongPlaces(Topic.HEARTBEATS, JsonCodec.write(agents.get(0).beat()));
-        bus.sendToWrongPlaces(Topic.REQUESTS, JsonCodec.write(bus.wish(new Request.Switchover(new NodeId(3)))));
+        List<ScriptedAgent> agents = probe.nodes(3);
+        Decision view = probe.lastView().orElseThrow();
+        probe.sendMisplaced(Topic.DECISIONS, JsonCodec.write(view));
+        probe.sendMisplaced(Topic.HEARTBEATS, JsonCodec.write(agents.get(0).beat()));
+        probe.sendMisplaced(Topic.REQUESTS, JsonCodec.write(probe.wish(new Request.Switchover(new NodeId(3)))));
         service.close();
 
         service = newService();
@@ -222,8 +222,8 @@ class FailoverOverKafkaTest {
         until(service::isReady);
         until(() -> service.decoder().misplaced() >= 12);
         agents.get(0).crash();
-        bus.send(agents.get(0).beat());
-        until(() -> bus.isSteady(2));
+        probe.send(agents.get(0).beat());
+        until(() -> probe.isSteady(2));
     }
 
     @Test
@@ -242,9 +242,9 @@ class FailoverOverKafkaTest {
 
     @Test
     void reportsSingleBrokerAsUnsafeButStaysReady() {
-        until(() -> service.busCondition().unsafe().size() == Topic.values().length);
-        until(() -> service.isReady() && service.busCondition().problems().isEmpty());
-        assertThat(service.busCondition().warnings())
+        until(() -> service.kafkaStatus().unsafe().size() == Topic.values().length);
+        until(() -> service.isReady() && service.kafkaStatus().problems().isEmpty());
+        assertThat(service.kafkaStatus().warnings())
                 .singleElement()
                 .asString()
                 .contains("pgbaton.decisions", "the replication factor is 1");
@@ -252,14 +252,14 @@ class FailoverOverKafkaTest {
 
     @Test
     void refusesNodeWithDifferentSystemId() {
-        bus.nodes(3);
-        ScriptedAgent stranger = bus.agent(4);
-        stranger.system = new SystemId("42");
-        stranger.state = ServerState.RUNNING;
-        until(() -> bus.events.stream()
+        probe.nodes(3);
+        ScriptedAgent foreign = probe.agent(4);
+        foreign.system = new SystemId("42");
+        foreign.state = ServerState.RUNNING;
+        until(() -> probe.events.stream()
                 .anyMatch(event -> Reason.SYSTEM_ID_MISMATCH
                         .name()
                         .equals(event.outcome().data().get("reason"))));
-        assertThat(bus.lastView().orElseThrow().view().member(new NodeId(4))).isEmpty();
+        assertThat(probe.lastView().orElseThrow().view().member(new NodeId(4))).isEmpty();
     }
 }

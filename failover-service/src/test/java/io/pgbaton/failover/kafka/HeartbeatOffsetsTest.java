@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.failover.evidence.MonotonicTime;
 import io.pgbaton.failover.topic.KafkaSettings;
-import io.pgbaton.kafka.BusAddress;
+import io.pgbaton.kafka.KafkaEndpoint;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 class HeartbeatOffsetsTest {
 
     private final HeartbeatOffsets offsets =
-            new HeartbeatOffsets(new KafkaSettings(BusAddress.plain("127.0.0.1:1"), 1), Duration.ofSeconds(3));
+            new HeartbeatOffsets(new KafkaSettings(KafkaEndpoint.plain("127.0.0.1:1"), 1), Duration.ofSeconds(3));
 
     private static MonotonicTime at(long millis) {
         return new MonotonicTime(millis * 1_000_000);

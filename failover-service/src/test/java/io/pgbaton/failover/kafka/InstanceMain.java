@@ -4,7 +4,7 @@ import io.pgbaton.failover.decide.state.FailoverRules;
 import io.pgbaton.failover.instance.FailoverThread;
 import io.pgbaton.failover.run.Meters;
 import io.pgbaton.failover.topic.KafkaSettings;
-import io.pgbaton.kafka.BusAddress;
+import io.pgbaton.kafka.KafkaEndpoint;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -22,17 +22,17 @@ final class InstanceMain {
                     Duration.ofMillis(500), Duration.ofSeconds(20), Duration.ofSeconds(20), Duration.ofSeconds(2)),
             16 << 20,
             // tests run two failovers in a row without acknowledging the first
-            new FailoverRules.Conduct(Duration.ZERO, false));
+            new FailoverRules.Options(Duration.ZERO, false));
 
-    private static final Duration LOOK = Duration.ofMillis(20);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
     private InstanceMain() {}
 
     public static void main(String[] arguments) throws IOException {
-        KafkaSettings settings = new KafkaSettings(BusAddress.plain(arguments[0]), Integer.parseInt(arguments[1]));
-        FailoverThread service = service(settings, RULES, new Silent());
+        KafkaSettings settings = new KafkaSettings(KafkaEndpoint.plain(arguments[0]), Integer.parseInt(arguments[1]));
+        FailoverThread service = service(settings, RULES, new NoOpMeters());
         service.start();
-        Thread.ofPlatform().daemon().start(() -> tell(service));
+        Thread.ofPlatform().daemon().start(() -> printStatus(service));
         while (System.in.read() >= 0) {
             // wait for the parent to close the pipe
         }
@@ -49,28 +49,28 @@ final class InstanceMain {
                         InstantSource.system(), UUID.randomUUID().toString()));
     }
 
-    private static void tell(FailoverThread service) {
-        List<Integer> told = List.of(-1);
+    private static void printStatus(FailoverThread service) {
+        List<Integer> printed = List.of(-1);
         boolean ready = false;
         while (true) {
             if (!ready && service.isReady()) {
                 ready = true;
                 System.out.println("ready");
             }
-            List<Integer> now = service.ownership().deciding();
-            if (!now.equals(told)) {
-                told = now;
-                System.out.println("owns" + now);
+            List<Integer> owned = service.ownership().deciding();
+            if (!owned.equals(printed)) {
+                printed = owned;
+                System.out.println("owns" + owned);
             }
             try {
-                Thread.sleep(LOOK);
+                Thread.sleep(POLL_INTERVAL);
             } catch (InterruptedException _) {
                 return;
             }
         }
     }
 
-    record Silent() implements Meters {
+    record NoOpMeters() implements Meters {
         @Override
         public void decided(Duration latency) {}
 

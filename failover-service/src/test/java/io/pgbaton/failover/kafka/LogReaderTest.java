@@ -10,7 +10,7 @@ import io.pgbaton.failover.topic.KafkaSettings;
 import io.pgbaton.failover.topic.TopicSetup;
 import io.pgbaton.failover.topic.TopicWatch;
 import io.pgbaton.fleet.kafka.KafkaBroker;
-import io.pgbaton.kafka.BusAddress;
+import io.pgbaton.kafka.KafkaEndpoint;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -31,10 +31,10 @@ class LogReaderTest {
             List.of(LogReader.heartbeatsOf(0), LogReader.heartbeatsOf(1));
 
     @Test
-    void lookupFailsInBackgroundOnStalledBrokerAndRetrySucceeds(@TempDir Path folder)
+    void lookupFailsInBackgroundOnStalledBrokerAndRetrySucceeds(@TempDir Path directory)
             throws ExecutionException, InterruptedException {
-        try (KafkaBroker broker = KafkaBroker.startIn(folder.resolve("broker"))) {
-            KafkaSettings settings = new KafkaSettings(BusAddress.plain(broker.bootstrapServers()), 2);
+        try (KafkaBroker broker = KafkaBroker.startIn(directory.resolve("broker"))) {
+            KafkaSettings settings = new KafkaSettings(KafkaEndpoint.plain(broker.bootstrapServers()), 2);
             TopicWatch topics = new TopicWatch(settings, Duration.ofSeconds(2));
             try (Admin admin = Admin.create(settings.admin())) {
                 topics.keep(new TopicSetup(admin, settings).ensure(2));

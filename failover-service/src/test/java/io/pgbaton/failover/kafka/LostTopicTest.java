@@ -1,16 +1,16 @@
 package io.pgbaton.failover.kafka;
 
-import static io.pgbaton.failover.kafka.BusProbe.until;
+import static io.pgbaton.failover.kafka.KafkaProbe.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.contracts.Topic;
 import io.pgbaton.failover.instance.FailoverThread;
-import io.pgbaton.failover.run.FleetRun;
+import io.pgbaton.failover.run.DecisionLoop;
 import io.pgbaton.failover.script.ScriptedAgent;
 import io.pgbaton.failover.topic.KafkaSettings;
 import io.pgbaton.fleet.kafka.KafkaBroker;
-import io.pgbaton.fleet.process.Folders;
-import io.pgbaton.kafka.BusAddress;
+import io.pgbaton.fleet.process.TestDirectories;
+import io.pgbaton.kafka.KafkaEndpoint;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -40,37 +40,37 @@ class LostTopicTest {
 
     private static final int PARTITIONS = 2;
 
-    private final Path brokerFolder;
+    private final Path brokerDirectory;
     private final KafkaBroker broker;
     private final KafkaSettings settings;
     private final FailoverThread service;
-    private final BusProbe bus;
+    private final KafkaProbe probe;
 
-    LostTopicTest(@TempDir Path folder) {
-        this.brokerFolder = folder.resolve("broker");
-        this.broker = KafkaBroker.startIn(brokerFolder);
-        this.settings = new KafkaSettings(BusAddress.plain(broker.bootstrapServers()), PARTITIONS);
-        this.service = InstanceMain.service(settings, InstanceMain.RULES, new InstanceMain.Silent());
-        this.bus = new BusProbe(settings);
+    LostTopicTest(@TempDir Path directory) {
+        this.brokerDirectory = directory.resolve("broker");
+        this.broker = KafkaBroker.startIn(brokerDirectory);
+        this.settings = new KafkaSettings(KafkaEndpoint.plain(broker.bootstrapServers()), PARTITIONS);
+        this.service = InstanceMain.service(settings, InstanceMain.RULES, new InstanceMain.NoOpMeters());
+        this.probe = new KafkaProbe(settings);
     }
 
     @BeforeEach
     void start() {
         service.start();
         until(service::isReady);
-        bus.start();
+        probe.start();
     }
 
     @AfterEach
     void stop() {
-        bus.close();
+        probe.close();
         service.close();
         broker.close();
     }
 
     /// Node 1 is primary, 2 and 3 are electable standbys; 2 is ahead.
     private List<ScriptedAgent> threeNodes() {
-        List<ScriptedAgent> agents = bus.nodes(3);
+        List<ScriptedAgent> agents = probe.nodes(3);
         agents.get(1).lsn += 4096;
         // the standbys' copies are the only record of this position once the heartbeats are gone
         agents.stream().skip(1).forEach(standby -> standby.storePositionOf(agents.getFirst()));
@@ -94,14 +94,14 @@ class LostTopicTest {
     void failsOverAndRecreatesTopic(Topic topic) throws ExecutionException, InterruptedException {
         List<ScriptedAgent> agents = threeNodes();
         try (Admin admin = Admin.create(settings.admin())) {
-            Callable<Boolean> isMadeAnew = delete(topic, admin);
+            Callable<Boolean> isRecreated = delete(topic, admin);
             agents.get(0).crash();
 
-            until(() -> bus.isSteady(2));
-            until(isMadeAnew);
-            until(() -> bus.hasEvent("failover_promote"));
+            until(() -> probe.isSteady(2));
+            until(isRecreated);
+            until(() -> probe.hasEvent("failover_promote"));
             until(service::isReady);
-            assertThat(bus.events.stream()
+            assertThat(probe.events.stream()
                             .filter(event -> event.subject().kind().equals("failover_promote"))
                             .map(event -> event.id())
                             .distinct())
@@ -128,7 +128,7 @@ class LostTopicTest {
                 reader.poll(Duration.ofMillis(100))
                         .forEach(record -> read.add(record.key() + new String(record.value(), StandardCharsets.UTF_8)));
                 return read.stream()
-                        .anyMatch(each -> each.startsWith(bus.cluster.name()) && each.contains("\"steady\""));
+                        .anyMatch(each -> each.startsWith(probe.cluster.name()) && each.contains("\"steady\""));
             });
         }
     }
@@ -136,20 +136,20 @@ class LostTopicTest {
     @Test
     void rewritesViewsAndFailsOverAfterKafkaReturnsEmpty() {
         List<ScriptedAgent> agents = threeNodes();
-        FleetRun before = service.fleet().orElseThrow();
-        bus.close();
+        DecisionLoop before = service.fleet().orElseThrow();
+        probe.close();
         broker.kill();
-        Folders.delete(brokerFolder.resolve("data"));
+        TestDirectories.delete(brokerDirectory.resolve("data"));
         broker.start();
         until(() -> !before.equals(service.fleet().orElseThrow()) && service.isReady());
 
-        try (BusProbe again = new BusProbe(settings, bus.cluster)) {
-            again.agents.addAll(agents);
-            again.start();
-            until(() -> again.isSteady(1, 3));
+        try (KafkaProbe reconnected = new KafkaProbe(settings, probe.cluster)) {
+            reconnected.agents.addAll(agents);
+            reconnected.start();
+            until(() -> reconnected.isSteady(1, 3));
             agents.get(0).crash();
-            until(() -> again.isSteady(2));
-            until(() -> again.hasEvent("failover_promote"));
+            until(() -> reconnected.isSteady(2));
+            until(() -> reconnected.hasEvent("failover_promote"));
         }
         assertThat(service.awaitingRestore()).isZero();
     }
@@ -157,7 +157,7 @@ class LostTopicTest {
     /// A service that cannot make decisions must not report that it is ready.
     @Test
     void reportsPartitionCountMismatch() throws ExecutionException, InterruptedException {
-        assertThat(service.busCondition().problems()).isEmpty();
+        assertThat(service.kafkaStatus().problems()).isEmpty();
         try (Admin admin = Admin.create(settings.admin())) {
             admin.createPartitions(Map.of(Topic.HEARTBEATS.topicName(), NewPartitions.increaseTo(PARTITIONS + 1)))
                     .all()
@@ -165,9 +165,9 @@ class LostTopicTest {
         }
 
         until(() -> !service.isReady());
-        until(() -> !service.busCondition().problems().isEmpty());
-        assertThat(service.busCondition().stopsDecisions()).isTrue();
-        assertThat(service.busCondition().problems().getFirst())
+        until(() -> !service.kafkaStatus().problems().isEmpty());
+        assertThat(service.kafkaStatus().stopsDecisions()).isTrue();
+        assertThat(service.kafkaStatus().problems().getFirst())
                 .contains("pgbaton.heartbeats has 3 partitions, which differs from the other topics");
     }
 }

@@ -1,6 +1,6 @@
 package io.pgbaton.failover.kafka;
 
-import static io.pgbaton.failover.kafka.BusProbe.until;
+import static io.pgbaton.failover.kafka.KafkaProbe.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.contracts.decision.Decision;
@@ -11,7 +11,7 @@ import io.pgbaton.fleet.kafka.BrokerSettings;
 import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.fleet.process.FreePort;
 import io.pgbaton.fleet.process.Signal;
-import io.pgbaton.kafka.BusAddress;
+import io.pgbaton.kafka.KafkaEndpoint;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,20 +63,20 @@ class OwnerProcessTest {
     }
 
     @Test
-    void replacesSuspendedAndKilledOwnersWithoutConflictingWrites(@TempDir Path folder)
+    void replacesSuspendedAndKilledOwnersWithoutConflictingWrites(@TempDir Path directory)
             throws IOException {
-        try (KafkaBroker broker = KafkaBroker.startIn(folder.resolve("broker"))) {
+        try (KafkaBroker broker = KafkaBroker.startIn(directory.resolve("broker"))) {
             List<Process> started = new ArrayList<>();
-            try (BusProbe bus =
-                    new BusProbe(new KafkaSettings(BusAddress.plain(broker.bootstrapServers()), PARTITIONS))) {
-                Instance first = Instance.start(broker.bootstrapServers(), folder.resolve("first.log"));
+            try (KafkaProbe probe =
+                    new KafkaProbe(new KafkaSettings(KafkaEndpoint.plain(broker.bootstrapServers()), PARTITIONS))) {
+                Instance first = Instance.start(broker.bootstrapServers(), directory.resolve("first.log"));
                 started.add(first.process());
                 until(first::owns);
-                Instance second = Instance.start(broker.bootstrapServers(), folder.resolve("second.log"));
+                Instance second = Instance.start(broker.bootstrapServers(), directory.resolve("second.log"));
                 started.add(second.process());
                 until(second::isReady);
-                bus.start();
-                List<ScriptedAgent> agents = bus.nodes(2);
+                probe.start();
+                List<ScriptedAgent> agents = probe.nodes(2);
                 ScriptedAgent one = agents.get(0);
                 ScriptedAgent two = agents.get(1);
                 Instance owner = first.owns() ? first : second;
@@ -85,21 +85,21 @@ class OwnerProcessTest {
                 Signal.STOP.sendTo(owner.process().pid());
                 long frozen = System.nanoTime();
                 one.crash();
-                until(() -> bus.isSteady(2, 1));
-                Duration took = Duration.ofNanos(System.nanoTime() - frozen);
-                System.out.println("frozen owner: failed over after " + took.toMillis() + " ms");
-                long version = bus.lastView().orElseThrow().view().version();
+                until(() -> probe.isSteady(2, 1));
+                Duration elapsed = Duration.ofNanos(System.nanoTime() - frozen);
+                System.out.println("frozen owner: failed over after " + elapsed.toMillis() + " ms");
+                long version = probe.lastView().orElseThrow().view().version();
                 one.startAsStandby();
                 Signal.CONT.sendTo(owner.process().pid());
                 // the resumed instance must detect that it lost the partition and stay passive
                 until(() -> !owner.owns() && other.owns());
-                until(() -> bus.isSteady(2, 2));
-                assertOneWinner(bus, version);
+                until(() -> probe.isSteady(2, 2));
+                assertOneWinner(probe, version);
 
                 other.process().destroyForcibly();
                 long killed = System.nanoTime();
                 two.crash();
-                until(() -> bus.isSteady(1, 1));
+                until(() -> probe.isSteady(1, 1));
                 System.out.println("killed owner: failed over after "
                         + Duration.ofNanos(System.nanoTime() - killed).toMillis() + " ms");
             } finally {
@@ -110,15 +110,15 @@ class OwnerProcessTest {
 
     /// The session is longer than the test waits, so only a rebalance can remove the dead member.
     @Test
-    void replacesOwnerLostWithGroupCoordinatorBeforeSessionExpires(@TempDir Path folder) throws IOException {
-        BrokerSettings single = BrokerSettings.single(folder.resolve("broker"), FreePort.next(), FreePort.next());
+    void replacesOwnerLostWithGroupCoordinatorBeforeSessionExpires(@TempDir Path directory) throws IOException {
+        BrokerSettings single = BrokerSettings.single(directory.resolve("broker"), FreePort.next(), FreePort.next());
         Map<String, String> longSession = Map.of("group.min.session.timeout.ms", "600000");
         try (KafkaBroker broker =
-                new KafkaBroker(new BrokerSettings(single.folder(), single.self(), single.all(), longSession))) {
+                new KafkaBroker(new BrokerSettings(single.directory(), single.self(), single.all(), longSession))) {
             broker.start();
-            KafkaSettings settings = new KafkaSettings(BusAddress.plain(broker.bootstrapServers()), PARTITIONS);
-            Instance owner = Instance.start(broker.bootstrapServers(), folder.resolve("owner.log"));
-            try (FailoverThread other = InstanceMain.service(settings, InstanceMain.RULES, new InstanceMain.Silent())) {
+            KafkaSettings settings = new KafkaSettings(KafkaEndpoint.plain(broker.bootstrapServers()), PARTITIONS);
+            Instance owner = Instance.start(broker.bootstrapServers(), directory.resolve("owner.log"));
+            try (FailoverThread other = InstanceMain.service(settings, InstanceMain.RULES, new InstanceMain.NoOpMeters())) {
                 until(owner::owns);
                 other.start();
                 until(other::isReady);
@@ -135,8 +135,8 @@ class OwnerProcessTest {
     }
 
     /// Asserts that every view is based on the previous one, which rules out two writers.
-    private static void assertOneWinner(BusProbe bus, long atLeast) {
-        List<Decision.ViewChanged> changes = bus.decisions.stream()
+    private static void assertOneWinner(KafkaProbe probe, long atLeast) {
+        List<Decision.ViewChanged> changes = probe.decisions.stream()
                 .filter(Decision.ViewChanged.class::isInstance)
                 .map(Decision.ViewChanged.class::cast)
                 .toList();

@@ -19,8 +19,8 @@ import io.pgbaton.failover.instance.FailoverThread;
 import io.pgbaton.failover.run.Meters;
 import io.pgbaton.failover.topic.KafkaSettings;
 import io.pgbaton.fleet.kafka.SecuredKafka;
-import io.pgbaton.kafka.BusAddress;
-import io.pgbaton.kafka.BusSecurity;
+import io.pgbaton.kafka.KafkaEndpoint;
+import io.pgbaton.kafka.KafkaSecurity;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -38,9 +38,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Runs the service with TLS, SASL and the ACLs that docs/installation/kafka.md lists for it.
-class SecuredBusTest {
+class KafkaSaslTest {
 
-    private static final String DATED = "message.timestamp.type";
+    private static final String TIMESTAMP_TYPE = "message.timestamp.type";
     private static final String USER = "failover";
     private static final FailoverRules RULES = new FailoverRules(
             Duration.ofSeconds(2),
@@ -50,72 +50,72 @@ class SecuredBusTest {
             16 << 20);
 
     @Test
-    void authenticatedServiceCreatesTopicsAndMakesDecisions(@TempDir Path folder) throws Exception {
-        try (SecuredKafka kafka = SecuredKafka.startIn(folder, USER)) {
+    void authenticatedServiceCreatesTopicsAndMakesDecisions(@TempDir Path directory) throws Exception {
+        try (SecuredKafka kafka = SecuredKafka.startIn(directory, USER)) {
             kafka.grant(USER, ResourceType.TOPIC, "pgbaton.*", READ, WRITE, CREATE, ALTER, DESCRIBE_CONFIGS);
             kafka.grant(USER, ResourceType.GROUP, "pgbaton-failover", READ);
             kafka.grant(USER, ResourceType.TRANSACTIONAL_ID, "pgbaton-failover-*", WRITE);
             kafka.grant(USER, ResourceType.CLUSTER, "kafka-cluster", DESCRIBE_CONFIGS);
-            BusSecurity security = BusSecurity.of(kafka.login(USER, SecuredKafka.PASSWORD), "");
-            FailoverThread service = service(new KafkaSettings(new BusAddress(kafka.bootstrapServers(), security), 2));
-            try (BusProbe bus = new BusProbe(
-                    new KafkaSettings(BusAddress.plain(kafka.broker().bootstrapServers()), 2))) {
+            KafkaSecurity security = KafkaSecurity.of(kafka.login(USER, SecuredKafka.PASSWORD), "");
+            FailoverThread service = service(new KafkaSettings(new KafkaEndpoint(kafka.bootstrapServers(), security), 2));
+            try (KafkaProbe probe = new KafkaProbe(
+                    new KafkaSettings(KafkaEndpoint.plain(kafka.broker().bootstrapServers()), 2))) {
                 service.start();
                 await().atMost(Duration.ofSeconds(90)).until(service::isReady);
-                bus.start();
-                bus.agent(1);
-                bus.ask(new Request(
+                probe.start();
+                probe.agent(1);
+                probe.submit(new Request(
                         new RequestId(UUID.randomUUID().toString()),
-                        bus.cluster,
+                        probe.cluster,
                         new Request.Asked("alice", Instant.now(), false),
                         new Request.RegisterPrimary(new NodeId(1))));
                 await().atMost(Duration.ofSeconds(60))
-                        .until(() -> bus.lastView()
+                        .until(() -> probe.lastView()
                                         .map(Decision.ViewChanged::view)
                                         .filter(view -> view.phase() instanceof Phase.Steady)
                                         .isPresent()
-                                && !bus.events.isEmpty());
-                assertThat(service.busCondition().problems()).isEmpty();
+                                && !probe.events.isEmpty());
+                assertThat(service.kafkaStatus().problems()).isEmpty();
 
-                aTopicThatWritersDateIsNamedOrSetRight(kafka, service);
+                assertProducerTimestampsAreFixedOrReported(kafka, service);
             } finally {
                 service.close();
             }
         }
     }
 
-    private static void aTopicThatWritersDateIsNamedOrSetRight(SecuredKafka kafka, FailoverThread service)
+    private static void assertProducerTimestampsAreFixedOrReported(SecuredKafka kafka, FailoverThread service)
             throws Exception {
         ConfigResource allowed = new ConfigResource(ConfigResource.Type.TOPIC, Topic.REQUESTS.topicName());
         ConfigResource forbidden = new ConfigResource(ConfigResource.Type.TOPIC, Topic.HEARTBEATS.topicName());
         kafka.grant(USER, ResourceType.TOPIC, allowed.name(), AclOperation.ALTER_CONFIGS);
         try (Admin admin =
                 Admin.create(Map.of("bootstrap.servers", (Object) kafka.broker().bootstrapServers()))) {
-            admin.incrementalAlterConfigs(Map.of(allowed, dated("CreateTime"), forbidden, dated("CreateTime")))
+            admin.incrementalAlterConfigs(Map.of(allowed, timestampType("CreateTime"), forbidden, timestampType("CreateTime")))
                     .all()
                     .get();
             await().atMost(Duration.ofSeconds(60))
-                    .until(() -> !service.busCondition().problems().isEmpty());
+                    .until(() -> !service.kafkaStatus().problems().isEmpty());
             await().atMost(Duration.ofSeconds(60))
                     .until(() -> admin.describeConfigs(List.of(allowed)).all().get().values().stream()
-                            .allMatch(set -> set.get(DATED).value().equals("LogAppendTime")));
+                            .allMatch(set -> set.get(TIMESTAMP_TYPE).value().equals("LogAppendTime")));
 
-            assertThat(service.busCondition().problems())
+            assertThat(service.kafkaStatus().problems())
                     .singleElement()
                     .asString()
                     .endsWith("--topic pgbaton.heartbeats --add-config message.timestamp.type=LogAppendTime");
             assertThat(service.isReady()).as("the finding does not affect readiness").isTrue();
 
-            admin.incrementalAlterConfigs(Map.of(forbidden, dated("LogAppendTime")))
+            admin.incrementalAlterConfigs(Map.of(forbidden, timestampType("LogAppendTime")))
                     .all()
                     .get();
             await().atMost(Duration.ofSeconds(60))
-                    .until(() -> service.busCondition().problems().isEmpty());
+                    .until(() -> service.kafkaStatus().problems().isEmpty());
         }
     }
 
-    private static List<AlterConfigOp> dated(String how) {
-        return List.of(new AlterConfigOp(new ConfigEntry(DATED, how), AlterConfigOp.OpType.SET));
+    private static List<AlterConfigOp> timestampType(String value) {
+        return List.of(new AlterConfigOp(new ConfigEntry(TIMESTAMP_TYPE, value), AlterConfigOp.OpType.SET));
     }
 
     private static FailoverThread service(KafkaSettings settings) {

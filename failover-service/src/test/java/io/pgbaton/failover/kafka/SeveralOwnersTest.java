@@ -1,6 +1,6 @@
 package io.pgbaton.failover.kafka;
 
-import static io.pgbaton.failover.kafka.BusProbe.until;
+import static io.pgbaton.failover.kafka.KafkaProbe.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.contracts.decision.Decision;
@@ -16,7 +16,7 @@ import io.pgbaton.failover.topic.KafkaSettings;
 import io.pgbaton.failover.topic.TopicWatch;
 import io.pgbaton.fleet.junit.RealKafka;
 import io.pgbaton.fleet.kafka.KafkaBroker;
-import io.pgbaton.kafka.BusAddress;
+import io.pgbaton.kafka.KafkaEndpoint;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -25,19 +25,19 @@ import org.junit.jupiter.api.Test;
 
 /// Two instances that share one Kafka cluster (rules O1 to O4).
 @RealKafka
-class SeveralOwnersTest {
+class MultipleInstancesTest {
 
     private final KafkaSettings settings;
     private final List<FailoverThread> services = new ArrayList<>();
-    private final BusProbe bus;
+    private final KafkaProbe probe;
 
-    SeveralOwnersTest(KafkaBroker broker) {
-        this.settings = new KafkaSettings(BusAddress.plain(broker.bootstrapServers()), 4);
-        this.bus = new BusProbe(settings);
+    MultipleInstancesTest(KafkaBroker broker) {
+        this.settings = new KafkaSettings(KafkaEndpoint.plain(broker.bootstrapServers()), 4);
+        this.probe = new KafkaProbe(settings);
     }
 
     private FailoverThread newService() {
-        FailoverThread service = InstanceMain.service(settings, FailoverOverKafkaTest.RULES, new InstanceMain.Silent());
+        FailoverThread service = InstanceMain.service(settings, FailoverOverKafkaTest.RULES, new InstanceMain.NoOpMeters());
         services.add(service);
         service.start();
         return service;
@@ -50,24 +50,24 @@ class SeveralOwnersTest {
         until(() -> services.stream().allMatch(FailoverThread::isReady)
                 && services.stream()
                         .noneMatch(service -> service.ownership().deciding().isEmpty()));
-        bus.start();
+        probe.start();
     }
 
     @AfterEach
     void stop() {
-        bus.close();
+        probe.close();
         services.forEach(FailoverThread::close);
     }
 
     private FailoverThread owner() {
         return services.stream()
-                .filter(service -> service.owns(bus.cluster))
+                .filter(service -> service.owns(probe.cluster))
                 .findFirst()
                 .orElseThrow();
     }
 
     /// Stops the cluster's owner, so that the other instance must take over all partitions.
-    private void loseTheOwner() {
+    private void stopOwner() {
         FailoverThread lost = owner();
         services.remove(lost);
         lost.close();
@@ -86,39 +86,39 @@ class SeveralOwnersTest {
 
     @Test
     void anotherInstanceCompletesElection() {
-        List<ScriptedAgent> agents = bus.nodes(3);
+        List<ScriptedAgent> agents = probe.nodes(3);
         agents.get(1).silent = true;
         agents.get(2).silent = true;
         agents.get(0).crash();
-        until(() -> bus.isIn(Phase.Freezing.class));
-        loseTheOwner();
+        until(() -> probe.isIn(Phase.Freezing.class));
+        stopOwner();
         agents.get(1).silent = false;
         agents.get(2).silent = false;
-        until(() -> bus.isSteady(2) || bus.isSteady(3));
+        until(() -> probe.isSteady(2) || probe.isSteady(3));
     }
 
     @Test
     void anotherInstanceCompletesPromotion() {
-        List<ScriptedAgent> agents = bus.nodes(3);
+        List<ScriptedAgent> agents = probe.nodes(3);
         agents.get(1).lsn += 4096;
         agents.get(1).promotes = false;
         agents.get(0).crash();
-        until(() -> bus.isIn(Phase.Promoting.class));
-        loseTheOwner();
+        until(() -> probe.isIn(Phase.Promoting.class));
+        stopOwner();
         agents.get(1).promotes = true;
-        until(() -> bus.isSteady(2));
+        until(() -> probe.isSteady(2));
     }
 
     @Test
     void anotherInstanceCompletesSwitchoverAndItsRequest() {
-        List<ScriptedAgent> agents = bus.nodes(3);
-        agents.get(0).stubborn = true;
-        Request request = bus.wish(new Request.Switchover(new NodeId(3)));
-        bus.ask(request);
-        until(() -> bus.isIn(Phase.Stopping.class));
-        loseTheOwner();
-        agents.get(0).stubborn = false;
-        until(() -> bus.isSteady(3));
+        List<ScriptedAgent> agents = probe.nodes(3);
+        agents.get(0).ignoresCommands = true;
+        Request request = probe.wish(new Request.Switchover(new NodeId(3)));
+        probe.submit(request);
+        until(() -> probe.isIn(Phase.Stopping.class));
+        stopOwner();
+        agents.get(0).ignoresCommands = false;
+        until(() -> probe.isSteady(3));
         until(() -> services.getFirst()
                 .ledger()
                 .status(request.id())
@@ -128,10 +128,10 @@ class SeveralOwnersTest {
 
     @Test
     void everyInstanceReportsRequestStatus() {
-        bus.nodes(3);
-        Request request = bus.wish(new Request.Switchover(new NodeId(2)));
-        bus.ask(request);
-        until(() -> bus.isSteady(2));
+        probe.nodes(3);
+        Request request = probe.wish(new Request.Switchover(new NodeId(2)));
+        probe.submit(request);
+        until(() -> probe.isSteady(2));
         until(() -> services.stream()
                 .allMatch(service -> service.ledger()
                         .status(request.id())
@@ -145,7 +145,7 @@ class SeveralOwnersTest {
 
     @Test
     void formerOwnerCannotWrite() throws InterruptedException {
-        bus.nodes(3);
+        probe.nodes(3);
         int partition = owner().ownership().deciding().getFirst();
         DeferredRecords backlog = backlog();
         PartitionWriter zombie = new PartitionWriter(settings, partition, backlog);
@@ -153,25 +153,25 @@ class SeveralOwnersTest {
         zombie.open(new KafkaBackoff(settings.bootstrapServers()));
         owner.open(new KafkaBackoff(settings.bootstrapServers()));
         Decision late =
-                new Decision.Freeze(bus.cluster, 1, bus.lastView().orElseThrow().term(), true);
+                new Decision.Freeze(probe.cluster, 1, probe.lastView().orElseThrow().term(), true);
         List<Journal.Entry> batch = List.of(new Journal.Entry(List.of(late), List.of()));
         assertThat(zombie.write(batch, new KafkaBackoff(settings.bootstrapServers())))
                 .isEmpty();
         assertThat(zombie.isFenced()).isTrue();
-        assertThat(bus.decisions).doesNotContain(late);
+        assertThat(probe.decisions).doesNotContain(late);
         owner.close();
         zombie.close();
     }
 
     @Test
     void accidentallyFencedOwnerTakesOverAgain() throws InterruptedException {
-        List<ScriptedAgent> agents = bus.nodes(3);
+        List<ScriptedAgent> agents = probe.nodes(3);
         for (int partition : owner().ownership().deciding()) {
             PartitionWriter late = new PartitionWriter(settings, partition, backlog());
             late.open(new KafkaBackoff(settings.bootstrapServers()));
             late.close();
         }
         agents.get(0).crash();
-        until(() -> bus.isSteady(2) || bus.isSteady(3));
+        until(() -> probe.isSteady(2) || probe.isSteady(3));
     }
 }

@@ -1,6 +1,6 @@
 package io.pgbaton.failover.kafka;
 
-import static io.pgbaton.failover.kafka.BusProbe.until;
+import static io.pgbaton.failover.kafka.KafkaProbe.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.contracts.ClusterEvent;
@@ -16,14 +16,14 @@ import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.ServerState;
 import io.pgbaton.contracts.request.Request;
-import io.pgbaton.credentials.record.RefusedRecord;
+import io.pgbaton.credentials.record.SignatureViolation;
 import io.pgbaton.failover.instance.FailoverThread;
 import io.pgbaton.failover.script.ScriptedAgent;
 import io.pgbaton.failover.topic.KafkaSettings;
 import io.pgbaton.fleet.junit.RealKafka;
 import io.pgbaton.fleet.kafka.KafkaBroker;
-import io.pgbaton.kafka.BusAddress;
-import io.pgbaton.kafka.RefusedRecords;
+import io.pgbaton.kafka.KafkaEndpoint;
+import io.pgbaton.kafka.SignatureViolations;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -42,66 +42,66 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Rule D3: a client that can write to Kafka but has no keys cannot affect a cluster.
 @RealKafka
-class SignedBusTest {
+class SignedRecordsFailoverTest {
 
     private final KafkaSettings plain;
     private final SignedFleet fleet;
     private final KafkaSettings reader;
-    private final BusProbe bus;
+    private final KafkaProbe probe;
     private KafkaSettings settings;
     private FailoverThread service;
 
-    SignedBusTest(KafkaBroker broker, @TempDir Path folder) {
-        this.plain = new KafkaSettings(BusAddress.plain(broker.bootstrapServers()), 4);
-        this.fleet = new SignedFleet(plain, folder);
+    SignedRecordsFailoverTest(KafkaBroker broker, @TempDir Path directory) {
+        this.plain = new KafkaSettings(KafkaEndpoint.plain(broker.bootstrapServers()), 4);
+        this.fleet = new SignedFleet(plain, directory);
         this.reader = fleet.service("reader", "require");
-        this.bus = new BusProbe(reader, reader, fleet::node);
+        this.probe = new KafkaProbe(reader, reader, fleet::node);
         this.settings = fleet.service("s1", "require");
         this.service = newService();
     }
 
     private FailoverThread newService() {
-        return InstanceMain.service(settings, FailoverOverKafkaTest.RULES, new InstanceMain.Silent());
+        return InstanceMain.service(settings, FailoverOverKafkaTest.RULES, new InstanceMain.NoOpMeters());
     }
 
     private void start() {
         service.start();
         until(service::isReady);
-        bus.start();
+        probe.start();
     }
 
     @AfterEach
     void stop() {
-        bus.close();
+        probe.close();
         service.close();
     }
 
-    private long refused(Topic topic, RefusedRecord.Reason reason) {
+    private long refused(Topic topic, SignatureViolation.Reason reason) {
         return settings.bus()
                 .records()
                 .orElseThrow()
-                .refused()
-                .count(new RefusedRecords.Kind(topic.topicName(), reason));
+                .violations()
+                .count(new SignatureViolations.Kind(topic.topicName(), reason));
     }
 
     @Test
     void ignoresUnsignedRecords() {
         start();
-        List<ScriptedAgent> agents = bus.nodes(3);
-        ClusterView before = bus.lastView().orElseThrow().view();
+        List<ScriptedAgent> agents = probe.nodes(3);
+        ClusterView before = probe.lastView().orElseThrow().view();
         Map<Topic, List<Object>> forged = forged(agents.getFirst(), before);
-        try (KafkaProducer<byte[], byte[]> stranger = new KafkaProducer<>(plain.producer())) {
+        try (KafkaProducer<byte[], byte[]> producer = new KafkaProducer<>(plain.producer())) {
             forged.forEach((topic, records) -> records.forEach(record ->
-                    write(stranger, topic, new ProducerRecord<>(topic.topicName(), key(), JsonCodec.write(record)))));
+                    write(producer, topic, new ProducerRecord<>(topic.topicName(), key(), JsonCodec.write(record)))));
         }
         forged.forEach(
-                (topic, records) -> until(() -> refused(topic, RefusedRecord.Reason.UNSIGNED) >= records.size()));
+                (topic, records) -> until(() -> refused(topic, SignatureViolation.Reason.UNSIGNED) >= records.size()));
 
-        assertThat(bus.lastView().orElseThrow().view()).isEqualTo(before);
-        assertThat(bus.hasEvent("failover_promote")).isFalse();
+        assertThat(probe.lastView().orElseThrow().view()).isEqualTo(before);
+        assertThat(probe.hasEvent("failover_promote")).isFalse();
         agents.get(1).lsn += 4096;
         agents.get(0).crash();
-        until(() -> bus.isSteady(2));
+        until(() -> probe.isSteady(2));
     }
 
     /// Returns an unsigned record of each kind that could affect a cluster.
@@ -109,13 +109,13 @@ class SignedBusTest {
         Heartbeat beat = primary.beat();
         Term next = new Term(view.term().value() + 1);
         Heartbeat release = new Heartbeat(
-                bus.cluster,
+                probe.cluster,
                 primary.node,
                 new Heartbeat.Beat(beat.beat().boot(), beat.beat().sequence() + 1_000_000, 500),
                 new Heartbeat.Standing(view.term(), view.term(), view.term(), view.version()),
                 new Heartbeat.Server(ServerState.CRASHED, null, primary.system, null, null));
         ClusterView other = new ClusterView(
-                bus.cluster,
+                probe.cluster,
                 view.version() + 1,
                 new ClusterView.Reign(next, new NodeId(2), view.reign().systemId(), null),
                 new Phase.Promoting(primary.node, Reason.FURTHEST_LSN, null),
@@ -127,29 +127,29 @@ class SignedBusTest {
                 Topic.DECISIONS,
                 List.of(
                         new Decision.ViewChanged(other, view.version(), Reason.FURTHEST_LSN, "forged"),
-                        new Decision.Promote(bus.cluster, view.version() + 1, next, new NodeId(2), null),
-                        new Decision.Fence(bus.cluster, view.version(), view.term(), primary.node),
-                        new Decision.Stop(bus.cluster, view.version(), view.term(), new NodeId(3)),
-                        new Decision.Claim(bus.cluster, view.version(), view.term(), primary.node, "forged")),
+                        new Decision.Promote(probe.cluster, view.version() + 1, next, new NodeId(2), null),
+                        new Decision.Fence(probe.cluster, view.version(), view.term(), primary.node),
+                        new Decision.Stop(probe.cluster, view.version(), view.term(), new NodeId(3)),
+                        new Decision.Claim(probe.cluster, view.version(), view.term(), primary.node, "forged")),
                 Topic.EVENTS,
                 List.of(new ClusterEvent(
                         "forged",
                         Instant.now(),
-                        bus.cluster,
+                        probe.cluster,
                         new ClusterEvent.Subject("failover_promote", new NodeId(2), next, null),
                         new ClusterEvent.Outcome(true, Severity.CRITICAL, "forged", Map.of()))),
                 Topic.REQUESTS,
-                List.of(bus.wish(new Request.Switchover(new NodeId(3))), bus.wish(new Request.Pause("forged", null))));
+                List.of(probe.wish(new Request.Switchover(new NodeId(3))), probe.wish(new Request.Pause("forged", null))));
     }
 
     private byte[] key() {
-        return bus.cluster.name().getBytes(StandardCharsets.UTF_8);
+        return probe.cluster.name().getBytes(StandardCharsets.UTF_8);
     }
 
     private static void write(
-            KafkaProducer<byte[], byte[]> stranger, Topic topic, ProducerRecord<byte[], byte[]> record) {
+            KafkaProducer<byte[], byte[]> producer, Topic topic, ProducerRecord<byte[], byte[]> record) {
         try {
-            var _ = stranger.send(record).get();
+            var _ = producer.send(record).get();
         } catch (Exception e) {
             throw new AssertionError("the broker should accept any client's writes to " + topic, e);
         }
@@ -159,21 +159,21 @@ class SignedBusTest {
     @Test
     void ignoresReplayedRecords() {
         start();
-        List<ScriptedAgent> agents = bus.nodes(3);
+        List<ScriptedAgent> agents = probe.nodes(3);
         agents.get(0).silent = true;
-        List<ConsumerRecord<byte[], byte[]>> said = readAll(Topic.HEARTBEATS);
-        said.addAll(readAll(Topic.DECISIONS));
-        assertThat(said).hasSizeGreaterThan(10);
-        try (KafkaProducer<byte[], byte[]> stranger = new KafkaProducer<>(plain.producer())) {
-            said.forEach(record -> write(
-                    stranger,
+        List<ConsumerRecord<byte[], byte[]>> captured = readAll(Topic.HEARTBEATS);
+        captured.addAll(readAll(Topic.DECISIONS));
+        assertThat(captured).hasSizeGreaterThan(10);
+        try (KafkaProducer<byte[], byte[]> producer = new KafkaProducer<>(plain.producer())) {
+            captured.forEach(record -> write(
+                    producer,
                     Topic.HEARTBEATS,
                     new ProducerRecord<>(
                             record.topic(), record.partition(), record.key(), record.value(), record.headers())));
         }
-        until(() -> refused(Topic.HEARTBEATS, RefusedRecord.Reason.REPLAYED) > 0
-                && refused(Topic.DECISIONS, RefusedRecord.Reason.REPLAYED) > 0);
-        until(() -> bus.isSteady(2) || bus.isSteady(3));
+        until(() -> refused(Topic.HEARTBEATS, SignatureViolation.Reason.REPLAYED) > 0
+                && refused(Topic.DECISIONS, SignatureViolation.Reason.REPLAYED) > 0);
+        until(() -> probe.isSteady(2) || probe.isSteady(3));
     }
 
     private List<ConsumerRecord<byte[], byte[]>> readAll(Topic topic) {
@@ -197,15 +197,15 @@ class SignedBusTest {
     @Test
     void acceptsUnsignedClusterWhereAllowed() {
         service.close();
-        BusProbe unsigned = new BusProbe(plain);
+        KafkaProbe unsigned = new KafkaProbe(plain);
         settings = fleet.service("s2", "require, " + unsigned.cluster + "=warn");
         service = newService();
         start();
         unsigned.start();
         try {
             unsigned.nodes(2);
-            bus.nodes(2);
-            assertThat(refused(Topic.HEARTBEATS, RefusedRecord.Reason.UNSIGNED)).isPositive();
+            probe.nodes(2);
+            assertThat(refused(Topic.HEARTBEATS, SignatureViolation.Reason.UNSIGNED)).isPositive();
             assertThat(service.fleet().orElseThrow().stateOf(unsigned.cluster)).isPresent();
         } finally {
             unsigned.close();

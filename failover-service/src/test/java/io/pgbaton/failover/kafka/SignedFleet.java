@@ -1,17 +1,17 @@
 package io.pgbaton.failover.kafka;
 
-import io.pgbaton.authority.Authority;
-import io.pgbaton.authority.AuthorityFolder;
-import io.pgbaton.authority.NewCredentials;
+import io.pgbaton.authority.CertificateAuthority;
+import io.pgbaton.authority.CaDirectory;
+import io.pgbaton.authority.CredentialsWriter;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.credentials.Identity;
 import io.pgbaton.credentials.LiveCredentials;
 import io.pgbaton.credentials.record.SignatureRules;
 import io.pgbaton.failover.topic.KafkaSettings;
-import io.pgbaton.kafka.BusAddress;
-import io.pgbaton.kafka.BusSecurity;
-import io.pgbaton.kafka.SignedRecords;
+import io.pgbaton.kafka.KafkaEndpoint;
+import io.pgbaton.kafka.KafkaSecurity;
+import io.pgbaton.kafka.RecordSigning;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
@@ -22,16 +22,16 @@ final class SignedFleet {
 
     private static final String NAME = "test";
 
-    private final KafkaSettings bus;
-    private final Path folder;
-    private final NewCredentials issuing;
+    private final KafkaSettings plain;
+    private final Path directory;
+    private final CredentialsWriter issuer;
 
-    SignedFleet(KafkaSettings bus, Path folder) {
-        this.bus = bus;
-        this.folder = folder;
-        this.issuing = new NewCredentials(
-                Authority.create(new AuthorityFolder(folder.resolve("authority")), NAME, InstantSource.system()),
-                NewCredentials.USUAL_LIFE);
+    SignedFleet(KafkaSettings plain, Path directory) {
+        this.plain = plain;
+        this.directory = directory;
+        this.issuer = new CredentialsWriter(
+                CertificateAuthority.create(new CaDirectory(directory.resolve("authority")), NAME, InstantSource.system()),
+                CredentialsWriter.DEFAULT_VALIDITY);
     }
 
     KafkaSettings service(String name, String signatures) {
@@ -44,9 +44,9 @@ final class SignedFleet {
 
     private KafkaSettings settings(Identity identity, String signatures) {
         LiveCredentials credentials = new LiveCredentials(
-                issuing.write(identity, List.of(), folder.resolve(identity.uri().replaceAll("[^a-z0-9]+", "-"))));
-        SignedRecords records = SignedRecords.of(credentials, SignatureRules.parse(signatures));
+                issuer.write(identity, List.of(), directory.resolve(identity.uri().replaceAll("[^a-z0-9]+", "-"))));
+        RecordSigning records = RecordSigning.of(credentials, SignatureRules.parse(signatures));
         return new KafkaSettings(
-                new BusAddress(bus.bootstrapServers(), BusSecurity.NONE, Optional.of(records)), bus.partitions());
+                new KafkaEndpoint(plain.bootstrapServers(), KafkaSecurity.NONE, Optional.of(records)), plain.partitions());
     }
 }

@@ -39,32 +39,32 @@ import java.util.OptionalLong;
 import java.util.Queue;
 import org.junit.jupiter.api.Test;
 
-class FleetRunTest {
+class DecisionLoopTest {
 
     private static final ClusterId ORDERS = new ClusterId("orders");
     private static final ClusterId BROKEN = new ClusterId("broken");
 
     private final Log log = new Log();
     private final RequestLedger ledger = new RequestLedger();
-    private final Explanations explanations = new Explanations();
-    private final FleetRun run = new FleetRun(
+    private final ExplanationStore explanations = new ExplanationStore();
+    private final DecisionLoop run = new DecisionLoop(
             new FailoverPolicy(World.RULES),
-            World.RULES.suspicion(),
-            new FleetRun.Ports(log, log, log, log),
-            new FleetRun.Told(ledger, explanations));
+            World.RULES.suspicionTimeout(),
+            new DecisionLoop.Ports(log, log, log, log),
+            new DecisionLoop.ReadModels(ledger, explanations));
     private final ScriptedAgent first = new ScriptedAgent(ORDERS, 1);
     private final ScriptedAgent second = new ScriptedAgent(ORDERS, 2);
     private MonotonicTime moment = new MonotonicTime(1_000_000_000L);
 
     /// Stores every write and returns it on the next poll.
-    private static final class Log implements Bus, Journal, MarkerSender, Meters {
+    private static final class Log implements RecordSource, Journal, MarkerSender, Meters {
         final List<Decision> decisions = new ArrayList<>();
         final Queue<Inbound> inbound = new ArrayDeque<>();
         private final Queue<Outcome> outcomes = new ArrayDeque<>();
         private long markers;
 
         @Override
-        public List<Inbound> poll(Duration patience) {
+        public List<Inbound> poll(Duration timeout) {
             List<Inbound> all = List.copyOf(inbound);
             inbound.clear();
             return all;
@@ -142,10 +142,10 @@ class FleetRunTest {
         run.turn(new DecisionTime(moment, Instant.EPOCH));
     }
 
-    private void run(Duration time, ScriptedAgent... speaking) {
+    private void run(Duration time, ScriptedAgent... agents) {
         for (long at = 0; at < time.toMillis(); at += 50) {
             if (at % 500 == 0) {
-                for (ScriptedAgent agent : speaking) {
+                for (ScriptedAgent agent : agents) {
                     agent.heartbeat().ifPresent(this::read);
                 }
             }
@@ -208,14 +208,14 @@ class FleetRunTest {
                 ORDERS,
                 new Request.Asked("alice", Instant.EPOCH, false),
                 new Request.Switchover(new NodeId(2)));
-        assertThat(ledger.asked(request)).isTrue();
-        assertThat(ledger.asked(request)).isFalse();
+        assertThat(ledger.onRequest(request)).isTrue();
+        assertThat(ledger.onRequest(request)).isFalse();
         ledger.readAgain();
-        assertThat(ledger.asked(request)).isTrue();
+        assertThat(ledger.onRequest(request)).isTrue();
         assertThat(ledger.status(request.id()).orElseThrow().state()).isEqualTo(RequestStatus.State.RUNNING);
     }
 
-    private static ClusterEvent explaining(int number) {
+    private static ClusterEvent explanationEvent(int number) {
         Explanation explanation = new Explanation(
                 Instant.EPOCH.plusSeconds(number),
                 new Explanation.Decided(
@@ -244,8 +244,8 @@ class FleetRunTest {
     @Test
     void keepsLatestExplanationsNewestFirstWithoutDuplicates() {
         for (int number = 1; number <= 25; number++) {
-            run.read(new Inbound.EventIn(explaining(number)), moment);
-            run.read(new Inbound.EventIn(explaining(number)), moment);
+            run.read(new Inbound.EventIn(explanationEvent(number)), moment);
+            run.read(new Inbound.EventIn(explanationEvent(number)), moment);
         }
         assertThat(explanations.of(ORDERS))
                 .hasSize(20)

@@ -32,11 +32,11 @@ public final class ScriptedAgent {
     public static final SystemId SYSTEM = new SystemId("7400000000000000001");
 
     /// The standbys that a primary reports as attached by default.
-    private static final List<String> EVERYBODY =
+    private static final List<String> ALL_STANDBYS =
             List.of("n1:streaming", "n2:streaming", "n3:streaming", "n4:streaming", "n5:streaming");
 
     public final NodeId node;
-    public List<String> attached = EVERYBODY;
+    public List<String> attached = ALL_STANDBYS;
     private final ClusterId cluster;
     public NodeProfile profile;
     public ServerState state = ServerState.RUNNING;
@@ -47,14 +47,14 @@ public final class ScriptedAgent {
     public long timeline = 1;
 
     /// The rejection message of its `failover_validation_command`, if any.
-    public @Nullable String refuses;
+    public @Nullable String validationError;
     public Term term = Term.NONE;
     public Term promised = Term.NONE;
     public Term fenced = Term.NONE;
     /// Sends no heartbeats or responses.
     public boolean silent;
     /// The server runs, but the agent executes no commands.
-    public boolean stubborn;
+    public boolean ignoresCommands;
     /// The switchover readiness that it reports in addition to heartbeats.
     public @Nullable Readiness readiness;
     /// Whether it manages a PgBouncer, which pauses for a switchover unless `poolerStuck` is set.
@@ -64,18 +64,18 @@ public final class ScriptedAgent {
     /// Whether it executes promote commands.
     public boolean promotes = true;
     /// Still receives from the primary, so it responds with "alive" (rule F3).
-    public boolean hearsPrimary;
+    public boolean reachesPrimary;
 
     /// Disconnected from Kafka. After reconnecting, it continues reading at its previous position.
-    public boolean cut;
+    public boolean kafkaCut;
     /// Cannot reach any other agent.
-    public boolean apart;
+    public boolean peersCut;
 
     /// The agent has just restarted and has not queried the server's WAL position yet.
-    public boolean unasked;
+    public boolean positionUnknown;
 
     public String boot = "boot-1";
-    private @Nullable MonotonicTime askedSince;
+    private @Nullable MonotonicTime unresponsiveSince;
     /// The number of decision log records that it has read.
     int readTo;
 
@@ -129,24 +129,24 @@ public final class ScriptedAgent {
     }
 
     public Optional<Report> describe() {
-        return isUnheard()
+        return isOffline()
                 ? Optional.empty()
                 : Optional.of(new NodeDescribed(
                         cluster, node, boot, profile, readiness, pooler ? new NodeDescribed.Pooler(held) : null));
     }
 
     public Optional<Report> heartbeat() {
-        return isUnheard() ? Optional.empty() : Optional.of(beat());
+        return isOffline() ? Optional.empty() : Optional.of(beat());
     }
 
-    private boolean isUnheard() {
-        return silent || cut;
+    private boolean isOffline() {
+        return silent || kafkaCut;
     }
 
     public Heartbeat beat() {
         Heartbeat.Wal wal = null;
         Heartbeat.Replication replication = null;
-        if (unasked) {
+        if (positionUnknown) {
             wal = null;
         } else if (isPrimary()) {
             wal = new Heartbeat.Wal(new Timeline(timeline), new Lsn(lsn), new Lsn(lsn), null, null);
@@ -172,12 +172,12 @@ public final class ScriptedAgent {
     }
 
     /// Makes the server stop responding. It is not declared hung yet.
-    public void loseAnswers() {
-        askedSince = now;
+    public void hang() {
+        unresponsiveSince = now;
     }
 
     private @Nullable Long unansweredMillis() {
-        return askedSince == null ? null : now.since(askedSince).toMillis();
+        return unresponsiveSince == null ? null : now.since(unresponsiveSince).toMillis();
     }
 
     /// Simulates a recreated decision log.
@@ -211,15 +211,15 @@ public final class ScriptedAgent {
 
     /// Advances the clock to `moment`. An expired lease fences the primary (rule L3). If only the Kafka route has
     /// expired, the agent claims the lease again (rule L1c).
-    void tick(MonotonicTime moment, boolean busThere) {
+    void tick(MonotonicTime moment, boolean kafkaAvailable) {
         now = moment;
-        if (!isPrimary() || !lease.began()) {
+        if (!isPrimary() || !lease.isStarted()) {
             return;
         }
         if (!lease.isHeld(now)) {
             fence();
             startAsStandby();
-        } else if (!lease.hasBus(now) && busThere && !isUnheard() && claim == null) {
+        } else if (!lease.hasKafkaRoute(now) && kafkaAvailable && !isOffline() && claim == null) {
             claim(term);
         }
     }
@@ -229,7 +229,7 @@ public final class ScriptedAgent {
     }
 
     /// Requests grants from all electable members of its view, and needs all of them (rule L2).
-    void askPeers(World world) {
+    void requestGrants(World world) {
         List<ScriptedAgent> asked = view.members().stream()
                 .filter(member -> member.electable() && !member.node().equals(node))
                 .map(member -> world.get(member.node().value()))
@@ -242,11 +242,11 @@ public final class ScriptedAgent {
     }
 
     private boolean grants(ScriptedAgent primary) {
-        boolean reached = hearsPrimary || !(silent || apart || primary.silent || primary.apart);
+        boolean reached = reachesPrimary || !(silent || peersCut || primary.silent || primary.peersCut);
         if (!reached || promised.isAbove(primary.term)) {
             return false;
         }
-        granted = now.plus(World.RULES.silence());
+        granted = now.plus(World.RULES.silenceTimeout());
         storePositionOf(primary);
         return true;
     }
@@ -257,14 +257,14 @@ public final class ScriptedAgent {
     }
 
     /// Returns the claim to write to the decision log, if one is pending.
-    public Optional<Decision.Claim> claims() {
-        boolean send = unsentClaim && !isUnheard();
+    public Optional<Decision.Claim> pendingClaim() {
+        boolean send = unsentClaim && !isOffline();
         unsentClaim = false;
         return send ? Optional.ofNullable(claim) : Optional.empty();
     }
 
-    private void claim(Term under) {
-        claim = new Decision.Claim(cluster, view.version(), under, node, node + "-" + ++nonces);
+    private void claim(Term newTerm) {
+        claim = new Decision.Claim(cluster, view.version(), newTerm, node, node + "-" + ++nonces);
         claimedAt = now;
         unsentClaim = true;
     }
@@ -272,7 +272,7 @@ public final class ScriptedAgent {
     /// Handles the agent's own claim, which proves that it has read every earlier record.
     private void claimed(Decision.Claim own) {
         claim = null;
-        boolean good = view.isPrimary(node)
+        boolean valid = view.isPrimary(node)
                 && view.term().equals(own.term())
                 && (view.phase() instanceof Phase.Steady
                         || view.phase() instanceof Phase.Stopping
@@ -280,20 +280,20 @@ public final class ScriptedAgent {
                 && state == ServerState.RUNNING
                 && own.term().isAbove(fenced)
                 && !promised.isAbove(own.term());
-        if (good) {
+        if (valid) {
             lease.claimed(claimedAt);
             becomePrimary(own.term());
         }
     }
 
-    private void becomePrimary(Term under) {
+    private void becomePrimary(Term newTerm) {
         if (!isPrimary()) {
             timeline++;
         }
         role = Role.PRIMARY;
         upstream = null;
-        term = under;
-        promised = under;
+        term = newTerm;
+        promised = newTerm;
     }
 
     /// A stopped server always starts as a standby (rule L5).
@@ -303,7 +303,7 @@ public final class ScriptedAgent {
     }
 
     /// Whether another installation is registered for this node, in which case the agent does nothing (rule D2).
-    private boolean isSecond() {
+    private boolean isSecondAgent() {
         return !view.admits(node, boot);
     }
 
@@ -316,14 +316,14 @@ public final class ScriptedAgent {
             return List.of();
         }
         if (decision instanceof Decision.Claim own) {
-            if (own.equals(claim) && !stubborn) {
+            if (own.equals(claim) && !ignoresCommands) {
                 claimed(own);
                 return heartbeat().stream().toList();
             }
             return List.of();
         }
         // a silent agent still reads the decision log, so it has the current view when it returns
-        return decision.basedOn() == view.version() && !stubborn && !isUnheard() ? carryOut(decision) : List.of();
+        return decision.basedOn() == view.version() && !ignoresCommands && !isOffline() ? execute(decision) : List.of();
     }
 
     private void readView() {
@@ -339,7 +339,7 @@ public final class ScriptedAgent {
         }
     }
 
-    private List<Report> carryOut(Decision decision) {
+    private List<Report> execute(Decision decision) {
         List<Report> reports = new ArrayList<>();
         switch (decision) {
             case Decision.ViewChanged _, Decision.Claim _ -> {}
@@ -366,7 +366,7 @@ public final class ScriptedAgent {
     }
 
     private Optional<Report> answer(Decision.Freeze freeze) {
-        if (isSecond()) {
+        if (isSecondAgent()) {
             // remember the request, and respond once this installation is registered
             asked = freeze;
             return Optional.empty();
@@ -378,7 +378,7 @@ public final class ScriptedAgent {
         if (isPrimary() || state != ServerState.RUNNING || promised.isAbove(freeze.term())) {
             return Optional.empty();
         }
-        if ((hearsPrimary || now.compareTo(granted) < 0) && !freeze.released()) {
+        if ((reachesPrimary || now.compareTo(granted) < 0) && !freeze.released()) {
             asked = freeze;
             return Optional.of(FreezeAnswer.alive(cluster, node, freeze.term(), 10));
         }
@@ -386,9 +386,9 @@ public final class ScriptedAgent {
         promised = freeze.term();
         upstream = null;
         FreezeAnswer.Position end = new FreezeAnswer.Position(new Timeline(timeline), new Lsn(lsn), new Lsn(lsn));
-        FreezeAnswer answer = refuses == null
+        FreezeAnswer answer = validationError == null
                 ? FreezeAnswer.promised(cluster, node, freeze.term(), end)
-                : FreezeAnswer.refused(cluster, node, freeze.term(), end, refuses);
+                : FreezeAnswer.refused(cluster, node, freeze.term(), end, validationError);
         return Optional.of(answer.withPrimaryPosition(primaryPosition));
     }
 
@@ -396,10 +396,10 @@ public final class ScriptedAgent {
     Optional<Report> answerLate() {
         Decision.Freeze open = asked;
         if (open == null
-                || isUnheard()
-                || stubborn
-                || isSecond()
-                || hearsPrimary
+                || isOffline()
+                || ignoresCommands
+                || isSecondAgent()
+                || reachesPrimary
                 || now.compareTo(granted) < 0
                 || !(view.phase() instanceof Phase.Freezing freezing
                         && freezing.next().equals(open.term()))) {
@@ -410,7 +410,7 @@ public final class ScriptedAgent {
 
     private void promote(Decision.Promote promote) {
         if (!promotes
-                || isSecond()
+                || isSecondAgent()
                 || promised.isAbove(promote.term())
                 || !promote.term().isAbove(fenced)
                 || (isPrimary() && term.equals(promote.term()))
@@ -420,17 +420,17 @@ public final class ScriptedAgent {
         claim(promote.term());
     }
 
-    private void follow(NodeId primary, Term under) {
-        if (isSecond()) {
+    private void follow(NodeId primary, Term newTerm) {
+        if (isSecondAgent()) {
             return;
         }
-        if (isPrimary() && !under.isAbove(term)) {
+        if (isPrimary() && !newTerm.isAbove(term)) {
             return;
         }
         lease.end();
         startAsStandby();
         upstream = primary;
-        term = under;
+        term = newTerm;
         timeline = Optional.ofNullable(view.reign().timeline())
                 .map(Timeline::value)
                 .orElse(timeline);

@@ -37,12 +37,12 @@ public final class World {
             new FailoverRules.Timeouts(
                     Duration.ofMillis(500), Duration.ofSeconds(30), Duration.ofSeconds(60), Duration.ofSeconds(2)),
             1000,
-            new FailoverRules.Conduct(Duration.ZERO, false));
+            new FailoverRules.Options(Duration.ZERO, false));
 
     private static final Duration STEP = Duration.ofMillis(50);
-    private static final int BEAT_EVERY = 10;
+    private static final int STEPS_PER_HEARTBEAT = 10;
     /// The maximum age of the heartbeats that a service reads at startup.
-    private static final Duration READ_BACK = Duration.ofSeconds(20);
+    private static final Duration HEARTBEAT_LOOKBACK = Duration.ofSeconds(20);
 
     public final ClusterId cluster = new ClusterId("orders");
     public final Map<Integer, ScriptedAgent> agents = new LinkedHashMap<>();
@@ -51,11 +51,11 @@ public final class World {
     /// Whether Kafka delivers markers.
     public boolean markersPass = true;
     /// Simulates a Kafka outage: nothing can be read or written.
-    public boolean blind;
+    public boolean kafkaDown;
     /// Runs after every step, to check invariants.
     public Runnable afterStep = () -> {};
 
-    private final Map<NodeId, Said> said = new LinkedHashMap<>();
+    private final Map<NodeId, SentReport> lastHeartbeats = new LinkedHashMap<>();
     private final FailoverPolicy policy;
     private MonotonicTime moment = new MonotonicTime(1_000_000_000L);
     private Instant instant = Instant.parse("2026-11-23T04:00:00Z");
@@ -64,7 +64,7 @@ public final class World {
     private long markers;
     private int requests;
 
-    private record Said(Report report, MonotonicTime at) {}
+    private record SentReport(Report report, MonotonicTime at) {}
 
     public World() {
         this(RULES);
@@ -85,20 +85,20 @@ public final class World {
 
     /// Node 1 is primary, the others are electable standbys.
     public static World ofNodes(int count) {
-        return ofNodes(count, RULES.conduct());
+        return ofNodes(count, RULES.options());
     }
 
-    public static World ofNodes(int count, FailoverRules.Conduct conduct) {
-        return ofNodes(count, conduct, RULES.lease());
+    public static World ofNodes(int count, FailoverRules.Options options) {
+        return ofNodes(count, options, RULES.lease());
     }
 
     /// `lease` applies to the service only. The agents keep the default lease, which is not longer.
-    public static World ofNodes(int count, FailoverRules.Conduct conduct, Duration lease) {
-        World world = new World(new FailoverRules(lease, RULES.drift(), RULES.timeouts(), RULES.maximumLag(), conduct));
+    public static World ofNodes(int count, FailoverRules.Options options, Duration lease) {
+        World world = new World(new FailoverRules(lease, RULES.drift(), RULES.timeouts(), RULES.maximumLag(), options));
         for (int node = 1; node <= count; node++) {
             world.agent(node);
         }
-        world.ask(new Request.RegisterPrimary(new NodeId(1)));
+        world.submit(new Request.RegisterPrimary(new NodeId(1)));
         world.run(Duration.ofSeconds(1));
         for (int node = 2; node <= count; node++) {
             world.get(node).upstream = new NodeId(1);
@@ -116,13 +116,13 @@ public final class World {
         return agent;
     }
 
-    public RequestId ask(Request.Wish wish) {
-        return ask(wish, instant);
+    public RequestId submit(Request.Wish action) {
+        return submit(action, instant);
     }
 
-    public RequestId ask(Request.Wish wish, Instant at) {
+    public RequestId submit(Request.Wish action, Instant at) {
         RequestId id = new RequestId("r" + ++requests);
-        read(new FailoverEvent.RequestRead(new Request(id, cluster, new Request.Asked("alice", at, false), wish)));
+        read(new FailoverEvent.RequestRead(new Request(id, cluster, new Request.Asked("alice", at, false), action)));
         return id;
     }
 
@@ -139,72 +139,72 @@ public final class World {
     }
 
     public void run(Duration time) {
-        for (long left = time.toMillis(); left > 0; left -= STEP.toMillis()) {
+        for (long remaining = time.toMillis(); remaining > 0; remaining -= STEP.toMillis()) {
             step();
         }
     }
 
     public boolean runUntil(BooleanSupplier condition, Duration atMost) {
-        for (long left = atMost.toMillis(); left > 0 && !condition.getAsBoolean(); left -= STEP.toMillis()) {
+        for (long remaining = atMost.toMillis(); remaining > 0 && !condition.getAsBoolean(); remaining -= STEP.toMillis()) {
             step();
         }
         return condition.getAsBoolean();
     }
 
     private void step() {
-        pass(!blind, true);
+        advanceAgents(!kafkaDown, true);
         decide();
         afterStep.run();
     }
 
     /// Advances the agents by one step. `serviceReading` is whether the service reads their reports.
-    private void pass(boolean busThere, boolean heard) {
+    private void advanceAgents(boolean kafkaAvailable, boolean serviceReading) {
         moment = moment.plus(STEP);
         instant = instant.plus(STEP);
         for (ScriptedAgent agent : List.copyOf(agents.values())) {
-            agent.tick(moment, busThere);
-            if (busThere) {
+            agent.tick(moment, kafkaAvailable);
+            if (kafkaAvailable) {
                 deliver(agent);
             }
         }
-        if (steps++ % BEAT_EVERY == 0) {
+        if (steps++ % STEPS_PER_HEARTBEAT == 0) {
             for (ScriptedAgent agent : List.copyOf(agents.values())) {
-                if (busThere) {
-                    beat(agent, heard);
+                if (kafkaAvailable) {
+                    beat(agent, serviceReading);
                 }
-                agent.askPeers(this);
+                agent.requestGrants(this);
             }
         }
-        if (busThere) {
-            agents.values().forEach(agent -> agent.answerLate().ifPresent(answer -> hear(answer, heard)));
-            claims();
+        if (kafkaAvailable) {
+            agents.values().forEach(agent -> agent.answerLate().ifPresent(answer -> receive(answer, serviceReading)));
+            appendClaims();
         }
     }
 
-    private void beat(ScriptedAgent agent, boolean heard) {
-        agent.describe().ifPresent(report -> hear(report, heard));
+    private void beat(ScriptedAgent agent, boolean serviceReading) {
+        agent.describe().ifPresent(report -> receive(report, serviceReading));
         agent.heartbeat().ifPresent(report -> {
-            said.put(agent.node, new Said(report, moment));
-            hear(report, heard);
+            lastHeartbeats.put(agent.node, new SentReport(report, moment));
+            receive(report, serviceReading);
             agent.acknowledged();
         });
     }
 
     /// Delivers a report unless the service is stalled.
-    private void hear(Report report, boolean heard) {
-        if (heard) {
+    private void receive(Report report, boolean serviceReading) {
+        if (serviceReading) {
             read(report);
         }
     }
 
-    private void claims() {
+    private void appendClaims() {
         for (ScriptedAgent agent : List.copyOf(agents.values())) {
-            agent.claims().ifPresent(this::append);
+            agent.pendingClaim().ifPresent(this::append);
         }
     }
 
     private void deliver(ScriptedAgent agent) {
-        while (!agent.cut && agent.readTo < log.size()) {
+        while (!agent.kafkaCut && agent.readTo < log.size()) {
             agent.on(log.get(agent.readTo++)).forEach(this::read);
         }
     }
@@ -212,14 +212,14 @@ public final class World {
     public void decide() {
         DecisionResult result = policy.decide(state, new DecisionTime(moment, instant));
         result.barrier().ifPresent(this::mark);
-        if (blind && !result.isSilent()) {
+        if (kafkaDown && !result.isEmpty()) {
             return;
         }
         for (Decision decision : result.decisions()) {
             append(decision);
         }
         events.addAll(result.events());
-        state = state.stored(result.notes());
+        state = state.stored(result.memoryUpdate());
     }
 
     public WhatIf whatIf(int node) {
@@ -229,7 +229,7 @@ public final class World {
     private void mark(NodeId silent) {
         Marker marker = new Marker(cluster, "here", ++markers);
         state = state.barrierSent(silent, marker, moment);
-        if (markersPass && !blind) {
+        if (markersPass && !kafkaDown) {
             read(marker);
         }
     }
@@ -239,13 +239,13 @@ public final class World {
         log.add(decision);
         read(new FailoverEvent.DecisionRead(decision));
         agents.values().forEach(this::deliver);
-        claims();
+        appendClaims();
     }
 
     /// Stalls the service while the agents keep running. After a stall of a lease or more, it reloads its state.
-    public void pause(Duration time) {
-        for (long left = time.toMillis(); left > 0; left -= STEP.toMillis()) {
-            pass(true, false);
+    public void stallService(Duration time) {
+        for (long remaining = time.toMillis(); remaining > 0; remaining -= STEP.toMillis()) {
+            advanceAgents(true, false);
             afterStep.run();
         }
         if (time.compareTo(RULES.lease()) >= 0) {
@@ -259,8 +259,8 @@ public final class World {
     public void restartService() {
         state = ClusterState.unknown(cluster, moment);
         log.forEach(decision -> read(new FailoverEvent.DecisionRead(decision)));
-        said.values().stream()
-                .filter(last -> moment.since(last.at()).compareTo(READ_BACK) < 0)
+        lastHeartbeats.values().stream()
+                .filter(last -> moment.since(last.at()).compareTo(HEARTBEAT_LOOKBACK) < 0)
                 .forEach(last -> read(new FailoverEvent.PositionRead((Heartbeat) last.report())));
         read(new FailoverEvent.CaughtUp());
     }
@@ -281,7 +281,7 @@ public final class World {
         return phase() instanceof Phase.Steady && view().isPrimary(new NodeId(primary));
     }
 
-    public long told(EventKind kind) {
+    public long count(EventKind kind) {
         return events.stream()
                 .filter(event -> event.subject().kind().equals(kind.wireName()))
                 .count();

@@ -28,15 +28,15 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /// Tests the traces of failovers and switchovers as an OpenTelemetry collector receives them.
-class TraceExportTest {
+class TraceExporterTest {
 
     private final List<JsonNode> received = new CopyOnWriteArrayList<>();
-    private final List<String> logins = new CopyOnWriteArrayList<>();
+    private final List<String> authorizations = new CopyOnWriteArrayList<>();
     private final World world = World.ofNodes(3);
     private final HttpServer receiver;
-    private final AtomicInteger refusing = new AtomicInteger();
+    private final AtomicInteger failuresLeft = new AtomicInteger();
 
-    TraceExportTest() throws IOException {
+    TraceExporterTest() throws IOException {
         receiver = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     }
 
@@ -44,9 +44,9 @@ class TraceExportTest {
     void listen() {
         receiver.createContext("/v1/traces", exchange -> {
             JsonNode body = JsonCodec.mapper().readTree(exchange.getRequestBody());
-            boolean refuses = refusing.getAndDecrement() > 0;
+            boolean refuses = failuresLeft.getAndDecrement() > 0;
             if (!refuses) {
-                logins.add(exchange.getRequestHeaders().getFirst("Authorization"));
+                authorizations.add(exchange.getRequestHeaders().getFirst("Authorization"));
                 received.add(body);
             }
             exchange.sendResponseHeaders(refuses ? 503 : 200, -1);
@@ -62,8 +62,8 @@ class TraceExportTest {
 
     private List<JsonNode> export() {
         String endpoint = "http://127.0.0.1:" + receiver.getAddress().getPort();
-        try (TraceExport export =
-                new TraceExport(TraceExport.Collector.of(endpoint, Map.of("authorization", "Bearer t")))) {
+        try (TraceExporter export =
+                new TraceExporter(TraceExporter.Collector.of(endpoint, Map.of("authorization", "Bearer t")))) {
             world.events.forEach(export);
             await().atMost(Duration.ofSeconds(20)).until(() -> !received.isEmpty());
         }
@@ -87,20 +87,20 @@ class TraceExportTest {
         assertThat(spans)
                 .extracting(span -> text(span, "name"))
                 .containsExactly("failover", "detected", "frozen", "answered", "decided", "promoted");
-        JsonNode whole = spans.getFirst();
-        assertThat(spans).extracting(span -> text(span, "traceId")).containsOnly(text(whole, "traceId"));
+        JsonNode root = spans.getFirst();
+        assertThat(spans).extracting(span -> text(span, "traceId")).containsOnly(text(root, "traceId"));
         assertThat(spans).extracting(span -> text(span, "spanId")).doesNotHaveDuplicates();
         assertThat(spans.subList(1, 6))
                 .extracting(span -> text(span, "parentSpanId"))
-                .containsOnly(text(whole, "spanId"));
+                .containsOnly(text(root, "spanId"));
         for (int phase = 1; phase < 6; phase++) {
-            JsonNode before = phase == 1 ? whole : spans.get(phase - 1);
+            JsonNode before = phase == 1 ? root : spans.get(phase - 1);
             assertThat(text(spans.get(phase), "startTimeUnixNano"))
                     .isEqualTo(text(before, phase == 1 ? "startTimeUnixNano" : "endTimeUnixNano"));
         }
-        assertThat(text(spans.getLast(), "endTimeUnixNano")).isEqualTo(text(whole, "endTimeUnixNano"));
-        assertThat(whole.path("attributes").toString()).contains("pgbaton.cluster", "orders", "pgbaton.term");
-        assertThat(logins).containsOnly("Bearer t");
+        assertThat(text(spans.getLast(), "endTimeUnixNano")).isEqualTo(text(root, "endTimeUnixNano"));
+        assertThat(root.path("attributes").toString()).contains("pgbaton.cluster", "orders", "pgbaton.term");
+        assertThat(authorizations).containsOnly("Bearer t");
     }
 
     @Test
@@ -116,7 +116,7 @@ class TraceExportTest {
                 .allSatisfy(kind -> assertThat(trace(world.last(kind))).isEqualTo(failover));
 
         world.run(Duration.ofSeconds(10));
-        world.ask(new Request.Switchover(null));
+        world.submit(new Request.Switchover(null));
         world.run(Duration.ofSeconds(5));
 
         assertThat(trace(world.last(EventKind.STANDBY_SWITCHOVER)))
@@ -135,18 +135,18 @@ class TraceExportTest {
 
     @Test
     void retriesWhenCollectorIsBusy() {
-        refusing.set(1);
-        world.ask(new Request.Switchover(null));
+        failuresLeft.set(1);
+        world.submit(new Request.Switchover(null));
         world.run(Duration.ofSeconds(5));
 
         assertThat(export())
                 .first()
-                .satisfies(whole -> assertThat(text(whole, "name")).isEqualTo("switchover"));
+                .satisfies(root -> assertThat(text(root, "name")).isEqualTo("switchover"));
     }
 
     @Test
     void rejectsInvalidAddress() {
-        assertThatThrownBy(() -> TraceExport.Collector.of("collector:4317", Map.of()))
+        assertThatThrownBy(() -> TraceExporter.Collector.of("collector:4317", Map.of()))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("use http://HOST:4318");
     }

@@ -19,12 +19,12 @@ import org.junit.jupiter.api.Test;
 /// After the warm-up, the first real failover must not need to load any class.
 class DecisionWarmUpTest {
 
-    private static final Pattern OWN = Pattern.compile(
+    private static final Pattern PROJECT_CLASS = Pattern.compile(
             "\\] (io\\.pgbaton\\.(?:contracts|failover\\.(?:decide|elect|evidence|run))\\.[\\w.$]+) source:");
 
     @Test
     void completesEveryScenario() {
-        List<String> told = new ArrayList<>();
+        List<String> eventTypes = new ArrayList<>();
         Meters meters = new Meters() {
             @Override
             public void decided(Duration latency) {}
@@ -33,13 +33,13 @@ class DecisionWarmUpTest {
             public void dropped() {}
 
             @Override
-            public void told(ClusterEvent event) {
-                told.add(event.subject().kind());
+            public void eventStored(ClusterEvent event) {
+                eventTypes.add(event.subject().kind());
             }
         };
 
-        assertThat(DecisionWarmUp.play(World.RULES, meters)).isEqualTo(4);
-        assertThat(told)
+        assertThat(DecisionWarmUp.simulate(World.RULES, meters)).isEqualTo(4);
+        assertThat(eventTypes)
                 .contains(
                         EventKind.FAILOVER_PROMOTE.wireName(),
                         EventKind.STANDBY_SWITCHOVER.wireName(),
@@ -56,11 +56,11 @@ class DecisionWarmUpTest {
                         FirstFailover.class.getName())
                 .redirectErrorStream(true)
                 .start();
-        String said = new String(java.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(java.waitFor()).as(said).isZero();
+        String output = new String(java.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(java.waitFor()).as(output).isZero();
 
-        String after = said.substring(said.indexOf(FirstFailover.BEGINS), said.indexOf(FirstFailover.OVER));
-        Matcher own = OWN.matcher(after);
+        String after = output.substring(output.indexOf(FirstFailover.START_MARKER), output.indexOf(FirstFailover.END_MARKER));
+        Matcher own = PROJECT_CLASS.matcher(after);
         List<String> loaded = new ArrayList<>();
         while (own.find()) {
             if (!own.group(1).contains("$$")) {

@@ -7,8 +7,8 @@ import java.time.Duration;
 /// A process that warms up and then runs one failover.
 final class FirstFailover {
 
-    static final String BEGINS = "first failover started";
-    static final String OVER = "first failover finished";
+    static final String START_MARKER = "first failover started";
+    static final String END_MARKER = "first failover finished";
 
     private FirstFailover() {}
 
@@ -20,14 +20,14 @@ final class FirstFailover {
             @Override
             public void dropped() {}
         };
-        DecisionWarmUp.play(World.RULES, none);
+        DecisionWarmUp.simulate(World.RULES, none);
         World world = World.ofNodes(3);
-        System.out.println(BEGINS);
+        System.out.println(START_MARKER);
         world.get(1).crash();
         world.read(world.get(1).beat());
-        boolean over = world.runUntil(() -> world.isSteady(2), Duration.ofSeconds(10));
-        System.out.println(OVER);
-        if (!over) {
+        boolean completed = world.runUntil(() -> world.isSteady(2), Duration.ofSeconds(10));
+        System.out.println(END_MARKER);
+        if (!completed) {
             System.exit(1);
         }
     }

@@ -1,7 +1,7 @@
 package io.pgbaton.kafka.check;
 
-import io.pgbaton.kafka.BusAddress;
-import io.pgbaton.kafka.BusProblem;
+import io.pgbaton.kafka.KafkaEndpoint;
+import io.pgbaton.kafka.KafkaErrors;
 import io.pgbaton.kafka.ClientSettings;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -29,66 +29,66 @@ import org.jspecify.annotations.Nullable;
 
 /// Checks within ten seconds that this component can connect and authenticate to Kafka. It retries once if the port
 /// is correct but the broker is slow.
-public final class BusCheck {
+public final class KafkaConnectionCheck {
 
-    private static final int CONNECT_MILLIS = 1_000;
-    private static final int ANSWER_MILLIS = 2_000;
+    private static final int CONNECT_TIMEOUT_MILLIS = 1_000;
+    private static final int READ_TIMEOUT_MILLIS = 2_000;
 
-    private final BusAddress bus;
+    private final KafkaEndpoint kafka;
     private final String prefix;
 
     /// `prefix` precedes Kafka's setting names in the configuration file.
-    public BusCheck(BusAddress bus, String prefix) {
-        this.bus = bus;
+    public KafkaConnectionCheck(KafkaEndpoint kafka, String prefix) {
+        this.kafka = kafka;
         this.prefix = prefix;
     }
 
     /// Returns a one-line error, or empty if Kafka responds and allows the `needed` operations on each topic.
     /// Topics that do not exist yet are skipped.
     public Optional<String> problem(Map<String, Set<AclOperation>> needed) throws InterruptedException {
-        Optional<String> foreign = PlainPortCheck.problem(bus, prefix);
-        return foreign.isPresent()
-                ? foreign.map(why -> "Kafka at " + bus.bootstrapServers() + ": " + why)
+        Optional<String> portProblem = PlaintextPortCheck.problem(kafka, prefix);
+        return portProblem.isPresent()
+                ? portProblem.map(reason -> "Kafka at " + kafka.bootstrapServers() + ": " + reason)
                 : problem(needed, true);
     }
 
-    private Optional<String> problem(Map<String, Set<AclOperation>> needed, boolean first) throws InterruptedException {
-        try (Admin admin = Admin.create(ClientSettings.admin(bus, "pgbaton-check"))) {
+    private Optional<String> problem(Map<String, Set<AclOperation>> needed, boolean firstAttempt) throws InterruptedException {
+        try (Admin admin = Admin.create(ClientSettings.admin(kafka, "pgbaton-check"))) {
             String _ = admin.describeCluster().clusterId().get();
             Map<String, KafkaFuture<TopicDescription>> topics = admin.describeTopics(
                             needed.keySet(), new DescribeTopicsOptions().includeAuthorizedOperations(true))
                     .topicNameValues();
-            for (Map.Entry<String, Set<AclOperation>> each : new TreeMap<>(needed).entrySet()) {
-                Set<AclOperation> missing = EnumSet.copyOf(each.getValue());
-                missing.removeAll(allowed(topics.get(each.getKey()), each.getValue()));
+            for (Map.Entry<String, Set<AclOperation>> entry : new TreeMap<>(needed).entrySet()) {
+                Set<AclOperation> missing = EnumSet.copyOf(entry.getValue());
+                missing.removeAll(allowed(topics.get(entry.getKey()), entry.getValue()));
                 if (!missing.isEmpty()) {
-                    return Optional.of("Kafka at " + bus.bootstrapServers() + " authenticated this client but does not authorize "
-                            + missing + " on topic " + each.getKey() + ": see docs/installation/kafka.md for the required ACLs");
+                    return Optional.of("Kafka at " + kafka.bootstrapServers() + " authenticated this client but does not authorize "
+                            + missing + " on topic " + entry.getKey() + ": see docs/installation/kafka.md for the required ACLs");
                 }
             }
             return Optional.empty();
         } catch (ExecutionException | KafkaException e) {
-            boolean silent = BusProblem.find(e, TimeoutException.class).isPresent();
-            Optional<String> why = silent ? whySilent() : Optional.of(BusProblem.of(e));
-            if (why.isEmpty() && first) {
+            boolean timedOut = KafkaErrors.find(e, TimeoutException.class).isPresent();
+            Optional<String> reason = timedOut ? diagnoseTimeout() : Optional.of(KafkaErrors.describe(e));
+            if (reason.isEmpty() && firstAttempt) {
                 return problem(needed, false);
             }
-            return Optional.of("Kafka at " + bus.bootstrapServers() + ": "
-                    + why.orElse("the port accepts connections but does not respond: check that " + prefix
+            return Optional.of("Kafka at " + kafka.bootstrapServers() + ": "
+                    + reason.orElse("the port accepts connections but does not respond: check that " + prefix
                             + "security.protocol matches the listener"));
         }
     }
 
-    private static Set<AclOperation> allowed(@Nullable KafkaFuture<TopicDescription> asked, Set<AclOperation> needed)
+    private static Set<AclOperation> allowed(@Nullable KafkaFuture<TopicDescription> description, Set<AclOperation> needed)
             throws ExecutionException, InterruptedException {
         try {
-            Set<AclOperation> found = asked == null ? null : asked.get().authorizedOperations();
+            Set<AclOperation> found = description == null ? null : description.get().authorizedOperations();
             return found == null ? needed : found;
         } catch (ExecutionException e) {
-            if (BusProblem.find(e, TopicAuthorizationException.class).isPresent()) {
+            if (KafkaErrors.find(e, TopicAuthorizationException.class).isPresent()) {
                 return Set.of();
             }
-            if (BusProblem.find(e, UnknownTopicOrPartitionException.class).isPresent()) {
+            if (KafkaErrors.find(e, UnknownTopicOrPartitionException.class).isPresent()) {
                 return needed;
             }
             throw e;
@@ -97,35 +97,35 @@ public final class BusCheck {
 
     /// Looks for the cause of a timeout. A broker closes the connection without a response if the client uses the
     /// wrong protocol. Returns empty if the port appears to be correct.
-    private Optional<String> whySilent() {
-        Optional<InetSocketAddress> open = Stream.of(bus.bootstrapServers().split(",", -1))
-                .map(BusCheck::addressOf)
-                .filter(BusCheck::connects)
+    private Optional<String> diagnoseTimeout() {
+        Optional<InetSocketAddress> open = Stream.of(kafka.bootstrapServers().split(",", -1))
+                .map(KafkaConnectionCheck::addressOf)
+                .filter(KafkaConnectionCheck::connects)
                 .findFirst();
         if (open.isEmpty()) {
             return Optional.of("cannot connect to any bootstrap server");
         }
-        if (bus.security().isEncrypted() && !speaksTls(open.get())) {
+        if (kafka.security().isEncrypted() && !usesTls(open.get())) {
             return Optional.of("the port does not use TLS, but " + prefix + "security.protocol requires it");
         }
-        if (!bus.security().isEncrypted() && speaksTls(open.get())) {
+        if (!kafka.security().isEncrypted() && usesTls(open.get())) {
             // the broker closed the connection without a TLS alert
-            return Optional.of(PlainPortCheck.asksForTls(prefix));
+            return Optional.of(PlaintextPortCheck.tlsRequiredMessage(prefix));
         }
         return Optional.empty();
     }
 
-    static InetSocketAddress addressOf(String place) {
-        int colon = place.lastIndexOf(':');
-        String host = place.substring(0, colon).strip();
+    static InetSocketAddress addressOf(String server) {
+        int colon = server.lastIndexOf(':');
+        String host = server.substring(0, colon).strip();
         return new InetSocketAddress(
                 host.startsWith("[") ? host.substring(1, host.length() - 1) : host,
-                Integer.parseInt(place.substring(colon + 1).strip()));
+                Integer.parseInt(server.substring(colon + 1).strip()));
     }
 
-    private static boolean connects(InetSocketAddress place) {
+    private static boolean connects(InetSocketAddress server) {
         try (Socket socket = new Socket()) {
-            socket.connect(place, CONNECT_MILLIS);
+            socket.connect(server, CONNECT_TIMEOUT_MILLIS);
             return true;
         } catch (IOException _) {
             return false;
@@ -133,18 +133,18 @@ public final class BusCheck {
     }
 
     /// Whether the port uses TLS, even with a certificate that this JVM does not trust.
-    private static boolean speaksTls(InetSocketAddress place) {
+    private static boolean usesTls(InetSocketAddress server) {
         SSLSocketFactory sockets = (SSLSocketFactory) SSLSocketFactory.getDefault();
         try (Socket plain = new Socket()) {
-            plain.connect(place, CONNECT_MILLIS);
-            plain.setSoTimeout(ANSWER_MILLIS);
+            plain.connect(server, CONNECT_TIMEOUT_MILLIS);
+            plain.setSoTimeout(READ_TIMEOUT_MILLIS);
             try (SSLSocket socket =
-                    (SSLSocket) sockets.createSocket(plain, place.getHostString(), place.getPort(), true)) {
+                    (SSLSocket) sockets.createSocket(plain, server.getHostString(), server.getPort(), true)) {
                 socket.startHandshake();
                 return true;
             }
         } catch (IOException e) {
-            return BusProblem.find(e, GeneralSecurityException.class).isPresent();
+            return KafkaErrors.find(e, GeneralSecurityException.class).isPresent();
         }
     }
 }

@@ -1,6 +1,6 @@
 package io.pgbaton.kafka.check;
 
-import io.pgbaton.kafka.BusAddress;
+import io.pgbaton.kafka.KafkaEndpoint;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.Socket;
@@ -18,65 +18,65 @@ import java.util.stream.Stream;
 /// Checks that a port is a plaintext Kafka listener before a client without TLS is created. The Kafka client treats
 /// the first four bytes of any response as an unbounded length (KAFKA-4090), so a TLS alert or an HTTP response
 /// makes it allocate hundreds of megabytes and run out of memory.
-public final class PlainPortCheck {
+public final class PlaintextPortCheck {
 
-    private static final int PATIENCE_MILLIS = 2_000;
+    private static final int TIMEOUT_MILLIS = 2_000;
     /// An ApiVersions response is under one kilobyte.
-    private static final int MOST_BYTES = 1 << 20;
+    private static final int MAX_RESPONSE_BYTES = 1 << 20;
     /// The first byte of a TLS alert record (RFC 8446, section 5.1).
     private static final int TLS_ALERT = 21;
 
     private static final short API_VERSIONS = 18;
     private static final int REQUEST_BYTES = 10;
 
-    private PlainPortCheck() {}
+    private PlaintextPortCheck() {}
 
     /// Returns a one-line error if the first bootstrap server to respond within two seconds is not a plaintext
     /// broker. Returns empty if TLS is configured, or if no server responds, because Kafka may start later.
     /// `prefix` precedes Kafka's setting names in the configuration file.
-    public static Optional<String> problem(BusAddress bus, String prefix) {
-        if (bus.security().isEncrypted()) {
+    public static Optional<String> problem(KafkaEndpoint kafka, String prefix) {
+        if (kafka.security().isEncrypted()) {
             return Optional.empty();
         }
-        return firstLength(bus)
-                .filter(length -> length < 0 || length > MOST_BYTES)
+        return firstLength(kafka)
+                .filter(length -> length < 0 || length > MAX_RESPONSE_BYTES)
                 .map(length -> length >>> 24 == TLS_ALERT
-                        ? asksForTls(prefix)
+                        ? tlsRequiredMessage(prefix)
                         : "the service on this port is not a Kafka broker");
     }
 
-    static String asksForTls(String prefix) {
+    static String tlsRequiredMessage(String prefix) {
         return "the port requires TLS: set " + prefix + "security.protocol to SSL or SASL_SSL";
     }
 
     /// Probes all servers in parallel, so that a hung broker does not delay a restarted agent's lease.
-    private static Optional<Integer> firstLength(BusAddress bus) {
-        List<Callable<Integer>> questions = Stream.of(bus.bootstrapServers().split(",", -1))
-                .<Callable<Integer>>map(place -> () -> lengthAt(place))
+    private static Optional<Integer> firstLength(KafkaEndpoint kafka) {
+        List<Callable<Integer>> probes = Stream.of(kafka.bootstrapServers().split(",", -1))
+                .<Callable<Integer>>map(server -> () -> lengthAt(server))
                 .toList();
-        ExecutorService askers = Executors.newThreadPerTaskExecutor(
+        ExecutorService executor = Executors.newThreadPerTaskExecutor(
                 Thread.ofPlatform().daemon().name("port check").factory());
         try {
-            return Optional.of(askers.invokeAny(questions, PATIENCE_MILLIS, TimeUnit.MILLISECONDS));
+            return Optional.of(executor.invokeAny(probes, TIMEOUT_MILLIS, TimeUnit.MILLISECONDS));
         } catch (ExecutionException | TimeoutException _) {
             return Optional.empty();
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return Optional.empty();
         } finally {
-            askers.shutdown();
+            executor.shutdown();
         }
     }
 
     /// Sends ApiVersions version 0, which every broker answers before authentication, and returns the response
     /// length.
-    private static int lengthAt(String place) throws IOException {
+    private static int lengthAt(String server) throws IOException {
         ByteBuffer request = ByteBuffer.allocate(Integer.BYTES + REQUEST_BYTES)
                 .putInt(REQUEST_BYTES)
                 .putShort(API_VERSIONS);
         try (Socket socket = new Socket()) {
-            socket.connect(BusCheck.addressOf(place), PATIENCE_MILLIS);
-            socket.setSoTimeout(PATIENCE_MILLIS);
+            socket.connect(KafkaConnectionCheck.addressOf(server), TIMEOUT_MILLIS);
+            socket.setSoTimeout(TIMEOUT_MILLIS);
             // the remaining fields are zero: version, correlation ID and client ID length
             socket.getOutputStream().write(request.array());
             return new DataInputStream(socket.getInputStream()).readInt();

@@ -2,7 +2,7 @@ package io.pgbaton.kafka.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.kafka.BusAddress;
+import io.pgbaton.kafka.KafkaEndpoint;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// The agent's tests cover real brokers.
-class PlainPortCheckTest {
+class PlaintextPortCheckTest {
 
     @ParameterizedTest
     @CsvSource({
@@ -23,22 +23,22 @@ class PlainPortCheckTest {
         "ffffffff, the service on this port is not a Kafka broker",
         "000001c6,"
     })
-    void usesFirstResponseWhileAnotherServerHangs(String answer, String expected) throws IOException {
+    void usesFirstResponseWhileAnotherServerHangs(String response, String expected) throws IOException {
         try (ServerSocket silent = listening();
-                ServerSocket speaking = listening()) {
-            Thread.ofPlatform().daemon().start(() -> answerOnce(speaking, answer));
-            BusAddress bus = BusAddress.plain(placeOf(silent) + "," + placeOf(speaking));
+                ServerSocket responding = listening()) {
+            Thread.ofPlatform().daemon().start(() -> respondOnce(responding, response));
+            KafkaEndpoint kafka = KafkaEndpoint.plain(addressOf(silent) + "," + addressOf(responding));
 
-            assertThat(PlainPortCheck.problem(bus, "kafka.")).isEqualTo(Optional.ofNullable(expected));
+            assertThat(PlaintextPortCheck.problem(kafka, "kafka.")).isEqualTo(Optional.ofNullable(expected));
         }
     }
 
     @Test
     void reportsNothingIfNoServerResponds() throws IOException {
         try (ServerSocket silent = listening()) {
-            BusAddress bus = BusAddress.plain(placeOf(silent) + ",127.0.0.1:1,no port");
+            KafkaEndpoint kafka = KafkaEndpoint.plain(addressOf(silent) + ",127.0.0.1:1,no port");
 
-            assertThat(PlainPortCheck.problem(bus, "kafka.")).isEmpty();
+            assertThat(PlaintextPortCheck.problem(kafka, "kafka.")).isEmpty();
         }
     }
 
@@ -46,11 +46,11 @@ class PlainPortCheckTest {
         return new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"));
     }
 
-    private static String placeOf(ServerSocket socket) {
+    private static String addressOf(ServerSocket socket) {
         return "127.0.0.1:" + socket.getLocalPort();
     }
 
-    private static void answerOnce(ServerSocket server, String hex) {
+    private static void respondOnce(ServerSocket server, String hex) {
         try (Socket client = server.accept()) {
             client.getOutputStream().write(HexFormat.of().parseHex(hex));
             client.getInputStream().readAllBytes();

@@ -24,19 +24,19 @@ import org.jose4j.lang.JoseException;
 
 /// A minimal OpenID Connect provider for tests. It serves a discovery document and a signing key, and issues a
 /// token to any caller on loopback. Each role has two groups: `ROLE-of-orders`, for `orders-*`, and `ROLE-of-all`.
-public final class LoginProvider implements AutoCloseable {
+public final class StubOidcProvider implements AutoCloseable {
 
     /// The name of the setting that holds the provider's URL.
-    public static final String ADDRESS = "quarkus.oidc.auth-server-url";
+    public static final String URL_SETTING = "quarkus.oidc.auth-server-url";
 
     private static final String KEY_ID = "one";
-    private static final int PATIENCE_MILLIS = 60_000;
+    private static final int TIMEOUT_MILLIS = 60_000;
 
     private final RsaJsonWebKey key;
     private final HttpServer server;
 
     /// Creates and starts the provider.
-    public LoginProvider() {
+    public StubOidcProvider() {
         try {
             key = RsaJwkGenerator.generateJwk(2048);
             key.setKeyId(KEY_ID);
@@ -44,9 +44,9 @@ public final class LoginProvider implements AutoCloseable {
         } catch (IOException | JoseException e) {
             throw new FleetException("Failed to start the OpenID Connect provider", e);
         }
-        server.createContext("/keys", exchange -> answer(exchange, new JsonWebKeySet(key).toJson()));
-        server.createContext("/.well-known/openid-configuration", exchange -> answer(exchange, description()));
-        server.createContext("/token/", exchange -> answer(exchange, sign(exchange.getRequestURI())));
+        server.createContext("/keys", exchange -> respond(exchange, new JsonWebKeySet(key).toJson()));
+        server.createContext("/.well-known/openid-configuration", exchange -> respond(exchange, discoveryDocument()));
+        server.createContext("/token/", exchange -> respond(exchange, sign(exchange.getRequestURI())));
         server.start();
     }
 
@@ -57,7 +57,7 @@ public final class LoginProvider implements AutoCloseable {
     /// Returns the settings that make a service trust this provider.
     public Map<String, String> settings() {
         Map<String, String> settings = new HashMap<>(Map.of(
-                ADDRESS,
+                URL_SETTING,
                 url(),
                 "quarkus.oidc.client-id",
                 "pgbaton",
@@ -71,32 +71,32 @@ public final class LoginProvider implements AutoCloseable {
     }
 
     /// Requests a token from the provider at `url` for a user who has the same name as the group.
-    public static String token(String url, String group, Duration life) throws IOException {
-        URLConnection asked = URI.create(url + "/token/" + group + "/" + life.toSeconds())
+    public static String token(String url, String group, Duration lifetime) throws IOException {
+        URLConnection request = URI.create(url + "/token/" + group + "/" + lifetime.toSeconds())
                 .toURL()
                 .openConnection();
-        asked.setConnectTimeout(PATIENCE_MILLIS);
-        asked.setReadTimeout(PATIENCE_MILLIS);
-        try (InputStream token = asked.getInputStream()) {
+        request.setConnectTimeout(TIMEOUT_MILLIS);
+        request.setReadTimeout(TIMEOUT_MILLIS);
+        try (InputStream token = request.getInputStream()) {
             return new String(token.readAllBytes(), StandardCharsets.US_ASCII);
         }
     }
 
-    private String description() {
+    private String discoveryDocument() {
         return """
                 {"issuer":"%1$s","jwks_uri":"%1$s/keys","authorization_endpoint":"%1$s/ask",
                  "token_endpoint":"%1$s/token"}""".formatted(url());
     }
 
-    private String sign(URI asked) throws IOException {
-        String[] words = asked.getPath().split("/", -1);
+    private String sign(URI request) throws IOException {
+        String[] segments = request.getPath().split("/", -1);
         long now = Instant.now().getEpochSecond();
         JsonWebSignature token = new JsonWebSignature();
         token.setAlgorithmHeaderValue(AlgorithmIdentifiers.RSA_USING_SHA256);
         token.setKeyIdHeaderValue(KEY_ID);
         token.setKey(key.getPrivateKey());
         token.setPayload("{\"iss\":\"%s\",\"sub\":\"%s\",\"groups\":[\"%s\"],\"iat\":%d,\"exp\":%d}"
-                .formatted(url(), words[2], words[2], now, now + Long.parseLong(words[3])));
+                .formatted(url(), segments[2], segments[2], now, now + Long.parseLong(segments[3])));
         try {
             return token.getCompactSerialization();
         } catch (JoseException e) {
@@ -104,7 +104,7 @@ public final class LoginProvider implements AutoCloseable {
         }
     }
 
-    private static void answer(HttpExchange exchange, String text) throws IOException {
+    private static void respond(HttpExchange exchange, String text) throws IOException {
         byte[] body = text.getBytes(StandardCharsets.UTF_8);
         exchange.getResponseHeaders().set("Content-Type", "application/json");
         exchange.sendResponseHeaders(200, body.length);

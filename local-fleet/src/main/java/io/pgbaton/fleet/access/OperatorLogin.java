@@ -1,8 +1,8 @@
 package io.pgbaton.fleet.access;
 
-import io.pgbaton.credentials.CredentialsFolder;
+import io.pgbaton.credentials.CredentialsDirectory;
 import io.pgbaton.credentials.LiveCredentials;
-import io.pgbaton.fleet.folder.FleetFolder;
+import io.pgbaton.fleet.folder.FleetDirectory;
 import io.pgbaton.fleet.folder.Secrets;
 import io.pgbaton.fleet.kafka.KafkaTls;
 import io.pgbaton.fleet.plan.FleetPlan;
@@ -17,7 +17,7 @@ import javax.net.ssl.SSLContext;
 
 /// The administrator credentials that the fleet's tools use to connect to its components. In an insecure fleet,
 /// only PostgreSQL requires authentication.
-public record OperatorLogin(FleetPlan plan, FleetFolder folder, Secrets secrets) {
+public record OperatorLogin(FleetPlan plan, FleetDirectory folder, Secrets secrets) {
 
     /// Returns the connection and authentication settings for a Kafka client.
     public Map<String, Object> kafka() {
@@ -34,7 +34,7 @@ public record OperatorLogin(FleetPlan plan, FleetFolder folder, Secrets secrets)
         properties.setProperty("password", user.equals(Secrets.APP) ? secrets.app() : secrets.superuser());
         if (plan.secured()) {
             properties.setProperty("sslmode", "verify-full");
-            properties.setProperty("sslrootcert", folder.trusted().toString());
+            properties.setProperty("sslrootcert", folder.caCertificate().toString());
         }
         return properties;
     }
@@ -58,7 +58,7 @@ public record OperatorLogin(FleetPlan plan, FleetFolder folder, Secrets secrets)
     /// Returns the TLS context for services that use TLS.
     public Optional<SSLContext> tls() {
         return plan.secured() && plan.isOnNetwork()
-                ? Optional.of(new LiveCredentials(new CredentialsFolder(folder.operatorCredentials())).context())
+                ? Optional.of(new LiveCredentials(new CredentialsDirectory(folder.operatorCredentials())).context())
                 : Optional.empty();
     }
 

@@ -1,7 +1,7 @@
 package io.pgbaton.fleet.ask;
 
 import io.pgbaton.fleet.FleetException;
-import io.pgbaton.fleet.folder.FleetFolder;
+import io.pgbaton.fleet.folder.FleetDirectory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -23,7 +23,7 @@ public final class CliProcess {
     }
 
     /// The exit status and the last line of output.
-    public record Ended(int status, String lastLine) {
+    public record Result(int status, String lastLine) {
 
         @Override
         public String toString() {
@@ -32,9 +32,9 @@ public final class CliProcess {
     }
 
     /// Starts the CLI with the given arguments for the fleet in `folder`.
-    public static CliProcess type(FleetFolder folder, String... words) {
+    public static CliProcess start(FleetDirectory folder, String... arguments) {
         List<String> command = new ArrayList<>(List.of(folder.cli().toString()));
-        command.addAll(List.of(words));
+        command.addAll(List.of(arguments));
         try {
             Path output = Files.createTempFile(folder.root(), "console", ".log");
             Process process = new ProcessBuilder(command)
@@ -48,13 +48,13 @@ public final class CliProcess {
     }
 
     /// Waits for the process to exit. On timeout, kills it and throws.
-    public Ended awaitEnd(Duration patience) {
+    public Result awaitExit(Duration timeout) {
         try {
-            if (!process.waitFor(patience.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (!process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
                 process.destroyForcibly();
                 throw new FleetException("Timed out waiting for the CLI to exit. Last line of output: " + lastLine());
             }
-            return new Ended(process.exitValue(), lastLine());
+            return new Result(process.exitValue(), lastLine());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new FleetException("Interrupted", e);

@@ -26,24 +26,24 @@ public final class FailoverApi {
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
-    private final HttpJson http;
+    private final JsonHttpClient http;
 
     public FailoverApi(OperatorLogin login) {
-        this(new HttpJson(ServiceKind.FAILOVER.url(login.plan()), login));
+        this(new JsonHttpClient(ServiceKind.FAILOVER.url(login.plan()), login));
     }
 
-    private FailoverApi(HttpJson http) {
+    private FailoverApi(JsonHttpClient http) {
         this.http = http;
     }
 
     /// Returns a client for one specific instance.
     public static FailoverApi of(ServiceInstance service, OperatorLogin login) {
-        return new FailoverApi(new HttpJson(service.url(login.plan()), login));
+        return new FailoverApi(new JsonHttpClient(service.url(login.plan()), login));
     }
 
     private record Ownership(List<Integer> deciding) {}
 
-    private record Ask(String by, boolean dryRun, Request.Wish wish) {}
+    private record RequestBody(String by, boolean dryRun, Request.Wish wish) {}
 
     /// Returns the partitions that this instance owns.
     public List<Integer> deciding() {
@@ -99,7 +99,7 @@ public final class FailoverApi {
             if (isAcknowledged(cluster)) {
                 return true;
             }
-            ask(cluster, new Request.Acknowledge());
+            submit(cluster, new Request.Acknowledge());
             return Deadline.in(REQUEST_TIMEOUT).pollingEvery(POLL_INTERVAL).await(() -> isAcknowledged(cluster));
         } catch (FleetException _) {
             return false;
@@ -129,24 +129,24 @@ public final class FailoverApi {
     }
 
     public boolean isReady() {
-        return http.answersOk("/q/health/ready");
+        return http.respondsOk("/q/health/ready");
     }
 
-    public RequestStatus ask(String cluster, Request.Wish wish) {
+    public RequestStatus submit(String cluster, Request.Wish wish) {
         return http.post(
-                "/api/v1/clusters/" + cluster + "/requests", new Ask("sandbox", false, wish), RequestStatus.class);
+                "/api/v1/clusters/" + cluster + "/requests", new RequestBody("sandbox", false, wish), RequestStatus.class);
     }
 
     /// Requests a switchover to the standby that the service selects, and waits for it to complete.
-    public void switchOver(String cluster, Duration patience) {
-        RequestStatus asked = ask(cluster, new Request.Switchover(null));
-        if (!Deadline.in(patience).await(() -> status(asked).state() != RequestStatus.State.RUNNING)) {
-            throw new FleetException("The switchover did not complete within " + patience.toSeconds() + " s");
+    public void switchOver(String cluster, Duration timeout) {
+        RequestStatus submitted = submit(cluster, new Request.Switchover(null));
+        if (!Deadline.in(timeout).await(() -> status(submitted).state() != RequestStatus.State.RUNNING)) {
+            throw new FleetException("The switchover did not complete within " + timeout.toSeconds() + " s");
         }
-        RequestStatus ended = status(asked);
-        if (ended.state() != RequestStatus.State.DONE) {
-            throw new FleetException("The switchover ended in state " + ended.state() + ": "
-                    + ended.steps().stream().map(RequestStatus.Step::text).collect(Collectors.joining("; ")));
+        RequestStatus result = status(submitted);
+        if (result.state() != RequestStatus.State.DONE) {
+            throw new FleetException("The switchover ended in state " + result.state() + ": "
+                    + result.steps().stream().map(RequestStatus.Step::text).collect(Collectors.joining("; ")));
         }
     }
 

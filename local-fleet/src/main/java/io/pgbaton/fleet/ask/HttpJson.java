@@ -17,16 +17,16 @@ import java.util.List;
 import java.util.Optional;
 
 /// Calls a service's REST API as the fleet's administrator and maps JSON to the contract records.
-final class HttpJson {
+final class JsonHttpClient {
 
     private static final ObjectMapper JSON = JsonCodec.mapper();
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
 
     private final HttpClient client;
     private final String base;
     private final Optional<String> bearer;
 
-    HttpJson(String base, OperatorLogin login) {
+    JsonHttpClient(String base, OperatorLogin login) {
         HttpClient.Builder builder =
                 HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(Duration.ofSeconds(2));
         login.tls().ifPresent(builder::sslContext);
@@ -35,7 +35,7 @@ final class HttpJson {
         this.bearer = login.bearer();
     }
 
-    boolean answersOk(String path) {
+    boolean respondsOk(String path) {
         try {
             return send(request(path).GET()).statusCode() == 200;
         } catch (FleetException e) {
@@ -44,28 +44,28 @@ final class HttpJson {
     }
 
     String text(String path) {
-        return okay(path, send(request(path).GET()));
+        return successBody(path, send(request(path).GET()));
     }
 
     <T> T get(String path, Class<T> type) {
-        return read(okay(path, send(request(path).GET())), body -> JSON.readValue(body, type));
+        return read(successBody(path, send(request(path).GET())), body -> JSON.readValue(body, type));
     }
 
     <T> List<T> list(String path, Class<T> element) {
         JavaType type = JSON.getTypeFactory().constructCollectionType(List.class, element);
-        return read(okay(path, send(request(path).GET())), body -> JSON.readValue(body, type));
+        return read(successBody(path, send(request(path).GET())), body -> JSON.readValue(body, type));
     }
 
     <T> T post(String path, Object body, Class<T> type) {
         HttpRequest.Builder request = request(path)
                 .header("content-type", "application/json")
                 .POST(HttpRequest.BodyPublishers.ofByteArray(JsonCodec.write(body)));
-        return read(okay(path, send(request)), answer -> JSON.readValue(answer, type));
+        return read(successBody(path, send(request)), answer -> JSON.readValue(answer, type));
     }
 
     private HttpRequest.Builder request(String path) {
         HttpRequest.Builder request =
-                HttpRequest.newBuilder(URI.create(base + path)).timeout(PATIENCE);
+                HttpRequest.newBuilder(URI.create(base + path)).timeout(REQUEST_TIMEOUT);
         bearer.ifPresent(token -> request.header("authorization", token));
         return request;
     }
@@ -85,7 +85,7 @@ final class HttpJson {
         return e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage();
     }
 
-    private String okay(String path, HttpResponse<String> response) {
+    private String successBody(String path, HttpResponse<String> response) {
         if (response.statusCode() / 100 != 2) {
             throw new FleetException(
                     base + path + " returned status " + response.statusCode() + ": " + errorIn(response.body()));

@@ -14,19 +14,19 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /// Generates the tables of docs/reference/metrics.md, one per component, from the output of `/metrics`.
-public final class MetricsPage {
+public final class MetricsReference {
 
     private static final Path FILE = Path.of("..", "docs", "reference", "metrics.md");
     private static final String END = "\n\n<!-- end -->";
     private static final Pattern COMMENT = Pattern.compile("# (HELP|TYPE) (pgbaton_\\S+) (.*)");
     private static final Pattern SAMPLE = Pattern.compile("(pgbaton_\\w+)(?:\\{(.*)\\})? .*");
     private static final Pattern LABEL = Pattern.compile("(\\w+)=\"(?:[^\"\\\\]|\\\\.)*\"");
-    private static final Pattern PART = Pattern.compile("_(bucket|sum|count)$");
+    private static final Pattern HISTOGRAM_SUFFIX = Pattern.compile("_(bucket|sum|count)$");
     /// Metrics that every service and agent exports. The reference lists them once.
-    private static final Set<String> OF_ALL =
+    private static final Set<String> COMMON_METRICS =
             Set.of("pgbaton_signatures_refused_total", "pgbaton_logins_refused_total");
 
-    private MetricsPage() {}
+    private MetricsReference() {}
 
     private record Family(String type, String help, Set<String> labels) {
 
@@ -85,7 +85,7 @@ public final class MetricsPage {
         Map<String, Family> families = new TreeMap<>();
         metrics.lines().forEach(line -> read(families, line));
         families.keySet()
-                .removeIf(name -> OF_ALL.contains(name)
+                .removeIf(name -> COMMON_METRICS.contains(name)
                         || (name.endsWith("_max") && families.containsKey(name.substring(0, name.length() - 4))));
         return "| Metric | Type | Labels | Means |\n| --- | --- | --- | --- |\n"
                 + families.entrySet().stream()
@@ -105,7 +105,7 @@ public final class MetricsPage {
         } else if (sample.matches()) {
             String name = families.containsKey(sample.group(1))
                     ? sample.group(1)
-                    : PART.matcher(sample.group(1)).replaceFirst("");
+                    : HISTOGRAM_SUFFIX.matcher(sample.group(1)).replaceFirst("");
             Family known = families.getOrDefault(name, Family.UNKNOWN);
             Set<String> labels = new TreeSet<>(known.labels());
             LABEL.matcher(Optional.ofNullable(sample.group(2)).orElse(""))

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 
 /// Validates `/metrics` output as strictly as `promtool check metrics`: Prometheus text format 0.0.4 and the naming
 /// conventions.
-public final class MetricsText {
+public final class MetricsLinter {
 
     private static final Pattern COMMENT = Pattern.compile("# (HELP|TYPE) ([a-zA-Z_:][a-zA-Z0-9_:]*) ?(.*)");
     private static final String LABEL = "[a-zA-Z_][a-zA-Z0-9_]*=\"(?:[^\"\\\\\n]|\\\\[\\\\\"n])*\"";
@@ -20,7 +20,7 @@ public final class MetricsText {
             + ")*,?)?})? (NaN|[+-]Inf|[-+0-9.eE]+)( \\d+)?");
     private static final Pattern ABBREVIATED =
             Pattern.compile(".*_(ns|ms|millis|milliseconds|secs|kb|kib|mb|mib)(_.*)?");
-    private static final Set<String> PARTS = Set.of("_bucket", "_sum", "_count");
+    private static final Set<String> HISTOGRAM_SUFFIXES = Set.of("_bucket", "_sum", "_count");
 
     private final Map<String, String> types = new HashMap<>();
     private final Map<String, String> helps = new HashMap<>();
@@ -29,11 +29,11 @@ public final class MetricsText {
     private final List<String> problems = new ArrayList<>();
     private String current = "";
 
-    private MetricsText() {}
+    private MetricsLinter() {}
 
     /// Returns one line per violation.
     public static List<String> problems(String body) {
-        MetricsText read = new MetricsText();
+        MetricsLinter read = new MetricsLinter();
         if (!body.endsWith("\n")) {
             read.problems.add("does not end with a line feed");
         }
@@ -92,7 +92,7 @@ public final class MetricsText {
 
     /// Strips the suffix of a histogram or summary series.
     private String family(String name) {
-        return PARTS.stream()
+        return HISTOGRAM_SUFFIXES.stream()
                 .filter(name::endsWith)
                 .map(part -> name.substring(0, name.length() - part.length()))
                 .filter(types::containsKey)
@@ -110,7 +110,7 @@ public final class MetricsText {
         if (!type.equals("counter") && name.endsWith("_total")) {
             problems.add(name + " ends with _total but is not a counter");
         }
-        if (PARTS.stream().anyMatch(name::endsWith)) {
+        if (HISTOGRAM_SUFFIXES.stream().anyMatch(name::endsWith)) {
             problems.add(name + " ends with a histogram suffix");
         }
         if (!name.equals(name.toLowerCase(Locale.ROOT))) {

@@ -10,21 +10,21 @@ import java.util.Map;
 /// A client for the REST API of the monitor service.
 public final class MonitorApi {
 
-    private final HttpJson http;
+    private final JsonHttpClient http;
 
     public MonitorApi(OperatorLogin login) {
-        this.http = new HttpJson(ServiceKind.MONITOR.url(login.plan()), login);
+        this.http = new JsonHttpClient(ServiceKind.MONITOR.url(login.plan()), login);
     }
 
     public List<ClusterStatus> clusters() {
         return http.list("/api/v1/clusters?limit=1000", ClusterStatus.class);
     }
 
-    private record Lent(String code) {}
+    private record LoginLink(String code) {}
 
     /// Returns a single-use code for the fragment of a browser login link.
     public String loginCode() {
-        return http.post("/api/v1/session/link", Map.of(), Lent.class).code();
+        return http.post("/api/v1/session/link", Map.of(), LoginLink.class).code();
     }
 
     /// The newest events of a cluster, newest first.

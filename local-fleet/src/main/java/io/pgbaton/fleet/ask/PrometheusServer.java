@@ -3,7 +3,7 @@ package io.pgbaton.fleet.ask;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.pgbaton.fleet.FleetException;
-import io.pgbaton.fleet.process.Folders;
+import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.process.FreePort;
 import java.io.IOException;
 import java.net.URI;
@@ -21,9 +21,9 @@ import java.util.List;
 public final class PrometheusServer implements AutoCloseable {
 
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(10);
 
-    private final Path folder = Folders.temporary("prometheus");
+    private final Path directory = TestDirectories.temporary("prometheus");
     private final int port = FreePort.next();
     private final Process process;
     private final HttpClient http = HttpClient.newHttpClient();
@@ -31,7 +31,7 @@ public final class PrometheusServer implements AutoCloseable {
     /// Starts the server. `target` is the host and port to scrape.
     public PrometheusServer(String target) {
         try {
-            Path settings = Files.writeString(folder.resolve("prometheus.yml"), """
+            Path settings = Files.writeString(directory.resolve("prometheus.yml"), """
                 global: {scrape_interval: 2s, scrape_timeout: 2s}
                 scrape_configs:
                   - {job_name: pgbaton, static_configs: [{targets: ['%s']}]}
@@ -39,10 +39,10 @@ public final class PrometheusServer implements AutoCloseable {
             process = new ProcessBuilder(List.of(
                             "prometheus",
                             "--config.file=" + settings,
-                            "--storage.tsdb.path=" + folder.resolve("data"),
+                            "--storage.tsdb.path=" + directory.resolve("data"),
                             "--web.listen-address=127.0.0.1:" + port))
                     .redirectErrorStream(true)
-                    .redirectOutput(folder.resolve("log").toFile())
+                    .redirectOutput(directory.resolve("log").toFile())
                     .start();
         } catch (IOException e) {
             throw new FleetException("Cannot start prometheus: " + e.getMessage(), e);
@@ -51,15 +51,15 @@ public final class PrometheusServer implements AutoCloseable {
 
     /// Runs a query and returns `data.result`. Throws with the error from Prometheus if the query is invalid.
     public JsonNode query(String expression) {
-        URI question = URI.create("http://127.0.0.1:" + port + "/api/v1/query?query="
+        URI uri = URI.create("http://127.0.0.1:" + port + "/api/v1/query?query="
                 + URLEncoder.encode(expression, StandardCharsets.UTF_8));
         try {
-            HttpResponse<String> answer = http.send(
-                    HttpRequest.newBuilder(question).timeout(PATIENCE).build(), HttpResponse.BodyHandlers.ofString());
-            if (answer.statusCode() != 200) {
-                throw new FleetException(expression + ": " + answer.body());
+            HttpResponse<String> response = http.send(
+                    HttpRequest.newBuilder(uri).timeout(QUERY_TIMEOUT).build(), HttpResponse.BodyHandlers.ofString());
+            if (response.statusCode() != 200) {
+                throw new FleetException(expression + ": " + response.body());
             }
-            return JSON.readTree(answer.body()).at("/data/result");
+            return JSON.readTree(response.body()).at("/data/result");
         } catch (IOException e) {
             throw new FleetException("Prometheus did not respond: " + e.getMessage(), e);
         } catch (InterruptedException e) {
@@ -73,6 +73,6 @@ public final class PrometheusServer implements AutoCloseable {
         process.destroy();
         process.onExit().join();
         http.close();
-        Folders.delete(folder);
+        TestDirectories.delete(directory);
     }
 }

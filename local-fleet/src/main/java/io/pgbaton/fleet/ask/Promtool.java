@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /// Runs `promtool` to check metrics and rules. Requires the `prometheus` package.
 public final class Promtool {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private Promtool() {}
 
@@ -25,21 +25,21 @@ public final class Promtool {
     /// Whether the Prometheus executable `program` is on the PATH.
     public static boolean isInstalled(String program) {
         return Stream.of(System.getenv("PATH").split(File.pathSeparator, -1))
-                .anyMatch(folder -> Files.isExecutable(Path.of(folder, program)));
+                .anyMatch(directory -> Files.isExecutable(Path.of(directory, program)));
     }
 
     /// Returns one line per violation in `metrics`, found by [MetricsText] and, if it is installed, by promtool.
     public static List<String> problems(String metrics) {
-        List<String> problems = new ArrayList<>(MetricsText.problems(metrics));
+        List<String> problems = new ArrayList<>(MetricsLinter.problems(metrics));
         if (isInstalled()) {
             try {
-                Path page = Files.createTempFile("pgbaton-metrics", ".txt");
-                Files.writeString(page, metrics);
-                ExternalCommand.Ended judged = run("sh", "-c", "exec promtool check metrics < '" + page + "'");
-                if (judged.status() != 0) {
-                    judged.output().lines().forEach(problems::add);
+                Path file = Files.createTempFile("pgbaton-metrics", ".txt");
+                Files.writeString(file, metrics);
+                ExternalCommand.Result result = run("sh", "-c", "exec promtool check metrics < '" + file + "'");
+                if (result.status() != 0) {
+                    result.output().lines().forEach(problems::add);
                 }
-                Files.delete(page);
+                Files.delete(file);
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
@@ -47,7 +47,7 @@ public final class Promtool {
         return problems;
     }
 
-    public static ExternalCommand.Ended run(String... words) {
-        return ExternalCommand.tryToRun(PATIENCE, List.of(words));
+    public static ExternalCommand.Result run(String... command) {
+        return ExternalCommand.tryToRun(TIMEOUT, List.of(command));
     }
 }

@@ -10,19 +10,19 @@ import java.net.Socket;
 /// Checks whether a component is ready.
 public final class ReadinessProbe {
 
-    private final HttpJson http;
+    private final JsonHttpClient http;
 
     public ReadinessProbe(ServiceInstance service, OperatorLogin login) {
-        this.http = new HttpJson(service.url(login.plan()), login);
+        this.http = new JsonHttpClient(service.url(login.plan()), login);
     }
 
     /// Whether the service's readiness endpoint reports that it is ready.
-    public boolean holds() {
-        return http.answersOk("/q/health/ready");
+    public boolean isReady() {
+        return http.respondsOk("/q/health/ready");
     }
 
     /// Whether a process is listening on `port`.
-    public static boolean listens(int port) {
+    public static boolean isListening(int port) {
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 500);
             return true;

@@ -20,13 +20,13 @@ import java.util.Optional;
 import java.util.Properties;
 
 /// Queries the PostgreSQL servers directly over SQL, so that checks do not depend on what pgbaton reports.
-public final class Servers {
+public final class ServerClient {
 
-    private static final Duration CONNECT_PATIENCE = Duration.ofMillis(200);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofMillis(200);
 
-    private static final Duration PRIMARY_PATIENCE = Duration.ofSeconds(15);
+    private static final Duration PRIMARY_TIMEOUT = Duration.ofSeconds(15);
 
-    private static final String LOOK = """
+    private static final String SNAPSHOT_QUERY = """
             SELECT pg_is_in_recovery(),
                    CASE WHEN pg_is_in_recovery() THEN pg_last_wal_replay_lsn() ELSE pg_current_wal_lsn() END,
                    CASE WHEN pg_is_in_recovery()
@@ -38,23 +38,23 @@ public final class Servers {
             """;
 
     private final OperatorLogin login;
-    private final Duration patience;
+    private final Duration connectTimeout;
 
-    public Servers(OperatorLogin login) {
-        this(login, CONNECT_PATIENCE);
+    public ServerClient(OperatorLogin login) {
+        this(login, CONNECT_TIMEOUT);
     }
 
     /// Uses a connect timeout other than the default 200 ms. The query timeout is one second longer.
-    public Servers(OperatorLogin login, Duration patience) {
+    public ServerClient(OperatorLogin login, Duration connectTimeout) {
         this.login = login;
-        this.patience = patience;
+        this.connectTimeout = connectTimeout;
     }
 
     /// Returns the server's state, or empty if it does not respond.
-    public Optional<ServerSnapshot> look(NodePlan node) {
+    public Optional<ServerSnapshot> snapshot(NodePlan node) {
         try (Connection connection = connect(node, Secrets.SUPERUSER, "postgres");
                 Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(LOOK)) {
+                ResultSet row = statement.executeQuery(SNAPSHOT_QUERY)) {
             row.next();
             String lsn = row.getString(2);
             return Optional.of(new ServerSnapshot(
@@ -67,25 +67,25 @@ public final class Servers {
     /// Returns the node that accepts writes, or the first one if there are several.
     public Optional<NodePlan> primaryOf(ClusterPlan cluster) {
         return cluster.nodes().stream()
-                .filter(node -> look(node).filter(ServerSnapshot::isPrimary).isPresent())
+                .filter(node -> snapshot(node).filter(ServerSnapshot::isPrimary).isPresent())
                 .findFirst();
     }
 
     /// Returns the primary of a cluster that must have one. Retries, because a query can time out on a busy
     /// machine.
     public NodePlan requirePrimary(ClusterPlan cluster) {
-        return Deadline.in(PRIMARY_PATIENCE)
+        return Deadline.in(PRIMARY_TIMEOUT)
                 .awaitFound(() -> primaryOf(cluster))
                 .orElseThrow(() -> new FleetException("Cluster " + cluster.name() + " has no primary after "
-                        + PRIMARY_PATIENCE.toSeconds() + " s"));
+                        + PRIMARY_TIMEOUT.toSeconds() + " s"));
     }
 
     /// Whether the cluster has one primary and every other node streams from it.
-    public boolean isWhole(ClusterPlan cluster) {
+    public boolean isFullyStreaming(ClusterPlan cluster) {
         int standbys = cluster.nodes().size() - 1;
         return primaryOf(cluster)
-                .flatMap(this::look)
-                .filter(look -> look.attached() == standbys)
+                .flatMap(this::snapshot)
+                .filter(snapshot -> snapshot.attached() == standbys)
                 .isPresent();
     }
 
@@ -108,7 +108,7 @@ public final class Servers {
     public Connection connect(NodePlan node, String user, String database) throws SQLException {
         probe(node);
         Properties properties = credentials(user);
-        String seconds = Long.toString(patience.toSeconds() + 1);
+        String seconds = Long.toString(connectTimeout.toSeconds() + 1);
         properties.setProperty("connectTimeout", seconds);
         properties.setProperty("socketTimeout", seconds);
         properties.setProperty("loginTimeout", seconds);
@@ -124,7 +124,7 @@ public final class Servers {
     /// Tests the TCP connection first, because the driver's connect timeout has a resolution of one second.
     private void probe(NodePlan node) throws SQLException {
         try (Socket socket = new Socket()) {
-            socket.connect(new InetSocketAddress(node.host(), node.postgresPort()), (int) patience.toMillis());
+            socket.connect(new InetSocketAddress(node.host(), node.postgresPort()), (int) connectTimeout.toMillis());
         } catch (IOException e) {
             throw new SQLException(node.label() + " does not accept connections: " + e.getMessage(), "08001", e);
         }

@@ -50,15 +50,15 @@ final class AgentBench implements Runnable {
         long begin = System.nanoTime();
         // Wait for the measurement period to elapse.
         Deadline.in(Duration.ofSeconds(seconds)).await(() -> false);
-        double passed = (System.nanoTime() - begin) / 1e9;
+        double elapsedSeconds = (System.nanoTime() - begin) / 1e9;
         Map<String, ProcessUsage> after = usages(agents);
-        List<Measurement> figures = new ArrayList<>();
+        List<Measurement> measurements = new ArrayList<>();
         after.forEach((label, usage) -> {
             double busy = usage.cpuSeconds() - before.getOrDefault(label, usage).cpuSeconds();
-            figures.add(new Measurement("agent of " + label + ": resident", usage.residentMib(), "MiB", "under 110"));
-            figures.add(new Measurement("agent of " + label + ": CPU", 100 * busy / passed, "%", "under 2"));
+            measurements.add(new Measurement("agent of " + label + ": resident", usage.residentMib(), "MiB", "under 110"));
+            measurements.add(new Measurement("agent of " + label + ": CPU", 100 * busy / elapsedSeconds, "%", "under 2"));
         });
-        return figures;
+        return measurements;
     }
 
     private static Map<String, ProcessUsage> usages(Map<String, ProcessId> agents) {

@@ -6,8 +6,8 @@ import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.bench.measure.ChaosTable;
 import io.pgbaton.fleet.chaos.Scenario;
 import io.pgbaton.fleet.chaos.ScenarioResult;
-import io.pgbaton.fleet.chaos.hostile.HostileScene;
-import io.pgbaton.fleet.chaos.hostile.HostileSuite;
+import io.pgbaton.fleet.chaos.hostile.SecurityScenario;
+import io.pgbaton.fleet.chaos.hostile.SecuritySuite;
 import io.pgbaton.fleet.chaos.mistake.MistakeScenarios;
 import io.pgbaton.fleet.chaos.outage.OutageScenario;
 import io.pgbaton.fleet.chaos.outage.OutageSuite;
@@ -93,12 +93,12 @@ final class ChaosBench implements Runnable {
 
     @Override
     public void run() {
-        List<HostileScene> hostile = hostileScenes();
+        List<SecurityScenario> hostile = attackScenarios();
         List<OutageScenario> outages = outages();
         List<Scenario> scenarios = scenarios(hostile, outages);
-        ConsoleOutput terminal = ConsoleOutput.standard();
+        ConsoleOutput console = ConsoleOutput.standard();
         if (list) {
-            terminal.table(Stream.of(
+            console.table(Stream.of(
                             scenarios.stream()
                                     .map(scenario -> List.of(
                                             Integer.toString(scenario.number()), scenario.name(), scenario.title())),
@@ -109,21 +109,21 @@ final class ChaosBench implements Runnable {
             return;
         }
         OutageSuite outageSuite = new OutageSuite(
-                terminal, options(), Optional.ofNullable(upgradeFrom).map(Path::toAbsolutePath));
+                console, options(), Optional.ofNullable(upgradeFrom).map(Path::toAbsolutePath));
         List<ScenarioResult> outcomes = new ArrayList<>();
-        Consumer<ScenarioResult> audience = outcome -> {
+        Consumer<ScenarioResult> listener = outcome -> {
             outcomes.add(outcome);
-            terminal.aside().say(ChaosTable.line(outcome));
+            console.stderr().println(ChaosTable.line(outcome));
         };
         if (!scenarios.isEmpty()) {
-            new ChaosSuite(terminal, options()).play(scenarios, repeat, audience);
+            new ChaosSuite(console, options()).run(scenarios, repeat, listener);
         }
-        outageSuite.play(outages, this::seeds, audience);
-        new HostileSuite(terminal, shortened, agent, Optional.ofNullable(logs).map(Path::toAbsolutePath))
-                .play(hostile, audience);
-        terminal.say(json ? new String(JsonCodec.write(outcomes), StandardCharsets.UTF_8) : "");
+        outageSuite.run(outages, this::seeds, listener);
+        new SecuritySuite(console, shortened, agent, Optional.ofNullable(logs).map(Path::toAbsolutePath))
+                .run(hostile, listener);
+        console.println(json ? new String(JsonCodec.write(outcomes), StandardCharsets.UTF_8) : "");
         if (!json) {
-            terminal.table(ChaosTable.rows(outcomes));
+            console.table(ChaosTable.rows(outcomes));
         }
         if (outcomes.stream().anyMatch(outcome -> !outcome.broken().isEmpty())) {
             throw new FleetException("Some checks failed. See the table for details.");
@@ -131,8 +131,8 @@ final class ChaosBench implements Runnable {
     }
 
     /// These scenarios test security features, so an insecure fleet skips them by default.
-    private List<HostileScene> hostileScenes() {
-        return HostileSuite.scenes().stream()
+    private List<SecurityScenario> attackScenarios() {
+        return SecuritySuite.scenarios().stream()
                 .filter(scene -> only.isEmpty() ? !badDay && !outagesOnly && !insecure : only.contains(scene.name()))
                 .toList();
     }
@@ -156,7 +156,7 @@ final class ChaosBench implements Runnable {
                 .toList();
     }
 
-    private List<Scenario> scenarios(List<HostileScene> hostile, List<OutageScenario> outages) {
+    private List<Scenario> scenarios(List<SecurityScenario> hostile, List<OutageScenario> outages) {
         if (only.isEmpty() && badDay) {
             return MistakeScenarios.scenarios();
         }

@@ -11,7 +11,7 @@ import io.pgbaton.fleet.plan.NodePlan;
 import io.pgbaton.fleet.postgres.SandboxDataDirectory;
 import io.pgbaton.fleet.process.Deadline;
 import io.pgbaton.fleet.process.ExternalCommand;
-import io.pgbaton.fleet.process.Folders;
+import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.run.FaultTarget;
 import io.pgbaton.fleet.run.Fleet;
 import io.pgbaton.fleet.run.Host;
@@ -30,14 +30,14 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true)
 final class CloneBench implements Runnable {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(9);
-    private static final Duration WHOLE_PATIENCE = Duration.ofMinutes(3);
+    private static final Duration COPY_TIMEOUT = Duration.ofMinutes(9);
+    private static final Duration STREAMING_TIMEOUT = Duration.ofMinutes(3);
 
     /// How long to retry. The service rejects the clone until it learns that the data directory is empty.
-    private static final Duration TAKEN_UP = Duration.ofSeconds(30);
+    private static final Duration RETRY_PERIOD = Duration.ofSeconds(30);
 
-    private static final int ROWS_OF_A_MEGABYTE = 1024;
-    private static final int MEGABYTES_AT_ONCE = 64;
+    private static final int ROWS_PER_MEGABYTE = 1024;
+    private static final int MEGABYTES_PER_BATCH = 64;
 
     @Mixin
     private BenchSetup bench = new BenchSetup();
@@ -68,7 +68,7 @@ final class CloneBench implements Runnable {
                 .orElseThrow(() -> new FleetException("Cluster " + cluster.name() + " has no standby"));
         fill(fleet, primary);
         try {
-            awaitWhole(fleet, cluster);
+            awaitStreaming(fleet, cluster);
             List<Double> bare = new ArrayList<>();
             List<Double> cloned = new ArrayList<>();
             for (int round = 1; round <= rounds; round++) {
@@ -81,14 +81,14 @@ final class CloneBench implements Runnable {
                 if (!bareFirst) {
                     bare.add(bareCopy(fleet, primary, standby));
                 }
-                BenchSetup.aside()
-                        .say("round %d of %d: pg_basebackup %.1f s, standby clone %.1f s"
+                BenchSetup.stderr()
+                        .println("round %d of %d: pg_basebackup %.1f s, standby clone %.1f s"
                                 .formatted(round, rounds, bare.getLast(), cloned.getLast()));
             }
-            double ratio = Median.ofFractions(cloned) / Median.ofFractions(bare);
+            double ratio = Median.ofDoubles(cloned) / Median.ofDoubles(bare);
             return List.of(
-                    new Measurement("pg_basebackup", Median.ofFractions(bare), "s", ""),
-                    new Measurement("standby clone", Median.ofFractions(cloned), "s", ""),
+                    new Measurement("pg_basebackup", Median.ofDoubles(bare), "s", ""),
+                    new Measurement("standby clone", Median.ofDoubles(cloned), "s", ""),
                     new Measurement("standby clone / pg_basebackup", ratio, "", "1.1"));
         } finally {
             fleet.servers().execute(primary, Secrets.APP, List.of("DROP TABLE bench_clone"));
@@ -98,12 +98,12 @@ final class CloneBench implements Runnable {
     /// Inserts in batches, because sandbox statements time out after a minute.
     private void fill(Fleet fleet, NodePlan primary) {
         List<String> statements = new ArrayList<>(List.of("CREATE TABLE bench_clone (n bigint, filling text)"));
-        for (int done = 0; done < megabytes; done += MEGABYTES_AT_ONCE) {
-            int end = Math.min(megabytes, done + MEGABYTES_AT_ONCE);
-            statements.add(rows(done * ROWS_OF_A_MEGABYTE, end * ROWS_OF_A_MEGABYTE));
+        for (int done = 0; done < megabytes; done += MEGABYTES_PER_BATCH) {
+            int end = Math.min(megabytes, done + MEGABYTES_PER_BATCH);
+            statements.add(rows(done * ROWS_PER_MEGABYTE, end * ROWS_PER_MEGABYTE));
         }
         statements.add("CHECKPOINT");
-        BenchSetup.aside().say("Filling " + primary.label() + " with " + megabytes + " MB");
+        BenchSetup.stderr().println("Filling " + primary.label() + " with " + megabytes + " MB");
         fleet.servers().execute(primary, Secrets.APP, statements);
     }
 
@@ -118,11 +118,11 @@ final class CloneBench implements Runnable {
 
     /// Returns the seconds that pg_basebackup takes. Uses the agent's options and the server's OS user, so that the
     /// comparison is fair.
-    private static double bareCopy(Fleet fleet, NodePlan primary, NodePlan beside) {
-        SandboxDataDirectory data = fleet.data(beside);
+    private static double bareCopy(Fleet fleet, NodePlan primary, NodePlan standby) {
+        SandboxDataDirectory data = fleet.data(standby);
         Path copy = data.path().resolveSibling("bare-copy");
-        Folders.delete(copy);
-        List<String> words = List.of(
+        TestDirectories.delete(copy);
+        List<String> command = List.of(
                 data.binaries().program("pg_basebackup"),
                 "-D",
                 copy.toString(),
@@ -136,20 +136,20 @@ final class CloneBench implements Runnable {
                         + fleet.folder().passfile());
         try {
             long begin = System.nanoTime();
-            ExternalCommand.run(PATIENCE, data.user().command(words));
+            ExternalCommand.run(COPY_TIMEOUT, data.user().command(command));
             return seconds(begin);
         } finally {
-            Folders.delete(copy);
+            TestDirectories.delete(copy);
         }
     }
 
     /// Empties the standby's data directory and returns the seconds that the clone takes.
     private static double clone(Fleet fleet, ClusterPlan cluster, NodePlan standby) {
-        empty(fleet, standby);
-        Deadline takenUp = Deadline.in(TAKEN_UP);
+        wipe(fleet, standby);
+        Deadline retryDeadline = Deadline.in(RETRY_PERIOD);
         while (true) {
             long begin = System.nanoTime();
-            CliProcess.Ended ended = CliProcess.type(
+            CliProcess.Result result = CliProcess.start(
                             fleet.folder(),
                             "standby",
                             "clone",
@@ -157,34 +157,34 @@ final class CloneBench implements Runnable {
                             cluster.name(),
                             "--node-id",
                             Integer.toString(standby.number()))
-                    .awaitEnd(PATIENCE);
+                    .awaitExit(COPY_TIMEOUT);
             double took = seconds(begin);
-            if (ended.status() == 0) {
-                awaitWhole(fleet, cluster);
+            if (result.status() == 0) {
+                awaitStreaming(fleet, cluster);
                 return took;
             }
-            if (takenUp.passed()) {
-                throw new FleetException("Failed to clone " + standby.label() + ": " + ended);
+            if (retryDeadline.isExpired()) {
+                throw new FleetException("Failed to clone " + standby.label() + ": " + result);
             }
         }
     }
 
-    private static void empty(Fleet fleet, NodePlan standby) {
+    private static void wipe(Fleet fleet, NodePlan standby) {
         Host host = fleet.host(standby);
         host.kill(FaultTarget.HOST);
-        await(standby.label() + " to stop", () -> !host.serverRuns() && !host.agentRuns());
-        Folders.delete(fleet.data(standby).path());
+        await(standby.label() + " to stop", () -> !host.isServerRunning() && !host.isAgentRunning());
+        TestDirectories.delete(fleet.data(standby).path());
         host.start();
-        await("the agent of " + standby.label() + " to start", host::agentRuns);
+        await("the agent of " + standby.label() + " to start", host::isAgentRunning);
     }
 
-    private static void awaitWhole(Fleet fleet, ClusterPlan cluster) {
-        await("a primary with every standby streaming", () -> fleet.servers().isWhole(cluster));
+    private static void awaitStreaming(Fleet fleet, ClusterPlan cluster) {
+        await("a primary with every standby streaming", () -> fleet.servers().isFullyStreaming(cluster));
     }
 
     private static void await(String what, BooleanSupplier condition) {
-        if (!Deadline.in(WHOLE_PATIENCE).await(condition)) {
-            throw new FleetException("Timed out after " + WHOLE_PATIENCE.toSeconds() + " s waiting for " + what);
+        if (!Deadline.in(STREAMING_TIMEOUT).await(condition)) {
+            throw new FleetException("Timed out after " + STREAMING_TIMEOUT.toSeconds() + " s waiting for " + what);
         }
     }
 

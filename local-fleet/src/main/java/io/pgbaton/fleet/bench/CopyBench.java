@@ -8,7 +8,7 @@ import io.pgbaton.fleet.bench.measure.BenchSetup;
 import io.pgbaton.fleet.bench.measure.Measurement;
 import io.pgbaton.fleet.postgres.PostgresServer;
 import io.pgbaton.fleet.process.ExternalCommand;
-import io.pgbaton.fleet.process.Folders;
+import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.process.Teardown;
 import io.pgbaton.fleet.programs.Installation;
 import java.nio.file.Path;
@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true)
 final class CopyBench implements Runnable {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(9);
+    private static final Duration TIMEOUT = Duration.ofMinutes(9);
 
     @Mixin
     private BenchSetup bench = new BenchSetup();
@@ -43,11 +43,11 @@ final class CopyBench implements Runnable {
         Installation installation = Installation.find();
         Path monitor = installation.distribution().resolve("lib").resolve("monitor");
         try (Teardown teardown = Teardown.begin()) {
-            PostgresServer server = teardown.of(PostgresServer.in(Folders.temporary("copy")), PostgresServer::close);
+            PostgresServer server = teardown.register(PostgresServer.in(TestDirectories.temporary("copy")), PostgresServer::close);
             server.initdb();
             server.start();
             String line = ExternalCommand.run(
-                    PATIENCE.plusSeconds(seconds),
+                    TIMEOUT.plusSeconds(seconds),
                     List.of(
                             installation
                                     .javaHome()
@@ -62,12 +62,12 @@ final class CopyBench implements Runnable {
                             server.jdbcUrl(),
                             Integer.toString(rows),
                             Integer.toString(seconds)));
-            bench.show(figures(line));
+            bench.print(measurements(line));
         }
     }
 
     /// Parses the last line of the output. Libraries may have logged earlier lines.
-    private static List<Measurement> figures(String output) {
+    private static List<Measurement> measurements(String output) {
         try {
             JsonNode result = JsonCodec.mapper()
                     .readTree(output.strip().lines().reduce((_, last) -> last).orElse(""));

@@ -2,7 +2,7 @@ package io.pgbaton.fleet.bench;
 
 import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.bench.cold.ColdFault;
-import io.pgbaton.fleet.bench.cold.ColdLine;
+import io.pgbaton.fleet.bench.cold.ColdTableRow;
 import io.pgbaton.fleet.bench.cold.ColdRounds;
 import io.pgbaton.fleet.bench.cold.ColdRow;
 import io.pgbaton.fleet.bench.measure.BenchSetup;
@@ -11,12 +11,12 @@ import io.pgbaton.fleet.bench.measure.FailoverRounds;
 import io.pgbaton.fleet.bench.measure.FailoverRow;
 import io.pgbaton.fleet.bench.measure.Measurement;
 import io.pgbaton.fleet.bench.measure.SecurityCost;
-import io.pgbaton.fleet.bench.measure.SecurityKinds;
+import io.pgbaton.fleet.bench.measure.SecurityModeOptions;
 import io.pgbaton.fleet.client.Median;
-import io.pgbaton.fleet.client.Writer;
+import io.pgbaton.fleet.client.WriteClient;
 import io.pgbaton.fleet.demo.DemoFailures;
 import io.pgbaton.fleet.demo.FailureReport;
-import io.pgbaton.fleet.hosts.Requirements;
+import io.pgbaton.fleet.hosts.HostRequirements;
 import io.pgbaton.fleet.plan.ClusterPlan;
 import io.pgbaton.fleet.process.Deadline;
 import io.pgbaton.fleet.run.Fleet;
@@ -55,13 +55,13 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true)
 final class FailoverBench implements Runnable {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration FIRST_WRITES_TIMEOUT = Duration.ofSeconds(30);
 
     @Mixin
     private BenchSetup bench = new BenchSetup();
 
     @Mixin
-    private SecurityKinds kinds = new SecurityKinds();
+    private SecurityModeOptions kinds = new SecurityModeOptions();
 
     @Option(names = "--rounds", paramLabel = "N", description = "rounds per fault (default: ${DEFAULT-VALUE})")
     private int rounds = 5;
@@ -90,12 +90,12 @@ final class FailoverBench implements Runnable {
             onFreshHosts();
             return;
         }
-        Requirements.missing().ifPresentOrElse(this::onTheSandbox, this::onHosts);
+        HostRequirements.missing().ifPresentOrElse(this::onTheSandbox, this::onHosts);
     }
 
     private void onTheSandbox(String missing) {
-        BenchSetup.aside().say("Measuring only on the sandbox: " + missing);
-        if (kinds.areCompared()) {
+        BenchSetup.stderr().println("Measuring only on the sandbox: " + missing);
+        if (kinds.comparesBoth()) {
             List<Measurement> without = bench.with(false, this::measure);
             List<Measurement> with = bench.with(true, this::measure);
             show(IntStream.range(0, with.size())
@@ -112,12 +112,12 @@ final class FailoverBench implements Runnable {
     }
 
     private void show(List<SecurityCost> costs) {
-        bench.show(costs, SecurityCost.table(costs));
+        bench.print(costs, SecurityCost.table(costs));
     }
 
     private void onHosts() {
-        if (kinds.areCompared()) {
-            List<FailoverFault> faults = FailoverFault.ofSecurity();
+        if (kinds.comparesBoth()) {
+            List<FailoverFault> faults = FailoverFault.forSecurityComparison();
             List<FailoverRow> without = new FailoverRounds(rounds, shortened, false).rows(faults);
             List<FailoverRow> with = new FailoverRounds(rounds, shortened, true).rows(faults);
             show(List.of(
@@ -129,67 +129,67 @@ final class FailoverBench implements Runnable {
                 new FailoverRounds(rounds, shortened, kinds.secured().getFirst()).rows(FailoverFault.all());
         List<List<String>> cells = new ArrayList<>(List.of(FailoverRow.HEADINGS));
         rows.forEach(row -> cells.add(row.cells()));
-        bench.show(rows, cells);
-        rows.forEach(row -> row.missed().forEach(what -> BenchSetup.aside().say(row.fault() + ": " + what)));
+        bench.print(rows, cells);
+        rows.forEach(row -> row.missed().forEach(what -> BenchSetup.stderr().println(row.fault() + ": " + what)));
     }
 
     private void onFreshHosts() {
-        if (kinds.areCompared()) {
-            List<ColdLine> without = onFreshHosts(false);
-            List<ColdLine> with = onFreshHosts(true);
+        if (kinds.comparesBoth()) {
+            List<ColdTableRow> without = onFreshHosts(false);
+            List<ColdTableRow> with = onFreshHosts(true);
             show(SecurityCost.ofCold(without, with));
             return;
         }
-        List<ColdLine> rows = onFreshHosts(kinds.secured().getFirst());
+        List<ColdTableRow> rows = onFreshHosts(kinds.secured().getFirst());
         List<List<String>> cells = new ArrayList<>(List.of(ColdRow.HEADINGS));
         rows.forEach(row -> cells.add(row.cells()));
-        bench.show(rows, cells);
-        rows.forEach(row -> row.missed().forEach(what -> BenchSetup.aside().say(row.fault() + ": " + what)));
+        bench.print(rows, cells);
+        rows.forEach(row -> row.missed().forEach(what -> BenchSetup.stderr().println(row.fault() + ": " + what)));
     }
 
-    private List<ColdLine> onFreshHosts(boolean secured) {
+    private List<ColdTableRow> onFreshHosts(boolean secured) {
         return new ColdRounds(
                         Math.max(1, rounds),
                         Duration.ofSeconds(settle),
                         secured,
                         Optional.ofNullable(logs),
-                        BenchSetup.aside())
-                .rows(only, BenchSetup.aside()::say);
+                        BenchSetup.stderr())
+                .rows(only, BenchSetup.stderr()::println);
     }
 
     private List<Measurement> measure(Fleet fleet) {
         ClusterPlan cluster = fleet.plan().clusters().getFirst();
         List<Long> crash = new ArrayList<>();
         List<Long> host = new ArrayList<>();
-        List<Long> back = new ArrayList<>();
-        try (Writer writer = Writer.start(cluster, fleet.servers())) {
-            if (!Deadline.in(PATIENCE).await(() -> writer.acknowledged() > 100)) {
+        List<Long> rejoin = new ArrayList<>();
+        try (WriteClient writer = WriteClient.start(cluster, fleet.servers())) {
+            if (!Deadline.in(FIRST_WRITES_TIMEOUT).await(() -> writer.acknowledged() > 100)) {
                 throw new FleetException("The client cannot write");
             }
             DemoFailures failures = new DemoFailures(fleet, cluster, writer, Clock.systemUTC());
             for (int round = 0; round < rounds; round++) {
-                crash.add(heard(failures.crashedServer()).gapMillis());
+                crash.add(logGap(failures.crashedServer()).gapMillis());
             }
             for (int round = 0; round < rounds; round++) {
-                host.add(heard(failures.lostHost()).gapMillis());
-                back.add(heard(failures.comesBack(failures.deadNode())).wholeMillis());
+                host.add(logGap(failures.lostHost()).gapMillis());
+                rejoin.add(logGap(failures.rejoin(failures.deadNode())).wholeMillis());
             }
         }
-        List<Measurement> figures =
-                new ArrayList<>(figures("postmaster killed: write gap", crash, "median under 1000 ms"));
-        figures.addAll(figures("host lost: write gap", host, "under lease + 2 s: 5000 ms"));
-        figures.addAll(figures("old primary rejoin time", back, "under 15000 ms"));
-        return figures;
+        List<Measurement> measurements =
+                new ArrayList<>(measurements("postmaster killed: write gap", crash, "median under 1000 ms"));
+        measurements.addAll(measurements("host lost: write gap", host, "under lease + 2 s: 5000 ms"));
+        measurements.addAll(measurements("old primary rejoin time", rejoin, "under 15000 ms"));
+        return measurements;
     }
 
-    private static FailureReport heard(FailureReport failure) {
+    private static FailureReport logGap(FailureReport failure) {
         System.err.println(failure.title() + ": write gap of " + failure.gapMillis() + " ms");
         return failure;
     }
 
-    private static List<Measurement> figures(String what, List<Long> millis, String aim) {
+    private static List<Measurement> measurements(String what, List<Long> millis, String target) {
         return List.of(
-                new Measurement(what + ", median of " + millis.size(), Median.of(millis), "ms", aim),
+                new Measurement(what + ", median of " + millis.size(), Median.of(millis), "ms", target),
                 new Measurement(what + ", shortest", Collections.min(millis), "ms", ""),
                 new Measurement(what + ", longest", Collections.max(millis), "ms", ""));
     }

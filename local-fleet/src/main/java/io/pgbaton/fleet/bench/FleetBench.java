@@ -4,13 +4,13 @@ import io.pgbaton.contracts.Topic;
 import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.bench.measure.BenchSetup;
 import io.pgbaton.fleet.bench.measure.Measurement;
-import io.pgbaton.fleet.bench.measure.NewestRow;
+import io.pgbaton.fleet.bench.measure.HistoryProgress;
 import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.fleet.kafka.KafkaTopics;
 import io.pgbaton.fleet.postgres.PostgresServer;
 import io.pgbaton.fleet.postgres.StopMode;
 import io.pgbaton.fleet.process.Deadline;
-import io.pgbaton.fleet.process.Folders;
+import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.process.Teardown;
 import io.pgbaton.fleet.programs.Installation;
 import io.pgbaton.fleet.simulated.MonitorProcess;
@@ -47,7 +47,7 @@ final class FleetBench implements Runnable {
     private static final int FRESH_SECONDS = 5;
     private static final String BEHIND = "not caught up after";
     private static final String FIRST_PAGE = "/api/v1/clusters?limit=100";
-    private static final Duration LONGEST = Duration.ofSeconds(20);
+    private static final Duration MAX_CALL_PERIOD = Duration.ofSeconds(20);
     private static final Pattern HEAP =
             Pattern.compile("(?m)^jvm_memory_used_bytes\\{[^}]*area=\"heap\"[^}]*} (\\S+)$");
 
@@ -79,31 +79,31 @@ final class FleetBench implements Runnable {
             names = "--database-away",
             paramLabel = "SECONDS",
             description = "then stop the history database for this long, and measure how fast it catches up")
-    private int away;
+    private int outageSeconds;
 
     @Override
     public void run() {
         Installation installation = Installation.find();
-        installation.cache(List.of("monitor"));
+        installation.buildAotCaches(List.of("monitor"));
         try (Teardown teardown = Teardown.begin()) {
-            Path folder = teardown.of(Folders.temporary("bench"), Folders::delete);
-            KafkaBroker broker = teardown.of(KafkaBroker.startIn(folder.resolve("kafka")), KafkaBroker::close);
-            PostgresServer history = teardown.of(PostgresServer.in(folder.resolve("history")), PostgresServer::close);
+            Path directory = teardown.register(TestDirectories.temporary("bench"), TestDirectories::delete);
+            KafkaBroker broker = teardown.register(KafkaBroker.startIn(directory.resolve("kafka")), KafkaBroker::close);
+            PostgresServer history = teardown.register(PostgresServer.in(directory.resolve("history")), PostgresServer::close);
             KafkaTopics.createAll(broker, Topic.DEFAULT_PARTITIONS);
             history.initdb("shared_buffers = '256MB'", "max_wal_size = '4GB'");
             history.start();
-            teardown.of(speakers(broker.bootstrapServers()), Process::destroyForcibly);
-            MonitorProcess monitor = teardown.of(
+            teardown.register(startSimulatedFleet(broker.bootstrapServers()), Process::destroyForcibly);
+            MonitorProcess monitor = teardown.register(
                     new MonitorProcess(
                             installation, broker.bootstrapServers(), history, ("-Xmx" + heap + " " + options).strip()),
                     MonitorProcess::close);
             monitor.awaitReady();
-            List<Measurement> figures = measure(monitor, history);
-            if (away > 0) {
-                figures.addAll(catchUp(monitor, history, broker));
+            List<Measurement> measurements = measure(monitor, history);
+            if (outageSeconds > 0) {
+                measurements.addAll(catchUp(monitor, history, broker));
             }
-            bench.show(figures);
-            if (figures.stream().anyMatch(figure -> figure.what().equals(BEHIND))) {
+            bench.print(measurements);
+            if (measurements.stream().anyMatch(measurement -> measurement.what().equals(BEHIND))) {
                 throw new FleetException("The history database did not catch up within the duration of its outage");
             }
         }
@@ -111,7 +111,7 @@ final class FleetBench implements Runnable {
 
     /// Runs the simulated clusters in a separate low-priority process, because real nodes use the CPUs of other
     /// hosts.
-    private Process speakers(String bootstrapServers) {
+    private Process startSimulatedFleet(String bootstrapServers) {
         try {
             return new ProcessBuilder(
                             "nice",
@@ -135,8 +135,8 @@ final class FleetBench implements Runnable {
     }
 
     private List<Measurement> measure(MonitorProcess monitor, PostgresServer history) {
-        NewestRow newest = new NewestRow(history);
-        pass(settle);
+        HistoryProgress newest = new HistoryProgress(history);
+        sleepSeconds(settle);
         SimulatedDay.write(history);
         double cpu = monitor.usage().cpuSeconds();
         long heartbeats = newest.heartbeatsStored();
@@ -144,62 +144,62 @@ final class FleetBench implements Runnable {
         double oldest = 0;
         for (int second = 0; second < seconds; second++) {
             oldest = Math.max(oldest, newest.ageSeconds());
-            pass(1);
+            sleepSeconds(1);
         }
-        double passed = (System.nanoTime() - begin) / 1e9;
-        List<Measurement> figures = new ArrayList<>();
-        figures.add(new Measurement(
-                "heartbeats stored", (newest.heartbeatsStored() - heartbeats) / passed, "per second", 3 * clusters + ""));
-        figures.add(new Measurement("maximum age of the newest row", oldest, "s", "5"));
-        figures.add(new Measurement(
-                "monitor CPU usage", (monitor.usage().cpuSeconds() - cpu) / passed, "cores", "1"));
+        double elapsedSeconds = (System.nanoTime() - begin) / 1e9;
+        List<Measurement> measurements = new ArrayList<>();
+        measurements.add(new Measurement(
+                "heartbeats stored", (newest.heartbeatsStored() - heartbeats) / elapsedSeconds, "per second", 3 * clusters + ""));
+        measurements.add(new Measurement("maximum age of the newest row", oldest, "s", "5"));
+        measurements.add(new Measurement(
+                "monitor CPU usage", (monitor.usage().cpuSeconds() - cpu) / elapsedSeconds, "cores", "1"));
         String metrics = monitor.get("/metrics");
         double used = HEAP.matcher(metrics)
                 .results()
                 .mapToDouble(pool -> Double.parseDouble(pool.group(1)))
                 .sum();
-        figures.add(new Measurement("heap in use", used / (1 << 20), "MiB", heap));
-        figures.add(new Measurement("resident", monitor.usage().residentMib(), "MiB", ""));
-        figures.add(new Measurement("/metrics", metrics.length() / 1e6, "MB", ""));
-        figures.addAll(calls(monitor, "first page of clusters", FIRST_PAGE));
+        measurements.add(new Measurement("heap in use", used / (1 << 20), "MiB", heap));
+        measurements.add(new Measurement("resident", monitor.usage().residentMib(), "MiB", ""));
+        measurements.add(new Measurement("/metrics", metrics.length() / 1e6, "MB", ""));
+        measurements.addAll(calls(monitor, "first page of clusters", FIRST_PAGE));
         String day = "/api/v1/clusters/cluster-00007/series?from="
                 + Clock.systemUTC().instant().minus(Duration.ofDays(1));
-        figures.addAll(calls(monitor, "last day of a cluster", day));
-        figures.addAll(calls(monitor, "first page, repeated", FIRST_PAGE));
-        figures.addAll(calls(monitor, "last day, repeated", day));
-        figures.add(new Measurement("last day, response size", monitor.get(day).length() / 1e3, "kB", ""));
-        return figures;
+        measurements.addAll(calls(monitor, "last day of a cluster", day));
+        measurements.addAll(calls(monitor, "first page, repeated", FIRST_PAGE));
+        measurements.addAll(calls(monitor, "last day, repeated", day));
+        measurements.add(new Measurement("last day, response size", monitor.get(day).length() / 1e3, "kB", ""));
+        return measurements;
     }
 
     private List<Measurement> catchUp(MonitorProcess monitor, PostgresServer history, KafkaBroker broker) {
-        NewestRow newest = new NewestRow(history);
+        HistoryProgress newest = new HistoryProgress(history);
         long before = newest.heartbeatsStored();
         long stopped = System.nanoTime();
         history.stop(StopMode.FAST);
-        pass(away);
-        List<Measurement> figures = new ArrayList<>(calls(monitor, "first page without the database", FIRST_PAGE));
+        sleepSeconds(outageSeconds);
+        List<Measurement> measurements = new ArrayList<>(calls(monitor, "first page without the database", FIRST_PAGE));
         history.start();
-        long back = System.nanoTime();
+        long restarted = System.nanoTime();
         // Stop waiting if the catch-up rate is below twice the arrival rate.
-        Deadline enough = Deadline.in(Duration.ofSeconds(away).plus(LONGEST));
+        Deadline deadline = Deadline.in(Duration.ofSeconds(outageSeconds).plus(MAX_CALL_PERIOD));
         // Count over all partitions. The newest row is recent as soon as any one partition has caught up.
-        try (Consumer<byte[], byte[]> ends = new KafkaConsumer<>(
+        try (Consumer<byte[], byte[]> consumer = new KafkaConsumer<>(
                 Map.of(ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG, broker.bootstrapServers()),
                 new ByteArrayDeserializer(),
                 new ByteArrayDeserializer())) {
             long fresh = 3L * clusters * FRESH_SECONDS;
-            while (heartbeatsSent(ends) - newest.heartbeatsStored() > fresh && !enough.passed()) {
-                pass(1);
+            while (heartbeatsSent(consumer) - newest.heartbeatsStored() > fresh && !deadline.isExpired()) {
+                sleepSeconds(1);
             }
             long end = System.nanoTime();
-            String outcome = enough.passed() ? BEHIND : "caught up after";
-            double arrival = (heartbeatsSent(ends) - before) / ((end - stopped) / 1e9);
-            double stored = (newest.heartbeatsStored() - before) / ((end - back) / 1e9);
-            figures.add(new Measurement("heartbeats sent, including the outage", arrival, "per second", 3 * clusters + ""));
-            figures.add(new Measurement(outcome, (end - back) / 1e9, "s", ""));
-            figures.add(new Measurement("catch-up rate / arrival rate", stored / arrival, "times", "3"));
+            String outcome = deadline.isExpired() ? BEHIND : "caught up after";
+            double arrival = (heartbeatsSent(consumer) - before) / ((end - stopped) / 1e9);
+            double stored = (newest.heartbeatsStored() - before) / ((end - restarted) / 1e9);
+            measurements.add(new Measurement("heartbeats sent, including the outage", arrival, "per second", 3 * clusters + ""));
+            measurements.add(new Measurement(outcome, (end - restarted) / 1e9, "s", ""));
+            measurements.add(new Measurement("catch-up rate / arrival rate", stored / arrival, "times", "3"));
         }
-        return figures;
+        return measurements;
     }
 
     private static long heartbeatsSent(Consumer<byte[], byte[]> consumer) {
@@ -215,8 +215,8 @@ final class FleetBench implements Runnable {
     /// limit.
     private static List<Measurement> calls(MonitorProcess monitor, String what, String path) {
         List<Double> millis = new ArrayList<>();
-        Deadline enough = Deadline.in(LONGEST);
-        while (millis.size() < CALLS && !enough.passed()) {
+        Deadline deadline = Deadline.in(MAX_CALL_PERIOD);
+        while (millis.size() < CALLS && !deadline.isExpired()) {
             long begin = System.nanoTime();
             monitor.get(path);
             millis.add((System.nanoTime() - begin) / 1e6);
@@ -228,7 +228,7 @@ final class FleetBench implements Runnable {
                         what + ", p99", millis.get(Math.max(0, millis.size() - 2)), "ms", "50"));
     }
 
-    private static void pass(int seconds) {
+    private static void sleepSeconds(int seconds) {
         Deadline.in(Duration.ofSeconds(seconds)).await(() -> false);
     }
 }

@@ -36,15 +36,15 @@ final class HistoryLagBench implements Runnable {
         Instant begin = Clock.systemUTC().instant();
         // Wait for the measurement period to elapse.
         Deadline.in(Duration.ofSeconds(seconds)).await(() -> false);
-        List<Measurement> figures = new ArrayList<>();
+        List<Measurement> measurements = new ArrayList<>();
         for (ClusterPlan cluster : fleet.plan().clusters()) {
             HistoryAudit history = new HistoryAudit(fleet, cluster.name());
-            String of = cluster.name() + ": ";
-            figures.add(new Measurement(
-                    of + "samples stored", history.samplesSince(begin) / (double) seconds, "per second", "2 per standby"));
-            figures.add(new Measurement(of + "events missing", history.missing().size(), "", "0"));
-            figures.add(new Measurement(of + "age of the newest sample", history.newestSampleAgeSeconds(), "s", ""));
+            String prefix = cluster.name() + ": ";
+            measurements.add(new Measurement(
+                    prefix + "samples stored", history.samplesSince(begin) / (double) seconds, "per second", "2 per standby"));
+            measurements.add(new Measurement(prefix + "events missing", history.missing().size(), "", "0"));
+            measurements.add(new Measurement(prefix + "age of the newest sample", history.newestSampleAgeSeconds(), "s", ""));
         }
-        return figures;
+        return measurements;
     }
 }

@@ -41,8 +41,8 @@ public final class Main {
     public static void main(String[] arguments) {
         ROOT.setLevel(Level.SEVERE);
         // The client competes for CPU with the processes that it measures.
-        SaltedPasswords.keep();
-        CommandLine line = io.pgbaton.fleet.sandbox.Main.plainly(new CommandLine(new Main()).setUsageHelpWidth(100));
+        SaltedPasswords.install();
+        CommandLine line = io.pgbaton.fleet.sandbox.Main.withErrorHandler(new CommandLine(new Main()).setUsageHelpWidth(100));
         System.exit(line.execute(arguments));
     }
 }

@@ -21,7 +21,7 @@ import picocli.CommandLine.Mixin;
         mixinStandardHelpOptions = true)
 final class SignBench implements Runnable {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     @Mixin
     private BenchSetup bench = new BenchSetup();
@@ -29,7 +29,7 @@ final class SignBench implements Runnable {
     @Override
     public void run() {
         String output = ExternalCommand.run(
-                PATIENCE,
+                TIMEOUT,
                 List.of(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-Xmx256m",
@@ -38,7 +38,7 @@ final class SignBench implements Runnable {
                         System.getProperty("java.class.path"),
                         SigningCost.class.getName()));
         try {
-            bench.show(List.of(JsonCodec.mapper().readValue(output, Measurement[].class)));
+            bench.print(List.of(JsonCodec.mapper().readValue(output, Measurement[].class)));
         } catch (JsonProcessingException e) {
             throw new FleetException("The benchmark printed no result: " + output, e);
         }

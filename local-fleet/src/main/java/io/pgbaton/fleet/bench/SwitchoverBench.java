@@ -4,7 +4,7 @@ import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.ask.FailoverApi;
 import io.pgbaton.fleet.bench.measure.BenchSetup;
 import io.pgbaton.fleet.bench.measure.SecurityCost;
-import io.pgbaton.fleet.bench.measure.SecurityKinds;
+import io.pgbaton.fleet.bench.measure.SecurityModeOptions;
 import io.pgbaton.fleet.bench.measure.SwitchoverFaults;
 import io.pgbaton.fleet.bench.measure.SwitchoverRow;
 import io.pgbaton.fleet.chaos.ScenarioResult;
@@ -13,7 +13,7 @@ import io.pgbaton.fleet.client.PgBouncer;
 import io.pgbaton.fleet.client.PooledWriter;
 import io.pgbaton.fleet.client.SurvivingRows;
 import io.pgbaton.fleet.client.WriteGap;
-import io.pgbaton.fleet.client.Writer;
+import io.pgbaton.fleet.client.WriteClient;
 import io.pgbaton.fleet.plan.ClusterPlan;
 import io.pgbaton.fleet.plan.NodePlan;
 import io.pgbaton.fleet.process.Deadline;
@@ -45,14 +45,14 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true)
 final class SwitchoverBench implements Runnable {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final int ROWS_BETWEEN = 50;
 
     @Mixin
     private BenchSetup bench = new BenchSetup();
 
     @Mixin
-    private SecurityKinds kinds = new SecurityKinds();
+    private SecurityModeOptions kinds = new SecurityModeOptions();
 
     @Option(
             names = "--rounds",
@@ -79,26 +79,26 @@ final class SwitchoverBench implements Runnable {
             breakEachStep();
             return;
         }
-        if (kinds.areCompared()) {
+        if (kinds.comparesBoth()) {
             List<SwitchoverRow> without = bench.with(false, this::measure);
             List<SwitchoverRow> with = bench.with(true, this::measure);
             List<SecurityCost> costs = IntStream.range(0, with.size())
                     .mapToObj(each -> SecurityCost.of(without.get(each), with.get(each)))
                     .toList();
-            bench.show(costs, SecurityCost.table(costs));
+            bench.print(costs, SecurityCost.table(costs));
             return;
         }
         List<SwitchoverRow> rows =
-                kinds.areNamed() ? bench.with(kinds.secured().getFirst(), this::measure) : bench.with(this::measure);
+                kinds.isSpecified() ? bench.with(kinds.secured().getFirst(), this::measure) : bench.with(this::measure);
         List<List<String>> cells = new ArrayList<>(List.of(SwitchoverRow.HEADINGS));
         rows.forEach(row -> cells.add(row.cells()));
-        bench.show(rows, cells);
-        rows.forEach(row -> row.errors().forEach(error -> BenchSetup.aside().say(row.client() + ": " + error)));
+        bench.print(rows, cells);
+        rows.forEach(row -> row.errors().forEach(error -> BenchSetup.stderr().println(row.client() + ": " + error)));
     }
 
     private void breakEachStep() {
-        List<ScenarioResult> outcomes = SwitchoverFaults.play();
-        bench.show(outcomes, SwitchoverFaults.table(outcomes));
+        List<ScenarioResult> outcomes = SwitchoverFaults.run();
+        bench.print(outcomes, SwitchoverFaults.table(outcomes));
         if (outcomes.stream().anyMatch(outcome -> !outcome.broken().isEmpty())) {
             throw new FleetException("Some checks failed. See the table for details.");
         }
@@ -115,45 +115,45 @@ final class SwitchoverBench implements Runnable {
     }
 
     private SwitchoverRow direct(Fleet fleet, ClusterPlan cluster) {
-        Writer writer = Writer.start(cluster, fleet.servers(), rate);
+        WriteClient writer = WriteClient.start(cluster, fleet.servers(), rate);
         List<Long> gaps;
         try (writer) {
-            gaps = handOver(fleet, cluster, "direct", writer::log);
+            gaps = measureSwitchovers(fleet, cluster, "direct", writer::log);
         }
         return SwitchoverRow.of("direct", gaps, List.of(), lost(fleet, cluster, writer.log()));
     }
 
     private SwitchoverRow pooled(Fleet fleet, ClusterPlan cluster) {
         NodePlan primary = primaryOf(fleet, cluster);
-        NodePlan beside = cluster.nodes().stream()
+        NodePlan poolerNode = cluster.nodes().stream()
                 .filter(node -> !node.equals(primary))
                 .findFirst()
                 .orElseThrow(() -> new FleetException("Cluster " + cluster.name() + " has no standby"));
-        try (PgBouncer pooler = PgBouncer.startOn(fleet, beside)) {
+        try (PgBouncer pooler = PgBouncer.startOn(fleet, poolerNode)) {
             PooledWriter writer = PooledWriter.start(cluster, fleet.servers(), pooler, rate);
             List<Long> gaps;
             try (writer) {
-                gaps = handOver(fleet, cluster, "through PgBouncer", writer::log);
+                gaps = measureSwitchovers(fleet, cluster, "through PgBouncer", writer::log);
             }
             return SwitchoverRow.of("through PgBouncer", gaps, writer.errors(), lost(fleet, cluster, writer.log()));
         }
     }
 
     /// The longest write gap around each switchover, in milliseconds.
-    private List<Long> handOver(Fleet fleet, ClusterPlan cluster, String client, Supplier<List<AcknowledgedRow>> log) {
+    private List<Long> measureSwitchovers(Fleet fleet, ClusterPlan cluster, String client, Supplier<List<AcknowledgedRow>> log) {
         List<Long> gaps = new ArrayList<>();
         for (int round = 1; round <= rounds; round++) {
             await(
                     "a primary with every standby streaming",
-                    () -> fleet.servers().isWhole(cluster));
+                    () -> fleet.servers().isFullyStreaming(cluster));
             awaitRows(log);
             long begin = System.nanoTime();
-            new FailoverApi(fleet.login()).switchOver(cluster.name(), PATIENCE);
+            new FailoverApi(fleet.login()).switchOver(cluster.name(), TIMEOUT);
             awaitRows(log);
             long gap = WriteGap.longest(log.get(), begin, System.nanoTime())
                     .map(WriteGap::millis)
                     .orElseThrow(() -> new FleetException("The client wrote no rows"));
-            BenchSetup.aside().say(client + ", switchover " + round + " of " + rounds + ": write gap of " + gap + " ms");
+            BenchSetup.stderr().println(client + ", switchover " + round + " of " + rounds + ": write gap of " + gap + " ms");
             gaps.add(gap);
         }
         return gaps;
@@ -165,8 +165,8 @@ final class SwitchoverBench implements Runnable {
     }
 
     private static void await(String what, BooleanSupplier condition) {
-        if (!Deadline.in(PATIENCE).await(condition)) {
-            throw new FleetException("Timed out after " + PATIENCE.toSeconds() + " s waiting for " + what);
+        if (!Deadline.in(TIMEOUT).await(condition)) {
+            throw new FleetException("Timed out after " + TIMEOUT.toSeconds() + " s waiting for " + what);
         }
     }
 

@@ -32,15 +32,15 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /// Inspects Kafka and injects faults into it with administrator permissions.
-public final class BusTools {
+public final class KafkaFaults {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final Map<String, Object> kafka;
     private final String cluster;
 
     /// Creates an instance from the connection and authentication settings in `kafka`.
-    BusTools(Map<String, Object> kafka, String cluster) {
+    KafkaFaults(Map<String, Object> kafka, String cluster) {
         this.kafka = kafka;
         this.cluster = cluster;
     }
@@ -91,9 +91,9 @@ public final class BusTools {
                     .stream()
                     .collect(Collectors.toMap(
                             topic -> topic.name(), topic -> topic.partitions().size()));
-            Map<String, NewPartitions> wanted = new HashMap<>();
-            counts.forEach((topic, count) -> wanted.put(topic, NewPartitions.increaseTo(2 * count)));
-            get(admin.createPartitions(wanted).all());
+            Map<String, NewPartitions> increases = new HashMap<>();
+            counts.forEach((topic, count) -> increases.put(topic, NewPartitions.increaseTo(2 * count)));
+            get(admin.createPartitions(increases).all());
         }
     }
 
@@ -133,8 +133,8 @@ public final class BusTools {
     /// Returns the partition that holds the cluster's decisions.
     public int partitionOfDecisions() {
         try (CommittedReader decisions = decisions()) {
-            Deadline deadline = Deadline.in(PATIENCE);
-            while (!deadline.passed()) {
+            Deadline deadline = Deadline.in(TIMEOUT);
+            while (!deadline.isExpired()) {
                 for (ConsumerRecord<String, byte[]> record : decisions.poll(Duration.ofMillis(200))) {
                     if (cluster.equals(record.key())) {
                         return record.partition();
@@ -146,11 +146,11 @@ public final class BusTools {
     }
 
     /// Starts consuming, runs `fault`, and returns as soon as it reads a view in `phase`.
-    public Decision.ViewChanged awaitPhase(Class<? extends Phase> phase, Runnable blow) {
+    public Decision.ViewChanged awaitPhase(Class<? extends Phase> phase, Runnable fault) {
         try (CommittedReader decisions = CommittedReader.fromNow(kafka, Topic.DECISIONS)) {
-            blow.run();
-            Deadline deadline = Deadline.in(PATIENCE);
-            while (!deadline.passed()) {
+            fault.run();
+            Deadline deadline = Deadline.in(TIMEOUT);
+            while (!deadline.isExpired()) {
                 for (ConsumerRecord<String, byte[]> record : decisions.poll(Duration.ofMillis(20))) {
                     if (cluster.equals(record.key())
                             && JsonCodec.read(record.value(), Decision.class)
@@ -180,9 +180,9 @@ public final class BusTools {
     private static void send(KafkaProducer<String, byte[]> producer, List<ProducerRecord<String, byte[]>> records) {
         List<Future<RecordMetadata>> sent = records.stream().map(producer::send).toList();
         producer.flush();
-        for (Future<RecordMetadata> one : sent) {
+        for (Future<RecordMetadata> future : sent) {
             try {
-                one.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+                future.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
             } catch (ExecutionException | TimeoutException e) {
                 throw new FleetException("Failed to write a record to Kafka: " + e.getMessage(), e);
             } catch (InterruptedException e) {
@@ -194,7 +194,7 @@ public final class BusTools {
 
     private static <T> T get(KafkaFuture<T> future) {
         try {
-            return future.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+            return future.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         } catch (ExecutionException | TimeoutException e) {
             throw new FleetException("Kafka admin request failed: " + e.getMessage(), e);
         } catch (InterruptedException e) {

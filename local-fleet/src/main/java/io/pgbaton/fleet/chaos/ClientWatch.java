@@ -1,14 +1,14 @@
 package io.pgbaton.fleet.chaos;
 
 import io.pgbaton.fleet.FleetException;
-import io.pgbaton.fleet.ask.Servers;
+import io.pgbaton.fleet.ask.ServerClient;
 import io.pgbaton.fleet.client.AcknowledgedRow;
 import io.pgbaton.fleet.client.ProbeWrite;
 import io.pgbaton.fleet.client.ServerProbe;
 import io.pgbaton.fleet.client.SurvivingRows;
 import io.pgbaton.fleet.client.WritablePeriods;
 import io.pgbaton.fleet.client.WriteGap;
-import io.pgbaton.fleet.client.Writer;
+import io.pgbaton.fleet.client.WriteClient;
 import io.pgbaton.fleet.plan.ClusterPlan;
 import io.pgbaton.fleet.plan.NodePlan;
 import io.pgbaton.fleet.process.Deadline;
@@ -18,89 +18,89 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// Observes a cluster from the client side, with one continuous writer and one write probe on each server's host.
-public final class ClientWatch implements AutoCloseable {
+public final class ClientObserver implements AutoCloseable {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
 
     private final Fleet fleet;
     private final ClusterPlan cluster;
-    private final Writer writer;
+    private final WriteClient writer;
     private final List<ServerProbe> probes = new ArrayList<>();
-    private long beganNanos;
+    private long startNanos;
 
     /// Selects the hosts on which the client threads run.
-    public interface Places {
+    public interface ThreadPlacement {
 
         /// Returns a thread for the client that writes to the current primary.
         Thread client(Runnable work);
 
         /// A thread on the host of `node`.
-        Thread beside(NodePlan node, Runnable work);
+        Thread onNode(NodePlan node, Runnable work);
     }
 
     /// Runs all threads on the local host.
-    public static final Places HERE = new Places() {
+    public static final ThreadPlacement LOCAL = new ThreadPlacement() {
         @Override
         public Thread client(Runnable work) {
             return Thread.ofPlatform().daemon().name("client").unstarted(work);
         }
 
         @Override
-        public Thread beside(NodePlan node, Runnable work) {
+        public Thread onNode(NodePlan node, Runnable work) {
             return Thread.ofPlatform().daemon().name("probe of " + node.label()).unstarted(work);
         }
     };
 
     /// Runs the writer on the client host of `hosts`, and each probe on the host of its server.
-    public static Places on(HostFleet hosts) {
-        return new Places() {
+    public static ThreadPlacement on(HostFleet hosts) {
+        return new ThreadPlacement() {
             @Override
             public Thread client(Runnable work) {
                 return hosts.client().namespace().thread("client", work);
             }
 
             @Override
-            public Thread beside(NodePlan node, Runnable work) {
+            public Thread onNode(NodePlan node, Runnable work) {
                 return hosts.host(node).namespace().thread("probe of " + node.label(), work);
             }
         };
     }
 
-    private ClientWatch(Fleet fleet, ClusterPlan cluster, Writer writer) {
+    private ClientObserver(Fleet fleet, ClusterPlan cluster, WriteClient writer) {
         this.fleet = fleet;
         this.cluster = cluster;
         this.writer = writer;
     }
 
     /// Starts the writer and the probes, and returns when writes succeed.
-    public static ClientWatch start(Fleet fleet, ClusterPlan cluster, Duration patience, Places places) {
-        return start(fleet, cluster, patience, places, Writer.USUAL_RATE);
+    public static ClientObserver start(Fleet fleet, ClusterPlan cluster, Duration connectTimeout, ThreadPlacement placement) {
+        return start(fleet, cluster, connectTimeout, placement, WriteClient.DEFAULT_RATE);
     }
 
     /// Starts them with a writer that inserts about `perSecond` rows per second.
-    public static ClientWatch start(Fleet fleet, ClusterPlan cluster, Duration patience, Places places, int perSecond) {
-        Servers servers = fleet.servers();
+    public static ClientObserver start(Fleet fleet, ClusterPlan cluster, Duration connectTimeout, ThreadPlacement placement, int perSecond) {
+        ServerClient servers = fleet.servers();
         ServerProbe.prepare(servers.requirePrimary(cluster), servers);
-        ClientWatch watch = new ClientWatch(
-                fleet, cluster, Writer.start(cluster, new Servers(fleet.login(), patience), perSecond, places::client));
+        ClientObserver observer = new ClientObserver(
+                fleet, cluster, WriteClient.start(cluster, new ServerClient(fleet.login(), connectTimeout), perSecond, placement::client));
         cluster.nodes()
-                .forEach(node -> watch.probes.add(ServerProbe.start(node, servers, work -> places.beside(node, work))));
-        if (!Deadline.in(PATIENCE)
-                .await(() -> watch.writer.acknowledged() > 50 && watch.beats().size() > 2)) {
-            watch.close();
+                .forEach(node -> observer.probes.add(ServerProbe.start(node, servers, work -> placement.onNode(node, work))));
+        if (!Deadline.in(START_TIMEOUT)
+                .await(() -> observer.writer.acknowledged() > 50 && observer.probeWrites().size() > 2)) {
+            observer.close();
             throw new FleetException("The client cannot write");
         }
-        watch.beganNanos = System.nanoTime();
-        return watch;
+        observer.startNanos = System.nanoTime();
+        return observer;
     }
 
-    public Writer writer() {
+    public WriteClient writer() {
         return writer;
     }
 
     /// The longest time between two acknowledged writes so far.
     public long longestGapMillis() {
-        return WriteGap.longest(writer.log(), beganNanos, System.nanoTime())
+        return WriteGap.longest(writer.log(), startNanos, System.nanoTime())
                 .map(WriteGap::millis)
                 .orElse(0L);
     }
@@ -109,7 +109,7 @@ public final class ClientWatch implements AutoCloseable {
     public ClientImpact impact(long backMillis) {
         close();
         List<AcknowledgedRow> log = writer.log();
-        WritablePeriods periods = WritablePeriods.of(beats());
+        WritablePeriods periods = WritablePeriods.of(probeWrites());
         long gapMillis = longestGapMillis();
         return new ClientImpact(
                 gapMillis,
@@ -137,7 +137,7 @@ public final class ClientWatch implements AutoCloseable {
     }
 
     private long lost(List<AcknowledgedRow> log) {
-        Servers servers = fleet.servers();
+        ServerClient servers = fleet.servers();
         return servers.primaryOf(cluster)
                 .map(primary ->
                         (long) SurvivingRows.on(primary, servers).lost(log).size())
@@ -150,7 +150,7 @@ public final class ClientWatch implements AutoCloseable {
                 .count();
     }
 
-    private List<ProbeWrite> beats() {
-        return probes.stream().flatMap(probe -> probe.beats().stream()).toList();
+    private List<ProbeWrite> probeWrites() {
+        return probes.stream().flatMap(probe -> probe.writes().stream()).toList();
     }
 }

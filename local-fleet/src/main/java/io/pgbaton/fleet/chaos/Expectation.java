@@ -17,16 +17,16 @@ public record Expectation(Handovers handovers, Loss loss, Duration gap, Duration
         TWO(2, 2),
         ANY(0, Integer.MAX_VALUE);
 
-        private final int least;
-        private final int most;
+        private final int min;
+        private final int max;
 
-        Handovers(int least, int most) {
-            this.least = least;
-            this.most = most;
+        Handovers(int min, int max) {
+            this.min = min;
+            this.max = max;
         }
 
         boolean allows(int count) {
-            return count >= least && count <= most;
+            return count >= min && count <= max;
         }
     }
 
@@ -49,35 +49,35 @@ public record Expectation(Handovers handovers, Loss loss, Duration gap, Duration
         return new Expectation(Handovers.AT_MOST_ONE, Loss.UNRECEIVED, Duration.ZERO, Duration.ZERO);
     }
 
-    public Expectation backWithin(Duration back) {
-        return new Expectation(handovers, loss, gap, back);
+    public Expectation recoversWithin(Duration recovery) {
+        return new Expectation(handovers, loss, gap, recovery);
     }
 
     /// Returns the failed checks. They do not depend on the machine's load.
-    public List<String> broken(ClientImpact figures) {
+    public List<String> broken(ClientImpact impact) {
         List<String> broken = new ArrayList<>();
-        if (figures.conflicts() > 0) {
-            broken.add(figures.conflicts() + " writes were accepted by a server after another one had begun to accept"
-                    + " them: " + figures.tenures());
+        if (impact.conflicts() > 0) {
+            broken.add(impact.conflicts() + " writes were accepted by a server after another one had begun to accept"
+                    + " them: " + impact.tenures());
         }
-        if (!handovers.allows(figures.handovers())) {
-            broken.add("the primary changed " + figures.handovers() + " times, expected " + handovers + ": "
-                    + figures.tenures());
+        if (!handovers.allows(impact.handovers())) {
+            broken.add("the primary changed " + impact.handovers() + " times, expected " + handovers + ": "
+                    + impact.tenures());
         }
-        if (loss == Loss.NONE && figures.lost() > 0) {
-            broken.add(figures.lost() + " of " + figures.acknowledged() + " acknowledged rows were lost");
+        if (loss == Loss.NONE && impact.lost() > 0) {
+            broken.add(impact.lost() + " of " + impact.acknowledged() + " acknowledged rows were lost");
         }
         return broken;
     }
 
     /// Returns the missed time targets.
-    public List<String> late(ClientImpact figures) {
+    public List<String> late(ClientImpact impact) {
         List<String> late = new ArrayList<>();
-        if (!gap.isZero() && figures.gapMillis() > gap.toMillis()) {
-            late.add("longest write gap " + figures.gapMillis() + " ms, expected at most " + gap.toMillis() + " ms");
+        if (!gap.isZero() && impact.gapMillis() > gap.toMillis()) {
+            late.add("longest write gap " + impact.gapMillis() + " ms, expected at most " + gap.toMillis() + " ms");
         }
-        if (!back.isZero() && figures.backMillis() > back.toMillis()) {
-            late.add("recovery took " + figures.backMillis() + " ms, expected at most " + back.toMillis() + " ms");
+        if (!back.isZero() && impact.backMillis() > back.toMillis()) {
+            late.add("recovery took " + impact.backMillis() + " ms, expected at most " + back.toMillis() + " ms");
         }
         return late;
     }

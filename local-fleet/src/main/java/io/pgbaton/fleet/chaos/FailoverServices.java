@@ -11,23 +11,23 @@ import java.util.List;
 record FailoverServices(OperatorLogin login) {
 
     /// Returns all services, with the owner of `partition` first.
-    List<ServiceInstance> decidingFirst(int partition) {
+    List<ServiceInstance> ownerFirst(int partition) {
         return login.plan().failovers().stream()
-                .sorted(Comparator.comparing(service -> !decides(service, partition)))
+                .sorted(Comparator.comparing(service -> !owns(service, partition)))
                 .toList();
     }
 
     /// Whether every service owns partitions. A recently restarted service may still be about to take some over.
-    boolean haveSettled() {
+    boolean isBalanced() {
         return login.plan().failovers().stream()
-                .noneMatch(service -> deciding(service).isEmpty());
+                .noneMatch(service -> ownedPartitions(service).isEmpty());
     }
 
-    private boolean decides(ServiceInstance service, int partition) {
-        return deciding(service).contains(partition);
+    private boolean owns(ServiceInstance service, int partition) {
+        return ownedPartitions(service).contains(partition);
     }
 
-    private List<Integer> deciding(ServiceInstance service) {
+    private List<Integer> ownedPartitions(ServiceInstance service) {
         try {
             return FailoverApi.of(service, login).deciding();
         } catch (FleetException _) {

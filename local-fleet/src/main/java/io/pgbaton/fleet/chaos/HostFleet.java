@@ -4,7 +4,7 @@ import io.pgbaton.fleet.ConsoleOutput;
 import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.ask.FailoverApi;
 import io.pgbaton.fleet.ask.ReadinessProbe;
-import io.pgbaton.fleet.folder.FleetFolder;
+import io.pgbaton.fleet.folder.FleetDirectory;
 import io.pgbaton.fleet.hosts.Disk;
 import io.pgbaton.fleet.hosts.Network;
 import io.pgbaton.fleet.hosts.NetworkHost;
@@ -15,12 +15,12 @@ import io.pgbaton.fleet.plan.HostAddresses;
 import io.pgbaton.fleet.plan.NodePlan;
 import io.pgbaton.fleet.plan.ServiceKind;
 import io.pgbaton.fleet.process.Deadline;
-import io.pgbaton.fleet.process.Folders;
+import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.programs.Installation;
-import io.pgbaton.fleet.run.BringUp;
-import io.pgbaton.fleet.run.BringUpOptions;
+import io.pgbaton.fleet.run.FleetLauncher;
+import io.pgbaton.fleet.run.LaunchOptions;
 import io.pgbaton.fleet.run.Fleet;
-import io.pgbaton.fleet.run.TakeDown;
+import io.pgbaton.fleet.run.FleetShutdown;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -42,10 +42,10 @@ public final class HostFleet implements AutoCloseable {
     /// The variable properties of a fleet: the number of brokers and failover services, the resources that hosts do
     /// not share, additional agent settings, and whether it is secured ([FleetPlan]).
     public record Shape(
-            int brokers, int failoverServices, Set<Own> own, String agentSettings, boolean secured, Extras extras) {
+            int brokers, int failoverServices, Set<Isolation> isolated, String agentSettings, boolean secured, Extras extras) {
 
-        public Shape(int brokers, int failoverServices, Set<Own> own, String agentSettings, boolean secured) {
-            this(brokers, failoverServices, own, agentSettings, secured, new Extras(false, false, Optional.empty()));
+        public Shape(int brokers, int failoverServices, Set<Isolation> isolated, String agentSettings, boolean secured) {
+            this(brokers, failoverServices, isolated, agentSettings, secured, new Extras(false, false, Optional.empty()));
         }
     }
 
@@ -54,7 +54,7 @@ public final class HostFleet implements AutoCloseable {
     public record Extras(boolean everyTopology, boolean monitor, Optional<Path> olderVersion) {}
 
     /// A resource that each host can have for itself instead of sharing it with the machine.
-    public enum Own {
+    public enum Isolation {
         /// A disk for every node.
         DISK,
         /// A wall clock for every host.
@@ -63,8 +63,8 @@ public final class HostFleet implements AutoCloseable {
 
     private static final HostAddresses ADDRESSES = new HostAddresses("10.86.0");
     private static final int STANDBYS = 2;
-    private static final int MOST_BROKERS = 3;
-    private static final int MOST_FAILOVER_SERVICES = 2;
+    private static final int MAX_BROKERS = 3;
+    private static final int MAX_FAILOVER_SERVICES = 2;
     private static final String CLIENT = "client";
     private static final String OPERATOR = "operator";
 
@@ -81,8 +81,8 @@ public final class HostFleet implements AutoCloseable {
     /// Creates the hosts for the largest possible fleet.
     public static Network hosts() {
         Map<String, String> addresses = new LinkedHashMap<>();
-        FleetPlan largest = plan(MOST_BROKERS, MOST_FAILOVER_SERVICES).withEveryTopology();
-        for (int broker = 1; broker <= MOST_BROKERS; broker++) {
+        FleetPlan largest = plan(MAX_BROKERS, MAX_FAILOVER_SERVICES).withEveryTopology();
+        for (int broker = 1; broker <= MAX_BROKERS; broker++) {
             addresses.put(Fleet.brokerName(broker), ADDRESSES.broker(broker));
         }
         largest.failovers().forEach(service -> addresses.put(service.name(), service.host(largest)));
@@ -94,28 +94,28 @@ public final class HostFleet implements AutoCloseable {
     }
 
     /// Starts a fleet on the given hosts.
-    public static HostFleet on(Network network, Path root, Shape shape, ConsoleOutput terminal) {
-        FleetFolder folder = new FleetFolder(root);
+    public static HostFleet on(Network network, Path root, Shape shape, ConsoleOutput console) {
+        FleetDirectory folder = new FleetDirectory(root);
         Map<NodePlan, Disk> disks = new HashMap<>();
         // Agents on different hosts need the cluster secret to grant leases to each other.
         String settings = "cluster_secret = '" + UUID.randomUUID() + "'\n" + shape.agentSettings();
-        boolean clocks = shape.own().contains(Own.CLOCK);
-        BringUpOptions options = new BringUpOptions(
-                part -> entrance(network.host(hostOf(part)), folder, clocks),
-                shape.extras().monitor() ? BringUpOptions.Readers.MONITOR : BringUpOptions.Readers.NONE,
+        boolean clocks = shape.isolated().contains(Isolation.CLOCK);
+        LaunchOptions options = new LaunchOptions(
+                component -> commandPrefix(network.host(hostOf(component)), folder, clocks),
+                shape.extras().monitor() ? LaunchOptions.Readers.MONITOR : LaunchOptions.Readers.NONE,
                 settings,
-                groundwork -> {
+                directory -> {
                     shape.extras()
                             .olderVersion()
                             .ifPresent(older ->
-                                    Installation.find().withDistribution(older).linkFrom(groundwork.installed()));
-                    disks(shape, disks).accept(groundwork);
+                                    Installation.find().withDistribution(older).linkFrom(directory.installed()));
+                    disks(shape, disks).accept(directory);
                     if (clocks) {
-                        WallClock.prepare(groundwork.root());
-                        network.hosts().forEach(host -> clock(groundwork, host).setRight());
+                        WallClock.prepare(directory.root());
+                        network.hosts().forEach(host -> clock(directory, host).reset());
                     }
                 });
-        return new HostFleet(network, disks, BringUp.run(folder, plan(shape), options, terminal));
+        return new HostFleet(network, disks, FleetLauncher.run(folder, plan(shape), options, console));
     }
 
     public Fleet fleet() {
@@ -152,14 +152,14 @@ public final class HostFleet implements AutoCloseable {
 
     /// Creates the hosts and an empty directory, and runs `work` on the operator's host. Removes both afterward,
     /// even if the process is interrupted.
-    public static void visit(BiConsumer<Network, Path> work) {
+    public static void withHosts(BiConsumer<Network, Path> work) {
         try (Network network = hosts()) {
-            Path root = network.newFolder();
+            Path root = network.newDirectory();
             Thread cleanup = cleanup(network, root);
             Runtime.getRuntime().addShutdownHook(cleanup);
             asOperator(network, () -> work.accept(network, root));
             Runtime.getRuntime().removeShutdownHook(cleanup);
-            Folders.delete(root);
+            TestDirectories.delete(root);
         }
     }
 
@@ -167,7 +167,7 @@ public final class HostFleet implements AutoCloseable {
         return new Thread(
                 () -> {
                     network.close();
-                    Folders.delete(root);
+                    TestDirectories.delete(root);
                 },
                 "hosts-cleanup");
     }
@@ -192,8 +192,8 @@ public final class HostFleet implements AutoCloseable {
     }
 
     /// Resets all clocks to the real time.
-    void rightClocks() {
-        network.hosts().stream().map(this::clock).filter(WallClock::exists).forEach(WallClock::setRight);
+    void resetClocks() {
+        network.hosts().stream().map(this::clock).filter(WallClock::exists).forEach(WallClock::reset);
     }
 
     /// Whether the next scenario can run: every standby streams, every failover service is ready, and automatic
@@ -204,36 +204,36 @@ public final class HostFleet implements AutoCloseable {
                 .toList();
         List<ClusterPlan> clusters = fleet.plan().clusters();
         FailoverApi failover = new FailoverApi(fleet.login());
-        return clusters.stream().allMatch(fleet.servers()::isWhole)
+        return clusters.stream().allMatch(fleet.servers()::isFullyStreaming)
                 && Deadline.in(Duration.ofSeconds(60))
                         .pollingEvery(Duration.ofMillis(100))
-                        .await(() -> services.stream().allMatch(ReadinessProbe::holds)
+                        .await(() -> services.stream().allMatch(ReadinessProbe::isReady)
                                 && clusters.stream()
                                         .allMatch(cluster ->
                                                 failover.acknowledge(cluster.name()) && failover.isArmed(cluster)));
     }
 
     /// Copies all log files to `target` for diagnosis.
-    public void keepLogs(Path target) {
-        fleet.keepLogs(target);
+    public void copyLogs(Path target) {
+        fleet.copyLogs(target);
     }
 
     /// Stops the fleet and deletes its directory. The hosts remain.
     @Override
     public void close() {
-        TakeDown.of(fleet.folder()).atOnce();
+        FleetShutdown.of(fleet.folder()).killAll();
         disks.values().forEach(Disk::close);
-        Folders.delete(fleet.folder().root());
+        TestDirectories.delete(fleet.folder().root());
     }
 
-    private static Consumer<FleetFolder> disks(Shape shape, Map<NodePlan, Disk> made) {
-        if (!shape.own().contains(Own.DISK)) {
+    private static Consumer<FleetDirectory> disks(Shape shape, Map<NodePlan, Disk> created) {
+        if (!shape.isolated().contains(Isolation.DISK)) {
             return _ -> {};
         }
         return folder -> plan(shape)
                 .nodes()
                 .forEach(node ->
-                        made.put(node, Disk.at(folder.node(node), folder.root().resolve(hostOf(node) + ".img"))));
+                        created.put(node, Disk.at(folder.node(node), folder.root().resolve(hostOf(node) + ".img"))));
     }
 
     private static FleetPlan plan(Shape shape) {
@@ -253,19 +253,19 @@ public final class HostFleet implements AutoCloseable {
 
     /// Maps a component to its host: `guard orders/n1` runs on `orders-n1`, and other components on a host of the
     /// same name.
-    private static String hostOf(String part) {
-        return part.substring(part.indexOf(' ') + 1).replace('/', '-');
+    private static String hostOf(String component) {
+        return component.substring(component.indexOf(' ') + 1).replace('/', '-');
     }
 
-    private static List<String> entrance(NetworkHost host, FleetFolder folder, boolean clocks) {
-        List<String> words = new ArrayList<>(host.namespace().entrance());
+    private static List<String> commandPrefix(NetworkHost host, FleetDirectory folder, boolean clocks) {
+        List<String> prefix = new ArrayList<>(host.namespace().commandPrefix());
         if (clocks) {
-            words.addAll(clock(folder, host).entrance());
+            prefix.addAll(clock(folder, host).commandPrefix());
         }
-        return words;
+        return prefix;
     }
 
-    private static WallClock clock(FleetFolder folder, NetworkHost host) {
+    private static WallClock clock(FleetDirectory folder, NetworkHost host) {
         return WallClock.of(host, folder.root());
     }
 }

@@ -21,12 +21,12 @@ public record ScenarioResult(
         late = List.copyOf(late);
     }
 
-    public static ScenarioResult skipped(Scenario scene, String why) {
-        return skipped(scene.number(), scene.name(), scene.title(), why);
+    public static ScenarioResult skipped(Scenario scene, String reason) {
+        return skipped(scene.number(), scene.name(), scene.title(), reason);
     }
 
-    public static ScenarioResult skipped(int number, String scene, String title, String why) {
+    public static ScenarioResult skipped(int number, String scene, String title, String reason) {
         ClientImpact none = new ClientImpact(0, 0, 0, 0, 0, 0, 0, "");
-        return new ScenarioResult(number, scene, title, none, List.of(), List.of(), List.of(), why);
+        return new ScenarioResult(number, scene, title, none, List.of(), List.of(), List.of(), reason);
     }
 }

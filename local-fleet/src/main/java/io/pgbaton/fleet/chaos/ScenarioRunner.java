@@ -12,13 +12,13 @@ import java.util.List;
 /// Runs one scenario on one fleet and reports its effect on clients.
 public final class ScenarioRunner {
 
-    private static final Duration MENDING_PATIENCE = Duration.ofMinutes(2);
+    private static final Duration RECOVERY_TIMEOUT = Duration.ofMinutes(2);
 
     private final HostFleet hosts;
     private final ClusterPlan cluster;
     private final boolean shortened;
     private final List<String> failures = new ArrayList<>();
-    private long backMillis;
+    private long recoveryMillis;
 
     public ScenarioRunner(HostFleet hosts, boolean shortened) {
         this.hosts = hosts;
@@ -26,35 +26,35 @@ public final class ScenarioRunner {
         this.shortened = shortened;
     }
 
-    public ScenarioResult play(Scenario scenario) {
+    public ScenarioResult run(Scenario scenario) {
         NodePlan primary = hosts.fleet().servers().requirePrimary(cluster);
-        try (ClientWatch clients =
-                ClientWatch.start(hosts.fleet(), cluster, scenario.patience(), ClientWatch.on(hosts))) {
+        try (ClientObserver clients =
+                ClientObserver.start(hosts.fleet(), cluster, scenario.connectTimeout(), ClientObserver.on(hosts))) {
             Testbed testbed = new Testbed(hosts, clients.writer(), shortened, primary);
-            act(scenario, testbed);
-            mend(testbed);
-            return outcome(scenario, clients.impact(backMillis), testbed.notes());
+            injectFault(scenario, testbed);
+            recover(testbed);
+            return outcome(scenario, clients.impact(recoveryMillis), testbed.notes());
         }
     }
 
-    private void act(Scenario scenario, Testbed testbed) {
+    private void injectFault(Scenario scenario, Testbed testbed) {
         try {
-            scenario.script().play(testbed);
+            scenario.script().run(testbed);
         } catch (FleetException e) {
             failures.add(String.valueOf(e.getMessage()));
         }
     }
 
-    private void mend(Testbed testbed) {
+    private void recover(Testbed testbed) {
         long begin = System.nanoTime();
         try {
             testbed.restore();
-            if (!Deadline.in(MENDING_PATIENCE)
-                    .await(() -> hosts.fleet().servers().isWhole(cluster))) {
-                failures.add("no primary with every standby streaming " + MENDING_PATIENCE.toSeconds()
+            if (!Deadline.in(RECOVERY_TIMEOUT)
+                    .await(() -> hosts.fleet().servers().isFullyStreaming(cluster))) {
+                failures.add("no primary with every standby streaming " + RECOVERY_TIMEOUT.toSeconds()
                         + " s after all faults were removed");
             }
-            backMillis = (System.nanoTime() - begin) / 1_000_000;
+            recoveryMillis = (System.nanoTime() - begin) / 1_000_000;
             testbed.awaitWrites();
             new FailoverApi(hosts.fleet().login()).rearm(cluster);
         } catch (FleetException e) {
@@ -62,17 +62,17 @@ public final class ScenarioRunner {
         }
     }
 
-    private ScenarioResult outcome(Scenario scenario, ClientImpact figures, List<String> notes) {
+    private ScenarioResult outcome(Scenario scenario, ClientImpact impact, List<String> notes) {
         List<String> broken = new ArrayList<>(failures);
-        broken.addAll(scenario.expectation().broken(figures));
+        broken.addAll(scenario.expectation().broken(impact));
         return new ScenarioResult(
                 scenario.number(),
                 scenario.name(),
                 scenario.title(),
-                figures,
+                impact,
                 notes,
                 broken,
-                scenario.expectation().late(figures),
+                scenario.expectation().late(impact),
                 "");
     }
 }

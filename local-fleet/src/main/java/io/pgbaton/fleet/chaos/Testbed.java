@@ -4,9 +4,9 @@ import io.pgbaton.contracts.Topic;
 import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.ask.ServerSnapshot;
 import io.pgbaton.fleet.client.AcknowledgedRow;
-import io.pgbaton.fleet.client.Writer;
+import io.pgbaton.fleet.client.WriteClient;
 import io.pgbaton.fleet.hosts.Disk;
-import io.pgbaton.fleet.hosts.NetworkCuts;
+import io.pgbaton.fleet.hosts.NetworkPartitions;
 import io.pgbaton.fleet.hosts.NetworkHost;
 import io.pgbaton.fleet.hosts.PacketDelay;
 import io.pgbaton.fleet.hosts.WallClock;
@@ -27,18 +27,18 @@ import java.util.stream.Stream;
 /// The environment of a scenario: the fleet, its hosts and a continuously writing client.
 public final class Testbed {
 
-    private static final Duration WRITTEN_LATELY = Duration.ofSeconds(1);
+    private static final Duration RECENT_WRITE_WINDOW = Duration.ofSeconds(1);
 
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     private final HostFleet hosts;
-    private final Writer client;
+    private final WriteClient client;
     private final boolean shortened;
     private final NodePlan primary;
-    private final List<PacketDelay> slow = new ArrayList<>();
+    private final List<PacketDelay> delays = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
 
-    public Testbed(HostFleet hosts, Writer client, boolean shortened, NodePlan primary) {
+    public Testbed(HostFleet hosts, WriteClient client, boolean shortened, NodePlan primary) {
         this.hosts = hosts;
         this.client = client;
         this.shortened = shortened;
@@ -70,13 +70,13 @@ public final class Testbed {
         return hosts.host(node);
     }
 
-    public FleetComponent part(String name) {
+    public FleetComponent component(String name) {
         return FleetComponent.named(fleet(), name)
                 .orElseThrow(() -> new FleetException("This fleet has no component named " + name));
     }
 
     public List<FleetComponent> brokers() {
-        return hosts.brokers().stream().map(host -> part(host.name())).toList();
+        return hosts.brokers().stream().map(host -> component(host.name())).toList();
     }
 
     public List<NetworkHost> brokerHosts() {
@@ -86,15 +86,15 @@ public final class Testbed {
     /// Returns all failover services, with the owner of the cluster's partition first.
     public List<FleetComponent> failovers() {
         FailoverServices services = new FailoverServices(fleet().login());
-        poll("every failover service to own partitions", services::haveSettled);
-        return services.decidingFirst(bus().partitionOfDecisions()).stream()
-                .map(service -> part(service.name()))
+        poll("every failover service to own partitions", services::isBalanced);
+        return services.ownerFirst(kafka().partitionOfDecisions()).stream()
+                .map(service -> component(service.name()))
                 .toList();
     }
 
     /// Returns the failover service of a fleet that has only one.
     public FleetComponent service() {
-        return part(fleet().plan().failovers().getFirst().name());
+        return component(fleet().plan().failovers().getFirst().name());
     }
 
     public List<NetworkHost> nodeHosts() {
@@ -110,36 +110,36 @@ public final class Testbed {
         return hosts.clock(host);
     }
 
-    public void rightClocks() {
-        hosts.rightClocks();
+    public void resetClocks() {
+        hosts.resetClocks();
     }
 
     public NetworkHost clientHost() {
         return hosts.client();
     }
 
-    public BusTools bus() {
-        return new BusTools(fleet().login().kafka(), cluster().name());
+    public KafkaFaults kafka() {
+        return new KafkaFaults(fleet().login().kafka(), cluster().name());
     }
 
     /// Deletes topics that the fleet uses.
     public void removeTopics(List<Topic> topics) {
-        bus().removeTopics(topics);
+        kafka().removeTopics(topics);
     }
 
-    public NetworkCuts cuts() {
-        return hosts.network().cuts();
+    public NetworkPartitions partitions() {
+        return hosts.network().partitions();
     }
 
     /// Delays all packets that servers and brokers send.
-    public void slowDown(Duration delay) {
+    public void addLatency(Duration delay) {
         Stream.concat(hosts.nodes().stream(), hosts.brokers().stream())
-                .forEach(host -> slow.add(PacketDelay.of(host, delay)));
+                .forEach(host -> delays.add(PacketDelay.of(host, delay)));
     }
 
-    public void speedUp() {
-        slow.forEach(PacketDelay::close);
-        slow.clear();
+    public void removeLatency() {
+        delays.forEach(PacketDelay::close);
+        delays.clear();
     }
 
     /// Returns the disk of the original primary. Requires a fleet with dedicated disks.
@@ -163,30 +163,30 @@ public final class Testbed {
     }
 
     public void await(String what, BooleanSupplier condition) {
-        if (!Deadline.in(PATIENCE).await(condition)) {
-            throw late(what);
+        if (!Deadline.in(TIMEOUT).await(condition)) {
+            throw timedOut(what);
         }
     }
 
     /// Waits for a condition that is expensive to check, without taking CPU time from the fleet.
     public void poll(String what, BooleanSupplier condition) {
-        if (!Deadline.in(PATIENCE).pollingEvery(Duration.ofMillis(400)).await(condition)) {
-            throw late(what);
+        if (!Deadline.in(TIMEOUT).pollingEvery(Duration.ofMillis(400)).await(condition)) {
+            throw timedOut(what);
         }
     }
 
     /// Waits until `lookup` returns a value.
-    private <T> T awaitFound(String what, Supplier<Optional<T>> look) {
-        return Deadline.in(PATIENCE).awaitFound(look).orElseThrow(() -> late(what));
+    private <T> T awaitFound(String what, Supplier<Optional<T>> lookup) {
+        return Deadline.in(TIMEOUT).awaitFound(lookup).orElseThrow(() -> timedOut(what));
     }
 
-    private static FleetException late(String what) {
-        return new FleetException("Timed out after " + PATIENCE.toSeconds() + " s waiting for " + what);
+    private static FleetException timedOut(String what) {
+        return new FleetException("Timed out after " + TIMEOUT.toSeconds() + " s waiting for " + what);
     }
 
     /// Adds a note to the scenario's result.
-    public void note(String words) {
-        notes.add(words);
+    public void note(String text) {
+        notes.add(text);
     }
 
     public List<String> notes() {
@@ -195,16 +195,16 @@ public final class Testbed {
 
     /// Whether the server of `node` accepts connections.
     public boolean accepts(NodePlan node) {
-        return fleet().servers().look(node).isPresent();
+        return fleet().servers().snapshot(node).isPresent();
     }
 
     /// Whether the client wrote to `node` within the last second. A server that refuses new connections keeps its
     /// existing ones.
-    public boolean isWritten(NodePlan node) {
+    public boolean hasRecentWrites(NodePlan node) {
         List<AcknowledgedRow> log = client.log();
         return !log.isEmpty()
                 && log.getLast().node().equals(node.name())
-                && System.nanoTime() - log.getLast().atNanos() < WRITTEN_LATELY.toNanos();
+                && System.nanoTime() - log.getLast().atNanos() < RECENT_WRITE_WINDOW.toNanos();
     }
 
     /// Waits until a node accepts writes, and returns it.
@@ -242,20 +242,20 @@ public final class Testbed {
         await("acknowledged writes", () -> client.acknowledged() > before + 20);
     }
 
-    public void awaitWhole() {
-        await("a primary with every standby streaming", () -> fleet().servers().isWhole(cluster()));
+    public void awaitHealthy() {
+        await("a primary with every standby streaming", () -> fleet().servers().isFullyStreaming(cluster()));
     }
 
     /// Removes all faults: resets clocks and the network, and resumes or restarts all processes.
     public void restore() {
-        speedUp();
-        rightClocks();
-        cuts().heal();
+        removeLatency();
+        resetClocks();
+        partitions().heal();
         Stream.concat(hosts.brokers().stream(), hosts.failovers().stream())
-                .map(host -> part(host.name()))
-                .forEach(part -> {
-                    part.resume();
-                    part.start();
+                .map(host -> component(host.name()))
+                .forEach(component -> {
+                    component.resume();
+                    component.start();
                 });
         for (NodePlan node : cluster().members()) {
             host(node).resume();
@@ -274,7 +274,7 @@ public final class Testbed {
         return cluster().nodes().stream()
                 .filter(node -> !node.equals(old))
                 .filter(node -> fleet().servers()
-                        .look(node)
+                        .snapshot(node)
                         .filter(ServerSnapshot::isPrimary)
                         .isPresent())
                 .findFirst();

@@ -7,15 +7,15 @@ public final class Median {
 
     private Median() {}
 
-    public static long of(List<Long> figures) {
-        return (long) ofFractions(figures.stream().map(Long::doubleValue).toList());
+    public static long of(List<Long> values) {
+        return (long) ofDoubles(values.stream().map(Long::doubleValue).toList());
     }
 
-    public static double ofFractions(List<Double> figures) {
-        if (figures.isEmpty()) {
+    public static double ofDoubles(List<Double> values) {
+        if (values.isEmpty()) {
             throw new IllegalArgumentException("Cannot compute the median of an empty list");
         }
-        List<Double> sorted = figures.stream().sorted().toList();
+        List<Double> sorted = values.stream().sorted().toList();
         return (sorted.get((sorted.size() - 1) / 2) + sorted.get(sorted.size() / 2)) / 2;
     }
 }

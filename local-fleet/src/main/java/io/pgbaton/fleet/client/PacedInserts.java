@@ -53,11 +53,11 @@ final class PacedInserts {
     }
 
     /// Stops inserting and waits up to `timeout` for each of `writers`.
-    void stop(List<Thread> writers, Duration patience) {
+    void stop(List<Thread> writers, Duration timeout) {
         stopped = true;
         try {
             for (Thread thread : writers) {
-                thread.join(patience);
+                thread.join(timeout);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

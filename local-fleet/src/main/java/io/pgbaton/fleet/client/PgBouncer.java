@@ -1,11 +1,11 @@
 package io.pgbaton.fleet.client;
 
-import io.pgbaton.credentials.CredentialsFolder;
+import io.pgbaton.credentials.CredentialsDirectory;
 import io.pgbaton.fleet.FleetException;
-import io.pgbaton.fleet.folder.FleetFolder;
+import io.pgbaton.fleet.folder.FleetDirectory;
 import io.pgbaton.fleet.folder.Secrets;
 import io.pgbaton.fleet.plan.NodePlan;
-import io.pgbaton.fleet.process.BackgroundProgram;
+import io.pgbaton.fleet.process.DaemonCommand;
 import io.pgbaton.fleet.process.Deadline;
 import io.pgbaton.fleet.process.ProcessId;
 import io.pgbaton.fleet.process.Signal;
@@ -33,19 +33,19 @@ import java.util.stream.Stream;
 /// docs/installation/load-balancers.md. `close` stops it and restores the agent's configuration.
 public final class PgBouncer implements AutoCloseable {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final String PROGRAM = "pgbouncer";
 
     private final Fleet fleet;
-    private final NodePlan beside;
-    private final Path folder;
-    private final String confBefore;
+    private final NodePlan node;
+    private final Path directory;
+    private final String originalConf;
 
-    private PgBouncer(Fleet fleet, NodePlan beside) {
+    private PgBouncer(Fleet fleet, NodePlan node) {
         this.fleet = fleet;
-        this.beside = beside;
-        this.folder = fleet.folder().root().resolve(PROGRAM);
-        this.confBefore = read(fleet.folder().agentConf(beside));
+        this.node = node;
+        this.directory = fleet.folder().root().resolve(PROGRAM);
+        this.originalConf = read(fleet.folder().agentConf(node));
     }
 
     /// Returns the path of the PgBouncer executable, if it is installed.
@@ -59,26 +59,26 @@ public final class PgBouncer implements AutoCloseable {
 
     /// Starts PgBouncer on the host of the standby `node`, and restarts that node's agent to manage it. This causes
     /// no failover. Returns when clients can reach the primary through the pool.
-    public static PgBouncer startOn(Fleet fleet, NodePlan beside) {
+    public static PgBouncer startOn(Fleet fleet, NodePlan node) {
         Path program = program()
                 .orElseThrow(() -> new FleetException(
                         "PgBouncer was not found on the PATH or in /usr/sbin. Install the pgbouncer package."));
-        PgBouncer pooler = new PgBouncer(fleet, beside);
+        PgBouncer pooler = new PgBouncer(fleet, node);
         try {
             pooler.configure();
             fleet.start(
-                    pooler.part(),
-                    new BackgroundProgram(
+                    pooler.componentName(),
+                    new DaemonCommand(
                             List.of(
                                     program.toString(),
-                                    pooler.folder.resolve("pgbouncer.ini").toString()),
+                                    pooler.directory.resolve("pgbouncer.ini").toString()),
                             Map.of(),
-                            pooler.folder.resolve("pgbouncer.log")));
-            pooler.driveBy(pooler.confBefore + pooler.agentLines());
-            if (!Deadline.in(PATIENCE).await(pooler::reachesPrimary)) {
+                            pooler.directory.resolve("pgbouncer.log")));
+            pooler.restartAgentWith(pooler.originalConf + pooler.agentLines());
+            if (!Deadline.in(TIMEOUT).await(pooler::reachesPrimary)) {
                 throw new FleetException("Clients cannot reach the primary through PgBouncer. See "
-                        + pooler.folder.resolve("pgbouncer.log") + " and "
-                        + fleet.folder().agentLog(beside));
+                        + pooler.directory.resolve("pgbouncer.log") + " and "
+                        + fleet.folder().agentLog(node));
             }
             return pooler;
         } catch (RuntimeException e) {
@@ -90,12 +90,12 @@ public final class PgBouncer implements AutoCloseable {
     /// Connects through the pool as `app`, with timeouts long enough to outlast a pause.
     public Connection connect() throws SQLException {
         Properties properties = fleet.login().postgres(Secrets.APP);
-        properties.setProperty("socketTimeout", Long.toString(PATIENCE.toSeconds()));
-        properties.setProperty("loginTimeout", Long.toString(PATIENCE.toSeconds()));
+        properties.setProperty("socketTimeout", Long.toString(TIMEOUT.toSeconds()));
+        properties.setProperty("loginTimeout", Long.toString(TIMEOUT.toSeconds()));
         // A prepared statement exists only on the server connection that prepared it.
         properties.setProperty("prepareThreshold", "0");
         return DriverManager.getConnection(
-                "jdbc:postgresql://" + beside.host() + ":" + fleet.plan().poolerPort() + "/" + Secrets.APP, properties);
+                "jdbc:postgresql://" + node.host() + ":" + fleet.plan().poolerPort() + "/" + Secrets.APP, properties);
     }
 
     /// Kills PgBouncer, which drops its client connections.
@@ -111,28 +111,28 @@ public final class PgBouncer implements AutoCloseable {
     @Override
     public void close() {
         kill();
-        driveBy(confBefore);
+        restartAgentWith(originalConf);
     }
 
     private void send(Signal signal) {
-        fleet.process(part()).map(ProcessId::pid).ifPresent(pid -> signal.sendTo(List.of(pid)));
+        fleet.process(componentName()).map(ProcessId::pid).ifPresent(pid -> signal.sendTo(List.of(pid)));
     }
 
     /// The name includes the node, so that PgBouncer runs on that node's host.
-    private String part() {
-        return PROGRAM + " " + beside.label();
+    private String componentName() {
+        return PROGRAM + " " + node.label();
     }
 
     private void configure() {
-        FleetFolder files = fleet.folder();
+        FleetDirectory files = fleet.folder();
         try {
-            Files.createDirectories(folder);
+            Files.createDirectories(directory);
             write("databases.ini", "[databases]\n");
             write(
                     "userlist.txt",
                     user(Secrets.APP, fleet.secrets().app())
                             + user(Secrets.SUPERUSER, fleet.secrets().superuser()));
-            Files.setPosixFilePermissions(folder.resolve("userlist.txt"), PosixFilePermissions.fromString("rw-------"));
+            Files.setPosixFilePermissions(directory.resolve("userlist.txt"), PosixFilePermissions.fromString("rw-------"));
             write("pgbouncer.ini", """
                     %%include %s
                     [pgbouncer]
@@ -148,12 +148,12 @@ public final class PgBouncer implements AutoCloseable {
                     server_login_retry = 1
                     %s""".formatted(
                             databases(),
-                            beside.host(),
+                            node.host(),
                             fleet.plan().poolerPort(),
-                            folder.resolve("userlist.txt"),
+                            directory.resolve("userlist.txt"),
                             Secrets.SUPERUSER,
                             tls()));
-            fleet.own(folder);
+            fleet.own(directory);
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot configure PgBouncer in " + files.root(), e);
         }
@@ -161,7 +161,7 @@ public final class PgBouncer implements AutoCloseable {
 
     /// Returns TLS settings that use the node's certificate and verify the servers.
     private String tls() {
-        CredentialsFolder files = new CredentialsFolder(fleet.folder().credentials(beside));
+        CredentialsDirectory files = new CredentialsDirectory(fleet.folder().credentials(node));
         return fleet.plan().secured() ? """
                 client_tls_sslmode = require
                 client_tls_key_file = %s
@@ -172,7 +172,7 @@ public final class PgBouncer implements AutoCloseable {
     }
 
     private Path databases() {
-        return folder.resolve("databases.ini");
+        return directory.resolve("databases.ini");
     }
 
     private String agentLines() {
@@ -181,23 +181,23 @@ public final class PgBouncer implements AutoCloseable {
                 pgbouncer_database_file = '%s'
                 pgbouncer_databases = '%s'
                 """.formatted(
-                        beside.host(),
+                        node.host(),
                         fleet.plan().poolerPort(),
                         Secrets.SUPERUSER,
-                        AgentConfTemplate.tls(fleet.plan(), fleet.folder().credentials(beside)),
+                        AgentConfTemplate.tls(fleet.plan(), fleet.folder().credentials(node)),
                         databases(),
                         Secrets.APP);
     }
 
     /// Writes the configuration and kills the agent. The guard restarts it with the new file.
-    private void driveBy(String conf) {
+    private void restartAgentWith(String conf) {
         try {
-            Files.writeString(fleet.folder().agentConf(beside), conf);
+            Files.writeString(fleet.folder().agentConf(node), conf);
         } catch (IOException e) {
-            throw new UncheckedIOException("Cannot write the configuration of " + beside.label(), e);
+            throw new UncheckedIOException("Cannot write the configuration of " + node.label(), e);
         }
-        if (fleet.host(beside).agentRuns()) {
-            fleet.host(beside).kill(FaultTarget.AGENT);
+        if (fleet.host(node).isAgentRunning()) {
+            fleet.host(node).kill(FaultTarget.AGENT);
         }
     }
 
@@ -216,7 +216,7 @@ public final class PgBouncer implements AutoCloseable {
     }
 
     private void write(String name, String text) throws IOException {
-        Files.writeString(folder.resolve(name), text);
+        Files.writeString(directory.resolve(name), text);
     }
 
     private static String read(Path file) {

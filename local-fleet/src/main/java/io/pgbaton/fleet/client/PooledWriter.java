@@ -1,6 +1,6 @@
 package io.pgbaton.fleet.client;
 
-import io.pgbaton.fleet.ask.Servers;
+import io.pgbaton.fleet.ask.ServerClient;
 import io.pgbaton.fleet.plan.ClusterPlan;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 public final class PooledWriter implements AutoCloseable {
 
     private static final int CONNECTIONS = 4;
-    private static final String WAY = "pgbouncer";
+    private static final String DESTINATION = "pgbouncer";
 
     private final PgBouncer pooler;
     private final PacedInserts inserts;
@@ -31,8 +31,8 @@ public final class PooledWriter implements AutoCloseable {
     }
 
     /// Re-creates the table `writes` and starts inserting about `perSecond` rows per second.
-    public static PooledWriter start(ClusterPlan cluster, Servers servers, PgBouncer pooler, int perSecond) {
-        Writer.makeTable(cluster, servers);
+    public static PooledWriter start(ClusterPlan cluster, ServerClient servers, PgBouncer pooler, int perSecond) {
+        WriteClient.recreateTable(cluster, servers);
         PooledWriter writer = new PooledWriter(pooler, perSecond);
         writer.threads.forEach(Thread::start);
         return writer;
@@ -58,7 +58,7 @@ public final class PooledWriter implements AutoCloseable {
     private void write() {
         while (!inserts.isStopped()) {
             try (Connection connection = pooler.connect()) {
-                inserts.insertOver(connection, WAY);
+                inserts.insertOver(connection, DESTINATION);
             } catch (SQLException e) {
                 synchronized (errors) {
                     errors.add(String.valueOf(e.getMessage()));

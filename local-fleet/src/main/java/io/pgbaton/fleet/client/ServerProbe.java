@@ -1,6 +1,6 @@
 package io.pgbaton.fleet.client;
 
-import io.pgbaton.fleet.ask.Servers;
+import io.pgbaton.fleet.ask.ServerClient;
 import io.pgbaton.fleet.folder.Secrets;
 import io.pgbaton.fleet.plan.NodePlan;
 import java.sql.Connection;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// On a standby, it only checks the role, because 20 rejected writes per second would flood the server log.
 public final class ServerProbe implements AutoCloseable {
 
-    private static final Duration BEAT = Duration.ofMillis(50);
+    private static final Duration INTERVAL = Duration.ofMillis(50);
 
     private static final String WRITE = """
             INSERT INTO probe (node, at) VALUES (?, clock_timestamp())
@@ -29,19 +29,19 @@ public final class ServerProbe implements AutoCloseable {
             """;
 
     private final NodePlan node;
-    private final Servers servers;
-    private final List<ProbeWrite> beats = new ArrayList<>();
+    private final ServerClient servers;
+    private final List<ProbeWrite> writes = new ArrayList<>();
     private final Thread thread;
     private volatile boolean stopped;
 
-    private ServerProbe(NodePlan node, Servers servers, Function<Runnable, Thread> threads) {
+    private ServerProbe(NodePlan node, ServerClient servers, Function<Runnable, Thread> threads) {
         this.node = node;
         this.servers = servers;
         this.thread = threads.apply(this::run);
     }
 
     /// Creates the probe table on the primary.
-    public static void prepare(NodePlan primary, Servers servers) {
+    public static void prepare(NodePlan primary, ServerClient servers) {
         servers.execute(
                 primary,
                 Secrets.APP,
@@ -51,16 +51,16 @@ public final class ServerProbe implements AutoCloseable {
     }
 
     /// Starts a probe. `threads` creates a thread on the server's host.
-    public static ServerProbe start(NodePlan node, Servers servers, Function<Runnable, Thread> threads) {
+    public static ServerProbe start(NodePlan node, ServerClient servers, Function<Runnable, Thread> threads) {
         ServerProbe probe = new ServerProbe(node, servers, threads);
         probe.thread.start();
         return probe;
     }
 
     /// Returns all accepted writes.
-    public List<ProbeWrite> beats() {
-        synchronized (beats) {
-            return List.copyOf(beats);
+    public List<ProbeWrite> writes() {
+        synchronized (writes) {
+            return List.copyOf(writes);
         }
     }
 
@@ -77,15 +77,15 @@ public final class ServerProbe implements AutoCloseable {
     private void run() {
         while (!stopped) {
             try (Connection connection = servers.connect(node, Secrets.APP, Secrets.APP)) {
-                beatOn(connection);
+                probeOver(connection);
             } catch (SQLException e) {
                 // The server is down, starting or hung. Retry after the interval.
-                LockSupport.parkNanos(BEAT.toNanos());
+                LockSupport.parkNanos(INTERVAL.toNanos());
             }
         }
     }
 
-    private void beatOn(Connection connection) throws SQLException {
+    private void probeOver(Connection connection) throws SQLException {
         try (Statement role = connection.createStatement();
                 PreparedStatement write = connection.prepareStatement(WRITE)) {
             write.setString(1, node.name());
@@ -96,25 +96,25 @@ public final class ServerProbe implements AutoCloseable {
                     standby = isStandby(role);
                 }
                 if (!standby) {
-                    standby = beat(write) == null;
+                    standby = probe(write) == null;
                 }
-                LockSupport.parkNanos(BEAT.toNanos() - (System.nanoTime() - begin));
+                LockSupport.parkNanos(INTERVAL.toNanos() - (System.nanoTime() - begin));
             }
         }
     }
 
     /// Returns null if no row was written.
-    private @Nullable ProbeWrite beat(PreparedStatement write) throws SQLException {
+    private @Nullable ProbeWrite probe(PreparedStatement write) throws SQLException {
         long sent = System.nanoTime();
         try (ResultSet row = write.executeQuery()) {
             if (!row.next()) {
                 return null;
             }
-            ProbeWrite beat = new ProbeWrite(node.name(), row.getInt(1), sent, System.nanoTime());
-            synchronized (beats) {
-                beats.add(beat);
+            ProbeWrite probe = new ProbeWrite(node.name(), row.getInt(1), sent, System.nanoTime());
+            synchronized (writes) {
+                writes.add(probe);
             }
-            return beat;
+            return probe;
         }
     }
 

@@ -1,7 +1,7 @@
 package io.pgbaton.fleet.client;
 
 import io.pgbaton.fleet.FleetException;
-import io.pgbaton.fleet.ask.Servers;
+import io.pgbaton.fleet.ask.ServerClient;
 import io.pgbaton.fleet.folder.Secrets;
 import io.pgbaton.fleet.plan.NodePlan;
 import java.sql.Connection;
@@ -19,7 +19,7 @@ public record SurvivingRows(String node, Set<Long> ids) {
         ids = Set.copyOf(ids);
     }
 
-    public static SurvivingRows on(NodePlan node, Servers servers) {
+    public static SurvivingRows on(NodePlan node, ServerClient servers) {
         Set<Long> ids = new HashSet<>();
         try (Connection connection = servers.connect(node, Secrets.APP, Secrets.APP);
                 Statement statement = connection.createStatement();

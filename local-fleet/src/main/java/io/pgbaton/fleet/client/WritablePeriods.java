@@ -15,16 +15,16 @@ public record WritablePeriods(List<WritablePeriod> inOrder) {
         inOrder = List.copyOf(inOrder);
     }
 
-    public static WritablePeriods of(List<ProbeWrite> beats) {
+    public static WritablePeriods of(List<ProbeWrite> writes) {
         Map<Key, List<ProbeWrite>> byKey = new LinkedHashMap<>();
-        List<ProbeWrite> sorted = new ArrayList<>(beats);
-        sorted.sort((one, other) -> Long.signum(one.heardNanos() - other.heardNanos()));
-        sorted.forEach(beat -> byKey.computeIfAbsent(new Key(beat.node(), beat.timeline()), _ -> new ArrayList<>())
-                .add(beat));
+        List<ProbeWrite> sorted = new ArrayList<>(writes);
+        sorted.sort((one, other) -> Long.signum(one.acknowledgedNanos() - other.acknowledgedNanos()));
+        sorted.forEach(write -> byKey.computeIfAbsent(new Key(write.node(), write.timeline()), _ -> new ArrayList<>())
+                .add(write));
         return new WritablePeriods(byKey.entrySet().stream()
                 .map(entry ->
                         new WritablePeriod(entry.getKey().node(), entry.getKey().timeline(), entry.getValue()))
-                .sorted(Comparator.comparingLong(WritablePeriod::certainSince))
+                .sorted(Comparator.comparingLong(WritablePeriod::confirmedSince))
                 .toList());
     }
 
@@ -35,7 +35,7 @@ public record WritablePeriods(List<WritablePeriod> inOrder) {
         long conflicts = 0;
         for (int newer = 1; newer < inOrder.size(); newer++) {
             for (int older = 0; older < newer; older++) {
-                conflicts += inOrder.get(older).acceptedAfter(inOrder.get(newer).certainSince());
+                conflicts += inOrder.get(older).acceptedAfter(inOrder.get(newer).confirmedSince());
             }
         }
         return conflicts;
@@ -44,22 +44,22 @@ public record WritablePeriods(List<WritablePeriod> inOrder) {
     /// Whether a write by a client that does not know timelines proves a split-brain. It does if `node` accepted it
     /// although, at `sentNanos`, the newest confirmed period belonged to another node. A write that may belong to a
     /// later period of `node`, not yet confirmed by a probe, is not a conflict.
-    public boolean contradicts(String node, long sentNanos, long heardNanos) {
+    public boolean contradicts(String node, long sentNanos, long acknowledgedNanos) {
         WritablePeriod newest = null;
         for (WritablePeriod period : inOrder) {
-            if (sentNanos - period.certainSince() > 0) {
+            if (sentNanos - period.confirmedSince() > 0) {
                 newest = period;
             }
         }
-        return newest != null && !newest.node().equals(node) && !beginsAround(node, newest, heardNanos);
+        return newest != null && !newest.node().equals(node) && !mayHaveStartedBy(node, newest, acknowledgedNanos);
     }
 
     /// Whether a later period of `node` may have started by `acknowledgedNanos`. Probes write every 50 ms, so a
     /// period is confirmed shortly after it starts.
-    private boolean beginsAround(String node, WritablePeriod after, long heardNanos) {
+    private boolean mayHaveStartedBy(String node, WritablePeriod after, long acknowledgedNanos) {
         return inOrder.stream()
                 .skip(inOrder.indexOf(after) + 1L)
-                .anyMatch(period -> period.node().equals(node) && after.acceptedAfter(heardNanos) == 0);
+                .anyMatch(period -> period.node().equals(node) && after.acceptedAfter(acknowledgedNanos) == 0);
     }
 
     /// Returns how many times the primary role moved to another node.

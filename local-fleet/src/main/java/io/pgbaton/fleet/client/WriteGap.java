@@ -17,8 +17,8 @@ public record WriteGap(AcknowledgedRow before, AcknowledgedRow after) {
         for (int index = 1; index < log.size(); index++) {
             WriteGap gap = new WriteGap(log.get(index - 1), log.get(index));
             // Compare differences, because nanoTime may wrap around.
-            boolean reachesInto = gap.after.atNanos() - fromNanos > 0 && toNanos - gap.before.atNanos() > 0;
-            if (reachesInto && (longest == null || gap.nanos() > longest.nanos())) {
+            boolean overlaps = gap.after.atNanos() - fromNanos > 0 && toNanos - gap.before.atNanos() > 0;
+            if (overlaps && (longest == null || gap.nanos() > longest.nanos())) {
                 longest = gap;
             }
         }

@@ -1,6 +1,6 @@
 package io.pgbaton.fleet.client;
 
-import io.pgbaton.fleet.ask.Servers;
+import io.pgbaton.fleet.ask.ServerClient;
 import io.pgbaton.fleet.folder.Secrets;
 import io.pgbaton.fleet.plan.ClusterPlan;
 import io.pgbaton.fleet.plan.NodePlan;
@@ -27,20 +27,20 @@ import org.jspecify.annotations.Nullable;
 /// host at the start and keeps its connections to standbys, because a login costs 10 ms of CPU time. An
 /// unresponsive host delays only the first connection. The second skips that host for a while, as multi-host
 /// drivers do.
-public final class Writer implements AutoCloseable {
+public final class WriteClient implements AutoCloseable {
 
     private static final int CONNECTIONS = 2;
-    public static final int USUAL_RATE = 500;
+    public static final int DEFAULT_RATE = 500;
     private static final Duration RETRY_PAUSE = Duration.ofMillis(10);
     /// The PostgreSQL JDBC driver's `hostRecheckSeconds`.
     private static final Duration RECHECK = Duration.ofSeconds(10);
 
     private final ClusterPlan cluster;
-    private final Servers servers;
+    private final ServerClient servers;
     private final PacedInserts inserts;
     private final List<Thread> threads;
 
-    private Writer(ClusterPlan cluster, Servers servers, int perSecond, Function<Runnable, Thread> threads) {
+    private WriteClient(ClusterPlan cluster, ServerClient servers, int perSecond, Function<Runnable, Thread> threads) {
         this.cluster = cluster;
         this.servers = servers;
         this.inserts = new PacedInserts(CONNECTIONS, perSecond);
@@ -50,26 +50,26 @@ public final class Writer implements AutoCloseable {
     }
 
     /// Re-creates the table `writes` and starts inserting at the default rate.
-    public static Writer start(ClusterPlan cluster, Servers servers) {
-        return start(cluster, servers, USUAL_RATE);
+    public static WriteClient start(ClusterPlan cluster, ServerClient servers) {
+        return start(cluster, servers, DEFAULT_RATE);
     }
 
     /// Re-creates the table and starts inserting about `perSecond` rows per second.
-    public static Writer start(ClusterPlan cluster, Servers servers, int perSecond) {
+    public static WriteClient start(ClusterPlan cluster, ServerClient servers, int perSecond) {
         return start(cluster, servers, perSecond, Thread.ofPlatform().daemon().name("writer")::unstarted);
     }
 
     /// Starts the client on another host. `threads` creates a thread on that host.
-    public static Writer start(
-            ClusterPlan cluster, Servers servers, int perSecond, Function<Runnable, Thread> threads) {
-        makeTable(cluster, servers);
-        Writer writer = new Writer(cluster, servers, perSecond, threads);
+    public static WriteClient start(
+            ClusterPlan cluster, ServerClient servers, int perSecond, Function<Runnable, Thread> threads) {
+        recreateTable(cluster, servers);
+        WriteClient writer = new WriteClient(cluster, servers, perSecond, threads);
         writer.threads.forEach(Thread::start);
         return writer;
     }
 
     /// Re-creates the table `writes`.
-    static void makeTable(ClusterPlan cluster, Servers servers) {
+    static void recreateTable(ClusterPlan cluster, ServerClient servers) {
         NodePlan primary = servers.requirePrimary(cluster);
         servers.execute(
                 primary,
@@ -97,19 +97,19 @@ public final class Writer implements AutoCloseable {
     /// Writes until stopped. An unresponsive host is retried after `recheck`.
     private void write(Duration recheck) {
         Map<NodePlan, Connection> open = new HashMap<>();
-        Map<NodePlan, Deadline> silent = new HashMap<>();
+        Map<NodePlan, Deadline> unresponsive = new HashMap<>();
         cluster.nodes().forEach(node -> prepare(node, open));
         while (!inserts.isStopped()) {
             for (NodePlan node : cluster.nodes()) {
-                if (!silent.containsKey(node) || silent.get(node).passed()) {
+                if (!unresponsive.containsKey(node) || unresponsive.get(node).isExpired()) {
                     if (!writeTo(node, open)) {
-                        silent.put(node, Deadline.in(recheck));
+                        unresponsive.put(node, Deadline.in(recheck));
                     }
                 }
                 LockSupport.parkNanos(RETRY_PAUSE.toNanos());
             }
         }
-        open.values().forEach(Writer::close);
+        open.values().forEach(WriteClient::close);
     }
 
     /// Writes until the connection fails. Returns false if the host timed out.
@@ -136,9 +136,9 @@ public final class Writer implements AutoCloseable {
     }
 
     private Connection connectionTo(NodePlan node, Map<NodePlan, Connection> open) throws SQLException {
-        Connection kept = open.get(node);
-        if (kept != null) {
-            return kept;
+        Connection cached = open.get(node);
+        if (cached != null) {
+            return cached;
         }
         Connection connection = servers.connect(node, Secrets.APP, Secrets.APP);
         open.put(node, connection);

@@ -5,7 +5,7 @@ import io.pgbaton.fleet.ask.FailoverApi;
 import io.pgbaton.fleet.client.Median;
 import io.pgbaton.fleet.client.ServerProbe;
 import io.pgbaton.fleet.client.WritablePeriods;
-import io.pgbaton.fleet.client.Writer;
+import io.pgbaton.fleet.client.WriteClient;
 import io.pgbaton.fleet.plan.ClusterPlan;
 import io.pgbaton.fleet.plan.NodePlan;
 import io.pgbaton.fleet.process.Deadline;
@@ -29,19 +29,19 @@ public final class Demo {
     private static final long HOST_GAP_MILLIS = 4_000;
 
     private static final long REJOIN_MILLIS = 15_000;
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final Fleet fleet;
     private final ClusterPlan cluster;
     private final HistoryAudit history;
-    private final Consumer<FailureReport> audience;
+    private final Consumer<FailureReport> listener;
 
     /// Creates the demo. `listener` receives the report of each failure after the recovery.
-    public Demo(Fleet fleet, ClusterPlan cluster, Consumer<FailureReport> audience) {
+    public Demo(Fleet fleet, ClusterPlan cluster, Consumer<FailureReport> listener) {
         this.fleet = fleet;
         this.cluster = cluster;
         this.history = new HistoryAudit(fleet, cluster.name());
-        this.audience = audience;
+        this.listener = listener;
     }
 
     /// With `HistoryDatabase.STOPPED`, the history database is down while the first postmaster is killed.
@@ -50,29 +50,29 @@ public final class Demo {
         STOPPED
     }
 
-    public DemoReport perform(int rounds, HistoryDatabase database) {
-        requireWhole();
-        Instant began = Clock.systemUTC().instant();
-        Writer writer = Writer.start(cluster, fleet.servers());
+    public DemoReport run(int rounds, HistoryDatabase database) {
+        requireHealthy();
+        Instant start = Clock.systemUTC().instant();
+        WriteClient writer = WriteClient.start(cluster, fleet.servers());
         List<ServerProbe> probes = List.of();
-        Played played;
+        InjectedFailures injected;
         try (writer) {
             awaitFirstWrites(writer);
             probes = probes();
-            played = play(new DemoFailures(fleet, cluster, writer, Clock.systemUTC()), rounds, database);
+            injected = injectFailures(new DemoFailures(fleet, cluster, writer, Clock.systemUTC()), rounds, database);
         } finally {
             probes.forEach(ServerProbe::close);
         }
         WritablePeriods periods = WritablePeriods.of(
-                probes.stream().flatMap(probe -> probe.beats().stream()).toList());
+                probes.stream().flatMap(probe -> probe.writes().stream()).toList());
         new FailoverApi(fleet.login()).rearm(cluster);
-        List<FailureReport> acts = played.acts();
-        DemoReport.Rows rows = new LostRows(fleet, cluster, writer.log()).after(played.blows());
-        List<DemoCheck> checks = new ArrayList<>(gapChecks(acts));
+        List<FailureReport> reports = injected.reports();
+        DemoReport.Rows rows = new LostRows(fleet, cluster, writer.log()).after(injected.killTimes());
+        List<DemoCheck> checks = new ArrayList<>(gapChecks(reports));
         checks.addAll(rowChecks(rows));
         checks.add(DemoCheck.none("writes accepted by two primaries at once", conflicts(periods, writer)));
-        checks.addAll(newsChecks(began));
-        return new DemoReport(DemoCheck.allHold(checks), rows, acts, medians(acts), checks);
+        checks.addAll(notificationChecks(start));
+        return new DemoReport(DemoCheck.allPassed(checks), rows, reports, medians(reports), checks);
     }
 
     /// Starts a write probe on each server.
@@ -87,7 +87,7 @@ public final class Demo {
                 .toList();
     }
 
-    private static long conflicts(WritablePeriods periods, Writer writer) {
+    private static long conflicts(WritablePeriods periods, WriteClient writer) {
         return periods.conflicts()
                 + writer.log().stream()
                         .filter(row -> periods.contradicts(row.node(), row.sentNanos(), row.atNanos()))
@@ -95,19 +95,19 @@ public final class Demo {
     }
 
     /// `killTimes` are on the monotonic clock. The last kill is the host loss.
-    private record Played(List<FailureReport> acts, List<Long> blows) {}
+    private record InjectedFailures(List<FailureReport> reports, List<Long> killTimes) {}
 
-    private Played play(DemoFailures failures, int rounds, HistoryDatabase database) {
-        List<FailureReport> acts = new ArrayList<>();
-        List<Long> blows = new ArrayList<>();
+    private InjectedFailures injectFailures(DemoFailures failures, int rounds, HistoryDatabase database) {
+        List<FailureReport> reports = new ArrayList<>();
+        List<Long> killTimes = new ArrayList<>();
         for (int round = 1; round <= rounds; round++) {
-            blows.add(System.nanoTime());
-            acts.add(shown(round == 1 ? withHistory(database, failures) : failures.crashedServer()));
+            killTimes.add(System.nanoTime());
+            reports.add(publish(round == 1 ? withHistory(database, failures) : failures.crashedServer()));
         }
-        blows.add(System.nanoTime());
-        acts.add(shown(failures.lostHost()));
-        acts.add(shown(failures.comesBack(failures.deadNode())));
-        return new Played(acts, blows);
+        killTimes.add(System.nanoTime());
+        reports.add(publish(failures.lostHost()));
+        reports.add(publish(failures.rejoin(failures.deadNode())));
+        return new InjectedFailures(reports, killTimes);
     }
 
     private FailureReport withHistory(HistoryDatabase database, DemoFailures failures) {
@@ -122,45 +122,45 @@ public final class Demo {
         }
     }
 
-    private FailureReport shown(FailureReport failure) {
-        audience.accept(failure);
+    private FailureReport publish(FailureReport failure) {
+        listener.accept(failure);
         return failure;
     }
 
-    private void requireWhole() {
-        if (!Deadline.in(PATIENCE).await(() -> fleet.servers().isWhole(cluster))) {
+    private void requireHealthy() {
+        if (!Deadline.in(TIMEOUT).await(() -> fleet.servers().isFullyStreaming(cluster))) {
             throw new FleetException("Cluster " + cluster.name()
                     + " needs a primary with every standby streaming. Check ./sandbox status.");
         }
     }
 
-    private static void awaitFirstWrites(Writer writer) {
-        if (!Deadline.in(PATIENCE).await(() -> writer.acknowledged() > 100)) {
+    private static void awaitFirstWrites(WriteClient writer) {
+        if (!Deadline.in(TIMEOUT).await(() -> writer.acknowledged() > 100)) {
             throw new FleetException("The client cannot write");
         }
     }
 
-    private static List<Long> gapsOf(List<FailureReport> acts, String words) {
-        return acts.stream()
-                .filter(failure -> failure.title().contains(words))
+    private static List<Long> gapsOf(List<FailureReport> reports, String keyword) {
+        return reports.stream()
+                .filter(failure -> failure.title().contains(keyword))
                 .map(FailureReport::gapMillis)
                 .toList();
     }
 
-    private static Map<String, Long> medians(List<FailureReport> acts) {
+    private static Map<String, Long> medians(List<FailureReport> reports) {
         return Map.of(
-                "postmasterKilled", Median.of(gapsOf(acts, "postmaster")), "hostLost", Median.of(gapsOf(acts, "host")));
+                "postmasterKilled", Median.of(gapsOf(reports, "postmaster")), "hostLost", Median.of(gapsOf(reports, "host")));
     }
 
-    private static List<DemoCheck> gapChecks(List<FailureReport> acts) {
+    private static List<DemoCheck> gapChecks(List<FailureReport> reports) {
         return List.of(
-                DemoCheck.told(
+                DemoCheck.timing(
                         "longest write gap, postmaster killed (median)",
-                        Median.of(gapsOf(acts, "postmaster")),
+                        Median.of(gapsOf(reports, "postmaster")),
                         CRASH_GAP_MILLIS,
                         "ms"),
-                DemoCheck.told("longest write gap, host lost", Median.of(gapsOf(acts, "host")), HOST_GAP_MILLIS, "ms"),
-                DemoCheck.told("rejoin time of the old primary", acts.getLast().wholeMillis(), REJOIN_MILLIS, "ms"));
+                DemoCheck.timing("longest write gap, host lost", Median.of(gapsOf(reports, "host")), HOST_GAP_MILLIS, "ms"),
+                DemoCheck.timing("rejoin time of the old primary", reports.getLast().wholeMillis(), REJOIN_MILLIS, "ms"));
     }
 
     private static List<DemoCheck> rowChecks(DemoReport.Rows rows) {
@@ -173,20 +173,20 @@ public final class Demo {
                         rows.lostWithHost().receivable()));
     }
 
-    private List<DemoCheck> newsChecks(Instant began) {
+    private List<DemoCheck> notificationChecks(Instant start) {
         SinkInbox inbox = new SinkInbox(fleet.folder().inbox());
-        Deadline.in(PATIENCE)
-                .await(() -> received(inbox, began, ReceivedMessage.Kind.MAIL) > 0
-                        && received(inbox, began, ReceivedMessage.Kind.WEBHOOK) > 0);
-        Deadline.in(PATIENCE).await(() -> history.missing().isEmpty());
+        Deadline.in(TIMEOUT)
+                .await(() -> received(inbox, start, ReceivedMessage.Kind.MAIL) > 0
+                        && received(inbox, start, ReceivedMessage.Kind.WEBHOOK) > 0);
+        Deadline.in(TIMEOUT).await(() -> history.missing().isEmpty());
         return List.of(
-                DemoCheck.atLeastOne("mails received", received(inbox, began, ReceivedMessage.Kind.MAIL)),
-                DemoCheck.atLeastOne("webhooks received", received(inbox, began, ReceivedMessage.Kind.WEBHOOK)),
-                DemoCheck.none("webhooks with an invalid signature", unverified(inbox, began)),
+                DemoCheck.atLeastOne("mails received", received(inbox, start, ReceivedMessage.Kind.MAIL)),
+                DemoCheck.atLeastOne("webhooks received", received(inbox, start, ReceivedMessage.Kind.WEBHOOK)),
+                DemoCheck.none("webhooks with an invalid signature", unverified(inbox, start)),
                 DemoCheck.atLeastOne(
                         "events in the history database", history.inDatabase().size()),
                 DemoCheck.none("events missing from the history database", history.missing().size()),
-                DemoCheck.counted("replication samples stored during the demo", history.samplesSince(began)));
+                DemoCheck.informational("replication samples stored during the demo", history.samplesSince(start)));
     }
 
     private long received(SinkInbox inbox, Instant since, ReceivedMessage.Kind kind) {

@@ -10,13 +10,13 @@ public record DemoCheck(String what, boolean holds, boolean slow, String found, 
     }
 
     /// Reports a time together with its typical value. It never fails, because it depends on the machine.
-    public static DemoCheck told(String what, long found, long usual, String unit) {
+    public static DemoCheck timing(String what, long found, long typical, String unit) {
         return new DemoCheck(
-                what, true, found >= usual, found + " " + unit, "typically under " + usual + " " + unit);
+                what, true, found >= typical, found + " " + unit, "typically under " + typical + " " + unit);
     }
 
     /// Reports a count that depends on the progress of a background consumer. It never fails.
-    public static DemoCheck counted(String what, long found) {
+    public static DemoCheck informational(String what, long found) {
         return new DemoCheck(what, true, Long.toString(found), "typically above 0");
     }
 
@@ -28,7 +28,7 @@ public record DemoCheck(String what, boolean holds, boolean slow, String found, 
         return new DemoCheck(what, found == 0, Long.toString(found), "0");
     }
 
-    public static boolean allHold(Collection<DemoCheck> checks) {
+    public static boolean allPassed(Collection<DemoCheck> checks) {
         return checks.stream().allMatch(DemoCheck::holds);
     }
 }

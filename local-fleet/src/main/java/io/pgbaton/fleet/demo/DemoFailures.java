@@ -3,7 +3,7 @@ package io.pgbaton.fleet.demo;
 import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.ask.FailoverApi;
 import io.pgbaton.fleet.ask.ServerSnapshot;
-import io.pgbaton.fleet.client.Writer;
+import io.pgbaton.fleet.client.WriteClient;
 import io.pgbaton.fleet.folder.Secrets;
 import io.pgbaton.fleet.plan.ClusterPlan;
 import io.pgbaton.fleet.plan.NodePlan;
@@ -21,10 +21,10 @@ public final class DemoFailures {
 
     private final Fleet fleet;
     private final ClusterPlan cluster;
-    private final Writer writer;
+    private final WriteClient writer;
     private final Clock clock;
 
-    public DemoFailures(Fleet fleet, ClusterPlan cluster, Writer writer, Clock clock) {
+    public DemoFailures(Fleet fleet, ClusterPlan cluster, WriteClient writer, Clock clock) {
         this.fleet = fleet;
         this.cluster = cluster;
         this.writer = writer;
@@ -41,7 +41,7 @@ public final class DemoFailures {
         NodePlan successor = recorder.awaitSuccessorOf(old);
         recorder.awaitWritesOn(successor);
         awaitStandby(recorder, old);
-        recorder.awaitWhole();
+        recorder.awaitHealthy();
         recorder.note(cluster.name(), successor.name() + " is primary, and all other nodes stream from it");
         return report("the postmaster of " + old.name() + " is killed", recorder, successor);
     }
@@ -57,24 +57,24 @@ public final class DemoFailures {
         recorder.await(
                 "the remaining standbys to stream",
                 () -> fleet.servers()
-                        .look(successor)
-                        .filter(look -> look.attached() == cluster.nodes().size() - 2)
+                        .snapshot(successor)
+                        .filter(snapshot -> snapshot.attached() == cluster.nodes().size() - 2)
                         .isPresent());
         recorder.note(cluster.name(), successor.name() + " is primary, and the remaining nodes stream from it");
         return report("the host of " + old.name() + " fails", recorder, successor);
     }
 
     /// Starts the failed primary's server manually with `pg_ctl`, and then its agent.
-    public FailureReport comesBack(NodePlan old) {
+    public FailureReport rejoin(NodePlan old) {
         FailureRecorder recorder = begin();
         Host host = recorder.host(old);
-        host.startServerByHand();
+        host.startServerManually();
         recorder.note(old.name(), "started manually with pg_ctl: " + refusedWrite(recorder, old));
         long agentStarted = recorder.millis();
         host.start();
         recorder.note(old.name(), "agent started");
         awaitStandby(recorder, old);
-        recorder.awaitWhole();
+        recorder.awaitHealthy();
         recorder.note(
                 cluster.name(), "all standbys are streaming again after " + (recorder.millis() - agentStarted) + " ms");
         return new FailureReport(
@@ -82,13 +82,13 @@ public final class DemoFailures {
                 recorder.gap().millis(),
                 null,
                 recorder.millis() - agentStarted,
-                recorder.story());
+                recorder.timeline());
     }
 
     /// Returns the node whose host is down.
     public NodePlan deadNode() {
         return cluster.nodes().stream()
-                .filter(node -> !fleet.host(node).guardRuns())
+                .filter(node -> !fleet.host(node).isGuardRunning())
                 .findFirst()
                 .orElseThrow(() -> new FleetException("No host of " + cluster.name() + " is down"));
     }
@@ -105,22 +105,22 @@ public final class DemoFailures {
         recorder.await(
                 old.label() + " to rejoin as a streaming standby",
                 () -> fleet.servers()
-                        .look(old)
-                        .filter(look -> look.inRecovery() && look.receiving())
+                        .snapshot(old)
+                        .filter(snapshot -> snapshot.inRecovery() && snapshot.receiving())
                         .isPresent());
         recorder.note(old.name(), "rejoined as a streaming standby");
     }
 
     private static FailureReport report(String title, FailureRecorder recorder, NodePlan successor) {
-        return new FailureReport(title, recorder.gap().millis(), successor.name(), recorder.millis(), recorder.story());
+        return new FailureReport(title, recorder.gap().millis(), successor.name(), recorder.millis(), recorder.timeline());
     }
 
     /// Tries to write to a node that must be read-only, and describes the rejection.
     private String refusedWrite(FailureRecorder recorder, NodePlan node) {
-        ServerSnapshot look = recorder.awaitFound(
+        ServerSnapshot snapshot = recorder.awaitFound(
                 "a response from " + node.label() + " after pg_ctl start",
-                () -> fleet.servers().look(node));
-        if (look.isPrimary()) {
+                () -> fleet.servers().snapshot(node));
+        if (snapshot.isPrimary()) {
             throw new FleetException(node.label() + " is WRITABLE after a manual start");
         }
         try (Connection connection = fleet.servers().connect(node, Secrets.APP, Secrets.APP);

@@ -7,7 +7,7 @@ import io.pgbaton.fleet.ask.MonitorApi;
 import io.pgbaton.fleet.ask.ServerSnapshot;
 import io.pgbaton.fleet.client.AcknowledgedRow;
 import io.pgbaton.fleet.client.WriteGap;
-import io.pgbaton.fleet.client.Writer;
+import io.pgbaton.fleet.client.WriteClient;
 import io.pgbaton.fleet.plan.ClusterPlan;
 import io.pgbaton.fleet.plan.NodePlan;
 import io.pgbaton.fleet.process.Deadline;
@@ -27,59 +27,59 @@ import java.util.function.Supplier;
 /// and pgbaton's events.
 public final class FailureRecorder {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     /// Events that add no information to the timeline.
-    private static final List<String> QUIET =
+    private static final List<String> OMITTED_EVENTS =
             List.of(EventKind.CHILD_NODE_DISCONNECT.wireName(), EventKind.REQUEST_ACCEPTED.wireName());
 
     private final Fleet fleet;
     private final ClusterPlan cluster;
-    private final Writer writer;
+    private final WriteClient writer;
     private final Clock clock;
-    private final List<TimedNote> moments = new ArrayList<>();
-    private final Instant began;
-    private final long beganNanos;
+    private final List<TimedNote> notes = new ArrayList<>();
+    private final Instant startedAt;
+    private final long startNanos;
 
-    public FailureRecorder(Fleet fleet, ClusterPlan cluster, Writer writer, Clock clock) {
+    public FailureRecorder(Fleet fleet, ClusterPlan cluster, WriteClient writer, Clock clock) {
         this.fleet = fleet;
         this.cluster = cluster;
         this.writer = writer;
         this.clock = clock;
-        this.began = clock.instant();
-        this.beganNanos = System.nanoTime();
+        this.startedAt = clock.instant();
+        this.startNanos = System.nanoTime();
     }
 
-    public Instant began() {
-        return began;
+    public Instant startedAt() {
+        return startedAt;
     }
 
-    public long beganNanos() {
-        return beganNanos;
+    public long startNanos() {
+        return startNanos;
     }
 
     /// Adds an observation at the current time.
-    public void note(String who, String text) {
-        moments.add(new TimedNote(millis(), who, text));
+    public void note(String source, String text) {
+        notes.add(new TimedNote(millis(), source, text));
     }
 
     public long millis() {
-        return (System.nanoTime() - beganNanos) / 1_000_000;
+        return (System.nanoTime() - startNanos) / 1_000_000;
     }
 
     public void await(String what, BooleanSupplier condition) {
-        if (!Deadline.in(PATIENCE).await(condition)) {
-            throw late(what);
+        if (!Deadline.in(TIMEOUT).await(condition)) {
+            throw timedOut(what);
         }
     }
 
     /// Waits until `look` returns a value.
     public <T> T awaitFound(String what, Supplier<Optional<T>> look) {
-        return Deadline.in(PATIENCE).awaitFound(look).orElseThrow(() -> late(what));
+        return Deadline.in(TIMEOUT).awaitFound(look).orElseThrow(() -> timedOut(what));
     }
 
-    private static FleetException late(String what) {
-        return new FleetException("Timed out after " + PATIENCE.toSeconds() + " s waiting for " + what);
+    private static FleetException timedOut(String what) {
+        return new FleetException("Timed out after " + TIMEOUT.toSeconds() + " s waiting for " + what);
     }
 
     /// Waits for a primary other than `old`. Does not query the servers until the client has written to the new
@@ -88,7 +88,7 @@ public final class FailureRecorder {
         await("acknowledged writes on a server other than " + old.name(), () -> {
             List<AcknowledgedRow> log = writer.log();
             return !log.isEmpty()
-                    && log.getLast().atNanos() > beganNanos
+                    && log.getLast().atNanos() > startNanos
                     && !log.getLast().node().equals(old.name());
         });
         return awaitFound("a primary of " + cluster.name() + " other than " + old.name(), () -> successorOf(old));
@@ -98,16 +98,16 @@ public final class FailureRecorder {
         return cluster.nodes().stream()
                 .filter(node -> !node.equals(old))
                 .filter(node -> fleet.servers()
-                        .look(node)
+                        .snapshot(node)
                         .filter(ServerSnapshot::isPrimary)
                         .isPresent())
                 .findFirst();
     }
 
-    public void awaitWhole() {
+    public void awaitHealthy() {
         await(
                 "a primary of " + cluster.name() + " with every standby streaming",
-                () -> fleet.servers().isWhole(cluster));
+                () -> fleet.servers().isFullyStreaming(cluster));
     }
 
     /// Waits for 20 consecutive writes on `node`, so that the write gap has an end.
@@ -127,32 +127,32 @@ public final class FailureRecorder {
 
     /// Returns the longest write gap since the failure started.
     public WriteGap gap() {
-        return WriteGap.longest(writer.log(), beganNanos, System.nanoTime())
+        return WriteGap.longest(writer.log(), startNanos, System.nanoTime())
                 .orElseThrow(() -> new FleetException("The client wrote no rows"));
     }
 
     /// Returns the observations and pgbaton's events in chronological order.
-    public List<TimedNote> story() {
-        List<TimedNote> story = new ArrayList<>(moments);
+    public List<TimedNote> timeline() {
+        List<TimedNote> timeline = new ArrayList<>(notes);
         WriteGap gap = gap();
-        story.add(new TimedNote(
+        timeline.add(new TimedNote(
                 since(gap.before()),
                 "client",
                 "last acknowledged write, on " + gap.before().node()));
-        story.add(new TimedNote(
+        timeline.add(new TimedNote(
                 since(gap.after()),
                 "client",
                 "first acknowledged write on " + gap.after().node() + ", after a gap of " + gap.millis() + " ms"));
         for (ClusterEvent event : new MonitorApi(fleet.login()).events(cluster.name(), 200)) {
-            if (!event.at().isBefore(began) && !QUIET.contains(event.subject().kind())) {
-                story.add(new TimedNote(
-                        Duration.between(began, event.at()).toMillis(),
+            if (!event.at().isBefore(startedAt) && !OMITTED_EVENTS.contains(event.subject().kind())) {
+                timeline.add(new TimedNote(
+                        Duration.between(startedAt, event.at()).toMillis(),
                         event.subject().kind(),
                         event.outcome().details()));
             }
         }
-        story.sort(Comparator.comparingLong(TimedNote::millis));
-        return story;
+        timeline.sort(Comparator.comparingLong(TimedNote::millis));
+        return timeline;
     }
 
     public Instant now() {
@@ -160,6 +160,6 @@ public final class FailureRecorder {
     }
 
     private long since(AcknowledgedRow row) {
-        return (row.atNanos() - beganNanos) / 1_000_000;
+        return (row.atNanos() - startNanos) / 1_000_000;
     }
 }

@@ -31,7 +31,7 @@ public final class HistoryAudit {
 
     /// Returns the IDs of the cluster's events that are in Kafka but not in the database.
     public Set<String> missing() {
-        Set<String> missing = onBus();
+        Set<String> missing = inKafka();
         missing.removeAll(inDatabase());
         return missing;
     }
@@ -86,7 +86,7 @@ public final class HistoryAudit {
     }
 
     /// Returns the IDs of all of the cluster's events that are currently in Kafka.
-    public Set<String> onBus() {
+    public Set<String> inKafka() {
         Set<String> ids = new HashSet<>();
         try (CommittedReader events =
                 CommittedReader.fromBeginning(fleet.login().kafka(), Topic.EVENTS)) {

@@ -14,8 +14,8 @@ import java.util.Map;
 /// Compares the acknowledged rows with the rows that each node has at the end.
 final class LostRows {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
-    private static final int SHOWN = 10;
+    private static final Duration REPLAY_TIMEOUT = Duration.ofSeconds(30);
+    private static final int MAX_REPORTED = 10;
 
     /// The time within which a streaming standby on the same machine receives an acknowledged row.
     private static final Duration TIME_TO_RECEIVE = Duration.ofMillis(250);
@@ -31,46 +31,46 @@ final class LostRows {
     }
 
     /// Counts the lost rows. `killTimes` are ascending monotonic times, and the last kill is the host loss.
-    DemoReport.Rows after(List<Long> blows) {
+    DemoReport.Rows after(List<Long> killTimes) {
         NodePlan primary = fleet.servers().requirePrimary(cluster);
         List<AcknowledgedRow> lost = on(primary);
         Map<String, Long> missingOn = new LinkedHashMap<>();
         for (NodePlan node : cluster.nodes()) {
             // Give a standby time to replay the WAL that it has received.
-            Deadline.in(PATIENCE).await(() -> on(node).size() == lost.size());
+            Deadline.in(REPLAY_TIMEOUT).await(() -> on(node).size() == lost.size());
             missingOn.put(node.name(), (long) on(node).size());
         }
         long withHost = lost.stream()
-                .filter(row -> blowAfter(row, blows) == blows.size() - 1)
+                .filter(row -> nextKillIndex(row, killTimes) == killTimes.size() - 1)
                 .count();
-        long inTime = lost.stream()
-                .filter(row -> blows.getLast() - row.atNanos() > TIME_TO_RECEIVE.toNanos())
-                .filter(row -> blowAfter(row, blows) == blows.size() - 1)
+        long receivable = lost.stream()
+                .filter(row -> killTimes.getLast() - row.atNanos() > TIME_TO_RECEIVE.toNanos())
+                .filter(row -> nextKillIndex(row, killTimes) == killTimes.size() - 1)
                 .count();
         return new DemoReport.Rows(
                 acknowledged.size(),
                 lost.size() - withHost,
-                new DemoReport.WithHost(withHost, inTime),
+                new DemoReport.WithHost(withHost, receivable),
                 missingOn,
-                lost.stream().limit(SHOWN).map(row -> shown(row, blows)).toList());
+                lost.stream().limit(MAX_REPORTED).map(row -> toLostRow(row, killTimes)).toList());
     }
 
     private List<AcknowledgedRow> on(NodePlan node) {
         return SurvivingRows.on(node, fleet.servers()).lost(acknowledged);
     }
 
-    private static DemoReport.LostRow shown(AcknowledgedRow row, List<Long> blows) {
-        int blow = blowAfter(row, blows);
-        long before = blow < blows.size() ? (blows.get(blow) - row.atNanos()) / 1_000_000 : -1;
+    private static DemoReport.LostRow toLostRow(AcknowledgedRow row, List<Long> killTimes) {
+        int kill = nextKillIndex(row, killTimes);
+        long before = kill < killTimes.size() ? (killTimes.get(kill) - row.atNanos()) / 1_000_000 : -1;
         return new DemoReport.LostRow(row.id(), row.node(), before);
     }
 
     /// Returns the index of the first kill after `row` was acknowledged. Allows a margin, because the server may
     /// acknowledge a row just after the kill starts.
-    private static int blowAfter(AcknowledgedRow row, List<Long> blows) {
+    private static int nextKillIndex(AcknowledgedRow row, List<Long> killTimes) {
         long margin = Duration.ofMillis(500).toNanos();
         int index = 0;
-        while (index < blows.size() && row.atNanos() - blows.get(index) > margin) {
+        while (index < killTimes.size() && row.atNanos() - killTimes.get(index) > margin) {
             index++;
         }
         return index;

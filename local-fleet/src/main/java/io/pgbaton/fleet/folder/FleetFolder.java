@@ -5,7 +5,7 @@ import io.pgbaton.fleet.plan.ServiceInstance;
 import java.nio.file.Path;
 
 /// The layout of the directory that holds all files of a fleet.
-public record FleetFolder(Path root) {
+public record FleetDirectory(Path root) {
 
     public Path state() {
         return root.resolve("fleet.json");
@@ -32,13 +32,13 @@ public record FleetFolder(Path root) {
     }
 
     /// The CA's files ([io.pgbaton.authority.AuthorityFolder]).
-    public Path authority() {
+    public Path caDirectory() {
         return security().resolve("authority");
     }
 
     /// The CA certificate that clients of this fleet trust.
-    public Path trusted() {
-        return authority().resolve("fleet.crt");
+    public Path caCertificate() {
+        return caDirectory().resolve("fleet.crt");
     }
 
     /// The administrator credentials of the fleet's tools.
@@ -60,7 +60,7 @@ public record FleetFolder(Path root) {
     }
 
     /// The credentials of a broker or the history database, named after its directory `home`.
-    public Path credentialsOfServer(Path home) {
+    public Path serverCredentials(Path home) {
         return security().resolve(home.getFileName().toString());
     }
 

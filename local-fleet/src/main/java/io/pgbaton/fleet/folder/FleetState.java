@@ -14,9 +14,9 @@ public record FleetState(FleetPlan plan, String boot, boolean complete, Map<Stri
     }
 
     public FleetState with(String name, ProcessId process) {
-        Map<String, ProcessId> more = new LinkedHashMap<>(processes);
-        more.put(name, process);
-        return new FleetState(plan, boot, complete, more);
+        Map<String, ProcessId> updated = new LinkedHashMap<>(processes);
+        updated.put(name, process);
+        return new FleetState(plan, boot, complete, updated);
     }
 
     public FleetState completed() {

@@ -22,7 +22,7 @@ public record Secrets(String superuser, String app, String webhook) {
 
     private static final SecureRandom RANDOM = new SecureRandom();
 
-    public static Secrets make() {
+    public static Secrets generate() {
         return new Secrets(random(), random(), "whsec_" + Base64.getEncoder().encodeToString(bytes(32)));
     }
 
@@ -39,19 +39,19 @@ public record Secrets(String superuser, String app, String webhook) {
                 properties.getProperty("webhook", ""));
     }
 
-    public void write(FleetFolder folder) {
+    public void write(FleetDirectory folder) {
         Properties properties = new Properties();
         properties.setProperty("superuser", superuser);
         properties.setProperty("app", app);
         properties.setProperty("webhook", webhook);
         try {
-            emptyAndPrivate(folder.secrets());
+            createPrivateFile(folder.secrets());
             try (Writer writer = Files.newBufferedWriter(folder.secrets())) {
                 properties.store(writer, null);
             }
-            emptyAndPrivate(folder.passwordFile());
+            createPrivateFile(folder.passwordFile());
             Files.writeString(folder.passwordFile(), superuser);
-            emptyAndPrivate(folder.passfile());
+            createPrivateFile(folder.passfile());
             Files.writeString(
                     folder.passfile(), "*:*:*:" + SUPERUSER + ":" + superuser + "\n*:*:*:" + APP + ":" + app + "\n");
         } catch (IOException e) {
@@ -60,7 +60,7 @@ public record Secrets(String superuser, String app, String webhook) {
     }
 
     /// Creates an empty file that only its owner can read from the start.
-    private static void emptyAndPrivate(Path file) throws IOException {
+    private static void createPrivateFile(Path file) throws IOException {
         Files.deleteIfExists(file);
         Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
     }

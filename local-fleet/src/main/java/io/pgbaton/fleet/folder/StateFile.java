@@ -26,7 +26,7 @@ public final class StateFile {
     }
 
     public static FleetState fresh(FleetPlan plan) {
-        return new FleetState(plan, boot(), false, Map.of());
+        return new FleetState(plan, bootId(), false, Map.of());
     }
 
     public Optional<FleetState> read() {
@@ -36,7 +36,7 @@ public final class StateFile {
         try {
             FleetState state = JSON.readValue(file.toFile(), FleetState.class);
             return Optional.of(
-                    state.boot().equals(boot())
+                    state.boot().equals(bootId())
                             ? state
                             : new FleetState(state.plan(), state.boot(), state.complete(), Map.of()));
         } catch (IOException e) {
@@ -54,15 +54,15 @@ public final class StateFile {
         }
     }
 
-    public synchronized void change(UnaryOperator<FleetState> change) {
-        write(change.apply(read().orElseThrow(() -> new FleetException(file + " does not exist"))));
+    public synchronized void update(UnaryOperator<FleetState> update) {
+        write(update.apply(read().orElseThrow(() -> new FleetException(file + " does not exist"))));
     }
 
-    public void remember(String name, ProcessId process) {
-        change(state -> state.with(name, process));
+    public void recordProcess(String name, ProcessId process) {
+        update(state -> state.with(name, process));
     }
 
-    private static String boot() {
+    private static String bootId() {
         try {
             return Files.readString(Path.of("/proc/sys/kernel/random/boot_id")).strip();
         } catch (IOException e) {

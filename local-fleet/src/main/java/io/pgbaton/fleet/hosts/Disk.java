@@ -2,7 +2,7 @@ package io.pgbaton.fleet.hosts;
 
 import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.process.ExternalCommand;
-import io.pgbaton.fleet.process.Folders;
+import io.pgbaton.fleet.process.TestDirectories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,18 +14,18 @@ import java.util.Optional;
 /// disk.
 public final class Disk implements AutoCloseable {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
-    private static final int MB = 600;
+    private static final Duration COMMAND_TIMEOUT = Duration.ofMinutes(1);
+    private static final int SIZE_MB = 600;
 
     /// Less than a WAL segment (16 MB), but enough for an agent's small files.
-    private static final int MB_LEFT = 6;
+    private static final int FREE_MB_WHEN_FULL = 6;
 
     private final Path image;
-    private final Path folder;
+    private final Path mountPoint;
 
-    private Disk(Path image, Path folder) {
+    private Disk(Path image, Path mountPoint) {
         this.image = image;
-        this.folder = folder;
+        this.mountPoint = mountPoint;
     }
 
     /// Returns the reason why this machine does not support such disks, or empty if it does.
@@ -33,25 +33,25 @@ public final class Disk implements AutoCloseable {
         if (!Files.exists(Path.of("/dev/loop-control")) || !Files.isDirectory(Path.of("/sys/fs/ext4"))) {
             return Optional.of("dedicated disks require loop devices and ext4, which this system lacks");
         }
-        ExternalCommand.Ended tools = ExternalCommand.tryToRun(
-                PATIENCE, List.of("sh", "-c", "command -v mkfs.ext4 && command -v fsck.ext4 && command -v findmnt"));
+        ExternalCommand.Result tools = ExternalCommand.tryToRun(
+                COMMAND_TIMEOUT, List.of("sh", "-c", "command -v mkfs.ext4 && command -v fsck.ext4 && command -v findmnt"));
         return tools.status() == 0
                 ? Optional.empty()
                 : Optional.of("dedicated disks require mkfs.ext4 and findmnt: install e2fsprogs and util-linux");
     }
 
     /// Creates the file system in `image` and mounts it at `mountPoint`.
-    public static Disk at(Path folder, Path image) {
-        Folders.create(folder);
-        Disk disk = new Disk(image, folder);
-        shell("truncate -s " + MB + "M '" + image + "'; mkfs.ext4 -q -m 0 '" + image + "'");
+    public static Disk at(Path mountPoint, Path image) {
+        TestDirectories.create(mountPoint);
+        Disk disk = new Disk(image, mountPoint);
+        shell("truncate -s " + SIZE_MB + "M '" + image + "'; mkfs.ext4 -q -m 0 '" + image + "'");
         disk.mount();
         return disk;
     }
 
     /// Fills the disk until only a few megabytes are free.
     public void fill() {
-        shell("free=$(df -m --output=avail '" + folder + "' | tail -n 1); fallocate -l $((free - " + MB_LEFT + "))M '"
+        shell("free=$(df -m --output=avail '" + mountPoint + "' | tail -n 1); fallocate -l $((free - " + FREE_MB_WHEN_FULL + "))M '"
                 + filler() + "'");
     }
 
@@ -65,38 +65,38 @@ public final class Disk implements AutoCloseable {
         try {
             Files.writeString(trigger, "1");
         } catch (IOException e) {
-            throw new FleetException("Cannot trigger a file system error at " + folder + ": " + e.getMessage(), e);
+            throw new FleetException("Cannot trigger a file system error at " + mountPoint + ": " + e.getMessage(), e);
         }
     }
 
     /// Checks and remounts the file system. No file may be open.
     public void repair() {
         // Exit status 1 means that fsck corrected errors.
-        shell("umount '" + folder + "'; fsck.ext4 -fy '" + image + "' || [ $? -eq 1 ]");
+        shell("umount '" + mountPoint + "'; fsck.ext4 -fy '" + image + "' || [ $? -eq 1 ]");
         mount();
     }
 
     /// Unmounts and deletes the disk. No file may be open. Idempotent.
     @Override
     public void close() {
-        shell("! mountpoint -q '" + folder + "' || umount '" + folder + "'; rm -f '" + image + "'");
+        shell("! mountpoint -q '" + mountPoint + "' || umount '" + mountPoint + "'; rm -f '" + image + "'");
     }
 
     private void mount() {
-        shell("mount -o loop,errors=remount-ro '" + image + "' '" + folder + "'");
+        shell("mount -o loop,errors=remount-ro '" + image + "' '" + mountPoint + "'");
     }
 
     private Path filler() {
-        return folder.resolve("filler");
+        return mountPoint.resolve("filler");
     }
 
     /// Returns the device name, such as `loop3`.
     private String device() {
-        String source = ExternalCommand.run(PATIENCE, List.of("findmnt", "-n", "-o", "SOURCE", folder.toString()));
+        String source = ExternalCommand.run(COMMAND_TIMEOUT, List.of("findmnt", "-n", "-o", "SOURCE", mountPoint.toString()));
         return Path.of(source.strip()).getFileName().toString();
     }
 
     private static void shell(String script) {
-        ExternalCommand.run(PATIENCE, List.of("sh", "-ec", script));
+        ExternalCommand.run(COMMAND_TIMEOUT, List.of("sh", "-ec", script));
     }
 }

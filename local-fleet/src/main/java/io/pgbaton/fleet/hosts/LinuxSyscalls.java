@@ -103,11 +103,11 @@ final class LinuxSyscalls {
         }
     }
 
-    private static int open(Path file, int how) {
+    private static int open(Path file, int flags) {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment state = arena.allocate(STATE);
             MemorySegment name = arena.allocateFrom(file.toString());
-            return check((int) OPEN.invokeExact(state, name, how | CLOSE_ON_EXEC), state, "open " + file);
+            return check((int) OPEN.invokeExact(state, name, flags | CLOSE_ON_EXEC), state, "open " + file);
         } catch (RuntimeException e) {
             throw e;
         } catch (Throwable e) {
@@ -115,19 +115,19 @@ final class LinuxSyscalls {
         }
     }
 
-    private static int check(int result, MemorySegment state, String what) {
+    private static int check(int result, MemorySegment state, String action) {
         if (result < 0) {
-            throw new FleetException("Cannot " + what + ": errno " + state.get(ValueLayout.JAVA_INT, ERRNO));
+            throw new FleetException("Cannot " + action + ": errno " + state.get(ValueLayout.JAVA_INT, ERRNO));
         }
         return result;
     }
 
     // Native calls are the purpose of this class.
     @SuppressWarnings("restricted")
-    private static MethodHandle handle(String name, FunctionDescriptor shape, Linker.Option... options) {
+    private static MethodHandle handle(String name, FunctionDescriptor signature, Linker.Option... options) {
         Linker.Option[] all = new Linker.Option[options.length + 1];
         all[0] = Linker.Option.captureCallState("errno");
         System.arraycopy(options, 0, all, 1, options.length);
-        return LINKER.downcallHandle(LINKER.defaultLookup().find(name).orElseThrow(), shape, all);
+        return LINKER.downcallHandle(LINKER.defaultLookup().find(name).orElseThrow(), signature, all);
     }
 }

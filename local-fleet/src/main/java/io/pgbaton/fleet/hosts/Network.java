@@ -2,7 +2,7 @@ package io.pgbaton.fleet.hosts;
 
 import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.process.ExternalCommand;
-import io.pgbaton.fleet.process.Folders;
+import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.process.ProcessId;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,23 +18,23 @@ import java.util.Map;
 /// namespaces that a killed run left behind.
 public final class Network implements AutoCloseable {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(60);
     private static final String FABRIC = "fabric";
 
     private final String run;
     private final Map<String, NetworkHost> hosts;
-    private final NetworkCuts cuts;
+    private final NetworkPartitions partitions;
 
     private Network(String run, Map<String, NetworkHost> hosts) {
         this.run = run;
         this.hosts = hosts;
-        this.cuts = new NetworkCuts(namespace(run, FABRIC), List.copyOf(hosts.values()));
+        this.partitions = new NetworkPartitions(namespace(run, FABRIC), List.copyOf(hosts.values()));
     }
 
     /// Creates a host for each name, with the given address in one /24 network. First removes the leftovers of dead
     /// runs.
     public static Network of(Map<String, String> addresses) {
-        Requirements.demand();
+        HostRequirements.require();
         StaleRuns.sweep();
         ProcessId self = ProcessId.of(ProcessHandle.current().pid())
                 .orElseThrow(() -> new FleetException("Cannot find this process in /proc"));
@@ -44,8 +44,8 @@ public final class Network implements AutoCloseable {
                 hosts.put(name, new NetworkHost(name, address, namespace(run, name), "p" + hosts.size())));
         Network network = new Network(run, hosts);
         try {
-            shell(network.construction());
-            network.cuts.prepare();
+            shell(network.setupScript());
+            network.partitions.prepare();
         } catch (FleetException e) {
             network.close();
             throw e;
@@ -54,8 +54,8 @@ public final class Network implements AutoCloseable {
     }
 
     /// Creates a temporary directory named after this run, so that a later run can remove it if this one dies.
-    public Path newFolder() {
-        return Folders.temporary(run.substring("pgbaton-".length()));
+    public Path newDirectory() {
+        return TestDirectories.temporary(run.substring("pgbaton-".length()));
     }
 
     public NetworkHost host(String name) {
@@ -70,20 +70,20 @@ public final class Network implements AutoCloseable {
         return List.copyOf(hosts.values());
     }
 
-    public NetworkCuts cuts() {
-        return cuts;
+    public NetworkPartitions partitions() {
+        return partitions;
     }
 
     /// Simulates a power failure. Takes the link down first, so that peers see no connection close, and then kills
     /// all processes.
     public void powerOff(NetworkHost host) {
-        cable(host, "down");
+        setLink(host, "down");
         host.namespace().killAll();
     }
 
     /// Brings the link up again. The caller must restart the processes.
     public void powerOn(NetworkHost host) {
-        cable(host, "up");
+        setLink(host, "up");
     }
 
     /// Kills all processes on the hosts and removes the hosts. Idempotent.
@@ -92,16 +92,16 @@ public final class Network implements AutoCloseable {
         StaleRuns.remove(run);
     }
 
-    private void cable(NetworkHost host, String state) {
+    private void setLink(NetworkHost host, String state) {
         ExternalCommand.run(
-                PATIENCE, List.of("ip", "-n", namespace(run, FABRIC).name(), "link", "set", host.port(), state));
+                COMMAND_TIMEOUT, List.of("ip", "-n", namespace(run, FABRIC).name(), "link", "set", host.port(), state));
     }
 
     private static NetworkNamespace namespace(String run, String name) {
         return new NetworkNamespace(run + "-" + name);
     }
 
-    private String construction() {
+    private String setupScript() {
         String fabric = namespace(run, FABRIC).name();
         StringBuilder script = new StringBuilder("""
                 ip netns add %1$s
@@ -123,6 +123,6 @@ public final class Network implements AutoCloseable {
     }
 
     private static void shell(String script) {
-        ExternalCommand.run(PATIENCE, List.of("sh", "-ec", script));
+        ExternalCommand.run(COMMAND_TIMEOUT, List.of("sh", "-ec", script));
     }
 }

@@ -15,17 +15,17 @@ import java.util.TreeSet;
 
 /// Injects network partitions and packet loss. The bridge drops packets silently, like a broken switch, so peers
 /// are not notified of a lost connection. Each change replaces all rules atomically and is idempotent.
-public final class NetworkCuts {
+public final class NetworkPartitions {
 
-    private static final int ALL = 100;
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final int HUNDRED_PERCENT = 100;
+    private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(20);
 
     private final NetworkNamespace fabric;
     private final List<NetworkHost> all;
     private final Set<String> pairs = new TreeSet<>();
     private int lossPercent;
 
-    NetworkCuts(NetworkNamespace fabric, List<NetworkHost> all) {
+    NetworkPartitions(NetworkNamespace fabric, List<NetworkHost> all) {
         this.fabric = fabric;
         this.all = all;
     }
@@ -62,7 +62,7 @@ public final class NetworkCuts {
     }
 
     /// Drops `percent` percent of all packets that cross the bridge.
-    public synchronized void lose(int percent) {
+    public synchronized void setPacketLoss(int percent) {
         lossPercent = percent;
         apply();
     }
@@ -91,10 +91,10 @@ public final class NetworkCuts {
                 + " }");
         lines.add("  chain forward { type filter hook forward priority 0; policy accept;");
         lines.add("    ip saddr . ip daddr @cut drop");
-        if (lossPercent >= ALL) {
+        if (lossPercent >= HUNDRED_PERCENT) {
             lines.add("    meta protocol ip drop");
         } else if (lossPercent > 0) {
-            lines.add("    meta protocol ip numgen random mod " + ALL + " < " + lossPercent + " drop");
+            lines.add("    meta protocol ip numgen random mod " + HUNDRED_PERCENT + " < " + lossPercent + " drop");
         }
         lines.add("  }");
         lines.add("}");
@@ -106,9 +106,9 @@ public final class NetworkCuts {
             Path file = Files.createTempFile("pgbaton-cuts", ".nft");
             try {
                 Files.writeString(file, rules + "\n");
-                List<String> words = new ArrayList<>(fabric.entrance());
-                words.addAll(List.of("nft", "-f", file.toString()));
-                ExternalCommand.run(PATIENCE, words);
+                List<String> command = new ArrayList<>(fabric.commandPrefix());
+                command.addAll(List.of("nft", "-f", file.toString()));
+                ExternalCommand.run(COMMAND_TIMEOUT, command);
             } finally {
                 Files.deleteIfExists(file);
             }

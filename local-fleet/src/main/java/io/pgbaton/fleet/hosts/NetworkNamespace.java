@@ -16,15 +16,15 @@ import java.util.concurrent.FutureTask;
 /// A named network namespace, as managed by `ip netns`.
 public record NetworkNamespace(String name) {
 
-    private static final Path ALL = Path.of("/run/netns");
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Path NETNS_DIRECTORY = Path.of("/run/netns");
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     public Path file() {
-        return ALL.resolve(name);
+        return NETNS_DIRECTORY.resolve(name);
     }
 
     /// Returns the prefix that runs a command in this namespace. It execs the command, so the PID does not change.
-    public List<String> entrance() {
+    public List<String> commandPrefix() {
         return List.of("nsenter", "--net=" + file(), "--");
     }
 
@@ -61,7 +61,7 @@ public record NetworkNamespace(String name) {
 
     /// Returns all processes in this namespace, except this JVM.
     public List<ProcessId> processes() {
-        return ExternalCommand.run(PATIENCE, List.of("ip", "netns", "pids", name))
+        return ExternalCommand.run(TIMEOUT, List.of("ip", "netns", "pids", name))
                 .lines()
                 .map(line -> Long.parseLong(line.strip()))
                 .filter(pid -> pid != ProcessHandle.current().pid())
@@ -73,7 +73,7 @@ public record NetworkNamespace(String name) {
 
     /// Sends SIGKILL to all processes until none is left, because a process may fork just before it is killed.
     public void killAll() {
-        boolean gone = Deadline.in(PATIENCE).await(() -> {
+        boolean gone = Deadline.in(TIMEOUT).await(() -> {
             List<Long> pids = processes().stream().map(ProcessId::pid).toList();
             Signal.KILL.sendTo(pids);
             return pids.isEmpty();

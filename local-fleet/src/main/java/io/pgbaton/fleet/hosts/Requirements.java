@@ -10,15 +10,15 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Checks that this machine supports simulated hosts.
-public final class Requirements {
+public final class HostRequirements {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(20);
 
-    private Requirements() {}
+    private HostRequirements() {}
 
     /// Returns what is missing and how to fix it, or empty if nothing is missing.
     public static Optional<String> missing() {
-        if (!ExternalCommand.run(PATIENCE, List.of("id", "-u")).strip().equals("0")) {
+        if (!ExternalCommand.run(COMMAND_TIMEOUT, List.of("id", "-u")).strip().equals("0")) {
             return Optional.of("hosts in network namespaces require root: run this as root, for example in a container"
                     + " or a virtual machine (nothing outside the namespaces is changed)");
         }
@@ -29,17 +29,17 @@ public final class Requirements {
             return Optional.of("hosts in network namespaces require " + String.join(", ", absent)
                     + ": install the packages iproute2, nftables and util-linux");
         }
-        ExternalCommand.Ended trial =
-                ExternalCommand.tryToRun(PATIENCE, List.of("unshare", "--net", "nft", "list", "ruleset"));
+        ExternalCommand.Result trial =
+                ExternalCommand.tryToRun(COMMAND_TIMEOUT, List.of("unshare", "--net", "nft", "list", "ruleset"));
         return trial.status() == 0
                 ? Optional.empty()
                 : Optional.of("this system does not allow network namespaces with packet filters: "
                         + trial.output().strip());
     }
 
-    static void demand() {
-        missing().ifPresent(what -> {
-            throw new FleetException(what);
+    static void require() {
+        missing().ifPresent(reason -> {
+            throw new FleetException(reason);
         });
     }
 
@@ -47,6 +47,6 @@ public final class Requirements {
         return Stream.of(System.getenv()
                         .getOrDefault("PATH", "/usr/sbin:/usr/bin:/sbin:/bin")
                         .split(":", -1))
-                .anyMatch(folder -> Files.isExecutable(Path.of(folder, program)));
+                .anyMatch(directory -> Files.isExecutable(Path.of(directory, program)));
     }
 }

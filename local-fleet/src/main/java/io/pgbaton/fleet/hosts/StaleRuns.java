@@ -2,7 +2,7 @@ package io.pgbaton.fleet.hosts;
 
 import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.process.ExternalCommand;
-import io.pgbaton.fleet.process.Folders;
+import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.process.ProcessId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -19,49 +19,49 @@ import java.util.stream.Stream;
 /// ticks>-<host>` whose creating process is dead are removed.
 final class StaleRuns {
 
-    private static final Path ALL = Path.of("/run/netns");
+    private static final Path NETNS_DIRECTORY = Path.of("/run/netns");
     private static final Path TEMPORARY = Path.of(System.getProperty("java.io.tmpdir"));
-    private static final Pattern OURS = Pattern.compile("(pgbaton-(\\d+)-(\\d+))-.+");
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Pattern NAME_PATTERN = Pattern.compile("(pgbaton-(\\d+)-(\\d+))-.+");
+    private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(20);
 
     private StaleRuns() {}
 
-    static String nameOf(ProcessId maker) {
-        return "pgbaton-" + maker.pid() + "-" + maker.startTicks();
+    static String nameOf(ProcessId creator) {
+        return "pgbaton-" + creator.pid() + "-" + creator.startTicks();
     }
 
     /// Removes what dead runs left behind.
     static void sweep() {
         all().stream()
-                .map(OURS::matcher)
+                .map(NAME_PATTERN::matcher)
                 .filter(Matcher::matches)
                 .filter(StaleRuns::isDead)
-                .map(ours -> ours.group(1))
+                .map(match -> match.group(1))
                 .distinct()
                 .toList()
                 .forEach(StaleRuns::remove);
-        sweepFolders();
+        sweepDirectories();
     }
 
     /// Unmounts the disks in the directories of dead runs, and deletes the directories.
-    private static void sweepFolders() {
+    private static void sweepDirectories() {
         for (String name : entries(TEMPORARY)) {
-            Matcher ours = OURS.matcher(name);
-            if (ours.matches() && isDead(ours)) {
+            Matcher match = NAME_PATTERN.matcher(name);
+            if (match.matches() && isDead(match)) {
                 ExternalCommand.run(
-                        PATIENCE,
+                        COMMAND_TIMEOUT,
                         List.of(
                                 "sh",
                                 "-c",
                                 "grep -o ' " + TEMPORARY.resolve(name)
                                         + "/[^ ]*' /proc/mounts | xargs -r -n 1 umount"));
-                Folders.delete(TEMPORARY.resolve(name));
+                TestDirectories.delete(TEMPORARY.resolve(name));
             }
         }
     }
 
-    private static boolean isDead(Matcher ours) {
-        return !new ProcessId(Long.parseLong(ours.group(2)), Long.parseLong(ours.group(3))).isAlive();
+    private static boolean isDead(Matcher match) {
+        return !new ProcessId(Long.parseLong(match.group(2)), Long.parseLong(match.group(3))).isAlive();
     }
 
     /// Removes every namespace of one run with the processes in it.
@@ -70,10 +70,10 @@ final class StaleRuns {
             new NetworkNamespace(name).killAll();
         }
         for (String name : namesOf(run)) {
-            ExternalCommand.Ended ended = ExternalCommand.tryToRun(PATIENCE, List.of("ip", "netns", "delete", name));
+            ExternalCommand.Result result = ExternalCommand.tryToRun(COMMAND_TIMEOUT, List.of("ip", "netns", "delete", name));
             // Another run may be removing it concurrently.
-            if (ended.status() != 0 && all().contains(name)) {
-                throw new FleetException("Cannot remove namespace " + name + ": " + ended.output());
+            if (result.status() != 0 && all().contains(name)) {
+                throw new FleetException("Cannot remove namespace " + name + ": " + result.output());
             }
         }
     }
@@ -83,17 +83,17 @@ final class StaleRuns {
     }
 
     private static List<String> all() {
-        return Optional.of(ALL)
+        return Optional.of(NETNS_DIRECTORY)
                 .filter(Files::isDirectory)
                 .map(StaleRuns::entries)
                 .orElse(List.of());
     }
 
-    private static List<String> entries(Path folder) {
-        try (Stream<Path> entries = Files.list(folder)) {
+    private static List<String> entries(Path directory) {
+        try (Stream<Path> entries = Files.list(directory)) {
             return entries.map(entry -> entry.getFileName().toString()).toList();
         } catch (IOException e) {
-            throw new UncheckedIOException("Cannot list " + folder, e);
+            throw new UncheckedIOException("Cannot list " + directory, e);
         }
     }
 }

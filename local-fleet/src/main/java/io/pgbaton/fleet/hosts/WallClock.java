@@ -23,7 +23,7 @@ import java.util.Optional;
 /// spins.
 public final class WallClock {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(30);
     private static final String SOURCE = "wall-clock.c";
 
     private final Path file;
@@ -35,41 +35,41 @@ public final class WallClock {
     }
 
     /// Returns the clock of `host`, whose files are in `directory`.
-    public static WallClock of(NetworkHost host, Path folder) {
-        return new WallClock(folder.resolve(host.name() + ".clock"), folder.resolve("wall-clock.so"));
+    public static WallClock of(NetworkHost host, Path directory) {
+        return new WallClock(directory.resolve(host.name() + ".clock"), directory.resolve("wall-clock.so"));
     }
 
     /// Returns the reason why this machine does not support such clocks, or empty if it does.
     public static Optional<String> missing() {
-        ExternalCommand.Ended compiler = ExternalCommand.tryToRun(PATIENCE, List.of("sh", "-c", "command -v cc"));
+        ExternalCommand.Result compiler = ExternalCommand.tryToRun(COMMAND_TIMEOUT, List.of("sh", "-c", "command -v cc"));
         return compiler.status() == 0
                 ? Optional.empty()
                 : Optional.of("separate clocks require a C compiler: install gcc");
     }
 
     /// Compiles the library that all clocks in `directory` share.
-    public static void prepare(Path folder) {
-        Path source = folder.resolve(SOURCE);
+    public static void prepare(Path directory) {
+        Path source = directory.resolve(SOURCE);
         try (InputStream text = WallClock.class.getResourceAsStream(SOURCE)) {
             Files.copy(Objects.requireNonNull(text), source, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException e) {
             throw new FleetException("Cannot write " + source + ": " + e.getMessage(), e);
         }
-        String library = folder.resolve("wall-clock.so").toString();
+        String library = directory.resolve("wall-clock.so").toString();
         ExternalCommand.run(
-                PATIENCE, List.of("cc", "-O2", "-shared", "-fPIC", "-o", library, source.toString(), "-ldl"));
+                COMMAND_TIMEOUT, List.of("cc", "-O2", "-shared", "-fPIC", "-o", library, source.toString(), "-ldl"));
     }
 
     /// Returns the prefix that runs a command with this clock. The PID does not change.
-    public List<String> entrance() {
+    public List<String> commandPrefix() {
         return List.of("env", "LD_PRELOAD=" + library, "PGBATON_CLOCK=" + file);
     }
 
     /// Sets the host's clock `offset` ahead of the real time, or behind it if `offset` is negative.
-    public void jump(Duration wrong) {
+    public void jump(Duration offset) {
         // Update the file in place with one write, because every process has it mapped.
         ByteBuffer seconds = ByteBuffer.allocate(Long.BYTES).order(ByteOrder.nativeOrder());
-        seconds.putLong(wrong.toSeconds()).flip();
+        seconds.putLong(offset.toSeconds()).flip();
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             channel.write(seconds, 0);
         } catch (IOException e) {
@@ -82,7 +82,7 @@ public final class WallClock {
         return Files.exists(file);
     }
 
-    public void setRight() {
+    public void reset() {
         jump(Duration.ZERO);
     }
 }

@@ -19,7 +19,7 @@ public @interface RealPostgres {
 
     final class Resolver implements ParameterResolver {
 
-        private static final ExtensionContext.Namespace OURS = ExtensionContext.Namespace.create(RealPostgres.class);
+        private static final ExtensionContext.Namespace NAMESPACE = ExtensionContext.Namespace.create(RealPostgres.class);
 
         @Override
         public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
@@ -31,7 +31,7 @@ public @interface RealPostgres {
             ExtensionContext owner =
                     context.getTestMethod().isPresent() ? context.getParent().orElse(context) : context;
             // The store closes its AutoCloseable values after the class.
-            return owner.getStore(OURS)
+            return owner.getStore(NAMESPACE)
                     .computeIfAbsent(PostgresServer.class, _ -> PostgresServer.running(), PostgresServer.class);
         }
     }

@@ -1,6 +1,6 @@
 package io.pgbaton.fleet.kafka;
 
-import io.pgbaton.fleet.process.Folders;
+import io.pgbaton.fleet.process.TestDirectories;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;
@@ -13,7 +13,7 @@ import java.util.List;
 public record BrokerLaunch(BrokerSettings settings) {
 
     /// Whether the broker exits with its parent process.
-    public enum Ending {
+    public enum Lifetime {
         /// The broker exits when the process that started it exits.
         WITH_ITS_PARENT,
         /// The broker runs until it is stopped.
@@ -21,22 +21,22 @@ public record BrokerLaunch(BrokerSettings settings) {
     }
 
     /// Prepares the broker with the class path of this JVM.
-    public List<String> prepare(Ending ending) {
-        return prepare(System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")), ending);
+    public List<String> prepare(Lifetime lifetime) {
+        return prepare(System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")), lifetime);
     }
 
     /// Writes the broker's files and returns the command line that starts it.
-    public List<String> prepare(String classPath, Ending ending) {
-        Path folder = Folders.create(settings.folder());
+    public List<String> prepare(String classPath, Lifetime lifetime) {
+        Path directory = TestDirectories.create(settings.directory());
         try {
-            Files.deleteIfExists(ready(folder));
-            try (Writer file = Files.newBufferedWriter(folder.resolve("server.properties"))) {
+            Files.deleteIfExists(ready(directory));
+            try (Writer file = Files.newBufferedWriter(directory.resolve("server.properties"))) {
                 settings.serverProperties().store(file, null);
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("Cannot configure a broker in " + folder, e);
+            throw new UncheckedIOException("Cannot configure a broker in " + directory, e);
         }
-        List<String> words = new ArrayList<>(List.of(
+        List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xms64m",
                 "-Xmx256m",
@@ -48,19 +48,19 @@ public record BrokerLaunch(BrokerSettings settings) {
                 "-cp",
                 classPath,
                 BrokerMain.class.getName(),
-                folder.toString()));
-        if (ending == Ending.WITH_ITS_PARENT) {
-            words.add(BrokerMain.WITH_PARENT);
+                directory.toString()));
+        if (lifetime == Lifetime.WITH_ITS_PARENT) {
+            command.add(BrokerMain.WITH_PARENT);
         }
-        return List.copyOf(words);
+        return List.copyOf(command);
     }
 
     /// Whether the broker in `directory` has started since it was last prepared.
-    public static boolean isReady(Path folder) {
-        return Files.exists(ready(folder));
+    public static boolean isReady(Path directory) {
+        return Files.exists(ready(directory));
     }
 
-    private static Path ready(Path folder) {
-        return folder.resolve(BrokerMain.READY);
+    private static Path ready(Path directory) {
+        return directory.resolve(BrokerMain.READY);
     }
 }

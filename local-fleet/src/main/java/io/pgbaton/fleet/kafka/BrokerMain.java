@@ -21,7 +21,7 @@ final class BrokerMain {
     /// All brokers of a cluster must use the same ID. Clusters on one machine differ only in their ports.
     private static final String CLUSTER_ID = "pgbatonLocalFleet00001";
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration KEYSTORE_TIMEOUT = Duration.ofSeconds(60);
 
     /// The file that is created when the broker has started.
     static final String READY = "ready";
@@ -33,12 +33,12 @@ final class BrokerMain {
     private BrokerMain() {}
 
     public static void main(String[] arguments) throws Exception {
-        Path folder = Path.of(arguments[0]);
+        Path directory = Path.of(arguments[0]);
         if (arguments.length > 1 && arguments[1].equals(WITH_PARENT)) {
             Thread.ofPlatform().daemon().name("parent-watch").start(BrokerMain::haltWithParent);
         }
         Properties properties = new Properties();
-        try (InputStream file = Files.newInputStream(folder.resolve("server.properties"))) {
+        try (InputStream file = Files.newInputStream(directory.resolve("server.properties"))) {
             properties.load(file);
         }
         format(properties);
@@ -47,14 +47,14 @@ final class BrokerMain {
         awaitKeystore(properties);
         server.startup();
         Files.writeString(
-                folder.resolve(READY), Long.toString(ProcessHandle.current().pid()));
+                directory.resolve(READY), Long.toString(ProcessHandle.current().pid()));
         server.awaitShutdown();
     }
 
     /// Waits for the keystore, which is generated concurrently with the startup of this JVM.
     private static void awaitKeystore(Properties properties) {
         String keystore = properties.getProperty("ssl.keystore.location");
-        if (keystore != null && !Deadline.in(PATIENCE).await(() -> new File(keystore).length() > 0)) {
+        if (keystore != null && !Deadline.in(KEYSTORE_TIMEOUT).await(() -> new File(keystore).length() > 0)) {
             throw new FleetException("Keystore not found: " + keystore);
         }
     }

@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 
 /// The settings of a broker: its address, the addresses of all brokers of its cluster (including itself), and
 /// `overrides` for `server.properties`.
-public record BrokerSettings(Path folder, Address self, List<Address> all, Map<String, String> more) {
+public record BrokerSettings(Path directory, Address self, List<Address> all, Map<String, String> overrides) {
 
     /// Kafka's default replication factor for its internal topics.
     private static final int INTERNAL_REPLICAS = 3;
@@ -16,21 +16,21 @@ public record BrokerSettings(Path folder, Address self, List<Address> all, Map<S
     /// Broker and controller are one process ("combined mode") with a port for each.
     public record Address(int id, String host, int port, int controllerPort) {}
 
-    public BrokerSettings(Path folder, Address self, List<Address> all) {
-        this(folder, self, all, Map.of());
+    public BrokerSettings(Path directory, Address self, List<Address> all) {
+        this(directory, self, all, Map.of());
     }
 
     public BrokerSettings {
         all = List.copyOf(all);
-        more = Map.copyOf(more);
+        overrides = Map.copyOf(overrides);
         if (!all.contains(self)) {
             throw new IllegalArgumentException("Broker " + self.id() + " is not in the broker list of its cluster");
         }
     }
 
-    public static BrokerSettings single(Path folder, int port, int controllerPort) {
+    public static BrokerSettings single(Path directory, int port, int controllerPort) {
         Address address = new Address(1, "127.0.0.1", port, controllerPort);
-        return new BrokerSettings(folder, address, List.of(address));
+        return new BrokerSettings(directory, address, List.of(address));
     }
 
     /// The contents of `server.properties`. Every timeout, limit and topic default is Kafka's own, because users of a
@@ -48,7 +48,7 @@ public record BrokerSettings(Path folder, Address self, List<Address> all, Map<S
         p.setProperty("inter.broker.listener.name", "CLIENT");
         p.setProperty("controller.listener.names", "CONTROLLER");
         p.setProperty("controller.quorum.voters", voters());
-        p.setProperty("log.dirs", folder.resolve("data").toString());
+        p.setProperty("log.dirs", directory.resolve("data").toString());
         if (all.size() < INTERNAL_REPLICAS) {
             // otherwise Kafka cannot create its internal topics, and consumer groups and transactions do not work
             p.setProperty("offsets.topic.replication.factor", Integer.toString(all.size()));
@@ -59,7 +59,7 @@ public record BrokerSettings(Path folder, Address self, List<Address> all, Map<S
         p.setProperty("log.cleaner.dedupe.buffer.size", "8388608");
         // the default maps 20 MiB of index files for each of several hundred partitions
         p.setProperty("log.index.size.max.bytes", "1048576");
-        more.forEach(p::setProperty);
+        overrides.forEach(p::setProperty);
         return p;
     }
 

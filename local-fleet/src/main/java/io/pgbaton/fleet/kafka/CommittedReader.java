@@ -20,7 +20,7 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 /// Reads the committed records of all partitions of one topic. Not thread-safe.
 public final class CommittedReader implements AutoCloseable {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final KafkaConsumer<String, byte[]> consumer;
     private final Topic topic;
@@ -36,7 +36,7 @@ public final class CommittedReader implements AutoCloseable {
     /// Opens a reader at the start of `topic`, with the connection and authentication settings in `kafka`.
     public static CommittedReader fromBeginning(Map<String, Object> kafka, Topic topic) {
         CommittedReader reader = new CommittedReader(kafka, topic);
-        reader.beginAnew();
+        reader.seekToBeginning();
         return reader;
     }
 
@@ -50,28 +50,28 @@ public final class CommittedReader implements AutoCloseable {
     }
 
     /// Reassigns the partitions and seeks to their start. The topic may have been deleted and re-created.
-    public void beginAnew() {
+    public void seekToBeginning() {
         consumer.seekToBeginning(assign());
     }
 
     private List<TopicPartition> assign() {
-        List<TopicPartition> partitions = consumer.partitionsFor(topic.topicName(), PATIENCE).stream()
+        List<TopicPartition> partitions = consumer.partitionsFor(topic.topicName(), TIMEOUT).stream()
                 .map(info -> new TopicPartition(info.topic(), info.partition()))
                 .toList();
         if (partitions.isEmpty()) {
-            throw new FleetException(topic.topicName() + " did not appear within " + PATIENCE.toSeconds() + " s");
+            throw new FleetException(topic.topicName() + " did not appear within " + TIMEOUT.toSeconds() + " s");
         }
         consumer.assign(partitions);
         return partitions;
     }
 
-    public ConsumerRecords<String, byte[]> poll(Duration patience) {
-        return consumer.poll(patience);
+    public ConsumerRecords<String, byte[]> poll(Duration timeout) {
+        return consumer.poll(timeout);
     }
 
     /// Returns the end offset of each partition.
     public Map<TopicPartition, Long> ends() {
-        return consumer.endOffsets(consumer.assignment(), PATIENCE);
+        return consumer.endOffsets(consumer.assignment(), TIMEOUT);
     }
 
     /// Returns the records with `key` up to the current end.
@@ -83,8 +83,8 @@ public final class CommittedReader implements AutoCloseable {
     public List<ConsumerRecord<String, byte[]>> readToEnd(Set<String> keys) {
         List<ConsumerRecord<String, byte[]>> records = new ArrayList<>();
         Map<TopicPartition, Long> ends = ends();
-        Deadline deadline = Deadline.in(PATIENCE);
-        while (!deadline.passed()
+        Deadline deadline = Deadline.in(TIMEOUT);
+        while (!deadline.isExpired()
                 && ends.entrySet().stream().anyMatch(end -> consumer.position(end.getKey()) < end.getValue())) {
             for (ConsumerRecord<String, byte[]> record : poll(Duration.ofMillis(200))) {
                 if (record.key() != null && keys.contains(record.key())) {

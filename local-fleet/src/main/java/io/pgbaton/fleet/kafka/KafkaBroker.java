@@ -2,7 +2,7 @@ package io.pgbaton.fleet.kafka;
 
 import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.process.Deadline;
-import io.pgbaton.fleet.process.Folders;
+import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.process.FreePort;
 import io.pgbaton.fleet.process.Signal;
 import java.io.IOException;
@@ -17,8 +17,8 @@ import java.util.Optional;
 /// process.
 public final class KafkaBroker implements AutoCloseable {
 
-    private static final Duration START_PATIENCE = Duration.ofSeconds(90);
-    private static final Duration END_PATIENCE = Duration.ofSeconds(20);
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(90);
+    private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(20);
     private static final String SHARED = "io.pgbaton.fleet.kafka.shared";
 
     private final BrokerSettings settings;
@@ -29,8 +29,8 @@ public final class KafkaBroker implements AutoCloseable {
     }
 
     /// Starts a new broker in `directory` on free ports.
-    public static KafkaBroker startIn(Path folder) {
-        KafkaBroker broker = new KafkaBroker(BrokerSettings.single(folder, FreePort.next(), FreePort.next()));
+    public static KafkaBroker startIn(Path directory) {
+        KafkaBroker broker = new KafkaBroker(BrokerSettings.single(directory, FreePort.next(), FreePort.next()));
         broker.start();
         return broker;
     }
@@ -47,12 +47,12 @@ public final class KafkaBroker implements AutoCloseable {
                         BrokerSettings.single(
                                 Path.of(parts[3]), Integer.parseInt(parts[1]), Integer.parseInt(parts[2])));
             }
-            KafkaBroker broker = startIn(Folders.temporary("kafka"));
+            KafkaBroker broker = startIn(TestDirectories.temporary("kafka"));
             BrokerSettings.Address address = broker.settings.self();
             System.setProperty(
                     SHARED,
                     broker.pid() + " " + address.port() + " " + address.controllerPort() + " "
-                            + broker.settings.folder());
+                            + broker.settings.directory());
             Runtime.getRuntime().addShutdownHook(new Thread(broker::close, "shared-broker-end"));
             return broker;
         }
@@ -70,23 +70,23 @@ public final class KafkaBroker implements AutoCloseable {
         if (isRunning()) {
             return;
         }
-        Path folder = Folders.create(settings.folder());
-        Path log = folder.resolve("broker.log");
-        List<String> words = new BrokerLaunch(settings).prepare(BrokerLaunch.Ending.WITH_ITS_PARENT);
+        Path directory = TestDirectories.create(settings.directory());
+        Path log = directory.resolve("broker.log");
+        List<String> command = new BrokerLaunch(settings).prepare(BrokerLaunch.Lifetime.WITH_ITS_PARENT);
         try {
-            process = Optional.of(new ProcessBuilder(words)
+            process = Optional.of(new ProcessBuilder(command)
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
                     .start()
                     .toHandle());
         } catch (IOException e) {
-            throw new UncheckedIOException("Cannot start a broker in " + folder, e);
+            throw new UncheckedIOException("Cannot start a broker in " + directory, e);
         }
-        boolean settled = Deadline.in(START_PATIENCE).await(() -> BrokerLaunch.isReady(folder) || !isRunning());
+        boolean settled = Deadline.in(START_TIMEOUT).await(() -> BrokerLaunch.isReady(directory) || !isRunning());
         if (!settled || !isRunning()) {
             kill();
             throw new FleetException(
-                    "The Kafka broker in " + folder + " failed to start:\n" + Folders.lastLinesOf(log, 15));
+                    "The Kafka broker in " + directory + " failed to start:\n" + TestDirectories.lastLinesOf(log, 15));
         }
     }
 
@@ -100,7 +100,7 @@ public final class KafkaBroker implements AutoCloseable {
 
     public long pid() {
         return process.map(ProcessHandle::pid)
-                .orElseThrow(() -> new FleetException("The Kafka broker in " + settings.folder() + " is not running"));
+                .orElseThrow(() -> new FleetException("The Kafka broker in " + settings.directory() + " is not running"));
     }
 
     public boolean isRunning() {
@@ -111,7 +111,7 @@ public final class KafkaBroker implements AutoCloseable {
     public void kill() {
         process.ifPresent(handle -> {
             handle.destroyForcibly();
-            awaitEndOf(handle);
+            awaitExit(handle);
         });
     }
 
@@ -119,7 +119,7 @@ public final class KafkaBroker implements AutoCloseable {
     public void stop() {
         process.ifPresent(handle -> {
             handle.destroy();
-            awaitEndOf(handle);
+            awaitExit(handle);
         });
     }
 
@@ -136,11 +136,11 @@ public final class KafkaBroker implements AutoCloseable {
     @Override
     public void close() {
         kill();
-        Folders.delete(settings.folder());
+        TestDirectories.delete(settings.directory());
     }
 
-    private void awaitEndOf(ProcessHandle handle) {
-        if (!Deadline.in(END_PATIENCE).await(() -> !handle.isAlive())) {
+    private void awaitExit(ProcessHandle handle) {
+        if (!Deadline.in(EXIT_TIMEOUT).await(() -> !handle.isAlive())) {
             throw new FleetException("The Kafka broker with PID " + handle.pid() + " did not exit");
         }
     }

@@ -1,7 +1,7 @@
 package io.pgbaton.fleet.kafka;
 
-import io.pgbaton.authority.kafka.KafkaRights;
-import io.pgbaton.credentials.CredentialsFolder;
+import io.pgbaton.authority.kafka.KafkaAcls;
+import io.pgbaton.credentials.CredentialsDirectory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -10,15 +10,15 @@ import java.util.HashMap;
 import java.util.Map;
 
 /// Builds Kafka TLS settings from the files of a [CredentialsFolder].
-public record KafkaTls(CredentialsFolder credentials) {
+public record KafkaTls(CredentialsDirectory credentials) {
 
     /// All TLS 1.3 suites, with ChaCha20 first. Brokers and agents here use only the C1 compiler, which has no AES
     /// intrinsics, so AES takes five times as long per message.
-    private static final String QUICK_WITHOUT_HARDWARE =
+    private static final String CIPHER_SUITES =
             "TLS_CHACHA20_POLY1305_SHA256,TLS_AES_256_GCM_SHA384,TLS_AES_128_GCM_SHA256";
 
     public static KafkaTls in(Path credentials) {
-        return new KafkaTls(new CredentialsFolder(credentials));
+        return new KafkaTls(new CredentialsDirectory(credentials));
     }
 
     /// Returns the settings for `server.properties`. Both ports require a client certificate from this fleet's CA,
@@ -28,7 +28,7 @@ public record KafkaTls(CredentialsFolder credentials) {
                 "listener.security.protocol.map",
                 "CLIENT:SSL,CONTROLLER:SSL",
                 "ssl.cipher.suites",
-                QUICK_WITHOUT_HARDWARE,
+                CIPHER_SUITES,
                 "ssl.keystore.type",
                 "PEM",
                 "ssl.keystore.location",
@@ -37,7 +37,7 @@ public record KafkaTls(CredentialsFolder credentials) {
                 "PEM",
                 "ssl.truststore.location",
                 credentials.authorities().toString()));
-        settings.putAll(KafkaRights.brokerSettings());
+        settings.putAll(KafkaAcls.brokerSettings());
 
         return settings;
     }

@@ -23,7 +23,7 @@ import org.apache.kafka.clients.admin.NewTopic;
 /// Creates pgbaton's topics for tests of components that run without the failover service.
 public final class KafkaTopics {
 
-    private static final long PATIENCE_SECONDS = 30;
+    private static final long TIMEOUT_SECONDS = 30;
 
     private KafkaTopics() {}
 
@@ -34,12 +34,12 @@ public final class KafkaTopics {
 
     public static void createAll(String bootstrapServers, int partitions) {
         try (Admin admin = Admin.create(Map.of(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, bootstrapServers))) {
-            Set<String> existing = new HashSet<>(admin.listTopics().names().get(PATIENCE_SECONDS, TimeUnit.SECONDS));
+            Set<String> existing = new HashSet<>(admin.listTopics().names().get(TIMEOUT_SECONDS, TimeUnit.SECONDS));
             List<NewTopic> missing = Arrays.stream(Topic.values())
                     .filter(topic -> !existing.contains(topic.topicName()))
                     .map(topic -> new NewTopic(topic.topicName(), partitions, (short) 1).configs(topic.settings()))
                     .toList();
-            admin.createTopics(missing).all().get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+            admin.createTopics(missing).all().get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException | TimeoutException e) {
             throw new FleetException("Cannot create the topics on " + bootstrapServers + ": " + e.getMessage(), e);
         } catch (InterruptedException e) {
@@ -53,16 +53,16 @@ public final class KafkaTopics {
     public static void moveByAddingPartitions(String bootstrapServers, String cluster) {
         try (Admin admin = Admin.create(Map.of(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, bootstrapServers))) {
             Map<String, Integer> counts = counts(admin);
-            int most = Collections.max(counts.values());
+            int maxCount = Collections.max(counts.values());
             byte[] key = cluster.getBytes(StandardCharsets.UTF_8);
-            int more = IntStream.iterate(most + 1, count -> count + 1)
-                    .filter(count -> new Placement(count).partitionOf(key) >= most)
+            int newCount = IntStream.iterate(maxCount + 1, count -> count + 1)
+                    .filter(count -> new Placement(count).partitionOf(key) >= maxCount)
                     .findFirst()
                     .orElseThrow();
-            Map<String, NewPartitions> wanted = new HashMap<>();
-            counts.keySet().forEach(topic -> wanted.put(topic, NewPartitions.increaseTo(more)));
-            admin.createPartitions(wanted).all().get(PATIENCE_SECONDS, TimeUnit.SECONDS);
-            while (Collections.min(counts(admin).values()) < more) {
+            Map<String, NewPartitions> increases = new HashMap<>();
+            counts.keySet().forEach(topic -> increases.put(topic, NewPartitions.increaseTo(newCount)));
+            admin.createPartitions(increases).all().get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+            while (Collections.min(counts(admin).values()) < newCount) {
                 Thread.sleep(50);
             }
         } catch (ExecutionException | TimeoutException e) {
@@ -75,14 +75,14 @@ public final class KafkaTopics {
 
     private static Map<String, Integer> counts(Admin admin)
             throws ExecutionException, InterruptedException, TimeoutException {
-        Set<String> existing = admin.listTopics().names().get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        Set<String> existing = admin.listTopics().names().get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         Map<String, Integer> counts = new HashMap<>();
         admin.describeTopics(Arrays.stream(Topic.values())
                         .map(Topic::topicName)
                         .filter(existing::contains)
                         .toList())
                 .allTopicNames()
-                .get(PATIENCE_SECONDS, TimeUnit.SECONDS)
+                .get(TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .forEach((name, topic) -> counts.put(name, topic.partitions().size()));
         return counts;
     }

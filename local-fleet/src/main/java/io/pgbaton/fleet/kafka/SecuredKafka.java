@@ -2,7 +2,7 @@ package io.pgbaton.fleet.kafka;
 
 import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.process.ExternalCommand;
-import io.pgbaton.fleet.process.Folders;
+import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.process.FreePort;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -42,21 +42,21 @@ public final class SecuredKafka implements AutoCloseable {
     }
 
     /// Starts a broker with accounts for `users`, all with the same [#PASSWORD].
-    public static SecuredKafka startIn(Path folder, String... users) {
-        Path keys = Folders.create(folder.resolve("keys"));
+    public static SecuredKafka startIn(Path directory, String... users) {
+        Path keys = TestDirectories.create(directory.resolve("keys"));
         Path keystore = keys.resolve("broker.p12");
         Path certificate = keys.resolve("broker.pem");
         keytool("-genkeypair -alias broker -keyalg RSA -validity 2 -dname CN=broker -ext SAN=ip:127.0.0.1", keystore);
         keytool("-exportcert -rfc -alias broker -file " + certificate, keystore);
         int port = FreePort.next();
-        BrokerSettings plain = BrokerSettings.single(folder.resolve("broker"), FreePort.next(), FreePort.next());
+        BrokerSettings plain = BrokerSettings.single(directory.resolve("broker"), FreePort.next(), FreePort.next());
         KafkaBroker broker = new KafkaBroker(new BrokerSettings(
-                plain.folder(), plain.self(), plain.all(), more(plain.self(), port, keystore, users)));
+                plain.directory(), plain.self(), plain.all(), overrides(plain.self(), port, keystore, users)));
         broker.start();
         return new SecuredKafka(broker, port, certificate);
     }
 
-    private static Map<String, String> more(BrokerSettings.Address self, int port, Path keystore, String... users) {
+    private static Map<String, String> overrides(BrokerSettings.Address self, int port, Path keystore, String... users) {
         String ports = "CLIENT://127.0.0.1:" + self.port() + ",SECURED://127.0.0.1:" + port;
         StringBuilder logins = new StringBuilder("org.apache.kafka.common.security.plain.PlainLoginModule required");
         Stream.of(users)
@@ -88,13 +88,13 @@ public final class SecuredKafka implements AutoCloseable {
                 "User:ANONYMOUS");
     }
 
-    private static void keytool(String words, Path keystore) {
+    private static void keytool(String arguments, Path keystore) {
         ExternalCommand.run(
                 Duration.ofSeconds(60),
                 Stream.of(
                                 Stream.of(Path.of(System.getProperty("java.home"), "bin", "keytool")
                                         .toString()),
-                                Stream.of(words.split(" ")),
+                                Stream.of(arguments.split(" ")),
                                 Stream.of("-storetype", "PKCS12", "-keystore", keystore.toString()),
                                 Stream.of("-storepass", KEYSTORE_PASSWORD))
                         .flatMap(part -> part)

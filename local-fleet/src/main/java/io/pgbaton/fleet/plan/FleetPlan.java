@@ -23,12 +23,12 @@ public record FleetPlan(
         boolean secured) {
 
     public static final int DEFAULT_BASE_PORT = 21_700;
-    public static final int MOST_CLUSTERS = 30;
-    public static final int MOST_STANDBYS = 8;
-    public static final int MOST_FAILOVER_SERVICES = 3;
+    public static final int MAX_CLUSTERS = 30;
+    public static final int MAX_STANDBYS = 8;
+    public static final int MAX_FAILOVER_SERVICES = 3;
 
     /// The number of ports that are reserved from the base port.
-    private static final int PORTS = 1_000;
+    private static final int PORT_RANGE = 1_000;
 
     private static final int FIRST_SERVER = 100;
     private static final int FIRST_AGENT = 400;
@@ -39,16 +39,16 @@ public record FleetPlan(
 
     public FleetPlan {
         clusters = List.copyOf(clusters);
-        require(basePort >= 1024 && basePort <= 65_535 - PORTS, "--base-port must be between 1024 and " + (65_535 - PORTS));
+        require(basePort >= 1024 && basePort <= 65_535 - PORT_RANGE, "--base-port must be between 1024 and " + (65_535 - PORT_RANGE));
         require(brokers == 1 || brokers == 3, "--brokers must be 1 or 3, because a quorum of two tolerates no failure");
         require(
-                failoverServices >= 1 && failoverServices <= MOST_FAILOVER_SERVICES,
-                "--failover-services must be between 1 and " + MOST_FAILOVER_SERVICES);
-        require(clusters.size() <= MOST_CLUSTERS, "--clusters must be between 1 and " + MOST_CLUSTERS);
+                failoverServices >= 1 && failoverServices <= MAX_FAILOVER_SERVICES,
+                "--failover-services must be between 1 and " + MAX_FAILOVER_SERVICES);
+        require(clusters.size() <= MAX_CLUSTERS, "--clusters must be between 1 and " + MAX_CLUSTERS);
     }
 
     /// The default fleet: `orders` with two standbys and `billing` with one.
-    public static FleetPlan usual(int basePort, int brokers) {
+    public static FleetPlan defaults(int basePort, int brokers) {
         return new FleetPlan(
                 basePort,
                 brokers,
@@ -65,8 +65,8 @@ public record FleetPlan(
     }
 
     public static FleetPlan of(int basePort, int brokers, int clusters, int standbys, HostAddresses addresses) {
-        require(clusters >= 1, "--clusters must be between 1 and " + MOST_CLUSTERS);
-        require(standbys >= 0 && standbys <= MOST_STANDBYS, "--standbys must be between 0 and " + MOST_STANDBYS);
+        require(clusters >= 1, "--clusters must be between 1 and " + MAX_CLUSTERS);
+        require(standbys >= 0 && standbys <= MAX_STANDBYS, "--standbys must be between 0 and " + MAX_STANDBYS);
         return new FleetPlan(
                 basePort,
                 brokers,
@@ -212,7 +212,7 @@ public record FleetPlan(
     }
 
     /// The brokers' ports and what listens on each.
-    public Map<Integer, String> busPorts() {
+    public Map<Integer, String> kafkaPorts() {
         Map<Integer, String> ports = new LinkedHashMap<>();
         for (int broker = 1; broker <= brokers; broker++) {
             ports.put(brokerPort(broker), "Kafka broker " + broker);
@@ -223,7 +223,7 @@ public record FleetPlan(
 
     /// Every port and what listens on it.
     public Map<Integer, String> ports() {
-        Map<Integer, String> ports = new LinkedHashMap<>(busPorts());
+        Map<Integer, String> ports = new LinkedHashMap<>(kafkaPorts());
         ports.put(historyPort(), "history PostgreSQL");
         ports.put(smtpPort(), "SMTP sink");
         ports.put(webhookPort(), "webhook sink");
@@ -238,9 +238,9 @@ public record FleetPlan(
         return ports;
     }
 
-    private static void require(boolean holds, String otherwise) {
-        if (!holds) {
-            throw new FleetException(otherwise);
+    private static void require(boolean condition, String message) {
+        if (!condition) {
+            throw new FleetException(message);
         }
     }
 }

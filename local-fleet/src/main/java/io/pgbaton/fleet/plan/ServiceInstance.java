@@ -4,7 +4,7 @@ package io.pgbaton.fleet.plan;
 public record ServiceInstance(ServiceKind service, int number) {
 
     /// The port and address offset of the second and later instances.
-    private static final int FURTHER = 50;
+    private static final int EXTRA_INSTANCE_OFFSET = 50;
 
     public static ServiceInstance first(ServiceKind service) {
         return new ServiceInstance(service, 1);
@@ -34,6 +34,6 @@ public record ServiceInstance(ServiceKind service, int number) {
     }
 
     private int offset() {
-        return number == 1 ? service.offset() : FURTHER + number;
+        return number == 1 ? service.offset() : EXTRA_INSTANCE_OFFSET + number;
     }
 }

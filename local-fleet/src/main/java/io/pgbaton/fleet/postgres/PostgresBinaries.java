@@ -17,10 +17,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// The PostgreSQL server binaries installed on this machine.
-public record PostgresBinaries(Path folder, int majorVersion) {
+public record PostgresBinaries(Path directory, int majorVersion) {
 
     /// The oldest version with all features that failover needs, including crash recovery in `pg_rewind`.
-    public static final int OLDEST = 13;
+    public static final int MIN_MAJOR_VERSION = 13;
 
     private static final Path DEBIAN = Path.of("/usr/lib/postgresql");
     private static final Pattern VERSION = Pattern.compile("\\(PostgreSQL\\) (\\d+)");
@@ -31,29 +31,29 @@ public record PostgresBinaries(Path folder, int majorVersion) {
         if (chosen != null && !chosen.isBlank()) {
             return in(Path.of(chosen))
                     .orElseThrow(() -> new FleetException(
-                            "PG_BINDIR is " + chosen + ", which has no PostgreSQL server binaries of version >= " + OLDEST));
+                            "PG_BINDIR is " + chosen + ", which has no PostgreSQL server binaries of version >= " + MIN_MAJOR_VERSION));
         }
         return candidates().stream()
                 .map(PostgresBinaries::in)
                 .flatMap(Optional::stream)
                 .findFirst()
                 .orElseThrow(
-                        () -> new FleetException("No PostgreSQL server binaries of version >= " + OLDEST + " found on the PATH or in "
+                        () -> new FleetException("No PostgreSQL server binaries of version >= " + MIN_MAJOR_VERSION + " found on the PATH or in "
                                 + DEBIAN + "/*/bin. Install the postgresql package, or set PG_BINDIR."));
     }
 
     /// Returns the conninfo parameters that verify the server's certificate against `caFile`. Before version 15,
     /// libpq cannot match a certificate to an IP address, so only the issuer is verified.
-    public String verifying(Path authorities) {
-        return " sslmode=" + (majorVersion >= 15 ? "verify-full" : "verify-ca") + " sslrootcert='" + authorities + "'";
+    public String tlsConninfo(Path caFile) {
+        return " sslmode=" + (majorVersion >= 15 ? "verify-full" : "verify-ca") + " sslrootcert='" + caFile + "'";
     }
 
     public String program(String name) {
-        return folder.resolve(name).toString();
+        return directory.resolve(name).toString();
     }
 
     private static List<Path> candidates() {
-        List<Path> folders = new ArrayList<>(Arrays.stream(
+        List<Path> directories = new ArrayList<>(Arrays.stream(
                         Optional.ofNullable(System.getenv("PATH")).orElse("").split(":"))
                 .filter(part -> !part.isBlank())
                 .map(Path::of)
@@ -64,26 +64,26 @@ public record PostgresBinaries(Path folder, int majorVersion) {
                         .sorted(Comparator.comparingInt((Path path) ->
                                         Integer.parseInt(path.getFileName().toString()))
                                 .reversed())
-                        .forEach(path -> folders.add(path.resolve("bin")));
+                        .forEach(path -> directories.add(path.resolve("bin")));
             } catch (IOException e) {
                 throw new UncheckedIOException("Cannot list " + DEBIAN, e);
             }
         }
-        return folders;
+        return directories;
     }
 
-    private static Optional<PostgresBinaries> in(Path folder) {
+    private static Optional<PostgresBinaries> in(Path directory) {
         if (!Stream.of("postgres", "initdb", "pg_ctl", "pg_basebackup", "pg_rewind")
-                .allMatch(name -> Files.isExecutable(folder.resolve(name)))) {
+                .allMatch(name -> Files.isExecutable(directory.resolve(name)))) {
             return Optional.empty();
         }
-        String says = ExternalCommand.tryToRun(
+        String output = ExternalCommand.tryToRun(
                         Duration.ofSeconds(20),
-                        List.of(folder.resolve("postgres").toString(), "--version"))
+                        List.of(directory.resolve("postgres").toString(), "--version"))
                 .output();
-        Matcher version = VERSION.matcher(says);
-        return version.find() && Integer.parseInt(version.group(1)) >= OLDEST
-                ? Optional.of(new PostgresBinaries(folder, Integer.parseInt(version.group(1))))
+        Matcher version = VERSION.matcher(output);
+        return version.find() && Integer.parseInt(version.group(1)) >= MIN_MAJOR_VERSION
+                ? Optional.of(new PostgresBinaries(directory, Integer.parseInt(version.group(1))))
                 : Optional.empty();
     }
 }

@@ -20,7 +20,7 @@ public record PostgresProcesses(Path dataDirectory) {
             return processes
                     .filter(entry ->
                             Character.isDigit(entry.getFileName().toString().charAt(0)))
-                    .filter(this::worksHere)
+                    .filter(this::runsInDataDirectory)
                     .map(entry -> Long.valueOf(entry.getFileName().toString()))
                     .toList();
         } catch (IOException e) {
@@ -31,18 +31,18 @@ public record PostgresProcesses(Path dataDirectory) {
     /// Returns the postmaster if it is running.
     public Optional<Long> postmaster() {
         return lockHolder()
-                .filter(this::worksHere)
+                .filter(this::runsInDataDirectory)
                 .map(process -> Long.valueOf(process.getFileName().toString()));
     }
 
     /// Returns the WAL receiver of a standby.
     public Optional<Long> receiver() {
-        return titled("walreceiver").stream().findFirst();
+        return withTitle("walreceiver").stream().findFirst();
     }
 
     /// Returns the processes whose title, as shown by `ps`, contains `text`.
-    public List<Long> titled(String words) {
-        return all().stream().filter(pid -> titleOf(pid).contains(words)).toList();
+    public List<Long> withTitle(String text) {
+        return all().stream().filter(pid -> titleOf(pid).contains(text)).toList();
     }
 
     /// Sends `signal` to all processes with one command.
@@ -52,10 +52,10 @@ public record PostgresProcesses(Path dataDirectory) {
 
     /// Waits until a dead postmaster has been reaped. Until then its PID exists, so PostgreSQL treats its lock
     /// files as in use. The init process of a container may take seconds to reap it.
-    void awaitReaped(Duration patience) {
+    void awaitReaped(Duration timeout) {
         lockHolder()
-                .filter(process -> !worksHere(process))
-                .ifPresent(process -> Deadline.in(patience).await(() -> !isZombie(process)));
+                .filter(process -> !runsInDataDirectory(process))
+                .ifPresent(process -> Deadline.in(timeout).await(() -> !isZombie(process)));
     }
 
     private static String titleOf(long pid) {
@@ -85,7 +85,7 @@ public record PostgresProcesses(Path dataDirectory) {
     }
 
     /// A zombie has no working directory, so it is treated as exited.
-    private boolean worksHere(Path process) {
+    private boolean runsInDataDirectory(Path process) {
         try {
             return Files.readSymbolicLink(process.resolve("cwd")).equals(dataDirectory);
         } catch (IOException e) {

@@ -2,7 +2,7 @@ package io.pgbaton.fleet.postgres;
 
 import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.process.Deadline;
-import io.pgbaton.fleet.process.Folders;
+import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.process.FreePort;
 import io.pgbaton.fleet.process.OsUser;
 import io.pgbaton.fleet.process.Signal;
@@ -26,7 +26,7 @@ import java.util.List;
 /// and killed.
 public final class PostgresServer implements AutoCloseable {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final Duration KILL_TIMEOUT = Duration.ofSeconds(90);
 
     /// `fsync` stays on, because tests check what survives a crash.
     private static final String SETTINGS = """
@@ -46,32 +46,32 @@ public final class PostgresServer implements AutoCloseable {
 
     private final PostgresBinaries binaries;
     private final OsUser user;
-    private final Path folder;
+    private final Path directory;
     private final int port;
 
-    private PostgresServer(PostgresBinaries binaries, OsUser user, Path folder, int port) {
+    private PostgresServer(PostgresBinaries binaries, OsUser user, Path directory, int port) {
         this.binaries = binaries;
         this.user = user;
-        this.folder = folder;
+        this.directory = directory;
         this.port = port;
     }
 
     /// Returns a server in `directory` on a free port. It is neither initialized nor started.
-    public static PostgresServer in(Path folder) {
-        return in(folder, FreePort.next());
+    public static PostgresServer in(Path directory) {
+        return in(directory, FreePort.next());
     }
 
-    public static PostgresServer in(Path folder, int port) {
+    public static PostgresServer in(Path directory, int port) {
         OsUser user = OsUser.forServers();
-        Folders.create(folder);
-        user.own(folder);
-        return new PostgresServer(PostgresBinaries.find(), user, realPathOf(folder), port);
+        TestDirectories.create(directory);
+        user.own(directory);
+        return new PostgresServer(PostgresBinaries.find(), user, realPathOf(directory), port);
     }
 
     /// Initializes and starts a server in a temporary directory, which `close` deletes. `settings` are lines for
     /// `postgresql.conf`.
     public static PostgresServer running(String... settings) {
-        PostgresServer server = in(Folders.temporary("postgres"));
+        PostgresServer server = in(TestDirectories.temporary("postgres"));
         try {
             server.initdb(settings);
             server.start();
@@ -129,7 +129,7 @@ public final class PostgresServer implements AutoCloseable {
     /// Returns the server's command-line options. The port and the socket directory are not in `postgresql.conf`,
     /// so that a clone can run on the same host as the original.
     public String postgresOptions() {
-        return "-p " + port + " -k " + folder;
+        return "-p " + port + " -k " + directory;
     }
 
     public void stop(StopMode mode) {
@@ -143,7 +143,7 @@ public final class PostgresServer implements AutoCloseable {
 
     /// Sends SIGKILL to all processes of the server, and waits until they have exited.
     public void killAll() {
-        boolean gone = Deadline.in(PATIENCE).await(() -> {
+        boolean gone = Deadline.in(KILL_TIMEOUT).await(() -> {
             processes().signalAll(Signal.KILL);
             return processes().all().isEmpty();
         });
@@ -178,11 +178,11 @@ public final class PostgresServer implements AutoCloseable {
     }
 
     public Path dataDirectory() {
-        return folder.resolve("data");
+        return directory.resolve("data");
     }
 
     public Path log() {
-        return folder.resolve("postgres.log");
+        return directory.resolve("postgres.log");
     }
 
     public int port() {
@@ -232,23 +232,23 @@ public final class PostgresServer implements AutoCloseable {
     @Override
     public void close() {
         killAll();
-        Folders.delete(folder);
+        TestDirectories.delete(directory);
     }
 
     /// Runs a PostgreSQL executable as the server's OS user.
-    public void run(String... words) {
-        data().run(List.of(words));
+    public void run(String... command) {
+        data().run(List.of(command));
     }
 
     private SandboxDataDirectory data() {
         return new SandboxDataDirectory(binaries, user, dataDirectory());
     }
 
-    private static Path realPathOf(Path folder) {
+    private static Path realPathOf(Path directory) {
         try {
-            return folder.toRealPath();
+            return directory.toRealPath();
         } catch (IOException e) {
-            throw new UncheckedIOException("Cannot resolve " + folder, e);
+            throw new UncheckedIOException("Cannot resolve " + directory, e);
         }
     }
 }

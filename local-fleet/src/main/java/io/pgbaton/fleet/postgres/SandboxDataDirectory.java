@@ -2,7 +2,7 @@ package io.pgbaton.fleet.postgres;
 
 import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.process.ExternalCommand;
-import io.pgbaton.fleet.process.Folders;
+import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.process.OsUser;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -16,8 +16,8 @@ import java.util.List;
 /// A data directory of the sandbox. This class initializes it, and starts its server only when no agent does.
 public record SandboxDataDirectory(PostgresBinaries binaries, OsUser user, Path path) {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
-    private static final Duration REAPING_PATIENCE = Duration.ofSeconds(15);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
+    private static final Duration REAP_TIMEOUT = Duration.ofSeconds(15);
 
     /// The superuser's name and the file that holds its password.
     public record Superuser(String name, Path passwordFile) {}
@@ -52,7 +52,7 @@ public record SandboxDataDirectory(PostgresBinaries binaries, OsUser user, Path 
 
     /// Starts the server with the given command-line `options`.
     void start(String options, Path log) {
-        processes().awaitReaped(REAPING_PATIENCE);
+        processes().awaitReaped(REAP_TIMEOUT);
         try {
             run(List.of(
                     "pg_ctl",
@@ -64,10 +64,10 @@ public record SandboxDataDirectory(PostgresBinaries binaries, OsUser user, Path 
                     options,
                     "-w",
                     "-t",
-                    Long.toString(PATIENCE.toSeconds()),
+                    Long.toString(TIMEOUT.toSeconds()),
                     "start"));
         } catch (FleetException e) {
-            throw new FleetException(e.getMessage() + "\n" + Folders.lastLinesOf(log, 10), e);
+            throw new FleetException(e.getMessage() + "\n" + TestDirectories.lastLinesOf(log, 10), e);
         }
     }
 
@@ -81,9 +81,9 @@ public record SandboxDataDirectory(PostgresBinaries binaries, OsUser user, Path 
         return new PostgresProcesses(path);
     }
 
-    void run(List<String> words) {
-        List<String> command = new ArrayList<>(words);
-        command.set(0, binaries.program(words.getFirst()));
-        ExternalCommand.run(PATIENCE.plusSeconds(10), user.command(command));
+    void run(List<String> arguments) {
+        List<String> command = new ArrayList<>(arguments);
+        command.set(0, binaries.program(arguments.getFirst()));
+        ExternalCommand.run(TIMEOUT.plusSeconds(10), user.command(command));
     }
 }

@@ -10,16 +10,16 @@ import java.util.Map;
 
 /// A command whose process outlives this JVM. It runs in a new session, so Ctrl-C in the terminal does not affect
 /// it, and writes its output to a log file.
-public record BackgroundProgram(List<String> words, Map<String, String> environment, Path log) {
+public record DaemonCommand(List<String> arguments, Map<String, String> environment, Path log) {
 
-    public BackgroundProgram {
-        words = List.copyOf(words);
+    public DaemonCommand {
+        arguments = List.copyOf(arguments);
         environment = Map.copyOf(environment);
     }
 
     public ProcessId start(OsUser user) {
         List<String> command = new ArrayList<>(List.of("setsid"));
-        command.addAll(user.command(words));
+        command.addAll(user.command(arguments));
         ProcessBuilder builder = new ProcessBuilder(command)
                 .directory(new File("/"))
                 .redirectErrorStream(true)
@@ -28,9 +28,9 @@ public record BackgroundProgram(List<String> words, Map<String, String> environm
         builder.environment().putAll(environment);
         try {
             long pid = builder.start().pid();
-            return ProcessId.of(pid).orElseThrow(() -> new FleetException("Cannot start " + words.getFirst()));
+            return ProcessId.of(pid).orElseThrow(() -> new FleetException("Cannot start " + arguments.getFirst()));
         } catch (IOException e) {
-            throw new FleetException("Cannot start " + words.getFirst() + ": " + e.getMessage(), e);
+            throw new FleetException("Cannot start " + arguments.getFirst() + ": " + e.getMessage(), e);
         }
     }
 }

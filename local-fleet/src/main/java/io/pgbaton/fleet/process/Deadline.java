@@ -21,8 +21,8 @@ public final class Deadline {
         this.poll = poll;
     }
 
-    public static Deadline in(Duration patience) {
-        return new Deadline(System.nanoTime() + patience.toNanos(), POLL);
+    public static Deadline in(Duration timeout) {
+        return new Deadline(System.nanoTime() + timeout.toNanos(), POLL);
     }
 
     /// The same deadline with a longer polling interval, for conditions that are expensive to check.
@@ -30,11 +30,11 @@ public final class Deadline {
         return new Deadline(endNanos, interval);
     }
 
-    public boolean passed() {
+    public boolean isExpired() {
         return System.nanoTime() - endNanos >= 0;
     }
 
-    public Duration left() {
+    public Duration remaining() {
         return Duration.ofNanos(Math.max(0, endNanos - System.nanoTime()));
     }
 
@@ -45,9 +45,9 @@ public final class Deadline {
 
     /// Returns whether `condition` became true before the deadline and while `keepWaiting` was true. A true result
     /// is not checked again, because a second check may fail on a busy machine.
-    public boolean awaitWhile(BooleanSupplier hope, BooleanSupplier condition) {
+    public boolean awaitWhile(BooleanSupplier keepWaiting, BooleanSupplier condition) {
         while (!condition.getAsBoolean()) {
-            if (passed() || !hope.getAsBoolean()) {
+            if (isExpired() || !keepWaiting.getAsBoolean()) {
                 return false;
             }
             LockSupport.parkNanos(poll.toNanos());
@@ -60,10 +60,10 @@ public final class Deadline {
     }
 
     /// Returns the first value that `lookup` finds before the deadline.
-    public <T> Optional<T> awaitFound(Supplier<Optional<T>> look) {
+    public <T> Optional<T> awaitFound(Supplier<Optional<T>> lookup) {
         AtomicReference<Optional<T>> found = new AtomicReference<>(Optional.empty());
         await(() -> {
-            found.set(look.get());
+            found.set(lookup.get());
             return found.get().isPresent();
         });
         return found.get();

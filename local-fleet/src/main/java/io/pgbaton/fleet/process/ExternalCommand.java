@@ -13,58 +13,58 @@ import java.util.concurrent.TimeUnit;
 public final class ExternalCommand {
 
     /// The exit status, and the combined standard output and standard error.
-    public record Ended(int status, String output) {}
+    public record Result(int status, String output) {}
 
     private ExternalCommand() {}
 
     /// Runs `command` and returns its output. Throws with the end of the output if the exit status is not 0.
-    public static String run(Duration patience, List<String> words) {
-        Ended ended = tryToRun(patience, words);
-        if (ended.status() != 0) {
+    public static String run(Duration timeout, List<String> command) {
+        Result result = tryToRun(timeout, command);
+        if (result.status() != 0) {
             throw new FleetException(
-                    nameOf(words) + " failed with status " + ended.status() + ": " + lastLinesOf(ended.output()));
+                    nameOf(command) + " failed with status " + result.status() + ": " + lastLinesOf(result.output()));
         }
-        return ended.output();
+        return result.output();
     }
 
     /// Runs `command` and returns its result, whatever the exit status. On timeout, kills it and throws.
-    public static Ended tryToRun(Duration patience, List<String> words) {
+    public static Result tryToRun(Duration timeout, List<String> command) {
         try {
             // Use a file, because a server that outlives the command would keep a pipe open.
             Path output = Files.createTempFile("pgbaton-command", ".out");
             try {
-                return run(words, output, patience);
+                return run(command, output, timeout);
             } finally {
                 Files.deleteIfExists(output);
             }
         } catch (IOException e) {
-            throw new FleetException("Cannot run " + nameOf(words) + ": " + e.getMessage(), e);
+            throw new FleetException("Cannot run " + nameOf(command) + ": " + e.getMessage(), e);
         }
     }
 
-    private static Ended run(List<String> words, Path output, Duration patience) throws IOException {
-        Process process = new ProcessBuilder(words)
+    private static Result run(List<String> command, Path output, Duration timeout) throws IOException {
+        Process process = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile())
                 .redirectInput(ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()))
                 .start();
         try {
-            if (!process.waitFor(patience.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (!process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
                 process.destroyForcibly();
-                throw new FleetException(nameOf(words) + " timed out after " + patience.toSeconds() + " s");
+                throw new FleetException(nameOf(command) + " timed out after " + timeout.toSeconds() + " s");
             }
         } catch (InterruptedException e) {
             process.destroyForcibly();
             Thread.currentThread().interrupt();
-            throw new FleetException(nameOf(words) + " was interrupted", e);
+            throw new FleetException(nameOf(command) + " was interrupted", e);
         }
-        return new Ended(process.exitValue(), Files.readString(output, StandardCharsets.UTF_8));
+        return new Result(process.exitValue(), Files.readString(output, StandardCharsets.UTF_8));
     }
 
     /// Returns the executable's name, skipping a `setpriv … --` prefix.
-    private static String nameOf(List<String> words) {
-        int separator = words.lastIndexOf("--");
-        String program = words.get(separator + 1 < words.size() ? separator + 1 : 0);
+    private static String nameOf(List<String> command) {
+        int separator = command.lastIndexOf("--");
+        String program = command.get(separator + 1 < command.size() ? separator + 1 : 0);
         return Path.of(program).getFileName().toString();
     }
 

@@ -13,39 +13,39 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Creates and deletes the directories that hold a fleet's data.
-public final class Folders {
+public final class TestDirectories {
 
-    private Folders() {}
+    private TestDirectories() {}
 
     /// Creates a temporary directory that all users can enter, because the server may run as another user.
     public static Path temporary(String name) {
         try {
-            Path folder = Files.createTempDirectory("pgbaton-" + name + "-");
-            Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
-            return folder;
+            Path directory = Files.createTempDirectory("pgbaton-" + name + "-");
+            Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
+            return directory;
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot create a temporary directory", e);
         }
     }
 
-    public static Path create(Path folder) {
+    public static Path create(Path directory) {
         try {
-            return Files.createDirectories(folder);
+            return Files.createDirectories(directory);
         } catch (IOException e) {
-            throw new UncheckedIOException("Cannot create directory " + folder, e);
+            throw new UncheckedIOException("Cannot create directory " + directory, e);
         }
     }
 
     /// Recursively deletes `directory`. Tolerates files that disappear meanwhile, such as those of an exiting
     /// server.
-    public static void delete(Path folder) {
-        if (!Files.exists(folder)) {
+    public static void delete(Path directory) {
+        if (!Files.exists(directory)) {
             return;
         }
         try {
-            Files.walkFileTree(folder, new Removal());
+            Files.walkFileTree(directory, new Removal());
         } catch (IOException e) {
-            throw new UncheckedIOException("Cannot delete " + folder, e);
+            throw new UncheckedIOException("Cannot delete " + directory, e);
         }
     }
 
@@ -76,8 +76,8 @@ public final class Folders {
         }
 
         @Override
-        public FileVisitResult postVisitDirectory(Path folder, @Nullable IOException e) throws IOException {
-            Files.deleteIfExists(folder);
+        public FileVisitResult postVisitDirectory(Path directory, @Nullable IOException e) throws IOException {
+            Files.deleteIfExists(directory);
             return FileVisitResult.CONTINUE;
         }
     }

@@ -19,18 +19,18 @@ public final class FreePort {
     private static final int LAST = 31_999;
     private static final int ATTEMPTS = 500;
     private static final int PROCESSES = 2;
-    private static final int SHARE = (LAST + 1 - FIRST) / PROCESSES;
-    private static final int OWN_FIRST = FIRST + Integer.getInteger("pgbaton.test.process", 1) % PROCESSES * SHARE;
-    private static final int THOUSAND = 1_000;
-    private static final Set<Integer> GIVEN = ConcurrentHashMap.newKeySet();
+    private static final int PORTS_PER_PROCESS = (LAST + 1 - FIRST) / PROCESSES;
+    private static final int FIRST_OF_THIS_PROCESS = FIRST + Integer.getInteger("pgbaton.test.process", 1) % PROCESSES * PORTS_PER_PROCESS;
+    private static final int FLEET_PORT_RANGE = 1_000;
+    private static final Set<Integer> ALLOCATED = ConcurrentHashMap.newKeySet();
 
     private FreePort() {}
 
     /// Returns a free port that this JVM has not been given before.
     public static int next() {
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-            int port = OWN_FIRST + ThreadLocalRandom.current().nextInt(SHARE);
-            if (GIVEN.add(port) && isFree(port)) {
+            int port = FIRST_OF_THIS_PROCESS + ThreadLocalRandom.current().nextInt(PORTS_PER_PROCESS);
+            if (ALLOCATED.add(port) && isFree(port)) {
                 return port;
             }
         }
@@ -38,13 +38,13 @@ public final class FreePort {
     }
 
     /// Returns the base of a range of 1000 ports for a fleet. Only the base port is checked.
-    public static int nextThousand() {
-        for (int port = OWN_FIRST; port < OWN_FIRST + SHARE; port += THOUSAND) {
+    public static int nextFleetRange() {
+        for (int port = FIRST_OF_THIS_PROCESS; port < FIRST_OF_THIS_PROCESS + PORTS_PER_PROCESS; port += FLEET_PORT_RANGE) {
             if (isFree(port)) {
                 return port;
             }
         }
-        throw new FleetException("All fleet port ranges from " + OWN_FIRST + " are in use. Stop another fleet.");
+        throw new FleetException("All fleet port ranges from " + FIRST_OF_THIS_PROCESS + " are in use. Stop another fleet.");
     }
 
     public static boolean isFree(int port) {

@@ -19,8 +19,8 @@ public record ProcessId(long pid, long startTicks) {
     /// Returns the process that `file` identifies as "pid start", if it is running.
     public static Optional<ProcessId> in(Path file) {
         try {
-            String[] words = Files.readString(file).strip().split(" ", -1);
-            return Optional.of(new ProcessId(Long.parseLong(words[0]), Long.parseLong(words[1])))
+            String[] fields = Files.readString(file).strip().split(" ", -1);
+            return Optional.of(new ProcessId(Long.parseLong(fields[0]), Long.parseLong(fields[1])))
                     .filter(ProcessId::isAlive);
         } catch (IOException | RuntimeException e) {
             return Optional.empty();

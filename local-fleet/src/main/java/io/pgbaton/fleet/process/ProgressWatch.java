@@ -52,7 +52,7 @@ public final class ProgressWatch {
             if (Deadline.in(stallTimeout).pollingEvery(POLL_INTERVAL).awaitWhile(alive, condition)) {
                 return true;
             }
-        } while (alive.getAsBoolean() && !end.passed() && hasProgressed());
+        } while (alive.getAsBoolean() && !end.isExpired() && hasProgressed());
         return false;
     }
 

@@ -21,12 +21,12 @@ public final class Teardown implements AutoCloseable {
 
     /// Registers a cleanup step and returns `resource`. If this object is already closed, runs the step
     /// immediately.
-    public synchronized <T> T of(T started, Consumer<T> end) {
-        steps.push(() -> end.accept(started));
+    public synchronized <T> T register(T resource, Consumer<T> cleanup) {
+        steps.push(() -> cleanup.accept(resource));
         if (closed) {
             close();
         }
-        return started;
+        return resource;
     }
 
     /// Runs all steps. If one fails, its exception is thrown after the others have run.

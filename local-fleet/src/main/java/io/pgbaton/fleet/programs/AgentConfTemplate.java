@@ -1,7 +1,7 @@
 package io.pgbaton.fleet.programs;
 
-import io.pgbaton.credentials.CredentialsFolder;
-import io.pgbaton.fleet.folder.FleetFolder;
+import io.pgbaton.credentials.CredentialsDirectory;
+import io.pgbaton.fleet.folder.FleetDirectory;
 import io.pgbaton.fleet.folder.Secrets;
 import io.pgbaton.fleet.plan.FleetPlan;
 import io.pgbaton.fleet.plan.NodePlan;
@@ -9,7 +9,7 @@ import io.pgbaton.fleet.postgres.PostgresBinaries;
 import java.nio.file.Path;
 
 /// Generates an agent's configuration file, in repmgr.conf syntax.
-public record AgentConfTemplate(FleetPlan plan, FleetFolder folder, PostgresBinaries binaries) {
+public record AgentConfTemplate(FleetPlan plan, FleetDirectory folder, PostgresBinaries binaries) {
 
     public String of(NodePlan node) {
         return """
@@ -43,7 +43,7 @@ public record AgentConfTemplate(FleetPlan plan, FleetFolder folder, PostgresBina
                 node.agentPort(),
                 node.host(),
                 node.ports().peers(),
-                binaries.folder(),
+                binaries.directory(),
                 node.postgresPort(),
                 folder.postgresLog(node),
                 folder.passfile(),
@@ -56,22 +56,22 @@ public record AgentConfTemplate(FleetPlan plan, FleetFolder folder, PostgresBina
         return plan.secured()
                 // A quote inside a value is doubled.
                 ? PostgresBinaries.find()
-                        .verifying(new CredentialsFolder(credentials).authorities())
+                        .tlsConninfo(new CredentialsDirectory(credentials).authorities())
                         .replace("'", "''")
                 : "";
     }
 
     /// Before version 15, libpq cannot match a certificate to an IP address, so only the issuer is verified.
-    private String ofOldLibpq(NodePlan node) {
+    private String oldLibpqSettings(NodePlan node) {
         return binaries.majorVersion() >= 15
                 ? ""
                 : "\npeer_sslmode = 'verify-ca'\npeer_channel_binding = 'require'\npeer_sslrootcert = '"
-                        + new CredentialsFolder(folder.credentials(node)).authorities() + "'";
+                        + new CredentialsDirectory(folder.credentials(node)).authorities() + "'";
     }
 
     private String security(NodePlan node) {
         if (plan.secured()) {
-            return "credentials = '" + folder.credentials(node) + "'" + ofOldLibpq(node);
+            return "credentials = '" + folder.credentials(node) + "'" + oldLibpqSettings(node);
         }
         return plan.isOnNetwork() ? "insecure = yes" : "";
     }

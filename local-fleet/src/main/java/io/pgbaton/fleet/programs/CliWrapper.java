@@ -1,6 +1,6 @@
 package io.pgbaton.fleet.programs;
 
-import io.pgbaton.fleet.folder.FleetFolder;
+import io.pgbaton.fleet.folder.FleetDirectory;
 import io.pgbaton.fleet.plan.FleetPlan;
 import io.pgbaton.fleet.plan.ServiceKind;
 import java.io.IOException;
@@ -14,7 +14,7 @@ public final class CliWrapper {
 
     private CliWrapper() {}
 
-    public static void write(FleetFolder folder, FleetPlan plan, Installation installation) {
+    public static void write(FleetDirectory folder, FleetPlan plan, Installation installation) {
         Path file = folder.cli();
         String script = """
                 #!/bin/sh
@@ -41,7 +41,7 @@ public final class CliWrapper {
         }
     }
 
-    private static String login(FleetFolder folder) {
+    private static String login(FleetDirectory folder) {
         return """
                 PGBATON_TOKEN_FILE=${PGBATON_TOKEN_FILE:-'%s'}
                 PGBATON_CREDENTIALS=${PGBATON_CREDENTIALS:-'%s'}

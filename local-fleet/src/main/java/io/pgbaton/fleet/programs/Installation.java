@@ -1,9 +1,9 @@
 package io.pgbaton.fleet.programs;
 
 import io.pgbaton.fleet.FleetException;
-import io.pgbaton.fleet.folder.FleetFolder;
+import io.pgbaton.fleet.folder.FleetDirectory;
 import io.pgbaton.fleet.process.ExternalCommand;
-import io.pgbaton.fleet.process.Folders;
+import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.process.OsUser;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -41,20 +41,20 @@ public record Installation(Path javaHome, Path distribution, String fleetJars) {
 
     /// Returns an installation that `user` can read. If necessary, for example for a repository under /root, copies
     /// it into the fleet's directory.
-    public Installation reachableBy(OsUser user, FleetFolder folder) {
-        if (!user.reaches(javaHome.resolve("bin").resolve("java"))) {
+    public Installation accessibleTo(OsUser user, FleetDirectory folder) {
+        if (!user.canAccess(javaHome.resolve("bin").resolve("java"))) {
             throw new FleetException("User " + user.name() + ", which runs the servers, cannot execute " + javaHome
                     + "/bin/java. Set JAVA_HOME to a JDK that all users can read.");
         }
-        if (user.reaches(distribution.resolve("bin").resolve("pgbaton"))) {
+        if (user.canAccess(distribution.resolve("bin").resolve("pgbaton"))) {
             return this;
         }
         Path jars = folder.programs().resolve("fleet");
         Path copied = folder.programs().resolve(distribution.getFileName());
         // Copy only once per fleet, because its running processes have these files open.
         if (!Files.isDirectory(jars)) {
-            copy(distribution.toString(), Folders.create(folder.programs()));
-            Folders.create(jars);
+            copy(distribution.toString(), TestDirectories.create(folder.programs()));
+            TestDirectories.create(jars);
             for (String jar : fleetJars.split(":", -1)) {
                 copy(jar, jars);
             }
@@ -63,17 +63,17 @@ public record Installation(Path javaHome, Path distribution, String fleetJars) {
     }
 
     /// Builds the caches of all components, or of those in the comma-separated system property `pgbaton.cached`.
-    public boolean cache() {
-        return cache(List.of(System.getProperty("pgbaton.cached", ALL_PROGRAMS).split(",", -1)));
+    public boolean buildAotCaches() {
+        return buildAotCaches(List.of(System.getProperty("pgbaton.cached", ALL_PROGRAMS).split(",", -1)));
     }
 
     /// Builds the ahead-of-time caches that are missing or older than their jars. A killed agent must restart
     /// within its lease, and class loading takes half of its startup time. Returns false if no cache was needed or
     /// the build failed. Components also work without a cache, but start more slowly.
-    public boolean cache(List<String> programs) {
+    public boolean buildAotCaches(List<String> programs) {
         Path libraries = distribution.resolve("lib");
         List<String> stale = programs.stream()
-                .filter(part -> !isYoungest(libraries.resolve(part).resolve(part + ".aot"), libraries.resolve(part)))
+                .filter(component -> !isUpToDate(libraries.resolve(component).resolve(component + ".aot"), libraries.resolve(component)))
                 .toList();
         if (stale.isEmpty() || !Files.isWritable(libraries.resolve("agent"))) {
             return false;
@@ -83,13 +83,13 @@ public record Installation(Path javaHome, Path distribution, String fleetJars) {
         return ExternalCommand.tryToRun(Duration.ofMinutes(5), command).status() == 0;
     }
 
-    private static boolean isYoungest(Path cache, Path folder) {
+    private static boolean isUpToDate(Path buildAotCaches, Path folder) {
         try (Stream<Path> files = Files.list(folder)) {
-            if (!Files.exists(cache)) {
+            if (!Files.exists(buildAotCaches)) {
                 return false;
             }
-            long made = Files.getLastModifiedTime(cache).toMillis();
-            return files.allMatch(file -> file.toFile().lastModified() <= made);
+            long cacheMillis = Files.getLastModifiedTime(buildAotCaches).toMillis();
+            return files.allMatch(file -> file.toFile().lastModified() <= cacheMillis);
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot list " + folder, e);
         }

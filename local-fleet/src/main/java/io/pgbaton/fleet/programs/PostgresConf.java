@@ -44,8 +44,8 @@ public final class PostgresConf {
     }
 
     /// Returns the contents of `pg_hba.conf`. A secured fleet allows only TLS connections.
-    public static String access(FleetPlan plan) {
-        String access = ACCESS.replace("clients", plan.addresses().clients());
-        return plan.secured() ? access.replace("host ", "hostssl ") : access;
+    public static String hba(FleetPlan plan) {
+        String hba = ACCESS.replace("clients", plan.addresses().clients());
+        return plan.secured() ? hba.replace("host ", "hostssl ") : hba;
     }
 }

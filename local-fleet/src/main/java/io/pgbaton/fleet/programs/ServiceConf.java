@@ -1,6 +1,6 @@
 package io.pgbaton.fleet.programs;
 
-import io.pgbaton.fleet.folder.FleetFolder;
+import io.pgbaton.fleet.folder.FleetDirectory;
 import io.pgbaton.fleet.folder.Secrets;
 import io.pgbaton.fleet.plan.FleetPlan;
 import io.pgbaton.fleet.plan.ServiceInstance;
@@ -10,12 +10,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.stream.Collectors;
 
 /// Generates the services' configuration files. Passwords are passed in the environment, as on a real host.
-public record ServiceConf(FleetPlan plan, FleetFolder folder) {
+public record ServiceConf(FleetPlan plan, FleetDirectory folder) {
 
     public String of(ServiceInstance service) {
         return switch (service.service()) {
             case FAILOVER -> common(service);
-            case MONITOR -> common(service) + database() + others();
+            case MONITOR -> common(service) + database() + serviceUrls();
             case NOTIFIER ->
                 common(service) + database() + "pgbaton.notifier.subscriptions=" + folder.subscriptions() + "\n";
         };
@@ -66,13 +66,13 @@ public record ServiceConf(FleetPlan plan, FleetFolder folder) {
         if (!plan.secured()) {
             return plan.isOnNetwork() ? "pgbaton.security.insecure=true" : "";
         }
-        String authority =
-                service.service() == ServiceKind.FAILOVER ? "\npgbaton.security.authority=" + folder.authority() : "";
-        return "pgbaton.security.credentials=" + folder.credentials(service) + authority;
+        String caSetting =
+                service.service() == ServiceKind.FAILOVER ? "\npgbaton.security.authority=" + folder.caDirectory() : "";
+        return "pgbaton.security.credentials=" + folder.credentials(service) + caSetting;
     }
 
     /// Returns the URLs of the services to which the monitor forwards requests from the web UI.
-    private String others() {
+    private String serviceUrls() {
         return """
                 pgbaton.failover.url=%s
                 pgbaton.notifier.url=%s
@@ -89,7 +89,7 @@ public record ServiceConf(FleetPlan plan, FleetFolder folder) {
                         plan.history().jdbcUrl("pgbaton"),
                         plan.secured()
                                 ? "?sslmode=verify-full&sslrootcert="
-                                        + URLEncoder.encode(folder.trusted().toString(), StandardCharsets.UTF_8)
+                                        + URLEncoder.encode(folder.caCertificate().toString(), StandardCharsets.UTF_8)
                                 : "",
                         Secrets.SUPERUSER);
     }

@@ -1,10 +1,10 @@
 package io.pgbaton.fleet.run;
 
-import io.pgbaton.authority.kafka.KafkaRights;
+import io.pgbaton.authority.kafka.KafkaAcls;
 import io.pgbaton.fleet.ConsoleOutput;
 import io.pgbaton.fleet.FleetException;
-import io.pgbaton.fleet.access.SandboxAuthority;
-import io.pgbaton.fleet.folder.FleetFolder;
+import io.pgbaton.fleet.access.SandboxCa;
+import io.pgbaton.fleet.folder.FleetDirectory;
 import io.pgbaton.fleet.folder.Secrets;
 import io.pgbaton.fleet.folder.StateFile;
 import io.pgbaton.fleet.plan.ClusterPlan;
@@ -14,7 +14,7 @@ import io.pgbaton.fleet.plan.ServiceInstance;
 import io.pgbaton.fleet.plan.ServiceKind;
 import io.pgbaton.fleet.postgres.PostgresBinaries;
 import io.pgbaton.fleet.postgres.SandboxDataDirectory;
-import io.pgbaton.fleet.process.Folders;
+import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.process.OsUser;
 import io.pgbaton.fleet.programs.AgentConfTemplate;
 import io.pgbaton.fleet.programs.CliWrapper;
@@ -41,73 +41,73 @@ import org.apache.kafka.clients.admin.Admin;
 
 /// Starts a fleet in an empty directory and waits until its standbys are streaming. Independent components start
 /// concurrently. On a small machine, the critical path is: broker, failover service, initial primaries, standbys.
-public final class BringUp {
+public final class FleetLauncher {
 
     private final Fleet fleet;
     private final FleetPrograms programs;
-    private final ConsoleOutput terminal;
+    private final ConsoleOutput console;
     private final StartupWatch watch;
 
-    private BringUp(Fleet fleet, FleetPrograms programs, ConsoleOutput terminal) {
+    private FleetLauncher(Fleet fleet, FleetPrograms programs, ConsoleOutput console) {
         this.fleet = fleet;
         this.programs = programs;
-        this.terminal = terminal;
+        this.console = console;
         this.watch = new StartupWatch(fleet, programs);
     }
 
     /// Runs the preflight checks and starts the fleet. If startup fails or is interrupted, all started processes
     /// are stopped, and the files are kept for diagnosis.
-    public static Fleet run(FleetFolder folder, FleetPlan plan, ConsoleOutput terminal) {
-        return run(folder, plan, BringUpOptions.USUAL, terminal);
+    public static Fleet run(FleetDirectory folder, FleetPlan plan, ConsoleOutput console) {
+        return run(folder, plan, LaunchOptions.DEFAULT, console);
     }
 
     /// Starts the fleet with custom options, such as simulated hosts or fewer services.
-    public static Fleet run(FleetFolder folder, FleetPlan plan, BringUpOptions options, ConsoleOutput terminal) {
+    public static Fleet run(FleetDirectory folder, FleetPlan plan, LaunchOptions options, ConsoleOutput console) {
         PostgresBinaries.find();
-        return run(folder, new Extent(plan, plan.ports(), BringUp::everything), options, terminal);
+        return run(folder, new Scope(plan, plan.ports(), FleetLauncher::startAll), options, console);
     }
 
     /// Starts only a broker, for manually started services and agents. It is stopped in the same way as a fleet.
-    public static Fleet broker(FleetFolder folder, int basePort, ConsoleOutput terminal) {
+    public static Fleet broker(FleetDirectory folder, int basePort, ConsoleOutput console) {
         FleetPlan plan = FleetPlan.broker(basePort);
-        return run(folder, new Extent(plan, plan.busPorts(), BringUp::busAlone), BringUpOptions.USUAL, terminal);
+        return run(folder, new Scope(plan, plan.kafkaPorts(), FleetLauncher::startBrokerOnly), LaunchOptions.DEFAULT, console);
     }
 
     /// The part of `plan` to start, and the ports that it needs.
-    private record Extent(FleetPlan plan, Map<Integer, String> ports, Consumer<BringUp> work) {}
+    private record Scope(FleetPlan plan, Map<Integer, String> ports, Consumer<FleetLauncher> work) {}
 
-    private static Fleet run(FleetFolder folder, Extent extent, BringUpOptions options, ConsoleOutput terminal) {
-        FleetPlan plan = extent.plan();
+    private static Fleet run(FleetDirectory folder, Scope scope, LaunchOptions options, ConsoleOutput console) {
+        FleetPlan plan = scope.plan();
         Installation installation = Installation.find();
         long begin = System.nanoTime();
-        if (installation.cache()) {
-            terminal.done("ahead-of-time caches built", since(begin));
+        if (installation.buildAotCaches()) {
+            console.done("ahead-of-time caches built", since(begin));
         }
         OsUser user = OsUser.forServers();
-        Preflight.makeRoom(folder);
-        Preflight.requirePorts(extent.ports(), plan);
-        Folders.create(folder.root());
+        Preflight.clearDirectory(folder);
+        Preflight.requirePorts(scope.ports(), plan);
+        TestDirectories.create(folder.root());
         Preflight.requireSpace(plan, folder.root());
-        Fleet fleet = new Fleet(folder, plan, Secrets.make(), user, options);
+        Fleet fleet = new Fleet(folder, plan, Secrets.generate(), user, options);
         fleet.state().write(StateFile.fresh(plan));
-        Thread cleanup = new Thread(() -> TakeDown.of(folder).atOnce(), "cleanup");
+        Thread cleanup = new Thread(() -> FleetShutdown.of(folder).killAll(), "cleanup");
         Runtime.getRuntime().addShutdownHook(cleanup);
-        options.groundwork().accept(folder);
+        options.prepareDirectory().accept(folder);
         fleet.secrets().write(folder);
-        extent.work().accept(new BringUp(fleet, fleet.programs(), terminal));
-        fleet.state().change(state -> state.completed());
+        scope.work().accept(new FleetLauncher(fleet, fleet.programs(), console));
+        fleet.state().update(state -> state.completed());
         Runtime.getRuntime().removeShutdownHook(cleanup);
         return fleet;
     }
 
-    private void busAlone() {
-        Folders.create(fleet.folder().broker(1));
+    private void startBrokerOnly() {
+        TestDirectories.create(fleet.folder().broker(1));
         fleet.user().own(fleet.folder().root());
         startBrokers();
-        bus();
+        awaitKafka();
     }
 
-    private void everything() {
+    private void startAll() {
         long begin = System.nanoTime();
         configure();
         startBrokers();
@@ -115,30 +115,30 @@ public final class BringUp {
         try (ExecutorService threads =
                 Executors.newThreadPerTaskExecutor(Thread.ofPlatform().factory())) {
             List<CompletableFuture<?>> all = new ArrayList<>();
-            CompletableFuture<?> certificates = CompletableFuture.runAsync(this::certificates, threads);
-            CompletableFuture<?> bus = certificates.thenRunAsync(this::bus, threads);
-            CompletableFuture<?> failover = bus.thenRunAsync(this::failover, threads);
+            CompletableFuture<?> issueCertificates = CompletableFuture.runAsync(this::issueCertificates, threads);
+            CompletableFuture<?> awaitKafka = issueCertificates.thenRunAsync(this::awaitKafka, threads);
+            CompletableFuture<?> failover = awaitKafka.thenRunAsync(this::failover, threads);
             for (ClusterPlan cluster : fleet.plan().clusters()) {
-                CompletableFuture<?> ready = bus.thenRunAsync(() -> firstPrimary(cluster), threads);
+                CompletableFuture<?> ready = awaitKafka.thenRunAsync(() -> startAgents(cluster), threads);
                 all.add(CompletableFuture.allOf(ready, failover)
-                        .thenRunAsync(() -> watch.becomeWhole(cluster, terminal), threads));
+                        .thenRunAsync(() -> watch.setUpCluster(cluster, console), threads));
             }
-            if (fleet.options().readers() != BringUpOptions.Readers.NONE) {
-                CompletableFuture<?> history = certificates.thenRunAsync(this::history, threads);
+            if (fleet.options().readers() != LaunchOptions.Readers.NONE) {
+                CompletableFuture<?> history = issueCertificates.thenRunAsync(this::history, threads);
                 all.add(CompletableFuture.allOf(failover, history).thenRunAsync(this::readers, threads));
             }
             CompletableFuture.allOf(all.toArray(CompletableFuture<?>[]::new)).join();
         } catch (CompletionException e) {
             throw e.getCause() instanceof FleetException fleetException ? fleetException : e;
         }
-        if (fleet.options().readers() != BringUpOptions.Readers.NONE) {
-            watch.monitorSeesAll();
+        if (fleet.options().readers() != LaunchOptions.Readers.NONE) {
+            watch.awaitHealthyInMonitor();
         }
-        terminal.done("the fleet is up", (System.nanoTime() - begin) / 1_000_000);
+        console.done("the fleet is up", (System.nanoTime() - begin) / 1_000_000);
     }
 
     private void configure() {
-        FleetFolder folder = fleet.folder();
+        FleetDirectory folder = fleet.folder();
         PostgresBinaries binaries = PostgresBinaries.find();
         AgentConfTemplate agents = new AgentConfTemplate(fleet.plan(), folder, binaries);
         ServiceConf services = new ServiceConf(fleet.plan(), folder);
@@ -146,17 +146,17 @@ public final class BringUp {
             write(folder.agentConf(node), agents.of(node) + fleet.options().agentSettings());
         }
         for (ServiceInstance service : fleet.plan().instances()) {
-            String more =
+            String extraSettings =
                     service.service() == ServiceKind.FAILOVER ? fleet.options().failoverSettings() : "";
-            write(folder.configuration(service), services.of(service) + more);
+            write(folder.configuration(service), services.of(service) + extraSettings);
         }
         write(folder.subscriptions(), services.subscriptions());
-        Folders.create(folder.inbox());
-        Folders.create(folder.history());
+        TestDirectories.create(folder.inbox());
+        TestDirectories.create(folder.history());
         for (int broker = 1; broker <= fleet.plan().brokers(); broker++) {
-            Folders.create(folder.broker(broker));
+            TestDirectories.create(folder.broker(broker));
         }
-        Folders.create(folder.security());
+        TestDirectories.create(folder.security());
         CliWrapper.write(folder, fleet.plan(), programs.installation());
         fleet.user().own(folder.root());
     }
@@ -168,28 +168,28 @@ public final class BringUp {
         }
     }
 
-    private void certificates() {
+    private void issueCertificates() {
         if (fleet.plan().secured()) {
-            SandboxAuthority.make(fleet.plan(), fleet.folder());
+            SandboxCa.create(fleet.plan(), fleet.folder());
             fleet.user().own(fleet.folder().security());
         }
     }
 
-    private void bus() {
+    private void awaitKafka() {
         long begin = System.nanoTime();
-        grantRights();
-        terminal.done("Kafka on " + fleet.plan().bootstrapServers(), since(begin));
+        applyAcls();
+        console.done("Kafka on " + fleet.plan().bootstrapServers(), since(begin));
     }
 
     /// Creates the admin client before the brokers are ready, so that its startup overlaps with theirs.
-    private void grantRights() {
+    private void applyAcls() {
         if (!fleet.plan().secured()) {
-            watch.brokers();
+            watch.awaitBrokers();
             return;
         }
         try (Admin administrator = Admin.create(fleet.login().kafka())) {
-            watch.brokers();
-            KafkaRights.apply(administrator);
+            watch.awaitBrokers();
+            KafkaAcls.apply(administrator);
         } catch (ExecutionException | TimeoutException e) {
             throw new FleetException("Failed to create the fleet's Kafka ACLs: " + e, e);
         } catch (InterruptedException e) {
@@ -201,10 +201,10 @@ public final class BringUp {
     private void history() {
         long begin = System.nanoTime();
         SandboxDataDirectory data = fleet.historyData();
-        initialise(data);
+        initialize(data);
         data.start(fleet.plan().historyPort(), fleet.folder().history().resolve("postgres.log"));
         watch.createHistoryDatabase();
-        terminal.done(
+        console.done(
                 "history PostgreSQL on " + fleet.plan().history().host() + ":"
                         + fleet.plan().historyPort(),
                 since(begin));
@@ -215,19 +215,19 @@ public final class BringUp {
         List<ServiceInstance> services = fleet.plan().failovers();
         services.forEach(service -> fleet.start(service.name(), programs.service(service)));
         services.forEach(watch::service);
-        String where =
+        String urls =
                 services.stream().map(service -> service.url(fleet.plan())).collect(Collectors.joining(", "));
-        terminal.done("failover service on " + where, since(begin));
+        console.done("failover service on " + urls, since(begin));
     }
 
-    private void firstPrimary(ClusterPlan cluster) {
-        initialise(fleet.data(cluster.firstPrimary()));
+    private void startAgents(ClusterPlan cluster) {
+        initialize(fleet.data(cluster.firstPrimary()));
         cluster.members().forEach(node -> fleet.host(node).start(programs));
     }
 
     private void readers() {
         long begin = System.nanoTime();
-        boolean all = fleet.options().readers() == BringUpOptions.Readers.ALL;
+        boolean all = fleet.options().readers() == LaunchOptions.Readers.ALL;
         List<ServiceInstance> readers = new ArrayList<>(List.of(ServiceInstance.first(ServiceKind.MONITOR)));
         if (all) {
             fleet.start(Fleet.SINKS, programs.sinks());
@@ -236,17 +236,17 @@ public final class BringUp {
         readers.forEach(service -> fleet.start(service.name(), programs.service(service)));
         readers.forEach(watch::service);
         if (all) {
-            watch.sinks();
+            watch.awaitSinks();
         }
-        terminal.done(all ? "monitor, notifier and sinks" : "monitor", since(begin));
+        console.done(all ? "monitor, notifier and sinks" : "monitor", since(begin));
     }
 
-    private void initialise(SandboxDataDirectory data) {
+    private void initialize(SandboxDataDirectory data) {
         data.initdb(
                 new SandboxDataDirectory.Superuser(
                         Secrets.SUPERUSER, fleet.folder().passwordFile()),
                 PostgresConf.settings(fleet.plan()),
-                PostgresConf.access(fleet.plan()));
+                PostgresConf.hba(fleet.plan()));
     }
 
     private static long since(long begin) {

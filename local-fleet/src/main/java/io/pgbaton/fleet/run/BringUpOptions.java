@@ -1,6 +1,6 @@
 package io.pgbaton.fleet.run;
 
-import io.pgbaton.fleet.folder.FleetFolder;
+import io.pgbaton.fleet.folder.FleetDirectory;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -14,11 +14,11 @@ import java.util.stream.Collectors;
 /// @param readers the services to start among those that only read from Kafka
 /// @param agentSettings lines to add to every agent's configuration
 /// @param groundwork runs on the fleet's directory before it is populated
-public record BringUpOptions(
-        Function<String, List<String>> entrances,
+public record LaunchOptions(
+        Function<String, List<String>> commandPrefixes,
         Readers readers,
         String agentSettings,
-        Consumer<FleetFolder> groundwork) {
+        Consumer<FleetDirectory> prepareDirectory) {
 
     /// The services that only read from Kafka.
     public enum Readers {
@@ -30,14 +30,14 @@ public record BringUpOptions(
     }
 
     /// Starts all components on the machine's own network.
-    public static final BringUpOptions USUAL = new BringUpOptions(_ -> List.of(), Readers.ALL, "", _ -> {});
+    public static final LaunchOptions DEFAULT = new LaunchOptions(_ -> List.of(), Readers.ALL, "", _ -> {});
 
     private static final Pattern LEASE = Pattern.compile("(?m)^\\s*lease\\s*=\\s*'?([^'\\s]+)");
 
     /// Returns a copy with different agent settings.
-    public BringUpOptions withAgents(List<String> lines) {
+    public LaunchOptions withAgentSettings(List<String> lines) {
         String settings = lines.stream().map(line -> line + "\n").collect(Collectors.joining());
-        return new BringUpOptions(entrances, readers, settings, groundwork);
+        return new LaunchOptions(commandPrefixes, readers, settings, prepareDirectory);
     }
 
     /// Returns the matching failover service settings. The lease must be the same on both sides to be safe.

@@ -13,13 +13,13 @@ public enum FaultTarget {
     /// Guard, agent and server at the same instant.
     HOST("the whole host");
 
-    private final String words;
+    private final String label;
 
-    FaultTarget(String words) {
-        this.words = words;
+    FaultTarget(String label) {
+        this.label = label;
     }
 
-    public String words() {
-        return words;
+    public String label() {
+        return label;
     }
 }

@@ -2,8 +2,8 @@ package io.pgbaton.fleet.run;
 
 import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.access.OperatorLogin;
-import io.pgbaton.fleet.ask.Servers;
-import io.pgbaton.fleet.folder.FleetFolder;
+import io.pgbaton.fleet.ask.ServerClient;
+import io.pgbaton.fleet.folder.FleetDirectory;
 import io.pgbaton.fleet.folder.FleetState;
 import io.pgbaton.fleet.folder.Secrets;
 import io.pgbaton.fleet.folder.StateFile;
@@ -12,9 +12,9 @@ import io.pgbaton.fleet.plan.NodePlan;
 import io.pgbaton.fleet.plan.ServiceKind;
 import io.pgbaton.fleet.postgres.PostgresBinaries;
 import io.pgbaton.fleet.postgres.SandboxDataDirectory;
-import io.pgbaton.fleet.process.BackgroundProgram;
+import io.pgbaton.fleet.process.DaemonCommand;
 import io.pgbaton.fleet.process.ExternalCommand;
-import io.pgbaton.fleet.process.Folders;
+import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.process.OsUser;
 import io.pgbaton.fleet.process.ProcessId;
 import io.pgbaton.fleet.programs.FleetPrograms;
@@ -31,14 +31,14 @@ public final class Fleet {
     public static final String SINKS = "sinks";
     static final String GUARD = "guard ";
 
-    private final FleetFolder folder;
+    private final FleetDirectory folder;
     private final FleetPlan plan;
     private final Secrets secrets;
     private final OsUser user;
-    private final BringUpOptions options;
+    private final LaunchOptions options;
     private final StateFile state;
 
-    Fleet(FleetFolder folder, FleetPlan plan, Secrets secrets, OsUser user, BringUpOptions options) {
+    Fleet(FleetDirectory folder, FleetPlan plan, Secrets secrets, OsUser user, LaunchOptions options) {
         this.folder = folder;
         this.plan = plan;
         this.secrets = secrets;
@@ -48,16 +48,16 @@ public final class Fleet {
     }
 
     /// Opens the fleet that was started in `folder`.
-    public static Fleet open(FleetFolder folder) {
+    public static Fleet open(FleetDirectory folder) {
         FleetState state = new StateFile(folder.state())
                 .read()
                 .orElseThrow(() -> new FleetException("There is no sandbox in " + folder.root() + ". Run ./sandbox up."));
         return new Fleet(
-                folder, state.plan(), Secrets.read(folder.secrets()), OsUser.forServers(), BringUpOptions.USUAL);
+                folder, state.plan(), Secrets.read(folder.secrets()), OsUser.forServers(), LaunchOptions.DEFAULT);
     }
 
     /// Whether a fleet has started in `folder` and is still running.
-    public static boolean isUp(FleetFolder folder) {
+    public static boolean isUp(FleetDirectory folder) {
         return new StateFile(folder.state())
                 .read()
                 .filter(state ->
@@ -65,7 +65,7 @@ public final class Fleet {
                 .isPresent();
     }
 
-    public FleetFolder folder() {
+    public FleetDirectory folder() {
         return folder;
     }
 
@@ -82,12 +82,12 @@ public final class Fleet {
         return new OperatorLogin(plan, folder, secrets);
     }
 
-    public Servers servers() {
-        return new Servers(login());
+    public ServerClient servers() {
+        return new ServerClient(login());
     }
 
     public FleetPrograms programs() {
-        Installation built = Installation.find().reachableBy(user, folder);
+        Installation built = Installation.find().accessibleTo(user, folder);
         return new FleetPrograms(
                 Files.isSymbolicLink(folder.installed()) ? built.withDistribution(folder.installed()) : built,
                 folder,
@@ -98,7 +98,7 @@ public final class Fleet {
     /// Installs this repository's build over an older distribution. Running programs keep their version until they
     /// are restarted or reloaded.
     public void installCurrentVersion() {
-        Installation.find().reachableBy(user, folder).linkFrom(folder.installed());
+        Installation.find().accessibleTo(user, folder).linkFrom(folder.installed());
     }
 
     public SandboxDataDirectory data(NodePlan node) {
@@ -129,9 +129,9 @@ public final class Fleet {
     }
 
     /// Starts `program` and records its process under `name`.
-    public ProcessId start(String name, BackgroundProgram program) {
+    public ProcessId start(String name, DaemonCommand program) {
         ProcessId process = program.start(userOn(name));
-        state.remember(name, process);
+        state.recordProcess(name, process);
         return process;
     }
 
@@ -141,8 +141,8 @@ public final class Fleet {
     }
 
     /// Copies all log files to `target` for diagnosis.
-    public void keepLogs(Path target) {
-        Folders.create(target);
+    public void copyLogs(Path target) {
+        TestDirectories.create(target);
         ExternalCommand.run(
                 Duration.ofMinutes(1),
                 List.of(
@@ -155,12 +155,12 @@ public final class Fleet {
         return new Host(this, node);
     }
 
-    BringUpOptions options() {
+    LaunchOptions options() {
         return options;
     }
 
-    private OsUser userOn(String part) {
-        return user.entering(options.entrances().apply(part));
+    private OsUser userOn(String component) {
+        return user.withCommandPrefix(options.commandPrefixes().apply(component));
     }
 
     StateFile state() {

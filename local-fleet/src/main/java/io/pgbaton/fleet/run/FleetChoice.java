@@ -1,7 +1,7 @@
 package io.pgbaton.fleet.run;
 
 import io.pgbaton.fleet.FleetException;
-import io.pgbaton.fleet.folder.FleetFolder;
+import io.pgbaton.fleet.folder.FleetDirectory;
 import io.pgbaton.fleet.process.OsUser;
 import io.pgbaton.fleet.programs.Installation;
 import java.io.IOException;
@@ -12,7 +12,7 @@ import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /// The `--dir` option, which selects the fleet for a command.
-public final class FleetChoice {
+public final class FleetDirectoryOption {
 
     @Option(
             names = "--dir",
@@ -21,28 +21,28 @@ public final class FleetChoice {
                     + " servers' OS user cannot access the repository)")
     private Optional<Path> chosen = Optional.empty();
 
-    public FleetFolder folder() {
-        return new FleetFolder(
-                chosen.map(path -> path.toAbsolutePath().normalize()).orElseGet(FleetChoice::usual));
+    public FleetDirectory folder() {
+        return new FleetDirectory(
+                chosen.map(path -> path.toAbsolutePath().normalize()).orElseGet(FleetDirectoryOption::defaultDirectory));
     }
 
     public Fleet fleet() {
         return Fleet.open(folder());
     }
 
-    private static Path usual() {
+    private static Path defaultDirectory() {
         Path repository = Installation.repository();
         OsUser servers = OsUser.forServers();
-        return servers.reaches(repository)
+        return servers.canAccess(repository)
                 ? repository.resolve(".sandbox")
-                : unlessAnothers(
+                : requireTrustedOwner(
                         Path.of("/var/tmp/pgbaton-sandbox-" + Integer.toHexString(repository.hashCode())),
                         servers.name());
     }
 
     /// Rejects a path that another user created. Any user can create a directory or a link in /var/tmp, and root
     /// changes the owner of its contents to the servers' OS user.
-    static Path unlessAnothers(Path folder, String servers) {
+    static Path requireTrustedOwner(Path folder, String servers) {
         if (!Files.exists(folder, LinkOption.NOFOLLOW_LINKS)) {
             return folder;
         }

@@ -3,7 +3,7 @@ package io.pgbaton.fleet.run;
 import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.plan.ServiceInstance;
 import io.pgbaton.fleet.postgres.PostgresProcesses;
-import io.pgbaton.fleet.process.BackgroundProgram;
+import io.pgbaton.fleet.process.DaemonCommand;
 import io.pgbaton.fleet.process.Deadline;
 import io.pgbaton.fleet.process.ProcessId;
 import io.pgbaton.fleet.process.Signal;
@@ -78,7 +78,7 @@ public final class FleetComponent {
         return true;
     }
 
-    private BackgroundProgram program() {
+    private DaemonCommand program() {
         for (ServiceInstance service : fleet.plan().instances()) {
             if (name.equals(service.name())) {
                 return fleet.programs().service(service);
@@ -89,13 +89,13 @@ public final class FleetComponent {
                 : fleet.programs().broker(Integer.parseInt(name.substring(name.indexOf('-') + 1)));
     }
 
-    private String send(Signal signal, String words) {
+    private String send(Signal signal, String command) {
         List<Long> pids = processes();
         if (pids.isEmpty()) {
             throw new FleetException(name + " is not running");
         }
         signal.sendTo(pids);
-        return words + name + " (" + (pids.size() == 1 ? "pid " + pids.getFirst() : pids.size() + " processes") + ")";
+        return command + name + " (" + (pids.size() == 1 ? "pid " + pids.getFirst() : pids.size() + " processes") + ")";
     }
 
     private List<Long> processes() {

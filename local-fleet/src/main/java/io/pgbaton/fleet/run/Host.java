@@ -22,7 +22,7 @@ import java.util.Set;
 /// The processes of one node's simulated host: the guard, the agent, the server and their children.
 public final class Host {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(20);
 
     private final Fleet fleet;
     private final NodePlan node;
@@ -37,11 +37,11 @@ public final class Host {
     }
 
     /// Whether the guard, which restarts the agent, is running.
-    public boolean guardRuns() {
+    public boolean isGuardRunning() {
         return guard().isPresent();
     }
 
-    public boolean agentRuns() {
+    public boolean isAgentRunning() {
         return agent().isPresent();
     }
 
@@ -70,29 +70,29 @@ public final class Host {
         }
     }
 
-    public boolean serverRuns() {
+    public boolean isServerRunning() {
         return server().postmaster().isPresent();
     }
 
     /// Kills the target and returns a description of what was killed.
-    public String kill(FaultTarget what) {
-        List<Long> victims = processesOf(what);
+    public String kill(FaultTarget target) {
+        List<Long> victims = processesOf(target);
         if (victims.isEmpty()) {
-            throw new FleetException("Nothing to kill: " + what.words() + " of " + node.label() + " is not running");
+            throw new FleetException("Nothing to kill: " + target.label() + " of " + node.label() + " is not running");
         }
         Signal.KILL.sendTo(victims);
-        return "kill -9 " + what.words() + " of " + node.label() + " ("
+        return "kill -9 " + target.label() + " of " + node.label() + " ("
                 + (victims.size() == 1 ? "pid " + victims.getFirst() : victims.size() + " processes") + ")";
     }
 
     /// Freezes the target. Its connections stay open but get no response.
-    public String hang(FaultTarget what) {
-        List<Long> victims = processesOf(what);
+    public String hang(FaultTarget target) {
+        List<Long> victims = processesOf(target);
         if (victims.isEmpty()) {
-            throw new FleetException("Nothing to freeze: " + what.words() + " of " + node.label() + " is not running");
+            throw new FleetException("Nothing to freeze: " + target.label() + " of " + node.label() + " is not running");
         }
         Signal.STOP.sendTo(victims);
-        return "kill -STOP " + what.words() + " of " + node.label() + " (" + victims.size() + " processes)";
+        return "kill -STOP " + target.label() + " of " + node.label() + " (" + victims.size() + " processes)";
     }
 
     public void resume() {
@@ -106,7 +106,7 @@ public final class Host {
     }
 
     void start(FleetPrograms programs) {
-        if (!guardRuns()) {
+        if (!isGuardRunning()) {
             fleet.start(Fleet.guardOf(node), programs.agent(node));
         }
     }
@@ -118,22 +118,22 @@ public final class Host {
     }
 
     /// Starts the server with `pg_ctl`, bypassing the agent.
-    public void startServerByHand() {
+    public void startServerManually() {
         fleet.data(node).start(node.postgresPort(), fleet.folder().postgresLog(node));
     }
 
-    void awaitGone() {
-        Deadline.in(PATIENCE).await(() -> processesOf(FaultTarget.HOST).isEmpty());
+    void awaitExit() {
+        Deadline.in(EXIT_TIMEOUT).await(() -> processesOf(FaultTarget.HOST).isEmpty());
     }
 
-    private List<Long> processesOf(FaultTarget what) {
-        return switch (what) {
+    private List<Long> processesOf(FaultTarget target) {
+        return switch (target) {
             case POSTMASTER -> server().postmaster().stream().toList();
             case POSTGRES -> postmasterFirst();
             case RECEIVER -> server().receiver().stream().toList();
             case AGENT -> agent().map(ProcessId::pid).stream().toList();
             case GUARD -> guard().map(ProcessId::pid).stream().toList();
-            case HOST -> everything();
+            case HOST -> allProcesses();
         };
     }
 
@@ -147,7 +147,7 @@ public final class Host {
     }
 
     /// Lists the guard first, so that it is killed before it can restart the others.
-    private List<Long> everything() {
+    private List<Long> allProcesses() {
         Set<Long> pids = new LinkedHashSet<>();
         guard().ifPresent(guard -> pids.add(guard.pid()));
         agent().ifPresent(agent -> pids.add(agent.pid()));

@@ -41,7 +41,7 @@ final class PortHolder {
     }
 
     private static Optional<String> processWith(String inode) {
-        ExternalCommand.Ended found = ExternalCommand.tryToRun(
+        ExternalCommand.Result found = ExternalCommand.tryToRun(
                 Duration.ofSeconds(10),
                 List.of(
                         "sh",

@@ -1,11 +1,11 @@
 package io.pgbaton.fleet.run;
 
 import io.pgbaton.fleet.FleetException;
-import io.pgbaton.fleet.folder.FleetFolder;
+import io.pgbaton.fleet.folder.FleetDirectory;
 import io.pgbaton.fleet.folder.FleetState;
 import io.pgbaton.fleet.folder.StateFile;
 import io.pgbaton.fleet.plan.FleetPlan;
-import io.pgbaton.fleet.process.Folders;
+import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.process.FreePort;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -21,34 +21,34 @@ public final class Preflight {
     /// Measured: an empty data directory with its first WAL is about 60 MB, and the demo adds to it.
     private static final long MB_PER_SERVER = 150;
 
-    private static final long MB_FOR_THE_REST = 300;
+    private static final long BASE_MB = 300;
 
     private Preflight() {}
 
     /// Rejects a directory that is in use, and deletes one whose processes have all exited.
-    static void makeRoom(FleetFolder folder) {
+    static void clearDirectory(FleetDirectory folder) {
         StateFile file = new StateFile(folder.state());
-        FleetState earlier = file.read().orElse(null);
-        if (earlier == null) {
+        FleetState previous = file.read().orElse(null);
+        if (previous == null) {
             refuseForeign(folder.root());
             return;
         }
-        List<String> alive = earlier.processes().entrySet().stream()
+        List<String> alive = previous.processes().entrySet().stream()
                 .filter(entry -> entry.getValue().isAlive())
                 .map(Map.Entry::getKey)
                 .toList();
-        boolean servers = TakeDown.serversOf(folder, earlier.plan())
+        boolean servers = FleetShutdown.serversOf(folder, previous.plan())
                 .anyMatch(server -> !server.processes().all().isEmpty());
         if (!alive.isEmpty() || servers) {
             throw new FleetException(
-                    earlier.complete()
+                    previous.complete()
                             ? "A sandbox is already running in " + folder.root()
                                     + ". Run ./sandbox status to inspect it or ./sandbox down to stop it."
                             : "A partially started sandbox in " + folder.root() + " is still running ("
                                     + (alive.isEmpty() ? "servers" : String.join(", ", alive))
                                     + "). Run ./sandbox down to stop it.");
         }
-        Folders.delete(folder.root());
+        TestDirectories.delete(folder.root());
     }
 
     /// Rejects a directory with other contents, because `down --purge` would delete them.
@@ -66,9 +66,9 @@ public final class Preflight {
     }
 
     static void requirePorts(Map<Integer, String> ports, FleetPlan plan) {
-        ports.forEach((port, what) -> {
+        ports.forEach((port, purpose) -> {
             if (!FreePort.isFree(port)) {
-                throw new FleetException("Port " + port + ", needed for the " + what + ", is in use"
+                throw new FleetException("Port " + port + ", needed for the " + purpose + ", is in use"
                         + PortHolder.of(port).map(holder -> " by " + holder).orElse("")
                         + ". Stop that process, or choose other ports with --base-port (currently " + plan.basePort() + ").");
             }
@@ -76,7 +76,7 @@ public final class Preflight {
     }
 
     static void requireSpace(FleetPlan plan, Path root) {
-        long needed = MB_FOR_THE_REST + MB_PER_SERVER * (plan.nodes().size() + 1);
+        long needed = BASE_MB + MB_PER_SERVER * (plan.nodes().size() + 1);
         try {
             long free = Files.getFileStore(root).getUsableSpace() / (1024 * 1024);
             if (free < needed) {

@@ -9,14 +9,14 @@ import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.ask.FailoverApi;
 import io.pgbaton.fleet.ask.MonitorApi;
 import io.pgbaton.fleet.ask.ReadinessProbe;
-import io.pgbaton.fleet.ask.Servers;
+import io.pgbaton.fleet.ask.ServerClient;
 import io.pgbaton.fleet.folder.Secrets;
 import io.pgbaton.fleet.kafka.BrokerLaunch;
 import io.pgbaton.fleet.plan.ClusterPlan;
 import io.pgbaton.fleet.plan.NodePlan;
 import io.pgbaton.fleet.plan.ServiceInstance;
 import io.pgbaton.fleet.plan.ServiceKind;
-import io.pgbaton.fleet.process.Folders;
+import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.process.ProgressWatch;
 import io.pgbaton.fleet.programs.FleetPrograms;
 import java.nio.file.Path;
@@ -36,32 +36,32 @@ final class StartupWatch {
 
     private final Fleet fleet;
     private final FleetPrograms programs;
-    private final Servers servers;
+    private final ServerClient servers;
 
     StartupWatch(Fleet fleet, FleetPrograms programs) {
         this.fleet = fleet;
         this.programs = programs;
-        this.servers = new Servers(fleet.login(), LOGIN_TIMEOUT);
+        this.servers = new ServerClient(fleet.login(), LOGIN_TIMEOUT);
     }
 
-    void brokers() {
+    void awaitBrokers() {
         for (int number = 1; number <= fleet.plan().brokers(); number++) {
             Path folder = fleet.folder().broker(number);
-            up(Fleet.brokerName(number), programs.brokerLog(number), () -> BrokerLaunch.isReady(folder));
+            awaitStarted(Fleet.brokerName(number), programs.brokerLog(number), () -> BrokerLaunch.isReady(folder));
         }
     }
 
     void service(ServiceInstance service) {
         ReadinessProbe readiness = new ReadinessProbe(service, fleet.login());
-        up(service.name(), fleet.folder().log(service), readiness::holds);
+        awaitStarted(service.name(), fleet.folder().log(service), readiness::isReady);
     }
 
-    void sinks() {
-        up(
+    void awaitSinks() {
+        awaitStarted(
                 Fleet.SINKS,
                 programs.sinksLog(),
-                () -> ReadinessProbe.listens(fleet.plan().smtpPort())
-                        && ReadinessProbe.listens(fleet.plan().webhookPort()));
+                () -> ReadinessProbe.isListening(fleet.plan().smtpPort())
+                        && ReadinessProbe.isListening(fleet.plan().webhookPort()));
     }
 
     void createHistoryDatabase() {
@@ -69,13 +69,13 @@ final class StartupWatch {
     }
 
     /// Registers the initial primary, creates the demo's database and clones all standbys.
-    void becomeWhole(ClusterPlan cluster, ConsoleOutput terminal) {
+    void setUpCluster(ClusterPlan cluster, ConsoleOutput console) {
         long begin = System.nanoTime();
         NodePlan primary = cluster.firstPrimary();
-        ask(primary, new Request.RegisterPrimary(new NodeId(primary.number())));
+        submitUntilAccepted(primary, new Request.RegisterPrimary(new NodeId(primary.number())));
         await(primary, "accepts writes", () -> servers.primaryOf(cluster).isPresent());
         for (NodePlan standby : cluster.firstStandbys()) {
-            ask(standby, new Request.CloneStandby(new NodeId(standby.number())));
+            submitUntilAccepted(standby, new Request.CloneStandby(new NodeId(standby.number())));
         }
         servers.execute(
                 primary,
@@ -88,20 +88,20 @@ final class StartupWatch {
             await(
                     standby,
                     "streams",
-                    () -> servers.look(standby)
-                            .filter(look -> look.inRecovery() && look.receiving())
+                    () -> servers.snapshot(standby)
+                            .filter(snapshot -> snapshot.inRecovery() && snapshot.receiving())
                             .isPresent());
         }
-        await(primary, "has all its standbys", () -> servers.isWhole(cluster));
+        await(primary, "has all its standbys", () -> servers.isFullyStreaming(cluster));
         FailoverApi failover = new FailoverApi(fleet.login());
         await(primary, "has automatic failover armed", () -> failover.isArmed(cluster));
-        terminal.done(
+        console.done(
                 "cluster " + cluster.name() + ": " + primary.name() + " is primary, "
                         + cluster.firstStandbys().size() + " streaming",
                 (System.nanoTime() - begin) / 1_000_000);
     }
 
-    void monitorSeesAll() {
+    void awaitHealthyInMonitor() {
         MonitorApi monitor = new MonitorApi(fleet.login());
         ServiceInstance service = ServiceInstance.first(ServiceKind.MONITOR);
         boolean seen = awaitProgram(service.name(), fleet.folder().log(service), () -> {
@@ -121,21 +121,21 @@ final class StartupWatch {
     }
 
     /// Retries until the request is accepted, because the failover service may not know the node yet.
-    private void ask(NodePlan node, Request.Wish wish) {
+    private void submitUntilAccepted(NodePlan node, Request.Wish wish) {
         FailoverApi failover = new FailoverApi(fleet.login());
-        StringBuilder why = new StringBuilder();
+        StringBuilder lastError = new StringBuilder();
         boolean accepted = awaitNode(node, () -> {
             try {
-                RequestStatus status = failover.ask(node.cluster(), wish);
+                RequestStatus status = failover.submit(node.cluster(), wish);
                 return status.state() != RequestStatus.State.REFUSED;
             } catch (FleetException e) {
-                why.replace(0, why.length(), String.valueOf(e.getMessage()));
+                lastError.replace(0, lastError.length(), String.valueOf(e.getMessage()));
                 return false;
             }
         });
         if (!accepted) {
             throw new FleetException("The failover service did not accept "
-                    + wish.getClass().getSimpleName() + " for " + node.label() + ": " + why);
+                    + wish.getClass().getSimpleName() + " for " + node.label() + ": " + lastError);
         }
     }
 
@@ -143,8 +143,8 @@ final class StartupWatch {
         Path log = fleet.folder().agentLog(node);
         if (!awaitNode(node, condition)) {
             throw new FleetException("Failed to wait until " + node.label() + " " + what + ": "
-                    + (fleet.host(node).guardRuns() ? "no progress" : "its agent has exited") + ". End of " + log
-                    + ":\n" + Folders.lastLinesOf(log, 12));
+                    + (fleet.host(node).isGuardRunning() ? "no progress" : "its agent has exited") + ". End of " + log
+                    + ":\n" + TestDirectories.lastLinesOf(log, 12));
         }
     }
 
@@ -153,14 +153,14 @@ final class StartupWatch {
                 List.of(fleet.folder().agentLog(node), fleet.folder().postgresLog(node)));
         fleet.plan().failovers().forEach(service -> logs.add(fleet.folder().log(service)));
         Host host = fleet.host(node);
-        return new ProgressWatch(STALL_TIMEOUT, logs, host::agent).awaitWhile(host::guardRuns, condition);
+        return new ProgressWatch(STALL_TIMEOUT, logs, host::agent).awaitWhile(host::isGuardRunning, condition);
     }
 
-    private void up(String name, Path log, BooleanSupplier condition) {
+    private void awaitStarted(String name, Path log, BooleanSupplier condition) {
         if (!awaitProgram(name, log, condition)) {
             throw new FleetException("Failed to start " + name + ": "
                     + (fleet.process(name).isEmpty() ? "the process has exited" : "no progress")
-                    + ". End of " + log + ":\n" + Folders.lastLinesOf(log, 12));
+                    + ". End of " + log + ":\n" + TestDirectories.lastLinesOf(log, 12));
         }
     }
 

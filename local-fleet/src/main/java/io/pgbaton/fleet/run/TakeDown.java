@@ -1,7 +1,7 @@
 package io.pgbaton.fleet.run;
 
 import io.pgbaton.fleet.FleetException;
-import io.pgbaton.fleet.folder.FleetFolder;
+import io.pgbaton.fleet.folder.FleetDirectory;
 import io.pgbaton.fleet.folder.FleetState;
 import io.pgbaton.fleet.folder.StateFile;
 import io.pgbaton.fleet.plan.FleetPlan;
@@ -10,7 +10,7 @@ import io.pgbaton.fleet.postgres.PostgresProcesses;
 import io.pgbaton.fleet.postgres.SandboxDataDirectory;
 import io.pgbaton.fleet.postgres.StopMode;
 import io.pgbaton.fleet.process.Deadline;
-import io.pgbaton.fleet.process.Folders;
+import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.process.OsUser;
 import io.pgbaton.fleet.process.ProcessId;
 import io.pgbaton.fleet.process.Signal;
@@ -26,49 +26,49 @@ import java.util.stream.Stream;
 
 /// Stops all processes of a fleet: the recorded ones, and those that run in its data directories. It never selects
 /// processes by name.
-public final class TakeDown {
+public final class FleetShutdown {
 
-    private static final Duration TERM_PATIENCE = Duration.ofSeconds(20);
-    private static final Duration KILL_PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TERM_TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration KILL_TIMEOUT = Duration.ofSeconds(20);
 
-    private final FleetFolder folder;
+    private final FleetDirectory folder;
     private final FleetState state;
 
-    private TakeDown(FleetFolder folder, FleetState state) {
+    private FleetShutdown(FleetDirectory folder, FleetState state) {
         this.folder = folder;
         this.state = state;
     }
 
-    public static TakeDown of(FleetFolder folder) {
+    public static FleetShutdown of(FleetDirectory folder) {
         FleetState state = new StateFile(folder.state())
                 .read()
                 .orElseThrow(() -> new FleetException("There is no sandbox in " + folder.root()));
-        return new TakeDown(folder, state);
+        return new FleetShutdown(folder, state);
     }
 
     /// Stops the guards first, each of which stops its server and agent as under a service manager. Then stops the
     /// remaining processes.
-    public void cleanly() {
-        Collection<ProcessId> processes = living();
+    public void stopCleanly() {
+        Collection<ProcessId> processes = runningProcesses();
         Signal.CONT.sendTo(processes.stream().map(ProcessId::pid).toList());
         serversOf(folder, state.plan()).forEach(server -> server.processes().signalAll(Signal.CONT));
         List<ProcessId> guards = state.processes().entrySet().stream()
                 .filter(entry -> entry.getKey().startsWith(Fleet.GUARD))
                 .map(Map.Entry::getValue)
                 .toList();
-        end(guards);
+        terminate(guards);
         // Agents whose guard was killed.
-        end(agents().toList());
+        terminate(agents().toList());
         stopServers();
-        end(living());
-        atOnce();
+        terminate(runningProcesses());
+        killAll();
     }
 
     /// Sends SIGKILL to all processes.
-    public void atOnce() {
-        boolean gone = Deadline.in(KILL_PATIENCE).await(() -> {
+    public void killAll() {
+        boolean gone = Deadline.in(KILL_TIMEOUT).await(() -> {
             List<Long> pids = Stream.concat(
-                            living().stream().flatMap(TakeDown::withSession),
+                            runningProcesses().stream().flatMap(FleetShutdown::withSession),
                             serversOf(folder, state.plan()).flatMap(server -> server.processes().all().stream()))
                     .distinct()
                     .toList();
@@ -87,10 +87,10 @@ public final class TakeDown {
 
     /// Deletes the fleet's directory. All processes must have exited.
     public void purge() {
-        Folders.delete(folder.root());
+        TestDirectories.delete(folder.root());
     }
 
-    private List<ProcessId> living() {
+    private List<ProcessId> runningProcesses() {
         return Stream.concat(state.processes().values().stream().filter(ProcessId::isAlive), agents())
                 .toList();
     }
@@ -102,18 +102,18 @@ public final class TakeDown {
                 .flatMap(Optional::stream);
     }
 
-    private static void end(Collection<ProcessId> processes) {
+    private static void terminate(Collection<ProcessId> processes) {
         processes.forEach(process -> process.send(Signal.TERM));
-        Deadline.in(TERM_PATIENCE).await(() -> processes.stream().noneMatch(ProcessId::isAlive));
+        Deadline.in(TERM_TIMEOUT).await(() -> processes.stream().noneMatch(ProcessId::isAlive));
         processes.forEach(process -> process.send(Signal.KILL));
     }
 
     private void stopServers() {
         OsUser user = OsUser.forServers();
         PostgresBinaries binaries = PostgresBinaries.find();
-        try (ExecutorService together = Executors.newVirtualThreadPerTaskExecutor()) {
+        try (ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor()) {
             serversOf(folder, state.plan())
-                    .forEach(server -> together.execute(() -> {
+                    .forEach(server -> executor.execute(() -> {
                         server.processes().signalAll(Signal.CONT);
                         try {
                             new SandboxDataDirectory(binaries, user, server.path()).stop(StopMode.FAST);
@@ -133,7 +133,7 @@ public final class TakeDown {
         }
     }
 
-    static Stream<Server> serversOf(FleetFolder folder, FleetPlan plan) {
+    static Stream<Server> serversOf(FleetDirectory folder, FleetPlan plan) {
         return Stream.concat(
                         plan.nodes().stream().map(folder::dataDirectory),
                         Stream.of(folder.history().resolve("data")))

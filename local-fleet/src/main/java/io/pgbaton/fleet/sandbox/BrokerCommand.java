@@ -2,8 +2,8 @@ package io.pgbaton.fleet.sandbox;
 
 import io.pgbaton.fleet.ConsoleOutput;
 import io.pgbaton.fleet.plan.FleetPlan;
-import io.pgbaton.fleet.run.BringUp;
-import io.pgbaton.fleet.run.FleetChoice;
+import io.pgbaton.fleet.run.FleetLauncher;
+import io.pgbaton.fleet.run.FleetDirectoryOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
 final class BrokerCommand implements Runnable {
 
     @Mixin
-    private FleetChoice choice = new FleetChoice();
+    private FleetDirectoryOption choice = new FleetDirectoryOption();
 
     @Option(
             names = "--base-port",
@@ -26,6 +26,6 @@ final class BrokerCommand implements Runnable {
 
     @Override
     public void run() {
-        BringUp.broker(choice.folder(), basePort, ConsoleOutput.standard());
+        FleetLauncher.broker(choice.folder(), basePort, ConsoleOutput.standard());
     }
 }

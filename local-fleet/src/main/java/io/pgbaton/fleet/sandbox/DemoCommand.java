@@ -8,7 +8,7 @@ import io.pgbaton.fleet.demo.DemoReport;
 import io.pgbaton.fleet.demo.FailureReport;
 import io.pgbaton.fleet.demo.TimedNote;
 import io.pgbaton.fleet.run.Fleet;
-import io.pgbaton.fleet.run.FleetChoice;
+import io.pgbaton.fleet.run.FleetDirectoryOption;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
 final class DemoCommand implements Callable<Integer> {
 
     @Mixin
-    private FleetChoice choice = new FleetChoice();
+    private FleetDirectoryOption choice = new FleetDirectoryOption();
 
     @Option(names = "--json", description = "print only a JSON object to standard output")
     private boolean json;
@@ -52,35 +52,35 @@ final class DemoCommand implements Callable<Integer> {
     public Integer call() {
         Fleet fleet = choice.fleet();
         ConsoleOutput standard = ConsoleOutput.standard();
-        ConsoleOutput terminal = json ? standard.aside() : standard;
-        Demo demo = new Demo(fleet, fleet.plan().clusters().getFirst(), failure -> tell(failure, terminal));
-        DemoReport report = demo.perform(
+        ConsoleOutput console = json ? standard.stderr() : standard;
+        Demo demo = new Demo(fleet, fleet.plan().clusters().getFirst(), failure -> printTimeline(failure, console));
+        DemoReport report = demo.run(
                 Math.max(1, rounds), historyDown ? Demo.HistoryDatabase.STOPPED : Demo.HistoryDatabase.RUNNING);
         if (json) {
-            standard.say(new String(JsonCodec.write(report), StandardCharsets.UTF_8));
+            standard.println(new String(JsonCodec.write(report), StandardCharsets.UTF_8));
         }
-        conclude(report, terminal);
+        printSummary(report, console);
         return report.successful() ? 0 : 1;
     }
 
-    private static void tell(FailureReport failure, ConsoleOutput terminal) {
-        terminal.title(failure.title());
+    private static void printTimeline(FailureReport failure, ConsoleOutput console) {
+        console.title(failure.title());
         List<List<String>> rows = new ArrayList<>();
-        for (TimedNote moment : failure.moments()) {
-            rows.add(List.of(String.format(Locale.ROOT, "%,7d ms", moment.millis()), moment.who(), moment.text()));
+        for (TimedNote note : failure.moments()) {
+            rows.add(List.of(String.format(Locale.ROOT, "%,7d ms", note.millis()), note.who(), note.text()));
         }
-        terminal.table(rows);
+        console.table(rows);
     }
 
-    private static void conclude(DemoReport report, ConsoleOutput terminal) {
-        terminal.title("Summary");
-        terminal.say("  " + report.rows().acknowledged() + " rows acknowledged; lost: "
+    private static void printSummary(DemoReport report, ConsoleOutput console) {
+        console.title("Summary");
+        console.println("  " + report.rows().acknowledged() + " rows acknowledged; lost: "
                 + report.rows().lostInCrash() + " in postmaster crashes, "
                 + report.rows().lostWithHost().rows() + " with the host (not yet replicated to a standby)");
         for (DemoCheck check : report.checks()) {
-            String held = check.slow() ? "~" : terminal.good("✓");
-            terminal.say("  " + (check.holds() ? held : terminal.bad("✗")) + " " + check.what() + ": " + check.found()
-                    + terminal.faint(" (" + check.bound() + ")"));
+            String passMark = check.slow() ? "~" : console.green("✓");
+            console.println("  " + (check.holds() ? passMark : console.red("✗")) + " " + check.what() + ": " + check.found()
+                    + console.dim(" (" + check.bound() + ")"));
         }
     }
 }

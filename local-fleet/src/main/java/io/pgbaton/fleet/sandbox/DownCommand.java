@@ -1,9 +1,9 @@
 package io.pgbaton.fleet.sandbox;
 
 import io.pgbaton.fleet.ConsoleOutput;
-import io.pgbaton.fleet.folder.FleetFolder;
-import io.pgbaton.fleet.run.FleetChoice;
-import io.pgbaton.fleet.run.TakeDown;
+import io.pgbaton.fleet.folder.FleetDirectory;
+import io.pgbaton.fleet.run.FleetDirectoryOption;
+import io.pgbaton.fleet.run.FleetShutdown;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -15,23 +15,23 @@ import picocli.CommandLine.Option;
 final class DownCommand implements Runnable {
 
     @Mixin
-    private FleetChoice choice = new FleetChoice();
+    private FleetDirectoryOption choice = new FleetDirectoryOption();
 
     @Option(names = "--purge", description = "kill all processes and delete the sandbox directory")
     private boolean purge;
 
     @Override
     public void run() {
-        FleetFolder folder = choice.folder();
-        TakeDown takeDown = TakeDown.of(folder);
-        ConsoleOutput terminal = ConsoleOutput.standard();
+        FleetDirectory folder = choice.folder();
+        FleetShutdown shutdown = FleetShutdown.of(folder);
+        ConsoleOutput console = ConsoleOutput.standard();
         if (purge) {
-            takeDown.atOnce();
-            takeDown.purge();
-            terminal.say("The sandbox is stopped, and " + folder.root() + " was deleted.");
+            shutdown.killAll();
+            shutdown.purge();
+            console.println("The sandbox is stopped, and " + folder.root() + " was deleted.");
         } else {
-            takeDown.cleanly();
-            terminal.say("The sandbox is stopped. Its files remain in " + folder.root()
+            shutdown.stopCleanly();
+            console.println("The sandbox is stopped. Its files remain in " + folder.root()
                     + " (./sandbox down --purge deletes them).");
         }
     }

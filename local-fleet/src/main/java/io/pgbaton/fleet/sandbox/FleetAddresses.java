@@ -16,11 +16,11 @@ public final class FleetAddresses {
 
     private FleetAddresses() {}
 
-    public static void print(Fleet fleet, ConsoleOutput terminal) {
+    public static void print(Fleet fleet, ConsoleOutput console) {
         FleetPlan plan = fleet.plan();
-        terminal.title("Addresses");
+        console.title("Addresses");
         List<List<String>> rows = new ArrayList<>();
-        rows.add(List.of("web UI", page(fleet)));
+        rows.add(List.of("web UI", webUiUrl(fleet)));
         rows.add(List.of("REST", ServiceKind.MONITOR.url(plan) + "/api/v1/clusters"));
         rows.add(List.of("requests", ServiceKind.FAILOVER.url(plan) + "/api/v1/clusters/CLUSTER/requests"));
         rows.add(List.of("deliveries", ServiceKind.NOTIFIER.url(plan) + "/api/v1/deliveries"));
@@ -32,25 +32,25 @@ public final class FleetAddresses {
             rows.add(List.of(
                     node.label(), node.conninfo(Secrets.SUPERUSER, "postgres") + "   agent " + plan.agentUrl(node)));
         }
-        terminal.table(rows);
-        terminal.title("Try");
+        console.table(rows);
+        console.title("Try");
         Path bin = fleet.folder().cli().getParent();
-        terminal.say("  export PGPASSFILE=" + fleet.folder().passfile()
+        console.println("  export PGPASSFILE=" + fleet.folder().passfile()
                 + (plan.secured()
-                        ? " PGSSLMODE=verify-ca PGSSLROOTCERT=" + fleet.folder().trusted()
+                        ? " PGSSLMODE=verify-ca PGSSLROOTCERT=" + fleet.folder().caCertificate()
                         : ""));
-        terminal.say("  export PATH=" + bin + ":$PATH      # pgbaton cluster show orders");
+        console.println("  export PATH=" + bin + ":$PATH      # pgbaton cluster show orders");
         if (plan.secured()) {
-            terminal.say(
+            console.println(
                     "  pgbaton token link             # a new web UI login link (single use, valid for 10 minutes)");
         }
-        terminal.say("  ./sandbox kill " + plan.nodes().getFirst().label() + "    ./sandbox status    ./sandbox demo");
+        console.println("  ./sandbox kill " + plan.nodes().getFirst().label() + "    ./sandbox status    ./sandbox demo");
     }
 
     /// Returns the URL of the web UI. In a secured fleet, it has a single-use login code in the fragment, which
     /// browsers do not send to servers.
-    private static String page(Fleet fleet) {
-        String page = ServiceKind.MONITOR.url(fleet.plan()) + "/";
-        return fleet.plan().secured() ? page + "login#code=" + new MonitorApi(fleet.login()).loginCode() : page;
+    private static String webUiUrl(Fleet fleet) {
+        String webUiUrl = ServiceKind.MONITOR.url(fleet.plan()) + "/";
+        return fleet.plan().secured() ? webUiUrl + "login#code=" + new MonitorApi(fleet.login()).loginCode() : webUiUrl;
     }
 }

@@ -3,7 +3,7 @@ package io.pgbaton.fleet.sandbox;
 import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.fleet.ConsoleOutput;
 import io.pgbaton.fleet.run.Fleet;
-import io.pgbaton.fleet.run.FleetChoice;
+import io.pgbaton.fleet.run.FleetDirectoryOption;
 import io.pgbaton.fleet.sink.ReceivedMessage;
 import io.pgbaton.fleet.sink.SinkInbox;
 import java.nio.charset.StandardCharsets;
@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
 final class InboxCommand implements Runnable {
 
     @Mixin
-    private FleetChoice choice = new FleetChoice();
+    private FleetDirectoryOption choice = new FleetDirectoryOption();
 
     @Option(names = "--full", description = "include the message bodies")
     private boolean full;
@@ -31,33 +31,33 @@ final class InboxCommand implements Runnable {
     @Override
     public void run() {
         Fleet fleet = choice.fleet();
-        ConsoleOutput terminal = ConsoleOutput.standard();
+        ConsoleOutput console = ConsoleOutput.standard();
         List<ReceivedMessage> messages = new SinkInbox(fleet.folder().inbox()).messages();
         if (json) {
-            terminal.say(new String(JsonCodec.write(messages), StandardCharsets.UTF_8));
+            console.println(new String(JsonCodec.write(messages), StandardCharsets.UTF_8));
             return;
         }
         if (messages.isEmpty()) {
-            terminal.say("No messages yet. Run ./sandbox kill orders/n1 to trigger some.");
+            console.println("No messages yet. Run ./sandbox kill orders/n1 to trigger some.");
         }
         for (ReceivedMessage message : messages) {
-            terminal.say(line(message, terminal));
+            console.println(line(message, console));
             if (full) {
-                message.body().lines().forEach(text -> terminal.say("      " + text));
+                message.body().lines().forEach(text -> console.println("      " + text));
             }
         }
     }
 
-    private static String line(ReceivedMessage message, ConsoleOutput terminal) {
+    private static String line(ReceivedMessage message, ConsoleOutput console) {
         String verdict = switch (message.verified()) {
             case null -> "";
-            case Boolean right when right -> terminal.good("  signature valid");
-            case Boolean _ -> terminal.bad("  SIGNATURE INVALID");
+            case Boolean valid when valid -> console.green("  signature valid");
+            case Boolean _ -> console.red("  SIGNATURE INVALID");
         };
         return message.at().truncatedTo(ChronoUnit.MILLIS) + "  "
                 + (message.kind() == ReceivedMessage.Kind.MAIL ? "mail   " : "webhook") + "  "
                 + message.envelope().title() + "  "
-                + terminal.faint(String.join(", ", message.envelope().to()))
+                + console.dim(String.join(", ", message.envelope().to()))
                 + verdict;
     }
 }

@@ -3,7 +3,7 @@ package io.pgbaton.fleet.sandbox;
 import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.plan.NodePlan;
 import io.pgbaton.fleet.run.Fleet;
-import io.pgbaton.fleet.run.FleetChoice;
+import io.pgbaton.fleet.run.FleetDirectoryOption;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
 final class LogsCommand implements Callable<Integer> {
 
     @Mixin
-    private FleetChoice choice = new FleetChoice();
+    private FleetDirectoryOption choice = new FleetDirectoryOption();
 
     @Parameters(paramLabel = "NODE|COMPONENT", description = "such as orders/n1 or failover")
     private String name = "";
@@ -36,13 +36,13 @@ final class LogsCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        List<String> words = new ArrayList<>(List.of("tail", "-n", Integer.toString(lines)));
+        List<String> command = new ArrayList<>(List.of("tail", "-n", Integer.toString(lines)));
         if (follow) {
-            words.add("-F");
+            command.add("-F");
         }
-        files(choice.fleet()).stream().filter(Files::exists).map(Path::toString).forEach(words::add);
+        files(choice.fleet()).stream().filter(Files::exists).map(Path::toString).forEach(command::add);
         try {
-            return new ProcessBuilder(words).inheritIO().start().waitFor();
+            return new ProcessBuilder(command).inheritIO().start().waitFor();
         } catch (IOException e) {
             throw new FleetException("Cannot show the logs of " + name + ": " + e.getMessage(), e);
         } catch (InterruptedException e) {

@@ -19,7 +19,7 @@ public final class Main {
     }
 
     /// Prints a [FleetException] as one line. Any other exception is a bug and keeps its stack trace.
-    public static CommandLine plainly(CommandLine line) {
+    public static CommandLine withErrorHandler(CommandLine line) {
         return line.setExecutionExceptionHandler((e, failed, _) -> {
             if (!(e instanceof FleetException)) {
                 throw e;

@@ -50,7 +50,7 @@ public final class SandboxCommand {
     private SandboxCommand() {}
 
     public static CommandLine line() {
-        return Main.plainly(new CommandLine(new SandboxCommand())
+        return Main.withErrorHandler(new CommandLine(new SandboxCommand())
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setUsageHelpWidth(100));
     }

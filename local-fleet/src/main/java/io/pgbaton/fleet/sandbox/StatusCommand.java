@@ -2,11 +2,11 @@ package io.pgbaton.fleet.sandbox;
 
 import io.pgbaton.fleet.ConsoleOutput;
 import io.pgbaton.fleet.ask.ServerSnapshot;
-import io.pgbaton.fleet.ask.Servers;
+import io.pgbaton.fleet.ask.ServerClient;
 import io.pgbaton.fleet.plan.NodePlan;
 import io.pgbaton.fleet.plan.ServiceInstance;
 import io.pgbaton.fleet.run.Fleet;
-import io.pgbaton.fleet.run.FleetChoice;
+import io.pgbaton.fleet.run.FleetDirectoryOption;
 import io.pgbaton.fleet.run.Host;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,33 +22,33 @@ import picocli.CommandLine.Mixin;
 final class StatusCommand implements Runnable {
 
     /// The first login of a new JVM takes more than a second on a slow machine.
-    private static final Duration PATIENCE = Duration.ofSeconds(3);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
 
     @Mixin
-    private FleetChoice choice = new FleetChoice();
+    private FleetDirectoryOption choice = new FleetDirectoryOption();
 
     @Override
     public void run() {
         Fleet fleet = choice.fleet();
-        ConsoleOutput terminal = ConsoleOutput.standard();
-        terminal.table(nodes(fleet));
-        terminal.say("");
-        terminal.table(programs(fleet));
+        ConsoleOutput console = ConsoleOutput.standard();
+        console.table(nodes(fleet));
+        console.println("");
+        console.table(programs(fleet));
     }
 
     private static List<List<String>> nodes(Fleet fleet) {
-        Servers servers = new Servers(fleet.login(), PATIENCE);
+        ServerClient servers = new ServerClient(fleet.login(), CONNECT_TIMEOUT);
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("NODE", "SERVER", "TIMELINE", "LSN", "STANDBYS", "AGENT", "PORT"));
         for (NodePlan node : fleet.plan().nodes()) {
             Host host = fleet.host(node);
-            Optional<ServerSnapshot> look = servers.look(node);
+            Optional<ServerSnapshot> snapshot = servers.snapshot(node);
             rows.add(List.of(
                     node.label(),
-                    look.map(StatusCommand::role).orElse(host.serverRuns() ? "not responding" : "down"),
-                    look.map(l -> Integer.toString(l.timeline())).orElse("-"),
-                    look.map(ServerSnapshot::lsn).orElse("-"),
-                    look.filter(ServerSnapshot::isPrimary)
+                    snapshot.map(StatusCommand::role).orElse(host.isServerRunning() ? "not responding" : "down"),
+                    snapshot.map(l -> Integer.toString(l.timeline())).orElse("-"),
+                    snapshot.map(ServerSnapshot::lsn).orElse("-"),
+                    snapshot.filter(ServerSnapshot::isPrimary)
                             .map(l -> Integer.toString(l.attached()))
                             .orElse("-"),
                     agent(host),
@@ -58,17 +58,17 @@ final class StatusCommand implements Runnable {
     }
 
     private static String agent(Host host) {
-        String agent = host.agentRuns() ? "running" : "down";
-        return host.guardRuns() == host.agentRuns()
+        String agent = host.isAgentRunning() ? "running" : "down";
+        return host.isGuardRunning() == host.isAgentRunning()
                 ? agent
-                : agent + (host.guardRuns() ? ", guard running" : ", no guard");
+                : agent + (host.isGuardRunning() ? ", guard running" : ", no guard");
     }
 
-    private static String role(ServerSnapshot look) {
-        if (look.isPrimary()) {
+    private static String role(ServerSnapshot snapshot) {
+        if (snapshot.isPrimary()) {
             return "* primary";
         }
-        return look.receiving() ? "  standby, streaming" : "  standby, not streaming";
+        return snapshot.receiving() ? "  standby, streaming" : "  standby, not streaming";
     }
 
     private static List<List<String>> programs(Fleet fleet) {

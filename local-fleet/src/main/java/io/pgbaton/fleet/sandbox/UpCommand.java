@@ -2,10 +2,10 @@ package io.pgbaton.fleet.sandbox;
 
 import io.pgbaton.fleet.ConsoleOutput;
 import io.pgbaton.fleet.plan.FleetPlan;
-import io.pgbaton.fleet.run.BringUp;
-import io.pgbaton.fleet.run.BringUpOptions;
+import io.pgbaton.fleet.run.FleetLauncher;
+import io.pgbaton.fleet.run.LaunchOptions;
 import io.pgbaton.fleet.run.Fleet;
-import io.pgbaton.fleet.run.FleetChoice;
+import io.pgbaton.fleet.run.FleetDirectoryOption;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
 final class UpCommand implements Runnable {
 
     @Mixin
-    private FleetChoice choice = new FleetChoice();
+    private FleetDirectoryOption choice = new FleetDirectoryOption();
 
     @Option(names = "--brokers", paramLabel = "N", description = "Kafka brokers, 1 or 3 (default: ${DEFAULT-VALUE})")
     private int brokers = 1;
@@ -57,16 +57,16 @@ final class UpCommand implements Runnable {
 
     @Override
     public void run() {
-        ConsoleOutput terminal = ConsoleOutput.standard();
-        Fleet fleet = BringUp.run(choice.folder(), plan(), BringUpOptions.USUAL.withAgents(agent), terminal);
-        FleetAddresses.print(fleet, terminal);
+        ConsoleOutput console = ConsoleOutput.standard();
+        Fleet fleet = FleetLauncher.run(choice.folder(), plan(), LaunchOptions.DEFAULT.withAgentSettings(agent), console);
+        FleetAddresses.print(fleet, console);
     }
 
     private FleetPlan plan() {
         FleetPlan plan = clusters.isEmpty() && standbys.isEmpty()
-                ? FleetPlan.usual(basePort, brokers)
+                ? FleetPlan.defaults(basePort, brokers)
                 : FleetPlan.of(basePort, brokers, clusters.orElse(2), standbys.orElse(1));
-        FleetPlan whole = plan.withFailoverServices(failoverServices);
-        return insecure ? whole.insecure() : whole;
+        FleetPlan withServices = plan.withFailoverServices(failoverServices);
+        return insecure ? withServices.insecure() : withServices;
     }
 }

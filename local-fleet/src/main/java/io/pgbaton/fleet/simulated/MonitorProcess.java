@@ -3,7 +3,7 @@ package io.pgbaton.fleet.simulated;
 import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.postgres.PostgresServer;
 import io.pgbaton.fleet.process.Deadline;
-import io.pgbaton.fleet.process.Folders;
+import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.process.FreePort;
 import io.pgbaton.fleet.process.ProcessId;
 import io.pgbaton.fleet.process.ProcessUsage;
@@ -22,11 +22,11 @@ import java.time.Duration;
 /// and restarted.
 public final class MonitorProcess implements AutoCloseable {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
-    private static final Duration ANSWER = Duration.ofSeconds(60);
+    private static final Duration READY_TIMEOUT = Duration.ofMinutes(3);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(60);
 
     private final Installation installation;
-    private final Path folder = Folders.temporary("monitor");
+    private final Path directory = TestDirectories.temporary("monitor");
     private final String options;
     private final int port = FreePort.next();
     private final HttpClient client =
@@ -45,17 +45,17 @@ public final class MonitorProcess implements AutoCloseable {
                     quarkus.datasource.username=postgres
                     """.formatted(bootstrapServers, port, history.jdbcUrl()));
         } catch (IOException e) {
-            throw new UncheckedIOException("Cannot configure a monitor in " + folder, e);
+            throw new UncheckedIOException("Cannot configure a monitor in " + directory, e);
         }
         this.process = launch();
     }
 
     private Path configuration() {
-        return folder.resolve("monitor.properties");
+        return directory.resolve("monitor.properties");
     }
 
     private Path log() {
-        return folder.resolve("monitor.log");
+        return directory.resolve("monitor.log");
     }
 
     public void start() {
@@ -81,17 +81,17 @@ public final class MonitorProcess implements AutoCloseable {
     /// Sends SIGKILL and waits for the process to exit.
     public void kill() {
         process.destroyForcibly();
-        Deadline.in(ANSWER).await(() -> !process.isAlive());
+        Deadline.in(REQUEST_TIMEOUT).await(() -> !process.isAlive());
     }
 
     public void awaitReady() {
-        boolean ready = Deadline.in(PATIENCE).await(() -> !process.isAlive() || answers("/q/health/ready"));
+        boolean ready = Deadline.in(READY_TIMEOUT).await(() -> !process.isAlive() || respondsOk("/q/health/ready"));
         if (!ready || !process.isAlive()) {
-            throw new FleetException("The monitor did not become ready:\n" + Folders.lastLinesOf(log(), 20));
+            throw new FleetException("The monitor did not become ready:\n" + TestDirectories.lastLinesOf(log(), 20));
         }
     }
 
-    private boolean answers(String path) {
+    private boolean respondsOk(String path) {
         try {
             return send(path).statusCode() == 200;
         } catch (IOException _) {
@@ -103,7 +103,7 @@ public final class MonitorProcess implements AutoCloseable {
         try {
             return client.send(
                     HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
-                            .timeout(ANSWER)
+                            .timeout(REQUEST_TIMEOUT)
                             .build(),
                     HttpResponse.BodyHandlers.ofString());
         } catch (InterruptedException e) {
@@ -114,13 +114,13 @@ public final class MonitorProcess implements AutoCloseable {
 
     public String get(String path) {
         try {
-            HttpResponse<String> answer = send(path);
-            if (answer.statusCode() != 200) {
-                throw new FleetException("The monitor returned status " + answer.statusCode() + " for " + path);
+            HttpResponse<String> response = send(path);
+            if (response.statusCode() != 200) {
+                throw new FleetException("The monitor returned status " + response.statusCode() + " for " + path);
             }
-            return answer.body();
+            return response.body();
         } catch (IOException e) {
-            throw new FleetException("The monitor did not respond:\n" + Folders.lastLinesOf(log(), 20), e);
+            throw new FleetException("The monitor did not respond:\n" + TestDirectories.lastLinesOf(log(), 20), e);
         }
     }
 
@@ -136,6 +136,6 @@ public final class MonitorProcess implements AutoCloseable {
     @Override
     public void close() {
         kill();
-        Folders.delete(folder);
+        TestDirectories.delete(directory);
     }
 }

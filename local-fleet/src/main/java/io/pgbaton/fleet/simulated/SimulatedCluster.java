@@ -64,7 +64,7 @@ record SimulatedCluster(ClusterId id) {
                 id, 7, new ClusterView.Reign(TERM, PRIMARY, SYSTEM, new Timeline(1)), new Phase.Steady(), members);
     }
 
-    NodeDescribed describes(int node, Instant clock) {
+    NodeDescribed description(int node, Instant clock) {
         ServerVitals vitals = new ServerVitals(
                 List.of(new ServerVitals.Volume("data", 1L << 38, 1L << 40)),
                 List.of(),
@@ -76,8 +76,8 @@ record SimulatedCluster(ClusterId id) {
     }
 
     /// Returns the heartbeat with the given sequence number. The WAL advances by 64 kB per heartbeat.
-    Heartbeat beats(int node, long beat) {
-        Lsn end = new Lsn(0x1000_0000L + beat * 0x1_0000);
+    Heartbeat heartbeat(int node, long sequence) {
+        Lsn end = new Lsn(0x1000_0000L + sequence * 0x1_0000);
         boolean primary = node == PRIMARY.value();
         Heartbeat.Wal wal = primary
                 ? new Heartbeat.Wal(new Timeline(1), end, end, null, null)
@@ -88,13 +88,13 @@ record SimulatedCluster(ClusterId id) {
         return new Heartbeat(
                 id,
                 new NodeId(node),
-                new Heartbeat.Beat(BOOT, beat, INTERVAL_MILLIS),
+                new Heartbeat.Beat(BOOT, sequence, INTERVAL_MILLIS),
                 new Heartbeat.Standing(TERM, TERM, Term.NONE, 7),
                 new Heartbeat.Server(
                         ServerState.RUNNING, primary ? Role.PRIMARY : Role.STANDBY, SYSTEM, wal, replication));
     }
 
-    ClusterEvent tells(Instant at) {
+    ClusterEvent event(Instant at) {
         return new ClusterEvent(
                 UUID.randomUUID().toString(),
                 at,

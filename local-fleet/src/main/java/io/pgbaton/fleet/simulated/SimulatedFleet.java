@@ -26,15 +26,15 @@ public final class SimulatedFleet implements AutoCloseable {
 
     private static final int SLICES = 50;
     private static final int DESCRIBE_SECONDS = 10;
-    private static final int CLUSTERS_AN_EVENT = 1_000;
+    private static final int CLUSTERS_PER_EVENT = 1_000;
     private static final Duration SLICE = Duration.ofSeconds(1).dividedBy(SLICES);
 
     private final KafkaProducer<byte[], byte[]> producer;
     private final List<SimulatedCluster> clusters;
-    private final AtomicLong standbyBeats = new AtomicLong();
+    private final AtomicLong standbyHeartbeats = new AtomicLong();
     private final AtomicLong failed = new AtomicLong();
-    private final Thread speaker =
-            Thread.ofPlatform().name("simulated-fleet").daemon().unstarted(this::speak);
+    private final Thread publisher =
+            Thread.ofPlatform().name("simulated-fleet").daemon().unstarted(this::publish);
     private final Clock clock = Clock.systemUTC();
     private volatile boolean closed;
 
@@ -59,18 +59,18 @@ public final class SimulatedFleet implements AutoCloseable {
     public static void main(String[] arguments) throws InterruptedException {
         try (SimulatedFleet fleet = new SimulatedFleet(arguments[0], Integer.parseInt(arguments[1]))) {
             fleet.start();
-            fleet.speaker.join();
+            fleet.publisher.join();
         }
     }
 
     public void start() {
-        speaker.start();
+        publisher.start();
     }
 
     /// Returns the number of standby heartbeats that Kafka acknowledged. Each yields one history row. The count is
     /// exact after `close`.
-    public long standbyBeats() {
-        return standbyBeats.get();
+    public long standbyHeartbeats() {
+        return standbyHeartbeats.get();
     }
 
     /// Returns the number of failed sends. Kafka may or may not have stored those records.
@@ -82,14 +82,14 @@ public final class SimulatedFleet implements AutoCloseable {
     public void close() {
         closed = true;
         try {
-            speaker.join();
+            publisher.join();
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
         producer.close();
     }
 
-    private void speak() {
+    private void publish() {
         clusters.forEach(cluster -> send(Topic.VIEWS, cluster.id(), cluster.view(), 0));
         long begin = System.nanoTime();
         for (long slice = 0; !closed; slice++) {
@@ -99,21 +99,21 @@ public final class SimulatedFleet implements AutoCloseable {
             }
             long second = slice / SLICES;
             for (int at = (int) (slice % SLICES); at < clusters.size(); at += SLICES) {
-                speak(clusters.get(at), at, second);
+                publish(clusters.get(at), at, second);
             }
         }
     }
 
-    private void speak(SimulatedCluster cluster, int number, long second) {
-        boolean describes = (number / SLICES + second) % DESCRIBE_SECONDS == 0;
+    private void publish(SimulatedCluster cluster, int number, long second) {
+        boolean sendDescription = (number / SLICES + second) % DESCRIBE_SECONDS == 0;
         for (int node = 1; node <= SimulatedCluster.NODES; node++) {
-            if (describes) {
-                send(Topic.HEARTBEATS, cluster.id(), cluster.describes(node, clock.instant()), 0);
+            if (sendDescription) {
+                send(Topic.HEARTBEATS, cluster.id(), cluster.description(node, clock.instant()), 0);
             }
-            send(Topic.HEARTBEATS, cluster.id(), cluster.beats(node, second + 1), node == 1 ? 0 : 1);
+            send(Topic.HEARTBEATS, cluster.id(), cluster.heartbeat(node, second + 1), node == 1 ? 0 : 1);
         }
-        if ((number + second) % CLUSTERS_AN_EVENT == 0) {
-            send(Topic.EVENTS, cluster.id(), cluster.tells(clock.instant()), 0);
+        if ((number + second) % CLUSTERS_PER_EVENT == 0) {
+            send(Topic.EVENTS, cluster.id(), cluster.event(clock.instant()), 0);
         }
     }
 
@@ -122,7 +122,7 @@ public final class SimulatedFleet implements AutoCloseable {
         Future<?> _ =
                 producer.send(new ProducerRecord<>(topic.topicName(), key, JsonCodec.write(record)), (_, failure) -> {
                     if (failure == null) {
-                        standbyBeats.addAndGet(standbys);
+                        standbyHeartbeats.addAndGet(standbys);
                     } else {
                         failed.incrementAndGet();
                     }

@@ -2,7 +2,7 @@ package io.pgbaton.fleet.sink;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.pgbaton.contracts.json.JsonCodec;
-import io.pgbaton.fleet.process.Folders;
+import io.pgbaton.fleet.process.TestDirectories;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -20,11 +20,11 @@ public final class SinkInbox {
 
     private static final ObjectMapper JSON = JsonCodec.mapper();
 
-    private final Path folder;
+    private final Path directory;
     private final AtomicLong number;
 
-    public SinkInbox(Path folder) {
-        this.folder = folder;
+    public SinkInbox(Path directory) {
+        this.directory = directory;
         this.number = new AtomicLong(files().size());
     }
 
@@ -35,12 +35,12 @@ public final class SinkInbox {
                 number.incrementAndGet(),
                 message.kind().name().toLowerCase(Locale.ROOT));
         try {
-            Folders.create(folder);
-            Path unfinished = folder.resolve("." + name);
+            TestDirectories.create(directory);
+            Path unfinished = directory.resolve("." + name);
             JSON.writerWithDefaultPrettyPrinter().writeValue(unfinished.toFile(), message);
-            Files.move(unfinished, folder.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+            Files.move(unfinished, directory.resolve(name), StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
-            throw new UncheckedIOException("Cannot store a message in " + folder, e);
+            throw new UncheckedIOException("Cannot store a message in " + directory, e);
         }
     }
 
@@ -50,7 +50,7 @@ public final class SinkInbox {
     }
 
     private List<Path> files() {
-        try (Stream<Path> files = Files.list(folder)) {
+        try (Stream<Path> files = Files.list(directory)) {
             return files.filter(file -> file.getFileName().toString().matches("\\d+-.*\\.json"))
                     .sorted(Comparator.comparing(
                             (Path file) -> file.getFileName().toString()))
@@ -58,7 +58,7 @@ public final class SinkInbox {
         } catch (NoSuchFileException e) {
             return List.of();
         } catch (IOException e) {
-            throw new UncheckedIOException("Cannot read " + folder, e);
+            throw new UncheckedIOException("Cannot read " + directory, e);
         }
     }
 

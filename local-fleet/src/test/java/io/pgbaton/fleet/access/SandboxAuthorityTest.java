@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.credentials.Credentials;
-import io.pgbaton.credentials.CredentialsFolder;
+import io.pgbaton.credentials.CredentialsDirectory;
 import io.pgbaton.credentials.PemFile;
-import io.pgbaton.fleet.folder.FleetFolder;
+import io.pgbaton.fleet.folder.FleetDirectory;
 import io.pgbaton.fleet.plan.FleetPlan;
 import io.pgbaton.fleet.plan.NodePlan;
 import io.pgbaton.fleet.plan.ServiceInstance;
@@ -23,19 +23,19 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class SandboxAuthorityTest {
+class SandboxCaTest {
 
-    private static final FleetPlan PLAN = FleetPlan.usual(21_000, 1);
+    private static final FleetPlan PLAN = FleetPlan.defaults(21_000, 1);
 
     @TempDir
     private static Path root;
 
-    private static FleetFolder folder;
+    private static FleetDirectory folder;
 
     @BeforeAll
-    static void make() {
-        folder = new FleetFolder(root);
-        SandboxAuthority.make(PLAN, folder);
+    static void createCa() {
+        folder = new FleetDirectory(root);
+        SandboxCa.create(PLAN, folder);
     }
 
     @Test
@@ -45,7 +45,7 @@ class SandboxAuthorityTest {
 
         assertThat(identityIn(folder.credentials(node))).isEqualTo("pgbaton://sandbox/node/orders/2");
         assertThat(identityIn(folder.credentials(failover))).isEqualTo("pgbaton://sandbox/service/failover/s1");
-        assertThat(identityIn(folder.credentialsOfServer(folder.broker(1))))
+        assertThat(identityIn(folder.serverCredentials(folder.broker(1))))
                 .isEqualTo("pgbaton://sandbox/server/kafka-1");
         assertThat(identityIn(folder.operatorCredentials())).isEqualTo("pgbaton://sandbox/person/admin/admin/*");
     }
@@ -75,7 +75,7 @@ class SandboxAuthorityTest {
         JsonNode claims = decoded(parts[1]);
         Signature signature = Signature.getInstance("SHA256withECDSAinP1363Format");
         signature.initVerify(
-                PemFile.certificates(folder.authority().resolve("token.crt")).getFirst());
+                PemFile.certificates(folder.caDirectory().resolve("token.crt")).getFirst());
         signature.update((parts[0] + "." + parts[1]).getBytes(StandardCharsets.US_ASCII));
 
         assertThat(signature.verify(Base64.getUrlDecoder().decode(parts[2]))).isTrue();
@@ -89,6 +89,6 @@ class SandboxAuthorityTest {
     }
 
     private static String identityIn(Path credentials) {
-        return Credentials.read(new CredentialsFolder(credentials)).identity().uri();
+        return Credentials.read(new CredentialsDirectory(credentials)).identity().uri();
     }
 }

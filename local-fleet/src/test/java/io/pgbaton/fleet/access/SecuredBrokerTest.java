@@ -3,9 +3,9 @@ package io.pgbaton.fleet.access;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.pgbaton.authority.kafka.KafkaRights;
+import io.pgbaton.authority.kafka.KafkaAcls;
 import io.pgbaton.contracts.Topic;
-import io.pgbaton.fleet.folder.FleetFolder;
+import io.pgbaton.fleet.folder.FleetDirectory;
 import io.pgbaton.fleet.kafka.BrokerSettings;
 import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.fleet.kafka.KafkaTls;
@@ -40,25 +40,25 @@ class SecuredBrokerTest {
     private static Path root;
 
     private static FleetPlan plan;
-    private static FleetFolder folder;
+    private static FleetDirectory folder;
     private static KafkaBroker broker;
 
     @BeforeAll
-    static void startABroker() throws InterruptedException, ExecutionException, TimeoutException {
-        plan = FleetPlan.usual(21_000, 1);
-        folder = new FleetFolder(root);
+    static void startBroker() throws InterruptedException, ExecutionException, TimeoutException {
+        plan = FleetPlan.defaults(21_000, 1);
+        folder = new FleetDirectory(root);
         BrokerSettings plain = BrokerSettings.single(folder.broker(1), FreePort.next(), FreePort.next());
         broker = new KafkaBroker(new BrokerSettings(
-                plain.folder(),
+                plain.directory(),
                 plain.self(),
                 plain.all(),
-                KafkaTls.in(folder.credentialsOfServer(folder.broker(1))).broker()));
+                KafkaTls.in(folder.serverCredentials(folder.broker(1))).broker()));
         // As in a fleet, the broker starts first and waits for its certificate.
         Thread starting = Thread.ofPlatform().start(broker::start);
-        SandboxAuthority.make(plan, folder);
+        SandboxCa.create(plan, folder);
         starting.join();
-        try (Admin administrator = Admin.create(by(folder.operatorCredentials()))) {
-            KafkaRights.apply(administrator);
+        try (Admin administrator = Admin.create(clientSettings(folder.operatorCredentials()))) {
+            KafkaAcls.apply(administrator);
             administrator
                     .createTopics(Arrays.stream(Topic.values())
                             .map(topic -> new NewTopic(topic.topicName(), 1, (short) 1))
@@ -69,11 +69,11 @@ class SecuredBrokerTest {
     }
 
     @AfterAll
-    static void stopIt() {
+    static void stopBroker() {
         broker.close();
     }
 
-    private static Map<String, Object> by(Path credentials) {
+    private static Map<String, Object> clientSettings(Path credentials) {
         Map<String, Object> settings = new HashMap<>(KafkaTls.in(credentials).client());
         settings.put("bootstrap.servers", broker.bootstrapServers());
         settings.put("max.block.ms", "10000");
@@ -81,7 +81,7 @@ class SecuredBrokerTest {
     }
 
     private static void write(Path credentials, Topic topic) throws Exception {
-        write(by(credentials), topic);
+        write(clientSettings(credentials), topic);
     }
 
     private static void write(Map<String, Object> settings, Topic topic) throws Exception {
@@ -111,7 +111,7 @@ class SecuredBrokerTest {
 
     @Test
     void agentCannotUseFailoverTransactionalId() {
-        Map<String, Object> agent = by(folder.credentials(plan.node("orders/n1")));
+        Map<String, Object> agent = clientSettings(folder.credentials(plan.node("orders/n1")));
         agent.put("transactional.id", "pgbaton-failover-0");
 
         try (KafkaProducer<String, String> producer =
@@ -122,9 +122,9 @@ class SecuredBrokerTest {
 
     @Test
     void rejectsCertificateFromAnotherFleet(@TempDir Path elsewhere) {
-        FleetFolder stranger = new FleetFolder(elsewhere);
-        SandboxAuthority.make(plan, stranger);
-        Map<String, Object> settings = by(stranger.operatorCredentials());
+        FleetDirectory otherFleet = new FleetDirectory(elsewhere);
+        SandboxCa.create(plan, otherFleet);
+        Map<String, Object> settings = clientSettings(otherFleet.operatorCredentials());
         settings.put(
                 "ssl.truststore.certificates",
                 KafkaTls.in(folder.operatorCredentials()).client().get("ssl.truststore.certificates"));

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-class MetricsTextTest {
+class MetricsLinterTest {
 
     private static final String GOOD = """
             # HELP a_total so many
@@ -20,12 +20,12 @@ class MetricsTextTest {
 
     @Test
     void acceptsValidMetrics() {
-        assertThat(MetricsText.problems(GOOD)).isEmpty();
+        assertThat(MetricsLinter.problems(GOOD)).isEmpty();
     }
 
     @Test
     void reportsSameViolationsAsPromtool() {
-        assertThat(MetricsText.problems(GOOD + """
+        assertThat(MetricsLinter.problems(GOOD + """
                 # TYPE up_total gauge
                 up_total 1
                 # HELP x_ms slow

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pgbaton.fleet.FleetException;
-import io.pgbaton.fleet.chaos.hostile.HostileScene;
-import io.pgbaton.fleet.chaos.hostile.HostileSuite;
+import io.pgbaton.fleet.chaos.hostile.SecurityScenario;
+import io.pgbaton.fleet.chaos.hostile.SecuritySuite;
 import io.pgbaton.fleet.chaos.outage.OutageScenario;
 import io.pgbaton.fleet.chaos.outage.OutageSuite;
 import io.pgbaton.fleet.chaos.suite.ChaosSuite;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class ChaosScenariosTest {
 
     private static final Expectation FAILOVER =
-            Expectation.failover(Expectation.Loss.NONE, Duration.ofMillis(700)).backWithin(Duration.ofSeconds(15));
+            Expectation.failover(Expectation.Loss.NONE, Duration.ofMillis(700)).recoversWithin(Duration.ofSeconds(15));
 
     @Test
     void namesAreUnique() {
@@ -27,19 +27,19 @@ class ChaosScenariosTest {
                         Stream.concat(
                                 ChaosSuite.scenarios().stream().map(Scenario::name),
                                 OutageSuite.scenarios().stream().map(OutageScenario::name)),
-                        HostileSuite.scenes().stream().map(HostileScene::name)))
+                        SecuritySuite.scenarios().stream().map(SecurityScenario::name)))
                 .doesNotHaveDuplicates();
     }
 
     /// Numbers 24 and 25 are not host faults.
     @Test
     void everyHostFaultHasScenario() {
-        List<Integer> wanted = IntStream.rangeClosed(1, 29)
+        List<Integer> expected = IntStream.rangeClosed(1, 29)
                 .filter(number -> number != 24 && number != 25)
                 .boxed()
                 .toList();
 
-        assertThat(ChaosSuite.scenarios().stream().map(Scenario::number)).containsAll(wanted);
+        assertThat(ChaosSuite.scenarios().stream().map(Scenario::number)).containsAll(expected);
     }
 
     @Test
@@ -55,17 +55,17 @@ class ChaosScenariosTest {
 
     @Test
     void reportsNothingWhenExpectationIsMet() {
-        ClientImpact figures = new ClientImpact(650, 0, 1000, 0, 1, 9000, 500, "n1, n2");
+        ClientImpact impact = new ClientImpact(650, 0, 1000, 0, 1, 9000, 500, "n1, n2");
 
-        assertThat(FAILOVER.broken(figures)).isEmpty();
-        assertThat(FAILOVER.late(figures)).isEmpty();
+        assertThat(FAILOVER.broken(impact)).isEmpty();
+        assertThat(FAILOVER.late(impact)).isEmpty();
     }
 
     @Test
     void reportsEveryKindOfViolation() {
-        ClientImpact figures = new ClientImpact(650, 3, 1000, 7, 2, 9000, 500, "n1 on timeline 1, n2 on timeline 2");
+        ClientImpact impact = new ClientImpact(650, 3, 1000, 7, 2, 9000, 500, "n1 on timeline 1, n2 on timeline 2");
 
-        assertThat(FAILOVER.broken(figures))
+        assertThat(FAILOVER.broken(impact))
                 .satisfiesExactly(
                         conflicts -> assertThat(conflicts).contains("3 writes", "n2 on timeline 2"),
                         handovers -> assertThat(handovers).contains("2 times", "ONE"),
@@ -76,9 +76,9 @@ class ChaosScenariosTest {
 
     @Test
     void reportsSlowRunAsLateButNotFailed() {
-        ClientImpact figures = new ClientImpact(701, 0, 1000, 0, 1, 15_001, 500, "");
+        ClientImpact impact = new ClientImpact(701, 0, 1000, 0, 1, 15_001, 500, "");
 
-        assertThat(FAILOVER.broken(figures)).isEmpty();
-        assertThat(FAILOVER.late(figures)).hasSize(2);
+        assertThat(FAILOVER.broken(impact)).isEmpty();
+        assertThat(FAILOVER.late(impact)).hasSize(2);
     }
 }

@@ -9,7 +9,7 @@ class WritablePeriodsTest {
 
     @Test
     void consecutivePrimariesDoNotConflict() {
-        WritablePeriods periods = WritablePeriods.of(List.of(beat("n1", 1, 0), beat("n1", 1, 50), beat("n2", 2, 200)));
+        WritablePeriods periods = WritablePeriods.of(List.of(write("n1", 1, 0), write("n1", 1, 50), write("n2", 2, 200)));
 
         assertThat(periods.conflicts()).isZero();
         assertThat(periods.handovers()).isEqualTo(1);
@@ -19,7 +19,7 @@ class WritablePeriodsTest {
     @Test
     void countsOldPrimaryWritesAfterNewPrimaryStarted() {
         WritablePeriods periods = WritablePeriods.of(
-                List.of(beat("n1", 1, 0), beat("n1", 1, 210), beat("n1", 1, 260), beat("n2", 2, 200)));
+                List.of(write("n1", 1, 0), write("n1", 1, 210), write("n1", 1, 260), write("n2", 2, 200)));
 
         assertThat(periods.conflicts()).isEqualTo(2);
     }
@@ -36,7 +36,7 @@ class WritablePeriodsTest {
     @Test
     void formerPrimaryOnNewTimelineDoesNotConflict() {
         WritablePeriods periods = WritablePeriods.of(
-                List.of(beat("n1", 1, 0), beat("n2", 2, 100), beat("n1", 3, 200), beat("n1", 3, 250)));
+                List.of(write("n1", 1, 0), write("n2", 2, 100), write("n1", 3, 200), write("n1", 3, 250)));
 
         assertThat(periods.conflicts()).isZero();
         assertThat(periods.handovers()).isEqualTo(2);
@@ -44,12 +44,12 @@ class WritablePeriodsTest {
 
     @Test
     void formerPrimaryOnOldTimelineConflicts() {
-        assertThat(WritablePeriods.of(List.of(beat("n1", 1, 0), beat("n2", 2, 100), beat("n1", 1, 200)))
+        assertThat(WritablePeriods.of(List.of(write("n1", 1, 0), write("n2", 2, 100), write("n1", 1, 200)))
                         .conflicts())
                 .isEqualTo(1);
     }
 
-    private static ProbeWrite beat(String node, int timeline, long sentMillis) {
+    private static ProbeWrite write(String node, int timeline, long sentMillis) {
         long sent = sentMillis * 1_000_000;
         return new ProbeWrite(node, timeline, sent, sent + 2_000_000);
     }

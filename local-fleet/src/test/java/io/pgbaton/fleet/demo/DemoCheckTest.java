@@ -9,10 +9,10 @@ class DemoCheckTest {
 
     @Test
     void failsOnlyForLostOrMissingItems() {
-        DemoCheck time = DemoCheck.told("gap", 9_000, 1_000, "ms");
-        DemoCheck samples = DemoCheck.counted("samples", 0);
+        DemoCheck time = DemoCheck.timing("gap", 9_000, 1_000, "ms");
+        DemoCheck samples = DemoCheck.informational("samples", 0);
 
-        assertThat(DemoCheck.allHold(
+        assertThat(DemoCheck.allPassed(
                         List.of(time, samples, DemoCheck.none("rows lost", 0), DemoCheck.atLeastOne("mails", 1))))
                 .isTrue();
         assertThat(DemoCheck.none("rows lost", 1).holds()).isFalse();
@@ -21,7 +21,7 @@ class DemoCheckTest {
 
     @Test
     void marksTimeAboveTypicalAsSlow() {
-        assertThat(DemoCheck.told("gap", 9_000, 1_000, "ms").slow()).isTrue();
-        assertThat(DemoCheck.told("gap", 900, 1_000, "ms").slow()).isFalse();
+        assertThat(DemoCheck.timing("gap", 9_000, 1_000, "ms").slow()).isTrue();
+        assertThat(DemoCheck.timing("gap", 900, 1_000, "ms").slow()).isFalse();
     }
 }

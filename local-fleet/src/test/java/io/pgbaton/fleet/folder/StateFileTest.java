@@ -12,15 +12,15 @@ import org.junit.jupiter.api.io.TempDir;
 class StateFileTest {
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
-    private final FleetPlan plan = FleetPlan.usual(21_000, 1);
+    private final FleetPlan plan = FleetPlan.defaults(21_000, 1);
 
     @Test
     void readsBackWrittenState() {
-        StateFile file = new StateFile(folder.resolve("fleet.json"));
+        StateFile file = new StateFile(directory.resolve("fleet.json"));
         file.write(StateFile.fresh(plan));
-        file.remember("failover", new ProcessId(17, 4_711));
+        file.recordProcess("failover", new ProcessId(17, 4_711));
 
         FleetState state = file.read().orElseThrow();
 
@@ -31,7 +31,7 @@ class StateFileTest {
 
     @Test
     void discardsProcessesFromEarlierBoot() {
-        StateFile file = new StateFile(folder.resolve("fleet.json"));
+        StateFile file = new StateFile(directory.resolve("fleet.json"));
         file.write(new FleetState(plan, "another-boot", true, Map.of("failover", new ProcessId(1, 1))));
 
         assertThat(file.read().orElseThrow().processes()).isEmpty();
@@ -39,6 +39,6 @@ class StateFileTest {
 
     @Test
     void isEmptyWithoutFile() {
-        assertThat(new StateFile(folder.resolve("fleet.json")).read()).isEmpty();
+        assertThat(new StateFile(directory.resolve("fleet.json")).read()).isEmpty();
     }
 }

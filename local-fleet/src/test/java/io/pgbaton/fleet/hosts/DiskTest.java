@@ -17,25 +17,25 @@ class DiskTest {
 
     @Test
     void canBeFilledMadeReadOnlyAndRepaired() throws IOException {
-        String missing = Requirements.missing().or(Disk::missing).orElse("");
+        String missing = HostRequirements.missing().or(Disk::missing).orElse("");
         assumeTrue(missing.isEmpty(), missing);
-        Path folder = root.resolve("folder");
-        try (Disk disk = Disk.at(folder, root.resolve("image"))) {
+        Path mountPoint = root.resolve("folder");
+        try (Disk disk = Disk.at(mountPoint, root.resolve("image"))) {
             disk.fill();
-            assertThatThrownBy(() -> Files.write(folder.resolve("segment"), new byte[16 << 20]))
+            assertThatThrownBy(() -> Files.write(mountPoint.resolve("segment"), new byte[16 << 20]))
                     .isInstanceOf(IOException.class);
-            Files.deleteIfExists(folder.resolve("segment"));
-            Files.writeString(folder.resolve("small"), "fits");
+            Files.deleteIfExists(mountPoint.resolve("segment"));
+            Files.writeString(mountPoint.resolve("small"), "fits");
             disk.empty();
-            Files.write(folder.resolve("segment"), new byte[16 << 20]);
+            Files.write(mountPoint.resolve("segment"), new byte[16 << 20]);
 
             disk.turnReadOnly();
-            assertThatThrownBy(() -> Files.writeString(folder.resolve("other"), "x"))
+            assertThatThrownBy(() -> Files.writeString(mountPoint.resolve("other"), "x"))
                     .isInstanceOf(IOException.class);
             disk.repair();
-            Files.writeString(folder.resolve("other"), "x");
+            Files.writeString(mountPoint.resolve("other"), "x");
         }
-        assertThat(folder).isEmptyDirectory();
+        assertThat(mountPoint).isEmptyDirectory();
         assertThat(root.resolve("image")).doesNotExist();
     }
 }

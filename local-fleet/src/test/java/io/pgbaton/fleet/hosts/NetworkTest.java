@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 /// Tests the network harness: partitions work in the requested directions, and cleanup leaves nothing behind.
 class NetworkTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final int PORT = 7000;
 
     private Network network;
@@ -34,8 +34,8 @@ class NetworkTest {
     private NetworkHost third;
 
     @BeforeEach
-    void makeHosts() {
-        String missing = Requirements.missing().orElse("");
+    void createHosts() {
+        String missing = HostRequirements.missing().orElse("");
         assumeTrue(missing.isEmpty(), missing);
         Map<String, String> addresses = new LinkedHashMap<>();
         addresses.put("left", "10.86.0.1");
@@ -68,13 +68,13 @@ class NetworkTest {
     @Test
     void partitionAffectsOnlyGivenHostsUntilHealed() throws IOException {
         try (ServerSocket _ = listenOn(right)) {
-            network.cuts().between(left, List.of(right));
-            network.cuts().between(left, List.of(right));
+            network.partitions().between(left, List.of(right));
+            network.partitions().between(left, List.of(right));
             assertThat(connects(left, right)).isFalse();
             assertThat(connects(third, right)).isTrue();
 
-            network.cuts().heal();
-            network.cuts().heal();
+            network.partitions().heal();
+            network.partitions().heal();
             assertThat(connects(left, right)).isTrue();
         }
     }
@@ -82,7 +82,7 @@ class NetworkTest {
     @Test
     void isolatedHostReachesOnlyItself() throws IOException {
         try (ServerSocket _ = listenOn(right)) {
-            network.cuts().isolate(right);
+            network.partitions().isolate(right);
 
             assertThat(connects(left, right)).isFalse();
             assertThat(connects(third, right)).isFalse();
@@ -96,17 +96,17 @@ class NetworkTest {
         try (ServerSocket server = listenOn(right);
                 Socket client = left.namespace().call(() -> new Socket(right.address(), PORT));
                 Socket accepted = server.accept()) {
-            network.cuts().oneWay(right, List.of(left));
-            accepted.setSoTimeout((int) PATIENCE.toMillis());
+            network.partitions().oneWay(right, List.of(left));
+            accepted.setSoTimeout((int) TIMEOUT.toMillis());
             client.setSoTimeout(500);
 
             client.getOutputStream().write(1);
             assertThat(accepted.getInputStream().read()).isEqualTo(1);
             accepted.getOutputStream().write(2);
-            assertThat(answers(client)).isFalse();
+            assertThat(receivesByte(client)).isFalse();
 
-            network.cuts().heal();
-            client.setSoTimeout((int) PATIENCE.toMillis());
+            network.partitions().heal();
+            client.setSoTimeout((int) TIMEOUT.toMillis());
             assertThat(client.getInputStream().read()).as("retransmitted by TCP").isEqualTo(2);
         }
     }
@@ -114,9 +114,9 @@ class NetworkTest {
     @Test
     void totalPacketLossBlocksConnectionsUntilReset() throws IOException {
         try (ServerSocket _ = listenOn(right)) {
-            network.cuts().lose(100);
+            network.partitions().setPacketLoss(100);
             assertThat(connects(left, right)).isFalse();
-            network.cuts().lose(0);
+            network.partitions().setPacketLoss(0);
             assertThat(connects(left, right)).isTrue();
         }
     }
@@ -127,8 +127,8 @@ class NetworkTest {
         try (ServerSocket server = listenOn(right);
                 Socket client = left.namespace().call(() -> new Socket(right.address(), PORT));
                 Socket accepted = server.accept()) {
-            client.setSoTimeout((int) PATIENCE.toMillis());
-            accepted.setSoTimeout((int) PATIENCE.toMillis());
+            client.setSoTimeout((int) TIMEOUT.toMillis());
+            accepted.setSoTimeout((int) TIMEOUT.toMillis());
             try (PacketDelay _ = PacketDelay.of(right, Duration.ofMillis(300))) {
                 long begin = System.nanoTime();
                 accepted.getOutputStream().write(1);
@@ -155,7 +155,7 @@ class NetworkTest {
         try (ServerSocket _ = listenOn(left)) {
             assertThat(connects(right, left)).as("while the link is down").isFalse();
             network.powerOn(left);
-            assertThat(Deadline.in(PATIENCE).await(() -> connects(right, left))).isTrue();
+            assertThat(Deadline.in(TIMEOUT).await(() -> connects(right, left))).isTrue();
         }
     }
 
@@ -174,30 +174,30 @@ class NetworkTest {
 
     @Test
     void sweepRemovesOnlyLeftoversOfDeadRuns() throws IOException {
-        Process maker = new ProcessBuilder("sleep", "600").start();
-        String dead = StaleRuns.nameOf(ProcessId.of(maker.pid()).orElseThrow());
-        add(dead + "-host");
-        Path folder = Files.createTempDirectory(dead + "-");
-        maker.destroyForcibly();
-        assertThat(Deadline.in(PATIENCE).await(() -> !maker.isAlive())).isTrue();
-        String stranger = "stranger-" + ProcessHandle.current().pid();
-        add(stranger);
+        Process creator = new ProcessBuilder("sleep", "600").start();
+        String dead = StaleRuns.nameOf(ProcessId.of(creator.pid()).orElseThrow());
+        addNamespace(dead + "-host");
+        Path directory = Files.createTempDirectory(dead + "-");
+        creator.destroyForcibly();
+        assertThat(Deadline.in(TIMEOUT).await(() -> !creator.isAlive())).isTrue();
+        String unrelated = "stranger-" + ProcessHandle.current().pid();
+        addNamespace(unrelated);
         try {
             StaleRuns.sweep();
 
             assertThat(StaleRuns.namesOf(dead)).isEmpty();
-            assertThat(folder).doesNotExist();
+            assertThat(directory).doesNotExist();
             assertThat(StaleRuns.namesOf(StaleRuns.nameOf(self()))).hasSize(4);
-            assertThat(Files.exists(Path.of("/run/netns", stranger))).isTrue();
+            assertThat(Files.exists(Path.of("/run/netns", unrelated))).isTrue();
         } finally {
-            new ProcessBuilder("ip", "netns", "delete", stranger)
+            new ProcessBuilder("ip", "netns", "delete", unrelated)
                     .start()
                     .onExit()
                     .join();
         }
     }
 
-    private static void add(String namespace) throws IOException {
+    private static void addNamespace(String namespace) throws IOException {
         Process process = new ProcessBuilder("ip", "netns", "add", namespace).start();
         assertThat(process.onExit().join().exitValue()).isZero();
     }
@@ -207,11 +207,11 @@ class NetworkTest {
     }
 
     private static ProcessId sleeperOn(NetworkHost host) throws IOException {
-        List<String> words = new ArrayList<>(host.namespace().entrance());
-        words.addAll(List.of("sleep", "600"));
-        Process process = new ProcessBuilder(words).start();
+        List<String> command = new ArrayList<>(host.namespace().commandPrefix());
+        command.addAll(List.of("sleep", "600"));
+        Process process = new ProcessBuilder(command).start();
         ProcessId id = ProcessId.of(process.pid()).orElseThrow();
-        assertThat(Deadline.in(PATIENCE)
+        assertThat(Deadline.in(TIMEOUT)
                         .await(() -> host.namespace().processes().contains(id)))
                 .isTrue();
         return id;
@@ -232,7 +232,7 @@ class NetworkTest {
         });
     }
 
-    private static boolean answers(Socket socket) {
+    private static boolean receivesByte(Socket socket) {
         try {
             return socket.getInputStream().read() >= 0;
         } catch (IOException _) {

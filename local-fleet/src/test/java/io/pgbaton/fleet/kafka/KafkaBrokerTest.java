@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.contracts.Topic;
-import io.pgbaton.fleet.process.Folders;
+import io.pgbaton.fleet.process.TestDirectories;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -20,7 +20,7 @@ class KafkaBrokerTest {
 
     @Test
     void keepsTopicsAndPortAcrossKillAndRestart() throws Exception {
-        try (KafkaBroker broker = KafkaBroker.startIn(Folders.temporary("kafka-test"))) {
+        try (KafkaBroker broker = KafkaBroker.startIn(TestDirectories.temporary("kafka-test"))) {
             KafkaTopics.createAll(broker, 3);
             String before = broker.bootstrapServers();
 

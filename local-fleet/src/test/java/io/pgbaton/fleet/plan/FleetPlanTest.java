@@ -11,11 +11,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class FleetPlanTest {
 
-    private final FleetPlan usual = FleetPlan.usual(21_000, 1);
+    private final FleetPlan defaultPlan = FleetPlan.defaults(21_000, 1);
 
     @Test
     void hasOrdersWithTwoStandbysAndBillingWithOneByDefault() {
-        assertThat(usual.nodes())
+        assertThat(defaultPlan.nodes())
                 .extracting(NodePlan::label)
                 .containsExactly("orders/n1", "orders/n2", "orders/n3", "billing/n1", "billing/n2");
     }
@@ -23,12 +23,12 @@ class FleetPlanTest {
     @ParameterizedTest
     @ValueSource(strings = {"orders/n2", "orders/2", "orders-2", "orders-n2"})
     void findsNodeByEveryNotation(String text) {
-        assertThat(usual.node(text).label()).isEqualTo("orders/n2");
+        assertThat(defaultPlan.node(text).label()).isEqualTo("orders/n2");
     }
 
     @Test
     void rejectsUnknownNodeAndListsValidNames() {
-        assertThatThrownBy(() -> usual.node("orders/n9"))
+        assertThatThrownBy(() -> defaultPlan.node("orders/n9"))
                 .isInstanceOf(FleetException.class)
                 .hasMessageContaining("orders/n9")
                 .hasMessageContaining("orders/n1, orders/n2, orders/n3");
@@ -36,8 +36,8 @@ class FleetPlanTest {
 
     @Test
     void assignsUniquePortsWithinRangeToLargestFleet() {
-        FleetPlan largest = FleetPlan.of(20_000, 3, FleetPlan.MOST_CLUSTERS, FleetPlan.MOST_STANDBYS);
-        int nodes = FleetPlan.MOST_CLUSTERS * (FleetPlan.MOST_STANDBYS + 1);
+        FleetPlan largest = FleetPlan.of(20_000, 3, FleetPlan.MAX_CLUSTERS, FleetPlan.MAX_STANDBYS);
+        int nodes = FleetPlan.MAX_CLUSTERS * (FleetPlan.MAX_STANDBYS + 1);
 
         assertThat(largest.ports()).hasSize(2 * 3 + 3 + 3 + 3 * nodes);
         assertThat(largest.ports().keySet()).allMatch(port -> port >= 20_000 && port < 21_000);
@@ -45,7 +45,7 @@ class FleetPlanTest {
 
     @Test
     void witnessIsMemberWithoutServer() {
-        FleetPlan plan = usual.withEveryTopology();
+        FleetPlan plan = defaultPlan.withEveryTopology();
 
         assertThat(plan.clusters())
                 .extracting(cluster -> cluster.nodes().size())
@@ -66,12 +66,12 @@ class FleetPlanTest {
 
     @Test
     void assignsUniqueNameAndPortToEachFailoverService() {
-        FleetPlan three = usual.withFailoverServices(3);
+        FleetPlan three = defaultPlan.withFailoverServices(3);
 
         assertThat(three.failovers())
                 .extracting(ServiceInstance::name)
                 .containsExactly("failover", "failover-2", "failover-3");
-        assertThat(three.ports()).hasSize(usual.ports().size() + 2);
+        assertThat(three.ports()).hasSize(defaultPlan.ports().size() + 2);
     }
 
     @Test
@@ -79,19 +79,19 @@ class FleetPlanTest {
         FleetPlan broker = FleetPlan.broker(21_000);
 
         assertThat(broker.nodes()).isEmpty();
-        assertThat(broker.busPorts()).containsOnlyKeys(21_000, 21_005);
+        assertThat(broker.kafkaPorts()).containsOnlyKeys(21_000, 21_005);
     }
 
     @Test
     void isSecuredByDefault() {
-        FleetPlan elsewhere = FleetPlan.of(21_000, 1, 1, 1, new HostAddresses("10.86.0"));
+        FleetPlan networked = FleetPlan.of(21_000, 1, 1, 1, new HostAddresses("10.86.0"));
 
-        assertThat(usual.secured()).isTrue();
-        assertThat(usual.insecure().secured()).isFalse();
+        assertThat(defaultPlan.secured()).isTrue();
+        assertThat(defaultPlan.insecure().secured()).isFalse();
         // Loopback uses plain HTTP: only this host can reach it, and browsers treat it as a secure context.
-        assertThat(ServiceKind.MONITOR.url(usual)).startsWith("http://127.0.0.1:");
-        assertThat(ServiceKind.MONITOR.url(elsewhere)).startsWith("https://10.86.0.");
-        assertThat(ServiceKind.MONITOR.url(elsewhere.insecure())).startsWith("http://10.86.0.");
+        assertThat(ServiceKind.MONITOR.url(defaultPlan)).startsWith("http://127.0.0.1:");
+        assertThat(ServiceKind.MONITOR.url(networked)).startsWith("https://10.86.0.");
+        assertThat(ServiceKind.MONITOR.url(networked.insecure())).startsWith("http://10.86.0.");
     }
 
     @Test
@@ -101,7 +101,7 @@ class FleetPlanTest {
 
     @Test
     void rejectsTwoBrokers() {
-        assertThatThrownBy(() -> FleetPlan.usual(21_000, 2)).hasMessageContaining("1 or 3");
+        assertThatThrownBy(() -> FleetPlan.defaults(21_000, 2)).hasMessageContaining("1 or 3");
     }
 
     @Test

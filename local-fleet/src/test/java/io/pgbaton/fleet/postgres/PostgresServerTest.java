@@ -4,24 +4,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.fleet.junit.RealPostgres;
 import io.pgbaton.fleet.process.Deadline;
-import io.pgbaton.fleet.process.Folders;
+import io.pgbaton.fleet.process.TestDirectories;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 @RealPostgres
 class PostgresServerTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @Test
     void streamsToClonedStandby(PostgresServer primary) {
         primary.execute("CREATE TABLE colour AS SELECT 'green' AS name");
-        try (PostgresServer standby = PostgresServer.in(Folders.temporary("standby"))) {
+        try (PostgresServer standby = PostgresServer.in(TestDirectories.temporary("standby"))) {
             standby.cloneFrom(primary);
             standby.start();
 
             assertThat(standby.query("SELECT pg_is_in_recovery()")).isEqualTo("t");
-            assertThat(Deadline.in(PATIENCE)
+            assertThat(Deadline.in(TIMEOUT)
                             .await(() -> primary.query(
                                             "SELECT count(*) FROM pg_stat_replication WHERE state = 'streaming'")
                                     .equals("1")))
@@ -33,7 +33,7 @@ class PostgresServerTest {
     @Test
     void restartsAfterPostmasterIsKilled(PostgresServer primary) {
         primary.killPostmaster();
-        assertThat(Deadline.in(PATIENCE).await(() -> primary.processes().all().isEmpty()))
+        assertThat(Deadline.in(TIMEOUT).await(() -> primary.processes().all().isEmpty()))
                 .isTrue();
 
         primary.start();

@@ -10,20 +10,20 @@ import org.junit.jupiter.api.Test;
 
 class DeadlineTest {
 
-    private final Deadline far = Deadline.in(Duration.ofDays(1));
+    private final Deadline distantDeadline = Deadline.in(Duration.ofDays(1));
 
     @Test
     void returnsFirstValueWithoutCheckingAgain() {
-        Iterator<Optional<String>> looks = List.of(
+        Iterator<Optional<String>> results = List.of(
                         Optional.<String>empty(), Optional.of("n2"), Optional.<String>empty())
                 .iterator();
-        assertThat(far.awaitFound(looks::next)).contains("n2");
+        assertThat(distantDeadline.awaitFound(results::next)).contains("n2");
     }
 
     @Test
     void stopsWaitingWhenKeepWaitingIsFalse() {
-        assertThat(far.awaitWhile(() -> false, () -> false)).isFalse();
-        assertThat(far.awaitWhile(() -> false, () -> true)).isTrue();
+        assertThat(distantDeadline.awaitWhile(() -> false, () -> false)).isFalse();
+        assertThat(distantDeadline.awaitWhile(() -> false, () -> true)).isTrue();
     }
 
     @Test

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ProcessIdTest {
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void treatsReusedPidAsDead() {
@@ -55,7 +55,7 @@ class ProcessIdTest {
     }
 
     private ProcessId start(String script) {
-        return new BackgroundProgram(List.of("sh", "-c", script), Map.of(), folder.resolve("log"))
+        return new DaemonCommand(List.of("sh", "-c", script), Map.of(), directory.resolve("log"))
                 .start(new OsUser("root", "root", false, "", List.of()));
     }
 }

@@ -14,41 +14,41 @@ import org.junit.jupiter.api.io.TempDir;
 
 class TeardownTest {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     @Test
     void runsEachStepOnceInReverseOrderDespiteFailure() {
-        List<String> ended = new ArrayList<>();
+        List<String> closed = new ArrayList<>();
         Teardown teardown = Teardown.begin();
-        teardown.of("broker", ended::add);
-        teardown.of("database", ended::add);
-        teardown.of("monitor", name -> {
+        teardown.register("broker", closed::add);
+        teardown.register("database", closed::add);
+        teardown.register("monitor", name -> {
             throw new IllegalStateException(name + " failed to stop");
         });
 
         assertThatThrownBy(teardown::close).hasMessage("monitor failed to stop");
-        teardown.of("latecomer", ended::add);
+        teardown.register("latecomer", closed::add);
 
-        assertThat(ended).containsExactly("database", "broker", "latecomer");
+        assertThat(closed).containsExactly("database", "broker", "latecomer");
     }
 
     @Test
     void cleansUpOnSigterm(@TempDir Path parent) throws IOException, InterruptedException {
-        Path folder = parent.resolve("data");
+        Path directory = parent.resolve("data");
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-cp",
                         System.getProperty("java.class.path"),
                         Waiting.class.getName(),
-                        folder.toString())
+                        directory.toString())
                 .start();
         try {
-            assertThat(Deadline.in(PATIENCE).await(() -> Files.exists(folder))).isTrue();
+            assertThat(Deadline.in(TIMEOUT).await(() -> Files.exists(directory))).isTrue();
 
             process.destroy();
 
-            assertThat(process.waitFor(PATIENCE)).isTrue();
-            assertThat(folder).doesNotExist();
+            assertThat(process.waitFor(TIMEOUT)).isTrue();
+            assertThat(directory).doesNotExist();
         } finally {
             process.destroyForcibly();
         }
@@ -61,8 +61,8 @@ class TeardownTest {
 
         public static void main(String[] arguments) {
             try (Teardown teardown = Teardown.begin()) {
-                Folders.create(teardown.of(Path.of(arguments[0]), Folders::delete));
-                Deadline.in(PATIENCE.multipliedBy(3)).await(() -> false);
+                TestDirectories.create(teardown.register(Path.of(arguments[0]), TestDirectories::delete));
+                Deadline.in(TIMEOUT.multipliedBy(3)).await(() -> false);
             }
         }
     }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests the default sandbox path in a world-writable directory.
-class FleetChoiceTest {
+class FleetDirectoryOptionTest {
 
     @TempDir
     private Path shared = Path.of("");
@@ -21,9 +21,9 @@ class FleetChoiceTest {
         Path link = Files.createSymbolicLink(shared.resolve("link"), own);
         Path none = shared.resolve("none");
 
-        assertThat(FleetChoice.unlessAnothers(own, "postgres")).isEqualTo(own);
-        assertThat(FleetChoice.unlessAnothers(none, "postgres")).isEqualTo(none);
-        assertThatThrownBy(() -> FleetChoice.unlessAnothers(link, "postgres"))
+        assertThat(FleetDirectoryOption.requireTrustedOwner(own, "postgres")).isEqualTo(own);
+        assertThat(FleetDirectoryOption.requireTrustedOwner(none, "postgres")).isEqualTo(none);
+        assertThatThrownBy(() -> FleetDirectoryOption.requireTrustedOwner(link, "postgres"))
                 .isInstanceOf(FleetException.class)
                 .hasMessageContaining("Remove it");
     }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pgbaton.fleet.FleetException;
-import io.pgbaton.fleet.folder.FleetFolder;
+import io.pgbaton.fleet.folder.FleetDirectory;
 import io.pgbaton.fleet.folder.FleetState;
 import io.pgbaton.fleet.folder.StateFile;
 import io.pgbaton.fleet.plan.FleetPlan;
@@ -26,7 +26,7 @@ class PreflightTest {
     @Test
     void reportsBusyPortWithPurposeAndHolder() throws Exception {
         int port = FreePort.next();
-        FleetPlan plan = FleetPlan.usual(port, 1);
+        FleetPlan plan = FleetPlan.defaults(port, 1);
         try (ServerSocket _ = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
             assertThatThrownBy(() -> Preflight.requirePorts(plan.ports(), plan))
                     .isInstanceOf(FleetException.class)
@@ -39,18 +39,18 @@ class PreflightTest {
 
     @Test
     void rejectsDirectoryOfRunningFleet() {
-        remember(ProcessHandle.current().pid(), FleetState::completed);
+        writeState(ProcessHandle.current().pid(), FleetState::completed);
 
-        assertThatThrownBy(() -> Preflight.makeRoom(new FleetFolder(root)))
+        assertThatThrownBy(() -> Preflight.clearDirectory(new FleetDirectory(root)))
                 .hasMessageContaining("already running")
                 .hasMessageContaining("./sandbox down");
     }
 
     @Test
     void reportsProcessesOfPartiallyStartedFleet() {
-        remember(ProcessHandle.current().pid(), state -> state);
+        writeState(ProcessHandle.current().pid(), state -> state);
 
-        assertThatThrownBy(() -> Preflight.makeRoom(new FleetFolder(root)))
+        assertThatThrownBy(() -> Preflight.clearDirectory(new FleetDirectory(root)))
                 .hasMessageContaining("partially started")
                 .hasMessageContaining("failover");
     }
@@ -58,9 +58,9 @@ class PreflightTest {
     @Test
     void clearsDirectoryOfStoppedFleet() {
         StateFile file = new StateFile(root.resolve("fleet.json"));
-        file.write(StateFile.fresh(FleetPlan.usual(21_000, 1)).with("failover", new ProcessId(1, -1)));
+        file.write(StateFile.fresh(FleetPlan.defaults(21_000, 1)).with("failover", new ProcessId(1, -1)));
 
-        Preflight.makeRoom(new FleetFolder(root));
+        Preflight.clearDirectory(new FleetDirectory(root));
 
         assertThat(root).doesNotExist();
     }
@@ -69,14 +69,14 @@ class PreflightTest {
     void rejectsDirectoryWithUnrelatedFiles() throws Exception {
         Files.writeString(root.resolve("thesis.txt"), "years of work");
 
-        assertThatThrownBy(() -> Preflight.makeRoom(new FleetFolder(root))).hasMessageContaining("not a sandbox");
+        assertThatThrownBy(() -> Preflight.clearDirectory(new FleetDirectory(root))).hasMessageContaining("not a sandbox");
         assertThat(root.resolve("thesis.txt")).exists();
     }
 
-    private void remember(long pid, UnaryOperator<FleetState> as) {
+    private void writeState(long pid, UnaryOperator<FleetState> transform) {
         StateFile file = new StateFile(root.resolve("fleet.json"));
-        FleetState state = StateFile.fresh(FleetPlan.usual(21_000, 1))
+        FleetState state = StateFile.fresh(FleetPlan.defaults(21_000, 1))
                 .with("failover", ProcessId.of(pid).orElseThrow());
-        file.write(as.apply(state));
+        file.write(transform.apply(state));
     }
 }

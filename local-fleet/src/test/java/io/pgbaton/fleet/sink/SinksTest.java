@@ -28,17 +28,17 @@ class SinksTest {
     private static final String BODY = "{\"type\":\"io.pgbaton.cluster.failover_promote.v1\"}";
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final WebhookSignature signature = new WebhookSignature("whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw");
 
     @Test
     void storesWebhookWithValidSignature() throws Exception {
-        SinkInbox inbox = new SinkInbox(folder);
+        SinkInbox inbox = new SinkInbox(directory);
         try (WebhookSink sink = new WebhookSink(FreePort.next(), inbox, signature, CLOCK)) {
-            String right = "v1," + signature.sign("evt-1", "1800000000", BODY.getBytes(StandardCharsets.UTF_8));
+            String valid = "v1," + signature.sign("evt-1", "1800000000", BODY.getBytes(StandardCharsets.UTF_8));
 
-            assertThat(post(sink.port(), right)).isEqualTo(204);
+            assertThat(post(sink.port(), valid)).isEqualTo(204);
 
             ReceivedMessage message = inbox.messages().getFirst();
             assertThat(message.verified()).isTrue();
@@ -50,7 +50,7 @@ class SinksTest {
 
     @Test
     void storesAndRejectsWebhookWithInvalidSignature() throws Exception {
-        SinkInbox inbox = new SinkInbox(folder);
+        SinkInbox inbox = new SinkInbox(directory);
         try (WebhookSink sink = new WebhookSink(FreePort.next(), inbox, signature, CLOCK)) {
             assertThat(post(sink.port(), "v1,AAAA")).isEqualTo(401);
             assertThat(inbox.messages().getFirst().verified()).isFalse();
@@ -59,7 +59,7 @@ class SinksTest {
 
     @Test
     void storesMailWithDecodedSubject() throws Exception {
-        SinkInbox inbox = new SinkInbox(folder);
+        SinkInbox inbox = new SinkInbox(directory);
         int port = FreePort.next();
         try (MailSink _ = new MailSink(port, inbox, CLOCK)) {
             send(port, "Subject: =?UTF-8?Q?orders:_n2_is_primary_=E2=9C=93?=", "n1 was lost.");
@@ -80,10 +80,10 @@ class SinksTest {
                 new ReceivedMessage.Envelope(null, "a", List.of("b"), "c"),
                 null,
                 "d");
-        new SinkInbox(folder).add(message);
-        new SinkInbox(folder).add(message);
+        new SinkInbox(directory).add(message);
+        new SinkInbox(directory).add(message);
 
-        assertThat(new SinkInbox(folder).messages()).containsExactly(message, message);
+        assertThat(new SinkInbox(directory).messages()).containsExactly(message, message);
     }
 
     private static int post(int port, String signatures) throws IOException, InterruptedException {

@@ -13,20 +13,20 @@ class WebhookSignatureTest {
 
     private static final String ID = "msg_p5jXN8AQM9LWM0D4loKWxJek";
     private static final String TIME = "1614265330";
-    private static final String RIGHT = "v1,g0hM9SsE+OTPJTGt/tmIKtSyZlE3uFJELVlNIOLJ1OE=";
+    private static final String VALID = "v1,g0hM9SsE+OTPJTGt/tmIKtSyZlE3uFJELVlNIOLJ1OE=";
     private static final byte[] BODY = "{\"test\": 2432232314}".getBytes(StandardCharsets.UTF_8);
-    private static final Instant THEN = Instant.ofEpochSecond(1614265330);
+    private static final Instant SENT_AT = Instant.ofEpochSecond(1614265330);
 
     private final WebhookSignature signature = new WebhookSignature(SECRET);
 
     @Test
     void acceptsStandardTestVector() {
-        assertThat(signature.verifies(headers(TIME, RIGHT), BODY, THEN)).isTrue();
+        assertThat(signature.verifies(headers(TIME, VALID), BODY, SENT_AT)).isTrue();
     }
 
     @Test
     void acceptsOneValidSignatureAmongSeveral() {
-        assertThat(signature.verifies(headers(TIME, "v1,AAAA v2,BBBB " + RIGHT), BODY, THEN))
+        assertThat(signature.verifies(headers(TIME, "v1,AAAA v2,BBBB " + VALID), BODY, SENT_AT))
                 .isTrue();
     }
 
@@ -34,18 +34,18 @@ class WebhookSignatureTest {
     void rejectsModifiedBody() {
         byte[] changed = "{\"test\": 2432232315}".getBytes(StandardCharsets.UTF_8);
 
-        assertThat(signature.verifies(headers(TIME, RIGHT), changed, THEN)).isFalse();
+        assertThat(signature.verifies(headers(TIME, VALID), changed, SENT_AT)).isFalse();
     }
 
     @Test
     void rejectsReplayedOldMessage() {
-        assertThat(signature.verifies(headers(TIME, RIGHT), BODY, THEN.plusSeconds(301)))
+        assertThat(signature.verifies(headers(TIME, VALID), BODY, SENT_AT.plusSeconds(301)))
                 .isFalse();
     }
 
     @Test
     void rejectsMessageWithoutHeaders() {
-        assertThat(signature.verifies(new WebhookSignature.Headers("", "", ""), BODY, THEN))
+        assertThat(signature.verifies(new WebhookSignature.Headers("", "", ""), BODY, SENT_AT))
                 .isFalse();
     }
 

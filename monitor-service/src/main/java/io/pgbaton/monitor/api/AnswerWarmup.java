@@ -2,7 +2,7 @@ package io.pgbaton.monitor.api;
 
 import io.pgbaton.contracts.fleet.ClusterStatus;
 import io.pgbaton.contracts.id.NodeId;
-import io.pgbaton.monitor.api.http.JsonAnswer;
+import io.pgbaton.monitor.api.http.JsonResponse;
 import io.pgbaton.monitor.history.History;
 import io.pgbaton.monitor.history.series.SeriesHistory;
 import io.pgbaton.monitor.history.series.SeriesSpan;
@@ -26,11 +26,11 @@ import org.slf4j.LoggerFactory;
 /// Warms up the JIT compiler by building a few API responses per second for the first two minutes. Without it, the
 /// first request after startup takes almost a second.
 @ApplicationScoped
-class AnswerWarmup {
+class ResponseWarmup {
 
-    private static final Logger LOG = LoggerFactory.getLogger(AnswerWarmup.class);
-    private static final int PAUSE_MILLIS = 300;
-    private static final int ANSWERS = 400;
+    private static final Logger LOG = LoggerFactory.getLogger(ResponseWarmup.class);
+    private static final int INTERVAL_MILLIS = 300;
+    private static final int ITERATIONS = 400;
     private static final int CLUSTERS = 100;
     private static final int POINTS = 500;
 
@@ -38,52 +38,52 @@ class AnswerWarmup {
     private final FleetSummaries summaries;
     private final HistoryDatabase database;
     private final SeriesHistory history;
-    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
+    private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("answer-warmup").daemon().factory());
-    private int answers;
+    private int iterations;
 
-    AnswerWarmup(LiveFleet fleet, FleetSummaries summaries, HistoryDatabase database, SeriesHistory history) {
+    ResponseWarmup(LiveFleet fleet, FleetSummaries summaries, HistoryDatabase database, SeriesHistory history) {
         this.fleet = fleet;
         this.summaries = summaries;
         this.database = database;
         this.history = history;
     }
 
-    void begin(@Observes StartupEvent started) {
-        Future<?> _ = thread.scheduleWithFixedDelay(this::look, PAUSE_MILLIS, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+    void start(@Observes StartupEvent started) {
+        Future<?> _ = scheduler.scheduleWithFixedDelay(this::tick, INTERVAL_MILLIS, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    void end(@Observes ShutdownEvent stopping) {
-        thread.shutdownNow();
+    void stop(@Observes ShutdownEvent stopping) {
+        scheduler.shutdownNow();
     }
 
-    private void look() {
+    private void tick() {
         try {
             if (fleet.isCurrent()) {
-                answer();
+                buildResponses();
             }
         } catch (History.Unavailable e) {
             LOG.debug("Failed to warm up the series query: {}", e.getMessage()); // HistoryDatabase logs the outage
         } catch (RuntimeException e) {
             LOG.warn("Failed to warm up the REST API; the first requests will be slow", e);
-            thread.shutdown();
+            scheduler.shutdown();
         }
     }
 
-    private void answer() throws History.Unavailable {
-        if (++answers == ANSWERS) {
-            thread.shutdown();
+    private void buildResponses() throws History.Unavailable {
+        if (++iterations == ITERATIONS) {
+            scheduler.shutdown();
         }
         List<ClusterStatus> page = summaries
                 .each(_ -> true)
                 .limit(CLUSTERS)
                 .flatMap(summary -> fleet.status(summary.cluster()).stream())
                 .toList();
-        var _ = JsonAnswer.ofStatus(page);
+        var _ = JsonResponse.ofStatus(page);
         if (!page.isEmpty() && database.isUp()) {
             Instant now = fleet.instant();
             SeriesSpan day = SeriesSpan.of(now.minus(Duration.ofDays(1)), now, POINTS);
-            var _ = JsonAnswer.of(history.read(page.getFirst().cluster(), day, NodeId::toString));
+            var _ = JsonResponse.of(history.read(page.getFirst().cluster(), day, NodeId::toString));
         }
     }
 }

@@ -1,9 +1,9 @@
 package io.pgbaton.monitor.api;
 
 import io.pgbaton.contracts.fleet.AuditEntry;
-import io.pgbaton.monitor.api.http.JsonAnswer;
+import io.pgbaton.monitor.api.http.JsonResponse;
 import io.pgbaton.monitor.api.http.QueryParameters;
-import io.pgbaton.monitor.api.http.Refusal;
+import io.pgbaton.monitor.api.http.ApiErrors;
 import io.pgbaton.monitor.history.History;
 import io.smallrye.common.annotation.Blocking;
 import jakarta.ws.rs.GET;
@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
 @Blocking
 public class AuditResource {
 
-    private static final int STANDARD_LIMIT = 20;
-    private static final int LARGEST_LIMIT = 5_000;
+    private static final int DEFAULT_LIMIT = 20;
+    private static final int MAX_LIMIT = 5_000;
 
     private final History history;
 
@@ -55,12 +55,12 @@ public class AuditResource {
             @Parameter(description = "Maximum number of entries: 1 to 5000") @QueryParam("limit") @Nullable String limit,
             @Context HttpHeaders headers) {
         try {
-            return JsonAnswer.of(history.audit(
+            return JsonResponse.of(history.audit(
                             QueryParameters.position("after", after),
-                            QueryParameters.limit(limit, STANDARD_LIMIT, LARGEST_LIMIT)))
+                            QueryParameters.limit(limit, DEFAULT_LIMIT, MAX_LIMIT)))
                     .to(headers);
         } catch (History.Unavailable e) {
-            throw Refusal.away(e);
+            throw ApiErrors.unavailable(e);
         }
     }
 }

@@ -3,8 +3,8 @@ package io.pgbaton.monitor.api;
 import io.pgbaton.contracts.fleet.ClusterStatus;
 import io.pgbaton.contracts.fleet.HistoryCleanup;
 import io.pgbaton.contracts.json.JsonCodec;
-import io.pgbaton.monitor.api.http.KnownClusters;
-import io.pgbaton.monitor.api.http.Refusal;
+import io.pgbaton.monitor.api.http.ClusterLookup;
+import io.pgbaton.monitor.api.http.ApiErrors;
 import io.pgbaton.monitor.history.History;
 import io.pgbaton.monitor.live.VisibleFleet;
 import io.pgbaton.service.access.AccessRequest;
@@ -30,8 +30,8 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Blocking
 public class CleanupResource {
 
-    private static final int LONGEST_NAME = 100;
-    private static final int MOST_DAYS = 36_500;
+    private static final int MAX_NAME_LENGTH = 100;
+    private static final int MAX_KEEP_DAYS = 36_500;
 
     private final VisibleFleet fleet;
     private final History history;
@@ -51,45 +51,45 @@ public class CleanupResource {
             description = "Runs for a few seconds at most. Repeat the request while `complete` is false. With `dryRun`, the samples are only counted.")
     public HistoryCleanup.Done cleanUp(
             @RequestBody(content = @Content(schema = @Schema(implementation = HistoryCleanup.class))) byte[] body) {
-        HistoryCleanup wanted = parse(body);
-        ClusterStatus status = KnownClusters.status(fleet, wanted.cluster());
-        Refusal.unless(callers.mayAsk(
-                new AccessRequest.Body(wanted.cluster(), null, wanted.asked().dryRun()),
-                Map.of("keepDays", Integer.toString(wanted.keepDays()))));
+        HistoryCleanup request = parse(body);
+        ClusterStatus status = ClusterLookup.status(fleet, request.cluster());
+        ApiErrors.requireAllowed(callers.authorize(
+                new AccessRequest.Body(request.cluster(), null, request.asked().dryRun()),
+                Map.of("keepDays", Integer.toString(request.keepDays()))));
         try {
-            return history.cleanUp(signed(wanted), status.standing().term(), fleet.instant());
+            return history.cleanUp(withAuthenticatedUser(request), status.standing().term(), fleet.instant());
         } catch (History.Unavailable e) {
-            throw Refusal.away(e);
+            throw ApiErrors.unavailable(e);
         }
     }
 
     /// Prefixes the name given in the request with the authenticated user's name.
-    private HistoryCleanup signed(HistoryCleanup wanted) {
+    private HistoryCleanup withAuthenticatedUser(HistoryCleanup request) {
         return new HistoryCleanup(
-                wanted.cluster(),
-                wanted.node(),
-                wanted.keepDays(),
+                request.cluster(),
+                request.node(),
+                request.keepDays(),
                 new HistoryCleanup.Asked(
-                        callers.get().signed(wanted.asked().by()),
-                        wanted.asked().dryRun()),
-                wanted.deletedBefore());
+                        callers.get().nameWithRemark(request.asked().by()),
+                        request.asked().dryRun()),
+                request.deletedBefore());
     }
 
     private static HistoryCleanup parse(byte[] body) {
         if (!(JsonCodec.read(body, HistoryCleanup.class)
-                        instanceof JsonCodec.Known<HistoryCleanup>(HistoryCleanup wanted))
-                || wanted.cluster() == null
-                || wanted.asked() == null) {
-            throw Refusal.badRequest("invalid cleanup request; expected a body such as"
+                        instanceof JsonCodec.Known<HistoryCleanup>(HistoryCleanup request))
+                || request.cluster() == null
+                || request.asked() == null) {
+            throw ApiErrors.badRequest("invalid cleanup request; expected a body such as"
                     + " {\"cluster\":\"…\",\"keepDays\":30,\"asked\":{\"by\":\"…\",\"dryRun\":true}}");
         }
-        String by = wanted.asked().by();
-        if (by == null || by.isBlank() || by.length() > LONGEST_NAME) {
-            throw Refusal.badRequest("\"by\" must name the requester in 1 to " + LONGEST_NAME + " characters");
+        String by = request.asked().by();
+        if (by == null || by.isBlank() || by.length() > MAX_NAME_LENGTH) {
+            throw ApiErrors.badRequest("\"by\" must name the requester in 1 to " + MAX_NAME_LENGTH + " characters");
         }
-        if (wanted.keepDays() < 0 || wanted.keepDays() > MOST_DAYS) {
-            throw Refusal.badRequest("keepDays " + wanted.keepDays() + " is out of range: 0 to " + MOST_DAYS);
+        if (request.keepDays() < 0 || request.keepDays() > MAX_KEEP_DAYS) {
+            throw ApiErrors.badRequest("keepDays " + request.keepDays() + " is out of range: 0 to " + MAX_KEEP_DAYS);
         }
-        return wanted;
+        return request;
     }
 }

@@ -37,16 +37,16 @@ record ClusterSearch(
 
     /// A cluster's position in the sort order. A cluster whose rank changes between two pages may be listed twice
     /// or skipped.
-    record Place(long rank, String name) {
+    record Cursor(long rank, String name) {
 
-        private static final Comparator<Place> ORDER =
-                Comparator.comparingLong(Place::rank).thenComparing(Place::name);
+        private static final Comparator<Cursor> ORDER =
+                Comparator.comparingLong(Cursor::rank).thenComparing(Cursor::name);
 
         /// Returns empty if the cursor is malformed.
-        static Optional<Place> parse(String cursor) {
+        static Optional<Cursor> parse(String cursor) {
             Matcher parts = CURSOR.matcher(cursor);
             return parts.matches()
-                    ? Optional.of(new Place(Long.parseLong(parts.group(1)), parts.group(2)))
+                    ? Optional.of(new Cursor(Long.parseLong(parts.group(1)), parts.group(2)))
                     : Optional.empty();
         }
 
@@ -55,14 +55,14 @@ record ClusterSearch(
         }
     }
 
-    Place placeOf(ClusterSummary summary) {
-        return new Place(order.rank.applyAsLong(summary), summary.cluster().name());
+    Cursor cursorOf(ClusterSummary summary) {
+        return new Cursor(order.rank.applyAsLong(summary), summary.cluster().name());
     }
 
     /// Returns up to `limit` matching clusters that follow `after`. `all` must be sorted by name.
-    List<ClusterSummary> find(Stream<ClusterSummary> all, Optional<Place> after, int limit) {
+    List<ClusterSummary> find(Stream<ClusterSummary> all, Optional<Cursor> after, int limit) {
         Stream<ClusterSummary> found = all.filter(
-                        summary -> after.isEmpty() || Place.ORDER.compare(placeOf(summary), after.get()) > 0)
+                        summary -> after.isEmpty() || Cursor.ORDER.compare(cursorOf(summary), after.get()) > 0)
                 .filter(this::matches);
         // The sort is stable, so ties stay in name order.
         return (order == Order.NAME ? found : found.sorted(Comparator.comparingLong(order.rank)))

@@ -2,12 +2,12 @@ package io.pgbaton.monitor.api;
 
 import io.pgbaton.contracts.fleet.ClusterStatus;
 import io.pgbaton.contracts.fleet.ClusterStatus.Health;
-import io.pgbaton.monitor.api.http.JsonAnswer;
-import io.pgbaton.monitor.api.http.KnownClusters;
-import io.pgbaton.monitor.api.http.NextPage;
+import io.pgbaton.monitor.api.http.JsonResponse;
+import io.pgbaton.monitor.api.http.ClusterLookup;
+import io.pgbaton.monitor.api.http.Pagination;
 import io.pgbaton.monitor.api.http.QueryParameters;
 import io.pgbaton.monitor.diagnose.readiness.ClusterReadiness;
-import io.pgbaton.monitor.diagnose.readiness.FailoverPace;
+import io.pgbaton.monitor.diagnose.readiness.FailoverParameters;
 import io.pgbaton.monitor.live.ClusterSummary;
 import io.pgbaton.monitor.live.FleetSummaries;
 import io.pgbaton.monitor.live.VisibleFleet;
@@ -41,17 +41,17 @@ import org.jspecify.annotations.Nullable;
 @Blocking
 public class ClustersResource {
 
-    private static final int STANDARD_LIMIT = 100;
-    private static final int LARGEST_LIMIT = 1_000;
+    private static final int DEFAULT_LIMIT = 100;
+    private static final int MAX_LIMIT = 1_000;
 
     private final VisibleFleet fleet;
     private final FleetSummaries summaries;
-    private final FailoverPace pace;
+    private final FailoverParameters failoverPolicy;
 
-    ClustersResource(VisibleFleet fleet, FleetSummaries summaries, FailoverPace pace) {
+    ClustersResource(VisibleFleet fleet, FleetSummaries summaries, FailoverParameters failoverPolicy) {
         this.fleet = fleet;
         this.summaries = summaries;
-        this.pace = pace;
+        this.failoverPolicy = failoverPolicy;
     }
 
     @GET
@@ -81,26 +81,26 @@ public class ClustersResource {
             @Parameter(description = "Sort order: name, lag or score") @QueryParam("sort") @Nullable String sort,
             @Parameter(description = "Page size: 1 to 1000, default 100") @QueryParam("limit") @Nullable String limit,
             @Parameter(description = "Pagination cursor from the Link header") @QueryParam("after") @Nullable String after,
-            @Context UriInfo asked,
+            @Context UriInfo uri,
             @Context HttpHeaders headers) {
         ClusterSearch search = new ClusterSearch(
-                QueryParameters.given(text).orElse("").toLowerCase(Locale.ROOT),
+                QueryParameters.nonBlank(text).orElse("").toLowerCase(Locale.ROOT),
                 QueryParameters.labels(label),
-                QueryParameters.given(location),
+                QueryParameters.nonBlank(location),
                 QueryParameters.words("health", health, Health.class),
                 QueryParameters.word("sort", sort, ClusterSearch.Order.class).orElse(ClusterSearch.Order.NAME));
-        Optional<ClusterSearch.Place> place = QueryParameters.cursor("after", after, ClusterSearch.Place::parse);
-        int most = QueryParameters.limit(limit, STANDARD_LIMIT, LARGEST_LIMIT);
-        List<ClusterSummary> found = search.find(summaries.each(fleet.sight()), place, most + 1);
-        List<ClusterSummary> shown = NextPage.shown(found, most);
-        List<ClusterStatus> statuses = shown.stream()
+        Optional<ClusterSearch.Cursor> cursor = QueryParameters.cursor("after", after, ClusterSearch.Cursor::parse);
+        int pageSize = QueryParameters.limit(limit, DEFAULT_LIMIT, MAX_LIMIT);
+        List<ClusterSummary> found = search.find(summaries.each(fleet.visibility()), cursor, pageSize + 1);
+        List<ClusterSummary> page = Pagination.page(found, pageSize);
+        List<ClusterStatus> statuses = page.stream()
                 .flatMap(summary -> fleet.status(summary.cluster()).stream())
                 .toList();
-        Optional<String> next = shown.size() == found.size()
+        Optional<String> next = page.size() == found.size()
                 ? Optional.empty()
-                : Optional.of(NextPage.link(
-                        asked, "after", search.placeOf(shown.getLast()).cursor()));
-        return JsonAnswer.ofStatus(statuses).to(headers, next);
+                : Optional.of(Pagination.link(
+                        uri, "after", search.cursorOf(page.getLast()).cursor()));
+        return JsonResponse.ofStatus(statuses).to(headers, next);
     }
 
     @GET
@@ -111,8 +111,8 @@ public class ClustersResource {
             description = "The cluster",
             content = @Content(schema = @Schema(implementation = ClusterStatus.class)))
     public Response one(@PathParam("cluster") String cluster, @Context HttpHeaders headers) {
-        ClusterStatus status = KnownClusters.status(fleet, QueryParameters.cluster(cluster));
-        return JsonAnswer.ofStatus(status).to(headers);
+        ClusterStatus status = ClusterLookup.status(fleet, QueryParameters.cluster(cluster));
+        return JsonResponse.ofStatus(status).to(headers);
     }
 
     @GET
@@ -127,7 +127,7 @@ public class ClustersResource {
             description = "The cluster's failover readiness",
             content = @Content(schema = @Schema(implementation = ClusterReadiness.class)))
     public Response readiness(@PathParam("cluster") String cluster, @Context HttpHeaders headers) {
-        return JsonAnswer.of(ClusterReadiness.of(KnownClusters.now(fleet, QueryParameters.cluster(cluster)), pace))
+        return JsonResponse.of(ClusterReadiness.of(ClusterLookup.snapshot(fleet, QueryParameters.cluster(cluster)), failoverPolicy))
                 .to(headers);
     }
 }

@@ -2,11 +2,11 @@ package io.pgbaton.monitor.api;
 
 import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.id.ClusterId;
-import io.pgbaton.monitor.api.http.JsonAnswer;
-import io.pgbaton.monitor.api.http.KnownClusters;
-import io.pgbaton.monitor.api.http.NextPage;
+import io.pgbaton.monitor.api.http.JsonResponse;
+import io.pgbaton.monitor.api.http.ClusterLookup;
+import io.pgbaton.monitor.api.http.Pagination;
 import io.pgbaton.monitor.api.http.QueryParameters;
-import io.pgbaton.monitor.api.http.Refusal;
+import io.pgbaton.monitor.api.http.ApiErrors;
 import io.pgbaton.monitor.fleet.EventFilter;
 import io.pgbaton.monitor.history.History;
 import io.pgbaton.monitor.live.VisibleFleet;
@@ -43,8 +43,8 @@ import org.jspecify.annotations.Nullable;
 @Blocking
 public class EventsResource {
 
-    private static final int STANDARD_LIMIT = 20;
-    private static final int LARGEST_LIMIT = 10_000;
+    private static final int DEFAULT_LIMIT = 20;
+    private static final int MAX_LIMIT = 10_000;
     private final VisibleFleet fleet;
     private final History history;
 
@@ -87,28 +87,28 @@ public class EventsResource {
                     @QueryParam("audit")
                     @Nullable
                     String audit,
-            @Context UriInfo asked,
+            @Context UriInfo uri,
             @Context HttpHeaders headers) {
-        Optional<ClusterId> wanted = QueryParameters.optionalCluster(cluster);
-        wanted.ifPresent(name -> KnownClusters.require(fleet, name));
-        int most = QueryParameters.limit(limit, STANDARD_LIMIT, LARGEST_LIMIT);
+        Optional<ClusterId> clusterId = QueryParameters.optionalCluster(cluster);
+        clusterId.ifPresent(name -> ClusterLookup.require(fleet, name));
+        int pageSize = QueryParameters.limit(limit, DEFAULT_LIMIT, MAX_LIMIT);
         EventFilter filter = new EventFilter(
-                wanted,
+                clusterId,
                 QueryParameters.node(node),
-                QueryParameters.given(event),
-                most + 1,
-                fleet.bounds(),
+                QueryParameters.nonBlank(event),
+                pageSize + 1,
+                fleet.visibleClusters(),
                 QueryParameters.labels(label),
                 QueryParameters.severity(severity),
                 window(from, to, before),
                 QueryParameters.flag("audit", audit, true));
         List<ClusterEvent> newest = fleet.events(filter);
         try {
-            return page(merge(newest, history.events(filter), filter.limit()), most, asked, headers);
+            return page(merge(newest, history.events(filter), filter.limit()), pageSize, uri, headers);
         } catch (History.Unavailable e) {
             String warning = "199 pgbaton \"%s\""
                     .formatted(String.valueOf(e.getMessage()).replace('"', '\''));
-            return Response.fromResponse(page(newest, most, asked, headers))
+            return Response.fromResponse(page(newest, pageSize, uri, headers))
                     .header("Warning", warning)
                     .build();
         }
@@ -118,18 +118,18 @@ public class EventsResource {
         Instant begin = QueryParameters.time("from", from).orElse(EventFilter.Window.ALL.from());
         Instant end = QueryParameters.time("to", to).orElse(EventFilter.Window.ALL.to());
         if (!begin.isBefore(end)) {
-            throw Refusal.badRequest("from must be before to");
+            throw ApiErrors.badRequest("from must be before to");
         }
-        return new EventFilter.Window(begin, end, QueryParameters.cursor("before", before, EventFilter.Place::parse));
+        return new EventFilter.Window(begin, end, QueryParameters.cursor("before", before, EventFilter.Cursor::parse));
     }
 
-    private static Response page(List<ClusterEvent> found, int most, UriInfo asked, HttpHeaders headers) {
-        List<ClusterEvent> shown = NextPage.shown(found, most);
+    private static Response page(List<ClusterEvent> found, int pageSize, UriInfo uri, HttpHeaders headers) {
+        List<ClusterEvent> shown = Pagination.page(found, pageSize);
         Optional<String> next = shown.size() == found.size()
                 ? Optional.empty()
-                : Optional.of(NextPage.link(
-                        asked, "before", EventFilter.Place.of(shown.getLast()).cursor()));
-        return JsonAnswer.of(shown).to(headers, next);
+                : Optional.of(Pagination.link(
+                        uri, "before", EventFilter.Cursor.of(shown.getLast()).cursor()));
+        return JsonResponse.of(shown).to(headers, next);
     }
 
     /// Merges events from memory and from the history database, which decides their order. An event reaches memory

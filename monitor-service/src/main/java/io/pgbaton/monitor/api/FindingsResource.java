@@ -4,12 +4,12 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.pgbaton.contracts.Severity;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
-import io.pgbaton.monitor.api.http.JsonAnswer;
-import io.pgbaton.monitor.api.http.KnownClusters;
-import io.pgbaton.monitor.api.http.NextPage;
+import io.pgbaton.monitor.api.http.JsonResponse;
+import io.pgbaton.monitor.api.http.ClusterLookup;
+import io.pgbaton.monitor.api.http.Pagination;
 import io.pgbaton.monitor.api.http.QueryParameters;
 import io.pgbaton.monitor.diagnose.ledger.OpenFinding;
-import io.pgbaton.monitor.findings.FindingWatch;
+import io.pgbaton.monitor.findings.FindingScheduler;
 import io.pgbaton.monitor.fleet.EventFilter;
 import io.pgbaton.monitor.live.VisibleFleet;
 import io.smallrye.common.annotation.Blocking;
@@ -46,17 +46,17 @@ import org.jspecify.annotations.Nullable;
 @Blocking
 public class FindingsResource {
 
-    private static final int STANDARD_LIMIT = 1_000;
-    private static final int LARGEST_LIMIT = 10_000;
-    private static final Comparator<EventFilter.Place> ORDER =
-            Comparator.comparing(EventFilter.Place::logged).thenComparing(EventFilter.Place::id);
+    private static final int DEFAULT_LIMIT = 1_000;
+    private static final int MAX_LIMIT = 10_000;
+    private static final Comparator<EventFilter.Cursor> ORDER =
+            Comparator.comparing(EventFilter.Cursor::logged).thenComparing(EventFilter.Cursor::id);
 
     private final VisibleFleet fleet;
-    private final FindingWatch watch;
+    private final FindingScheduler monitor;
 
-    FindingsResource(VisibleFleet fleet, FindingWatch watch) {
+    FindingsResource(VisibleFleet fleet, FindingScheduler monitor) {
         this.fleet = fleet;
-        this.watch = watch;
+        this.monitor = monitor;
     }
 
     /// An open finding. `finding` is its name in docs/reference/findings.md, and `thing` is the affected slot,
@@ -107,42 +107,42 @@ public class FindingsResource {
                     String label,
             @Parameter(description = "Page size: 1 to 10000, default 1000") @QueryParam("limit") @Nullable String limit,
             @Parameter(description = "Pagination cursor from the Link header") @QueryParam("after") @Nullable String after,
-            @Context UriInfo asked,
+            @Context UriInfo uri,
             @Context HttpHeaders headers) {
-        Optional<ClusterId> wanted = QueryParameters.optionalCluster(cluster);
-        wanted.ifPresent(name -> KnownClusters.require(fleet, name));
-        Severity least = QueryParameters.severity(severity);
+        Optional<ClusterId> clusterId = QueryParameters.optionalCluster(cluster);
+        clusterId.ifPresent(name -> ClusterLookup.require(fleet, name));
+        Severity minSeverity = QueryParameters.severity(severity);
         Set<Map.Entry<String, String>> labels = QueryParameters.labels(label).entrySet();
-        Optional<EventFilter.Place> last = QueryParameters.cursor("after", after, EventFilter.Place::parse);
-        int most = QueryParameters.limit(limit, STANDARD_LIMIT, LARGEST_LIMIT);
-        Predicate<ClusterId> visible = fleet.sight();
-        List<OpenFinding> found = watch.open().stream()
+        Optional<EventFilter.Cursor> last = QueryParameters.cursor("after", after, EventFilter.Cursor::parse);
+        int pageSize = QueryParameters.limit(limit, DEFAULT_LIMIT, MAX_LIMIT);
+        Predicate<ClusterId> visible = fleet.visibility();
+        List<OpenFinding> found = monitor.open().stream()
                 .filter(one -> visible.test(one.cluster()))
-                .filter(one -> wanted.map(one.cluster()::equals).orElse(true))
+                .filter(one -> clusterId.map(one.cluster()::equals).orElse(true))
                 .filter(one -> labels.isEmpty()
                         || fleet.now(one.cluster())
                                 .filter(now -> now.view().labels().entrySet().containsAll(labels))
                                 .isPresent())
-                .filter(one -> one.severity().compareTo(least) >= 0)
-                .filter(one -> last.map(place -> ORDER.compare(placeOf(one), place) > 0)
+                .filter(one -> one.severity().compareTo(minSeverity) >= 0)
+                .filter(one -> last.map(place -> ORDER.compare(cursorOf(one), place) > 0)
                         .orElse(true))
-                .sorted(Comparator.comparing(FindingsResource::placeOf, ORDER))
-                .limit(most + 1L)
+                .sorted(Comparator.comparing(FindingsResource::cursorOf, ORDER))
+                .limit(pageSize + 1L)
                 .toList();
-        List<OpenFinding> shown = NextPage.shown(found, most);
+        List<OpenFinding> shown = Pagination.page(found, pageSize);
         Optional<String> next = shown.size() == found.size()
                 ? Optional.empty()
                 : Optional.of(
-                        NextPage.link(asked, "after", placeOf(shown.getLast()).cursor()));
-        Response answer = JsonAnswer.of(shown.stream().map(Open::of).toList()).to(headers, next);
-        return watch.doubt()
-                .map(why -> Response.fromResponse(answer)
+                        Pagination.link(uri, "after", cursorOf(shown.getLast()).cursor()));
+        Response response = JsonResponse.of(shown.stream().map(Open::of).toList()).to(headers, next);
+        return monitor.staleWarning()
+                .map(why -> Response.fromResponse(response)
                         .header("Warning", "199 pgbaton \"" + why + '"')
                         .build())
-                .orElse(answer);
+                .orElse(response);
     }
 
-    private static EventFilter.Place placeOf(OpenFinding one) {
-        return new EventFilter.Place(one.opened().truncatedTo(ChronoUnit.MILLIS), one.id());
+    private static EventFilter.Cursor cursorOf(OpenFinding one) {
+        return new EventFilter.Cursor(one.opened().truncatedTo(ChronoUnit.MILLIS), one.id());
     }
 }

@@ -1,7 +1,7 @@
 package io.pgbaton.monitor.api;
 
 import io.pgbaton.contracts.id.ClusterId;
-import io.pgbaton.monitor.api.http.JsonAnswer;
+import io.pgbaton.monitor.api.http.JsonResponse;
 import io.pgbaton.monitor.api.http.QueryParameters;
 import io.pgbaton.monitor.live.ClusterSummary;
 import io.pgbaton.monitor.live.FleetSummaries;
@@ -36,9 +36,9 @@ public class FleetResource {
     private final String run = Long.toString(System.currentTimeMillis(), 36);
 
     /// The response shared by all callers who may view every cluster.
-    private @Nullable Made made;
+    private @Nullable CachedResponse cached;
 
-    private record Made(long edition, JsonAnswer answer) {}
+    private record CachedResponse(long edition, JsonResponse response) {}
 
     FleetResource(VisibleFleet fleet, FleetSummaries summaries) {
         this.fleet = fleet;
@@ -63,20 +63,20 @@ public class FleetResource {
             @Context HttpHeaders headers) {
         long seen = QueryParameters.position("since", since).orElse(0);
         if (seen == 0 && fleet.caller().sees(ClusterId.FLEET)) {
-            return whole().to(headers);
+            return fullResponse().to(headers);
         }
-        return answer(summaries.look(fleet.sight()), seen).to(headers);
+        return response(summaries.visibleTo(fleet.visibility()), seen).to(headers);
     }
 
-    private synchronized JsonAnswer whole() {
-        FleetSummaries.Look look = summaries.whole();
-        if (made == null || made.edition() != look.edition()) {
-            made = new Made(look.edition(), answer(look, 0));
+    private synchronized JsonResponse fullResponse() {
+        FleetSummaries.Edition snapshot = summaries.current();
+        if (cached == null || cached.edition() != snapshot.edition()) {
+            cached = new CachedResponse(snapshot.edition(), response(snapshot, 0));
         }
-        return made.answer();
+        return cached.response();
     }
 
-    private JsonAnswer answer(FleetSummaries.Look look, long seen) {
-        return JsonAnswer.of(new Summaries(look.edition(), run, look.changedSince(seen)));
+    private JsonResponse response(FleetSummaries.Edition snapshot, long seen) {
+        return JsonResponse.of(new Summaries(snapshot.edition(), run, snapshot.changedSince(seen)));
     }
 }

@@ -2,10 +2,10 @@ package io.pgbaton.monitor.api;
 
 import io.pgbaton.contracts.fleet.HistorySample;
 import io.pgbaton.contracts.id.ClusterId;
-import io.pgbaton.monitor.api.http.JsonAnswer;
-import io.pgbaton.monitor.api.http.KnownClusters;
+import io.pgbaton.monitor.api.http.JsonResponse;
+import io.pgbaton.monitor.api.http.ClusterLookup;
 import io.pgbaton.monitor.api.http.QueryParameters;
-import io.pgbaton.monitor.api.http.Refusal;
+import io.pgbaton.monitor.api.http.ApiErrors;
 import io.pgbaton.monitor.history.History;
 import io.pgbaton.monitor.live.VisibleFleet;
 import io.smallrye.common.annotation.Blocking;
@@ -35,9 +35,9 @@ import org.jspecify.annotations.Nullable;
 @Blocking
 public class HistoryResource {
 
-    private static final Duration STANDARD_SPAN = Duration.ofMinutes(15);
-    private static final int STANDARD_LIMIT = 2_000;
-    private static final int LARGEST_LIMIT = 50_000;
+    private static final Duration DEFAULT_SPAN = Duration.ofMinutes(15);
+    private static final int DEFAULT_LIMIT = 2_000;
+    private static final int MAX_LIMIT = 50_000;
 
     private final VisibleFleet fleet;
     private final History history;
@@ -63,26 +63,26 @@ public class HistoryResource {
             @Parameter(description = "End time; default: the current time") @QueryParam("to") @Nullable String to,
             @Parameter(description = "Maximum number of samples: 1 to 50000, default 2000") @QueryParam("limit") @Nullable String limit,
             @Context HttpHeaders headers) {
-        ClusterId wanted = QueryParameters.optionalCluster(cluster)
-                .orElseThrow(() -> Refusal.badRequest("missing query parameter: add ?cluster=NAME"));
-        KnownClusters.require(fleet, wanted);
+        ClusterId clusterId = QueryParameters.optionalCluster(cluster)
+                .orElseThrow(() -> ApiErrors.badRequest("missing query parameter: add ?cluster=NAME"));
+        ClusterLookup.require(fleet, clusterId);
         // Samples carry the broker's timestamp, which may be slightly ahead of this host's clock.
         Instant end =
-                QueryParameters.time("to", to).orElseGet(() -> fleet.instant().plus(STANDARD_SPAN));
+                QueryParameters.time("to", to).orElseGet(() -> fleet.instant().plus(DEFAULT_SPAN));
         Instant begin = QueryParameters.time("from", from)
-                .orElseGet(() -> fleet.instant().minus(STANDARD_SPAN));
+                .orElseGet(() -> fleet.instant().minus(DEFAULT_SPAN));
         if (!begin.isBefore(end)) {
-            throw Refusal.badRequest("from must be before to");
+            throw ApiErrors.badRequest("from must be before to");
         }
         try {
-            return JsonAnswer.of(history.samples(
-                            wanted,
+            return JsonResponse.of(history.samples(
+                            clusterId,
                             QueryParameters.node(node),
                             new History.Period(begin, end),
-                            QueryParameters.limit(limit, STANDARD_LIMIT, LARGEST_LIMIT)))
+                            QueryParameters.limit(limit, DEFAULT_LIMIT, MAX_LIMIT)))
                     .to(headers);
         } catch (History.Unavailable e) {
-            throw Refusal.away(e);
+            throw ApiErrors.unavailable(e);
         }
     }
 }

@@ -1,11 +1,11 @@
 package io.pgbaton.monitor.api;
 
 import io.pgbaton.contracts.id.ClusterId;
-import io.pgbaton.monitor.api.http.JsonAnswer;
-import io.pgbaton.monitor.api.http.KnownClusters;
+import io.pgbaton.monitor.api.http.JsonResponse;
+import io.pgbaton.monitor.api.http.ClusterLookup;
 import io.pgbaton.monitor.api.http.QueryParameters;
-import io.pgbaton.monitor.api.http.Refusal;
-import io.pgbaton.monitor.fleet.ClusterNow;
+import io.pgbaton.monitor.api.http.ApiErrors;
+import io.pgbaton.monitor.fleet.ClusterSnapshot;
 import io.pgbaton.monitor.history.History;
 import io.pgbaton.monitor.history.series.ClusterSeries;
 import io.pgbaton.monitor.history.series.SeriesHistory;
@@ -39,10 +39,10 @@ import org.jspecify.annotations.Nullable;
 @Blocking
 public class SeriesResource {
 
-    private static final Duration STANDARD_SPAN = Duration.ofHours(1);
-    private static final Duration LONGEST_SPAN = Duration.ofDays(3_660);
-    private static final int STANDARD_POINTS = 500;
-    private static final int MOST_POINTS = 5_000;
+    private static final Duration DEFAULT_SPAN = Duration.ofHours(1);
+    private static final Duration MAX_SPAN = Duration.ofDays(3_660);
+    private static final int DEFAULT_POINTS = 500;
+    private static final int MAX_POINTS = 5_000;
 
     private final VisibleFleet fleet;
     private final SeriesHistory history;
@@ -69,19 +69,19 @@ public class SeriesResource {
             @Parameter(description = "End time; default: the current time") @QueryParam("to") @Nullable String to,
             @Parameter(description = "Number of points: 1 to 5000, default 500") @QueryParam("points") @Nullable String points,
             @Context HttpHeaders headers) {
-        ClusterId wanted = QueryParameters.cluster(cluster);
-        ClusterNow now = KnownClusters.now(fleet, wanted);
+        ClusterId clusterId = QueryParameters.cluster(cluster);
+        ClusterSnapshot now = ClusterLookup.snapshot(fleet, clusterId);
         Instant end = QueryParameters.time("to", to).orElseGet(fleet::instant);
-        Instant begin = QueryParameters.time("from", from).orElseGet(() -> end.minus(STANDARD_SPAN));
-        if (!begin.isBefore(end) || Duration.between(begin, end).compareTo(LONGEST_SPAN) > 0) {
-            throw Refusal.badRequest("from must be before to, and the range must not exceed ten years");
+        Instant begin = QueryParameters.time("from", from).orElseGet(() -> end.minus(DEFAULT_SPAN));
+        if (!begin.isBefore(end) || Duration.between(begin, end).compareTo(MAX_SPAN) > 0) {
+            throw ApiErrors.badRequest("from must be before to, and the range must not exceed ten years");
         }
-        int most = QueryParameters.number("points", points, STANDARD_POINTS, MOST_POINTS);
+        int maxPoints = QueryParameters.number("points", points, DEFAULT_POINTS, MAX_POINTS);
         try {
-            return JsonAnswer.of(history.read(wanted, SeriesSpan.of(begin, end, most), now::name))
+            return JsonResponse.of(history.read(clusterId, SeriesSpan.of(begin, end, maxPoints), now::name))
                     .to(headers);
         } catch (History.Unavailable e) {
-            throw Refusal.away(e);
+            throw ApiErrors.unavailable(e);
         }
     }
 }

@@ -6,7 +6,7 @@ import io.pgbaton.monitor.diagnose.cluster.CommitsUnconfirmed;
 import io.pgbaton.monitor.diagnose.cluster.FailoverInProgress;
 import io.pgbaton.monitor.diagnose.cluster.NoElectableStandby;
 import io.pgbaton.monitor.diagnose.cluster.NoPrimary;
-import io.pgbaton.monitor.diagnose.cluster.PauseForgotten;
+import io.pgbaton.monitor.diagnose.cluster.LongPause;
 import io.pgbaton.monitor.diagnose.cluster.PrimaryAgentSilent;
 import io.pgbaton.monitor.diagnose.cluster.SynchronousDegraded;
 import io.pgbaton.monitor.diagnose.cluster.TwoPrimaries;
@@ -17,7 +17,7 @@ import io.pgbaton.monitor.diagnose.finding.ClusterFinding;
 import io.pgbaton.monitor.diagnose.finding.FindingKind;
 import io.pgbaton.monitor.diagnose.node.AgentReportsProblem;
 import io.pgbaton.monitor.diagnose.node.AgentVersionsDiffer;
-import io.pgbaton.monitor.diagnose.node.ClocksApart;
+import io.pgbaton.monitor.diagnose.node.ClockSkew;
 import io.pgbaton.monitor.diagnose.node.DuplicateAgent;
 import io.pgbaton.monitor.diagnose.node.NodeSilent;
 import io.pgbaton.monitor.diagnose.node.NotRegistered;
@@ -31,14 +31,14 @@ import io.pgbaton.monitor.diagnose.server.RewindImpossible;
 import io.pgbaton.monitor.diagnose.server.SettingsDiffer;
 import io.pgbaton.monitor.diagnose.server.SlotIdle;
 import io.pgbaton.monitor.diagnose.server.SlotRetainsWal;
-import io.pgbaton.monitor.diagnose.server.WraparoundAhead;
+import io.pgbaton.monitor.diagnose.server.WraparoundRisk;
 import io.pgbaton.monitor.diagnose.standby.ReplayStalled;
 import io.pgbaton.monitor.diagnose.standby.SlotUnused;
 import io.pgbaton.monitor.diagnose.standby.StandbyDetached;
 import io.pgbaton.monitor.diagnose.standby.StandbyLagging;
-import io.pgbaton.monitor.diagnose.standby.StandbyLate;
+import io.pgbaton.monitor.diagnose.standby.ReplayDelayed;
 import io.pgbaton.monitor.diagnose.standby.TimelineDiffers;
-import io.pgbaton.monitor.fleet.ClusterNow;
+import io.pgbaton.monitor.fleet.ClusterSnapshot;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -49,7 +49,7 @@ import java.util.stream.Stream;
 public record Diagnosis(List<ClusterFinding> findings) {
 
     /// Checks for current problems. They determine the cluster's health.
-    private static final List<ClusterCheck> OF_NOW = List.of(
+    private static final List<ClusterCheck> HEALTH_CHECKS = List.of(
             new ClusterHalted(),
             new FailoverInProgress(),
             new TwoPrimaries(),
@@ -71,54 +71,54 @@ public record Diagnosis(List<ClusterFinding> findings) {
             new SlotUnused());
 
     /// Checks for problems that will develop over time or would surface after the next failure.
-    private static final List<ClusterCheck> OF_LATER = List.of(
+    private static final List<ClusterCheck> RISK_CHECKS = List.of(
             new DiskFilling(),
             new ArchiverFailing(),
-            new WraparoundAhead(),
+            new WraparoundRisk(),
             new SynchronousDegraded(),
             new NoElectableStandby(),
             new SlotRetainsWal(),
             new SlotIdle(),
-            new StandbyLate(),
-            new PauseForgotten(),
+            new ReplayDelayed(),
+            new LongPause(),
             new PreparedTransactionOld(),
             new RewindImpossible(),
             new SettingsDiffer(),
-            new ClocksApart(),
+            new ClockSkew(),
             new AgentVersionsDiffer());
 
     /// Recommendations. They are listed like other findings, but emit no event and cost no readiness points.
     private static final List<ClusterCheck> ADVICE = List.of(new WitnessRecommended());
 
     private static final List<ClusterCheck> ALL =
-            Stream.of(OF_NOW, OF_LATER, ADVICE).flatMap(List::stream).toList();
+            Stream.of(HEALTH_CHECKS, RISK_CHECKS, ADVICE).flatMap(List::stream).toList();
 
-    private static final Set<String> NAMES_OF_NOW =
-            OF_NOW.stream().map(check -> check.kind().name()).collect(Collectors.toUnmodifiableSet());
+    private static final Set<String> HEALTH_CHECK_NAMES =
+            HEALTH_CHECKS.stream().map(check -> check.kind().name()).collect(Collectors.toUnmodifiableSet());
 
     /// Selects the current problems from the result of [#whole].
-    public static Diagnosis within(List<ClusterFinding> whole) {
-        return new Diagnosis(whole.stream()
+    public static Diagnosis fromFindings(List<ClusterFinding> allFindings) {
+        return new Diagnosis(allFindings.stream()
                 .filter(found ->
-                        found.isFound() && NAMES_OF_NOW.contains(found.kind().name()))
+                        found.isFound() && HEALTH_CHECK_NAMES.contains(found.kind().name()))
                 .toList());
     }
 
     /// Runs the checks for current problems.
-    public static Diagnosis of(ClusterNow now) {
+    public static Diagnosis of(ClusterSnapshot now) {
         return new Diagnosis(
-                examined(OF_NOW, now).filter(ClusterFinding::isFound).toList());
+                runChecks(HEALTH_CHECKS, now).filter(ClusterFinding::isFound).toList());
     }
 
     /// Runs all checks. The result includes future risks and values that are close to their thresholds.
-    public static List<ClusterFinding> whole(ClusterNow now) {
-        return examined(ALL, now).toList();
+    public static List<ClusterFinding> allFindings(ClusterSnapshot now) {
+        return runChecks(ALL, now).toList();
     }
 
-    private static Stream<ClusterFinding> examined(List<ClusterCheck> checks, ClusterNow now) {
+    private static Stream<ClusterFinding> runChecks(List<ClusterCheck> checks, ClusterSnapshot now) {
         return checks.stream()
-                .flatMap(check -> check.examine(now))
-                .filter(found -> found.kind().isWanted(now, found.node()));
+                .flatMap(check -> check.evaluate(now))
+                .filter(found -> found.kind().isEnabled(now, found.node()));
     }
 
     public static List<FindingKind> kinds() {
@@ -144,7 +144,7 @@ public record Diagnosis(List<ClusterFinding> findings) {
                 .orElse(Health.OK);
     }
 
-    public List<String> sentences() {
+    public List<String> messages() {
         return findings.stream().map(ClusterFinding::sentence).toList();
     }
 }

@@ -8,8 +8,8 @@ import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.NodeProfile;
 import io.pgbaton.contracts.report.Role;
-import io.pgbaton.monitor.fleet.ClusterNow;
-import io.pgbaton.monitor.fleet.NodePicture;
+import io.pgbaton.monitor.fleet.ClusterSnapshot;
+import io.pgbaton.monitor.fleet.MonitoredNode;
 import io.pgbaton.monitor.fleet.StatusText;
 import java.util.List;
 import java.util.OptionalLong;
@@ -20,7 +20,7 @@ public final class StatusReport {
 
     private StatusReport() {}
 
-    public static ClusterStatus of(ClusterNow now) {
+    public static ClusterStatus of(ClusterSnapshot now) {
         Diagnosis diagnosis = Diagnosis.of(now);
         List<NodeStatus> nodes =
                 now.nodes().stream().map(node -> nodeStatus(now, node)).toList();
@@ -29,21 +29,21 @@ public final class StatusReport {
                 now.view().version(),
                 now.isViewMissing() ? "unknown" : phaseName(now.view().phase()),
                 now.asOf(),
-                diagnosis.sentences());
+                diagnosis.messages());
         return new ClusterStatus(
-                now.picture().cluster(),
+                now.state().cluster(),
                 diagnosis.health(),
                 standing,
                 now.view().primary().orElse(null),
                 nodes);
     }
 
-    private static NodeStatus nodeStatus(ClusterNow now, NodeId node) {
-        NodePicture picture = now.node(node);
+    private static NodeStatus nodeStatus(ClusterSnapshot now, NodeId node) {
+        MonitoredNode state = now.node(node);
         NodeStatus.Reported reported = new NodeStatus.Reported(
-                picture.ageMillis(now.asOf()),
-                picture.state().orElse(null),
-                picture.reportedRole().orElse(null),
+                state.ageMillis(now.asOf()),
+                state.state().orElse(null),
+                state.reportedRole().orElse(null),
                 lease(now, node),
                 position(now, node));
         return new NodeStatus(node, profile(now, node), now.role(node), StatusText.of(now, node), reported);
@@ -51,7 +51,7 @@ public final class StatusReport {
 
     /// Returns the node's profile, or a placeholder if the node has not sent one. The placeholder's agent version
     /// is non-empty because an empty value is omitted from JSON, which would make the record unreadable.
-    private static NodeProfile profile(ClusterNow now, NodeId node) {
+    private static NodeProfile profile(ClusterSnapshot now, NodeId node) {
         return now.profile(node)
                 .orElseGet(() -> new NodeProfile(
                         now.name(node),
@@ -61,29 +61,29 @@ public final class StatusReport {
                         new NodeProfile.Software("unknown", null)));
     }
 
-    private static String lease(ClusterNow now, NodeId node) {
+    private static String lease(ClusterSnapshot now, NodeId node) {
         Term term = now.view().term();
-        NodePicture picture = now.node(node);
-        if (picture.heartbeat().filter(said -> said.releases(term)).isPresent()) {
+        MonitoredNode state = now.node(node);
+        if (state.heartbeat().filter(heartbeat -> heartbeat.releases(term)).isPresent()) {
             return "released";
         }
         boolean mayHold = now.view().isPrimary(node)
                 || (now.isViewMissing() && now.view().primary().isEmpty());
-        boolean holds = mayHold && now.isFresh(node) && picture.serves(Role.PRIMARY);
+        boolean holds = mayHold && now.isReporting(node) && state.serves(Role.PRIMARY);
         return holds ? "held" : "none";
     }
 
-    private static NodeStatus.@Nullable Position position(ClusterNow now, NodeId node) {
-        NodePicture picture = now.node(node);
-        if (picture.wal().isEmpty()) {
+    private static NodeStatus.@Nullable Position position(ClusterSnapshot now, NodeId node) {
+        MonitoredNode state = now.node(node);
+        if (state.wal().isEmpty()) {
             return null;
         }
         return new NodeStatus.Position(
-                picture.wal().map(Heartbeat.Wal::timeline).orElse(null),
-                picture.position().orElse(null),
+                state.wal().map(Heartbeat.Wal::timeline).orElse(null),
+                state.position().orElse(null),
                 boxed(now.lagBytes(node)),
-                picture.replication().map(Heartbeat.Replication::lagMillis).orElse(null),
-                picture.upstream().orElse(null));
+                state.replication().map(Heartbeat.Replication::lagMillis).orElse(null),
+                state.upstream().orElse(null));
     }
 
     private static @Nullable Long boxed(OptionalLong value) {

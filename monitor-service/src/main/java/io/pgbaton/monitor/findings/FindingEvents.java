@@ -7,7 +7,7 @@ import io.pgbaton.monitor.diagnose.Diagnosis;
 import io.pgbaton.monitor.diagnose.finding.ClusterFinding;
 import io.pgbaton.monitor.diagnose.ledger.FindingKey;
 import io.pgbaton.monitor.diagnose.ledger.OpenFinding;
-import io.pgbaton.monitor.fleet.ClusterNow;
+import io.pgbaton.monitor.fleet.ClusterSnapshot;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Duration;
@@ -21,8 +21,8 @@ final class FindingEvents {
 
     private FindingEvents() {}
 
-    static ClusterEvent opened(ClusterNow now, ClusterFinding found, OpenFinding open) {
-        Map<String, String> data = data(open, found.figure());
+    static ClusterEvent opened(ClusterSnapshot now, ClusterFinding found, OpenFinding open) {
+        Map<String, String> data = data(open, found.measurement());
         data.put("advice", found.kind().advice());
         return event(
                 now,
@@ -32,27 +32,27 @@ final class FindingEvents {
     }
 
     /// Builds the resolution event. `figure` is the value measured when the finding opened.
-    static ClusterEvent resolved(ClusterNow now, OpenFinding over, ClusterFinding.@Nullable Figure figure) {
-        long seconds = Duration.between(over.opened(), now.asOf()).toSeconds();
-        Map<String, String> data = data(over, figure);
+    static ClusterEvent resolved(ClusterSnapshot now, OpenFinding finding, ClusterFinding.@Nullable Measurement figure) {
+        long seconds = Duration.between(finding.opened(), now.asOf()).toSeconds();
+        Map<String, String> data = data(finding, figure);
         data.put("seconds", Long.toString(seconds));
         Severity severity = EventKind.FINDING_RESOLVED.severity();
         return event(
                 now,
-                over,
+                finding,
                 EventKind.FINDING_RESOLVED,
-                new ClusterEvent.Outcome(true, severity, "Resolved: " + over.sentence(), data));
+                new ClusterEvent.Outcome(true, severity, "Resolved: " + finding.sentence(), data));
     }
 
-    private static Map<String, String> data(OpenFinding open, ClusterFinding.@Nullable Figure figure) {
+    private static Map<String, String> data(OpenFinding open, ClusterFinding.@Nullable Measurement figure) {
         FindingKey key = open.key();
         Map<String, String> data = new TreeMap<>(Map.of("finding", key.finding(), "finding_id", open.id()));
         if (!key.thing().isEmpty()) {
             data.put("thing", key.thing());
         }
         if (figure != null) {
-            data.put("figure", plain(figure.value()));
-            data.put("threshold", plain(figure.limit()));
+            data.put("figure", formatNumber(figure.value()));
+            data.put("threshold", formatNumber(figure.limit()));
             Diagnosis.check(key.finding())
                     .flatMap(check -> check.kind().limit())
                     .ifPresent(limit -> data.put("unit", limit.quantity().unit()));
@@ -60,7 +60,7 @@ final class FindingEvents {
         return data;
     }
 
-    private static ClusterEvent event(ClusterNow now, OpenFinding open, EventKind kind, ClusterEvent.Outcome outcome) {
+    private static ClusterEvent event(ClusterSnapshot now, OpenFinding open, EventKind kind, ClusterEvent.Outcome outcome) {
         return new ClusterEvent(
                         open.id() + "-" + (kind == EventKind.FINDING_OPENED ? "opened" : "resolved"),
                         now.asOf(),
@@ -72,7 +72,7 @@ final class FindingEvents {
     }
 
     /// Formats a number without an exponent or trailing zeros.
-    private static String plain(double figure) {
+    private static String formatNumber(double figure) {
         return new BigDecimal(figure)
                 .setScale(3, RoundingMode.HALF_UP)
                 .stripTrailingZeros()

@@ -5,12 +5,12 @@ import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.monitor.diagnose.Diagnosis;
 import io.pgbaton.monitor.diagnose.ledger.FindingChange;
 import io.pgbaton.monitor.diagnose.ledger.FindingKey;
-import io.pgbaton.monitor.diagnose.ledger.FindingLedger;
+import io.pgbaton.monitor.diagnose.ledger.FindingDebouncer;
 import io.pgbaton.monitor.diagnose.ledger.OpenFinding;
-import io.pgbaton.monitor.fleet.ClusterNow;
+import io.pgbaton.monitor.fleet.ClusterSnapshot;
 import io.pgbaton.monitor.history.table.FindingTable;
 import io.pgbaton.monitor.history.table.HistoryDatabase;
-import io.pgbaton.monitor.history.table.UnsentEvents;
+import io.pgbaton.monitor.history.table.EventOutbox;
 import io.pgbaton.service.EventWriter;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -26,27 +26,27 @@ import java.util.stream.Collectors;
 final class FindingReporter {
 
     private final HistoryDatabase database;
-    private final EventWriter bus;
-    private final FindingLedger ledger = new FindingLedger();
+    private final EventWriter eventWriter;
+    private final FindingDebouncer debouncer = new FindingDebouncer();
 
-    FindingReporter(HistoryDatabase database, EventWriter bus) {
+    FindingReporter(HistoryDatabase database, EventWriter eventWriter) {
         this.database = database;
-        this.bus = bus;
+        this.eventWriter = eventWriter;
     }
 
     /// Resets the timers. Called while the fleet state is stale.
     void pause() {
-        ledger.forget();
+        debouncer.reset();
     }
 
     /// Returns the open findings. The fleet is read after the database query, which may be slow.
-    List<OpenFinding> look(Supplier<List<ClusterNow>> fleet) throws SQLException {
+    List<OpenFinding> evaluate(Supplier<List<ClusterSnapshot>> fleet) throws SQLException {
         List<OpenFinding> open = database.transact(FindingTable::open);
         Map<ClusterId, List<OpenFinding>> byCluster =
                 open.stream().collect(Collectors.groupingBy(OpenFinding::cluster));
         List<FindingChange> changes = fleet.get().stream()
                 .flatMap(now ->
-                        ledger.look(now, byCluster.getOrDefault(now.picture().cluster(), List.of())).stream())
+                        debouncer.evaluate(now, byCluster.getOrDefault(now.state().cluster(), List.of())).stream())
                 .toList();
         if (changes.isEmpty()) {
             return open;
@@ -61,22 +61,22 @@ final class FindingReporter {
 
     private static void store(Connection connection, FindingChange change) throws SQLException {
         switch (change) {
-            case FindingChange.Opens(var now, var found) -> {
+            case FindingChange.Opened(var now, var found) -> {
                 OpenFinding opened = new OpenFinding(
                         UUID.randomUUID().toString(),
-                        now.picture().cluster(),
+                        now.state().cluster(),
                         FindingKey.of(found),
                         found.kind().severity(),
                         now.asOf(),
                         found.sentence());
-                if (FindingTable.open(connection, opened, found.figure()) && emitsEvents(opened)) {
-                    UnsentEvents.add(connection, FindingEvents.opened(now, found, opened));
+                if (FindingTable.open(connection, opened, found.measurement()) && emitsEvents(opened)) {
+                    EventOutbox.add(connection, FindingEvents.opened(now, found, opened));
                 }
             }
-            case FindingChange.Resolves(var now, var over) -> {
-                if (FindingTable.resolve(connection, over, now.asOf()) && emitsEvents(over)) {
-                    UnsentEvents.add(
-                            connection, FindingEvents.resolved(now, over, FindingTable.figure(connection, over)));
+            case FindingChange.Resolved(var now, var finding) -> {
+                if (FindingTable.resolve(connection, finding, now.asOf()) && emitsEvents(finding)) {
+                    EventOutbox.add(
+                            connection, FindingEvents.resolved(now, finding, FindingTable.figure(connection, finding)));
                 }
             }
         }
@@ -88,13 +88,13 @@ final class FindingReporter {
     }
 
     /// Publishes pending events. Events that Kafka does not acknowledge are retried on the next call.
-    void tell() throws SQLException {
+    void publish() throws SQLException {
         database.transact(connection -> {
-            List<ClusterEvent> waiting = UnsentEvents.take(connection);
-            if (!waiting.isEmpty()) {
-                UnsentEvents.remove(connection, bus.write(waiting));
+            List<ClusterEvent> unsent = EventOutbox.take(connection);
+            if (!unsent.isEmpty()) {
+                EventOutbox.remove(connection, eventWriter.write(unsent));
             }
-            return waiting.size();
+            return unsent.size();
         });
     }
 }

@@ -2,7 +2,7 @@ package io.pgbaton.monitor.findings;
 
 import io.pgbaton.monitor.diagnose.Diagnosis;
 import io.pgbaton.monitor.diagnose.finding.FindingKind;
-import io.pgbaton.monitor.limit.FindingLimits;
+import io.pgbaton.monitor.limit.FindingThresholds;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import io.smallrye.config.SmallRyeConfig;
 import jakarta.enterprise.inject.Produces;
@@ -21,15 +21,15 @@ final class FindingSettings {
 
     @Produces
     @Singleton
-    static FindingLimits limits(SmallRyeConfig config) {
+    static FindingThresholds limits(SmallRyeConfig config) {
         return parse(
                 config.getOptionalValues(PREFIX, String.class, String.class).orElse(Map.of()));
     }
 
-    static FindingLimits parse(Map<String, String> settings) {
+    static FindingThresholds parse(Map<String, String> settings) {
         Map<String, FindingKind> kinds =
                 Diagnosis.kinds().stream().collect(Collectors.toMap(FindingKind::name, kind -> kind));
-        Map<String, List<FindingLimits.Rule>> rules = new HashMap<>();
+        Map<String, List<FindingThresholds.Rule>> rules = new HashMap<>();
         settings.forEach((name, text) -> {
             FindingKind kind = kinds.get(name.replace('-', '_'));
             if (kind == null) {
@@ -37,11 +37,11 @@ final class FindingSettings {
                         PREFIX + "." + name + ": unknown finding; see docs/reference/findings.md for the valid names");
             }
             try {
-                rules.put(kind.name(), FindingLimits.parse(text, kind.limit().map(FindingKind.Limit::quantity)));
+                rules.put(kind.name(), FindingThresholds.parse(text, kind.limit().map(FindingKind.Threshold::quantity)));
             } catch (IllegalArgumentException e) {
                 throw new ConfigurationException(PREFIX + "." + name + ": " + e.getMessage());
             }
         });
-        return new FindingLimits(rules);
+        return new FindingThresholds(rules);
     }
 }

@@ -28,36 +28,36 @@ import org.slf4j.LoggerFactory;
 
 /// Evaluates findings every few seconds while the fleet state is current.
 @ApplicationScoped
-public class FindingWatch {
+public class FindingScheduler {
 
-    private static final Logger LOG = LoggerFactory.getLogger(FindingWatch.class);
-    private static final int EVERY_SECONDS = 5;
+    private static final Logger LOG = LoggerFactory.getLogger(FindingScheduler.class);
+    private static final int INTERVAL_SECONDS = 5;
     /// Allows for one slow or failed evaluation.
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration STALE_AFTER = Duration.ofSeconds(20);
 
     private final LiveFleet fleet;
     private final FindingReporter reporter;
     private final MultiGauge gauge;
-    private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor(
+    private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("findings").daemon().factory());
     private volatile List<OpenFinding> open = List.of();
-    private volatile Instant looked;
+    private volatile Instant lastEvaluated;
 
-    FindingWatch(LiveFleet fleet, HistoryDatabase database, EventWriter bus, MeterRegistry metrics) {
+    FindingScheduler(LiveFleet fleet, HistoryDatabase database, EventWriter eventWriter, MeterRegistry metrics) {
         this.fleet = fleet;
-        this.looked = fleet.instant();
-        this.reporter = new FindingReporter(database, bus);
+        this.lastEvaluated = fleet.instant();
+        this.reporter = new FindingReporter(database, eventWriter);
         this.gauge = MultiGauge.builder("pgbaton.findings.open")
                 .description("Open findings; see docs/reference/findings.md")
                 .register(metrics);
     }
 
-    void begin(@Observes StartupEvent started) {
-        Future<?> _ = clock.scheduleWithFixedDelay(this::look, EVERY_SECONDS, EVERY_SECONDS, TimeUnit.SECONDS);
+    void start(@Observes StartupEvent started) {
+        Future<?> _ = scheduler.scheduleWithFixedDelay(this::evaluate, INTERVAL_SECONDS, INTERVAL_SECONDS, TimeUnit.SECONDS);
     }
 
-    void end(@Observes ShutdownEvent stopping) {
-        clock.shutdownNow();
+    void stop(@Observes ShutdownEvent stopping) {
+        scheduler.shutdownNow();
     }
 
     /// Returns the open findings as of the last evaluation, oldest first.
@@ -66,25 +66,25 @@ public class FindingWatch {
     }
 
     /// Returns a warning if the open findings may be stale.
-    public Optional<String> doubt() {
-        Instant last = looked;
-        if (Duration.between(last, fleet.instant()).compareTo(PATIENCE) < 0) {
+    public Optional<String> staleWarning() {
+        Instant last = lastEvaluated;
+        if (Duration.between(last, fleet.instant()).compareTo(STALE_AFTER) < 0) {
             return Optional.empty();
         }
-        String why = fleet.isCurrent() ? "the history database is unavailable" : "no current data is arriving from Kafka";
-        return Optional.of("findings have not been evaluated since " + last.truncatedTo(ChronoUnit.SECONDS) + ": " + why);
+        String cause = fleet.isCurrent() ? "the history database is unavailable" : "no current data is arriving from Kafka";
+        return Optional.of("findings have not been evaluated since " + last.truncatedTo(ChronoUnit.SECONDS) + ": " + cause);
     }
 
-    private void look() {
+    private void evaluate() {
         try {
             if (fleet.isCurrent()) {
-                open = reporter.look(fleet::now);
-                looked = fleet.instant();
-                count();
+                open = reporter.evaluate(fleet::now);
+                lastEvaluated = fleet.instant();
+                updateGauge();
             } else {
                 reporter.pause();
             }
-            reporter.tell();
+            reporter.publish();
         } catch (SQLException e) {
             LOG.debug("Failed to evaluate findings; will retry: {}", e.getMessage()); // HistoryDatabase logs the outage
         } catch (RuntimeException e) {
@@ -92,10 +92,10 @@ public class FindingWatch {
         }
     }
 
-    private void count() {
+    private void updateGauge() {
         gauge.register(
                 open.stream()
-                        .collect(Collectors.groupingBy(FindingWatch::tags, Collectors.counting()))
+                        .collect(Collectors.groupingBy(FindingScheduler::tags, Collectors.counting()))
                         .entrySet()
                         .stream()
                         .map(counted -> MultiGauge.Row.of(counted.getKey(), counted.getValue()))
@@ -103,13 +103,13 @@ public class FindingWatch {
                 true);
     }
 
-    private static Tags tags(OpenFinding one) {
+    private static Tags tags(OpenFinding finding) {
         return Tags.of(
                 "cluster",
-                one.cluster().name(),
+                finding.cluster().name(),
                 "finding",
-                one.key().finding(),
+                finding.key().finding(),
                 "severity",
-                one.severity().name().toLowerCase(Locale.ROOT));
+                finding.severity().name().toLowerCase(Locale.ROOT));
     }
 }

@@ -8,16 +8,16 @@ import org.jspecify.annotations.Nullable;
 
 /// Holds the heartbeat values that change constantly on a healthy node: the sequence number, WAL positions, lag and
 /// arrival time. They are updated in place to avoid allocation. Not thread-safe.
-final class BeatFigures {
+final class HeartbeatCounters {
 
     /// Stands for null. A heartbeat that contains this exact value is rejected by [#take] and stored in full
     /// instead.
     private static final long NONE = Long.MIN_VALUE;
 
-    private final Heartbeat kept;
-    private final long patienceMillis;
-    private long heardSecond;
-    private int heardNano;
+    private final Heartbeat base;
+    private final long timeoutMillis;
+    private long receivedSecond;
+    private int receivedNano;
     private long sequence;
     private long written;
     private long flushed;
@@ -26,60 +26,60 @@ final class BeatFigures {
     private long lagBytes;
     private long lagMillis;
     private long answeredMillisAgo;
-    private boolean moved;
+    private boolean updated;
 
-    BeatFigures(Heartbeat kept, Instant heard) {
-        this.kept = kept;
-        this.patienceMillis = NodePicture.patienceMillis(kept);
-        note(kept, heard);
+    HeartbeatCounters(Heartbeat base, Instant receivedAt) {
+        this.base = base;
+        this.timeoutMillis = MonitoredNode.timeoutMillis(base);
+        store(base, receivedAt);
     }
 
     NodeId node() {
-        return kept.node();
+        return base.node();
     }
 
     /// Updates the values from `next`. Returns false and changes nothing if `next` is not a later heartbeat of the
     /// same agent process, or differs in any other field.
-    boolean take(Heartbeat next, Instant heard) {
+    boolean tryUpdate(Heartbeat next, Instant receivedAt) {
         if (next.beat().sequence() <= sequence
-                || !new BeatFigures(next, heard).in(kept).equals(next)) {
+                || !new HeartbeatCounters(next, receivedAt).applyTo(base).equals(next)) {
             return false;
         }
-        note(next, heard);
-        moved = true;
+        store(next, receivedAt);
+        updated = true;
         return true;
     }
 
-    private void note(Heartbeat said, Instant heard) {
-        Heartbeat.Wal wal = said.server().wal();
-        Heartbeat.Replication replication = said.server().replication();
-        heardSecond = heard.getEpochSecond();
-        heardNano = heard.getNano();
-        sequence = said.beat().sequence();
+    private void store(Heartbeat heartbeat, Instant receivedAt) {
+        Heartbeat.Wal wal = heartbeat.server().wal();
+        Heartbeat.Replication replication = heartbeat.server().replication();
+        receivedSecond = receivedAt.getEpochSecond();
+        receivedNano = receivedAt.getNano();
+        sequence = heartbeat.beat().sequence();
         written = wal == null ? NONE : plain(wal.written());
         flushed = wal == null ? NONE : plain(wal.flushed());
         received = wal == null ? NONE : plain(wal.received());
         replayed = wal == null ? NONE : plain(wal.replayed());
         lagBytes = replication == null ? NONE : plain(replication.lagBytes());
         lagMillis = replication == null ? NONE : plain(replication.lagMillis());
-        answeredMillisAgo = said.sight() == null ? NONE : plain(said.sight().answeredMillisAgo());
+        answeredMillisAgo = heartbeat.sight() == null ? NONE : plain(heartbeat.sight().answeredMillisAgo());
     }
 
     /// Equivalent to [NodePicture#isFresh] on the result of [#in(NodePicture)].
     boolean isFresh(Instant asOf) {
-        return asOf.toEpochMilli() - heard().toEpochMilli() <= patienceMillis;
+        return asOf.toEpochMilli() - receivedAt().toEpochMilli() <= timeoutMillis;
     }
 
-    private Instant heard() {
-        return Instant.ofEpochSecond(heardSecond, heardNano);
+    private Instant receivedAt() {
+        return Instant.ofEpochSecond(receivedSecond, receivedNano);
     }
 
     /// Returns the node's state with the latest heartbeat values applied.
-    NodePicture in(NodePicture node) {
-        return moved ? new NodePicture(node.node(), node.description(), in(kept), heard(), node.described()) : node;
+    MonitoredNode applyTo(MonitoredNode node) {
+        return updated ? new MonitoredNode(node.node(), node.description(), applyTo(base), receivedAt(), node.described()) : node;
     }
 
-    private Heartbeat in(Heartbeat rest) {
+    private Heartbeat applyTo(Heartbeat rest) {
         Heartbeat.Server server = rest.server();
         Heartbeat.Sight sight = rest.sight();
         return new Heartbeat(
@@ -91,19 +91,19 @@ final class BeatFigures {
                         server.state(),
                         server.role(),
                         server.systemId(),
-                        server.wal() == null ? null : in(server.wal()),
-                        server.replication() == null ? null : in(server.replication()),
+                        server.wal() == null ? null : applyTo(server.wal()),
+                        server.replication() == null ? null : applyTo(server.replication()),
                         server.copying(),
                         server.unansweredMillis()),
                 sight == null ? null : new Heartbeat.Sight(sight.primary(), number(answeredMillisAgo)));
     }
 
-    private Heartbeat.Wal in(Heartbeat.Wal rest) {
+    private Heartbeat.Wal applyTo(Heartbeat.Wal rest) {
         return new Heartbeat.Wal(
                 rest.timeline(), position(written), position(flushed), position(received), position(replayed));
     }
 
-    private Heartbeat.Replication in(Heartbeat.Replication rest) {
+    private Heartbeat.Replication applyTo(Heartbeat.Replication rest) {
         return new Heartbeat.Replication(
                 rest.upstream(),
                 rest.receiver(),

@@ -9,8 +9,8 @@ import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.NodeProfile;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.vitals.ServerVitals;
-import io.pgbaton.monitor.limit.FindingLimits;
-import io.pgbaton.monitor.limit.Site;
+import io.pgbaton.monitor.limit.FindingThresholds;
+import io.pgbaton.monitor.limit.FindingScope;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -20,25 +20,25 @@ import org.jspecify.annotations.Nullable;
 
 /// A cluster's state at one instant, as read by the checks. It supplies their clock (`asOf`) and thresholds, and
 /// caches the node lists that about thirty checks need.
-public final class ClusterNow {
+public final class ClusterSnapshot {
 
-    private final ClusterPicture picture;
+    private final MonitoredCluster state;
     private final Instant asOf;
-    private final FindingLimits limits;
+    private final FindingThresholds limits;
     private final boolean viewLost;
     // Lazily computed immutable lists. A race only computes the same list twice.
     private @Nullable List<NodeId> nodes;
     private @Nullable List<NodeId> servers;
 
-    ClusterNow(ClusterPicture picture, Instant asOf, FindingLimits limits, boolean viewLost) {
-        this.picture = picture;
+    ClusterSnapshot(MonitoredCluster state, Instant asOf, FindingThresholds limits, boolean viewLost) {
+        this.state = state;
         this.asOf = asOf;
         this.limits = limits;
         this.viewLost = viewLost;
     }
 
-    public ClusterPicture picture() {
-        return picture;
+    public MonitoredCluster state() {
+        return state;
     }
 
     public Instant asOf() {
@@ -46,7 +46,7 @@ public final class ClusterNow {
     }
 
     public ClusterView view() {
-        return picture.view();
+        return state.view();
     }
 
     /// Whether the cluster was registered but Kafka has no view of it. [#view] is then the last view that this
@@ -55,7 +55,7 @@ public final class ClusterNow {
         if (view().term().isAbove(Term.NONE)) {
             return viewLost;
         }
-        return picture.nodes().all().stream()
+        return state.nodes().all().stream()
                 .flatMap(node -> node.heartbeat().stream())
                 .anyMatch(heartbeat -> heartbeat.standing().term().isAbove(Term.NONE));
     }
@@ -71,14 +71,14 @@ public final class ClusterNow {
     }
 
     private List<NodeId> findNodes() {
-        List<NodeId> heard = picture.nodes().ids();
+        List<NodeId> reporting = state.nodes().ids();
         List<ClusterView.Member> members = view().members();
-        if (heard.size() == members.size()
-                && members.stream().map(ClusterView.Member::node).allMatch(heard::contains)) {
-            return heard;
+        if (reporting.size() == members.size()
+                && members.stream().map(ClusterView.Member::node).allMatch(reporting::contains)) {
+            return reporting;
         }
         return Stream.concat(
-                        heard.stream().filter(node -> !hasLeft(node)),
+                        reporting.stream().filter(node -> !hasLeft(node)),
                         members.stream().map(ClusterView.Member::node))
                 .distinct()
                 .sorted()
@@ -87,20 +87,20 @@ public final class ClusterNow {
 
     /// Whether the node is unregistered and has stopped sending heartbeats.
     private boolean hasLeft(NodeId node) {
-        return !view().members().isEmpty() && !isRegistered(node) && !isFresh(node);
+        return !view().members().isEmpty() && !isRegistered(node) && !isReporting(node);
     }
 
-    public NodePicture node(NodeId node) {
-        return picture.nodes().get(node);
+    public MonitoredNode node(NodeId node) {
+        return state.nodes().get(node);
     }
 
-    public boolean isFresh(NodeId node) {
-        return node(node).isFresh(asOf);
+    public boolean isReporting(NodeId node) {
+        return node(node).isReporting(asOf);
     }
 
     /// Returns the state of a second agent that has recently used this node's ID.
-    public Optional<NodePicture> secondAgent(NodeId node) {
-        return Optional.ofNullable(picture.others().find(node)).filter(other -> other.isFresh(asOf));
+    public Optional<MonitoredNode> secondAgent(NodeId node) {
+        return Optional.ofNullable(state.duplicateAgents().find(node)).filter(other -> other.isReporting(asOf));
     }
 
     public boolean isRegistered(NodeId node) {
@@ -131,12 +131,12 @@ public final class ClusterNow {
 
     /// Returns the threshold of `finding` for `node`, or for the cluster if `node` is null. NaN means that the
     /// finding is disabled.
-    public double limit(String finding, @Nullable NodeId node, double standard) {
+    public double limit(String finding, @Nullable NodeId node, double defaultValue) {
         return limits.of(
                 finding,
-                standard,
-                () -> new Site(
-                        picture.cluster().name(),
+                defaultValue,
+                () -> new FindingScope(
+                        state.cluster().name(),
                         Optional.ofNullable(node)
                                 .flatMap(this::profile)
                                 .map(profile -> profile.election().location())
@@ -150,7 +150,7 @@ public final class ClusterNow {
         if (known == null) {
             known = view().members().stream()
                     .map(ClusterView.Member::node)
-                    .filter(node -> isFresh(node) && !isForeign(node) && !isWitness(node))
+                    .filter(node -> isReporting(node) && !isForeign(node) && !isWitness(node))
                     .toList();
             servers = known;
         }
@@ -159,7 +159,7 @@ public final class ClusterNow {
 
     /// Returns the server's vitals, or empty if the node is not reporting.
     public Optional<ServerVitals> vitals(NodeId node) {
-        return isFresh(node) && !isForeign(node) ? node(node).vitals() : Optional.empty();
+        return isReporting(node) && !isForeign(node) ? node(node).vitals() : Optional.empty();
     }
 
     public String name(NodeId node) {
@@ -169,15 +169,15 @@ public final class ClusterNow {
     /// Whether the node's system identifier differs from the cluster's, so that its reports describe another
     /// cluster.
     public boolean isForeign(NodeId node) {
-        SystemId ours = view().reign().systemId();
-        return ours != null
-                && node(node).systemId().filter(theirs -> !theirs.equals(ours)).isPresent();
+        SystemId expected = view().reign().systemId();
+        return expected != null
+                && node(node).systemId().filter(actual -> !actual.equals(expected)).isPresent();
     }
 
     /// Returns the reporting nodes that accept writes. There must never be more than one.
     public List<NodeId> writers() {
         return nodes().stream()
-                .filter(node -> isFresh(node) && !isForeign(node))
+                .filter(node -> isReporting(node) && !isForeign(node))
                 .filter(node -> node(node).serves(Role.PRIMARY))
                 .toList();
     }
@@ -222,9 +222,9 @@ public final class ClusterNow {
 
     /// Whether a standby is streaming from `upstream`. This proves that its server is running even if its agent is
     /// not reporting.
-    public boolean isHeardByAStandby(NodeId upstream) {
+    public boolean hasStreamingStandby(NodeId upstream) {
         return nodes().stream()
-                .filter(this::isFresh)
+                .filter(this::isReporting)
                 .map(this::node)
                 .anyMatch(node -> node.isStreaming()
                         && node.upstream().filter(upstream::equals).isPresent());

@@ -23,32 +23,32 @@ public record EventFilter(
         int limit,
         Optional<Set<ClusterId>> visible,
         Map<String, String> labels,
-        Severity least,
+        Severity minSeverity,
         Window window,
         boolean includeAudit) {
 
     /// A range of Kafka timestamps from `from` (inclusive) to `to` (exclusive). `before` is the last event of the
     /// previous page.
-    public record Window(Instant from, Instant to, Optional<Place> before) {
+    public record Window(Instant from, Instant to, Optional<Cursor> before) {
 
         public static final Window ALL =
                 new Window(Instant.EPOCH, Instant.parse("9999-12-31T00:00:00Z"), Optional.empty());
     }
 
     /// An event's position: its Kafka timestamp, and its ID to distinguish events with the same timestamp.
-    public record Place(Instant logged, String id) {
+    public record Cursor(Instant logged, String id) {
 
         private static final Pattern CURSOR = Pattern.compile("(\\d{1,14})~([A-Za-z0-9._:-]{1,100})");
 
-        public static Place of(ClusterEvent event) {
-            return new Place(event.order(), event.id());
+        public static Cursor of(ClusterEvent event) {
+            return new Cursor(event.order(), event.id());
         }
 
         /// Returns empty if the cursor is malformed.
-        public static Optional<Place> parse(String cursor) {
+        public static Optional<Cursor> parse(String cursor) {
             Matcher parts = CURSOR.matcher(cursor);
             return parts.matches()
-                    ? Optional.of(new Place(Instant.ofEpochMilli(Long.parseLong(parts.group(1))), parts.group(2)))
+                    ? Optional.of(new Cursor(Instant.ofEpochMilli(Long.parseLong(parts.group(1))), parts.group(2)))
                     : Optional.empty();
         }
 
@@ -75,7 +75,7 @@ public record EventFilter(
         return cluster.map(event.cluster()::equals).orElse(true)
                 && visible.map(seen -> seen.contains(event.cluster())).orElse(true)
                 && event.labels().entrySet().containsAll(labels.entrySet())
-                && event.outcome().severity().compareTo(least) >= 0
+                && event.outcome().severity().compareTo(minSeverity) >= 0
                 && isWithin(event.order())
                 && (includeAudit || !isAuditEvent(event))
                 && node.map(wanted -> wanted.equals(event.subject().node())).orElse(true)

@@ -9,7 +9,7 @@ import io.pgbaton.contracts.report.Marker;
 import io.pgbaton.contracts.report.NodeDescribed;
 import io.pgbaton.contracts.report.Report;
 import io.pgbaton.contracts.report.ViewOffer;
-import io.pgbaton.monitor.limit.FindingLimits;
+import io.pgbaton.monitor.limit.FindingThresholds;
 import java.time.Instant;
 import java.util.AbstractList;
 import java.util.List;
@@ -25,31 +25,31 @@ public final class FleetPicture {
     private final ConcurrentMap<ClusterId, LiveCluster> clusters = new ConcurrentHashMap<>();
     /// A sorted index, kept separately because applying a heartbeat needs only the hash map.
     private final ConcurrentMap<ClusterId, LiveCluster> byName = new ConcurrentSkipListMap<>();
-    private final FindingLimits limits;
+    private final FindingThresholds limits;
 
-    public FleetPicture(FindingLimits limits) {
+    public FleetPicture(FindingThresholds limits) {
         this.limits = limits;
     }
 
     /// Applies a report. `receivedAt` is its time by the monitor's clock.
-    public void fold(Report report, Instant heard) {
+    public void apply(Report report, Instant receivedAt) {
         switch (report) {
-            case Heartbeat heartbeat -> change(report.cluster(), live -> live.fold(heartbeat, heard));
-            case NodeDescribed described -> change(report.cluster(), live -> live.fold(described, heard));
+            case Heartbeat heartbeat -> change(report.cluster(), live -> live.apply(heartbeat, receivedAt));
+            case NodeDescribed described -> change(report.cluster(), live -> live.apply(described, receivedAt));
             case FreezeAnswer _, Marker _, ViewOffer _ -> {
                 // These records pass between agents and the failover service and carry no node state.
             }
         }
     }
 
-    public void fold(ClusterView view) {
-        change(view.cluster(), live -> live.fold(view));
+    public void apply(ClusterView view) {
+        change(view.cluster(), live -> live.apply(view));
     }
 
     /// Applies an event. A fleet-wide event does not create a cluster.
-    public void fold(ClusterEvent event) {
+    public void apply(ClusterEvent event) {
         if (!event.cluster().equals(ClusterId.FLEET)) {
-            change(event.cluster(), live -> live.fold(event));
+            change(event.cluster(), live -> live.apply(event));
         }
     }
 
@@ -67,7 +67,7 @@ public final class FleetPicture {
     }
 
     /// Whether the heartbeat comes from the node's active agent according to the latest view (rule D2).
-    public boolean heeds(Heartbeat heartbeat) {
+    public boolean isFromActiveAgent(Heartbeat heartbeat) {
         LiveCluster live = clusters.get(heartbeat.cluster());
         return live == null
                 || live.view().admits(heartbeat.node(), heartbeat.beat().boot());
@@ -79,12 +79,12 @@ public final class FleetPicture {
 
     /// Returns a lazy list sorted by name. Each access builds a new snapshot, so iterating over a large fleet holds
     /// only one at a time.
-    public List<ClusterNow> at(Instant asOf) {
+    public List<ClusterSnapshot> at(Instant asOf) {
         List<LiveCluster> all = clusters();
         return new AbstractList<>() {
             @Override
-            public ClusterNow get(int place) {
-                return all.get(place).at(asOf);
+            public ClusterSnapshot get(int index) {
+                return all.get(index).at(asOf);
             }
 
             @Override
@@ -95,15 +95,15 @@ public final class FleetPicture {
     }
 
     /// Publishes a new cluster only after its first record has been applied.
-    private void change(ClusterId cluster, Consumer<LiveCluster> fold) {
+    private void change(ClusterId cluster, Consumer<LiveCluster> apply) {
         LiveCluster known = clusters.get(cluster);
         if (known != null) {
-            fold.accept(known);
+            apply.accept(known);
             return;
         }
-        clusters.compute(cluster, (name, meanwhile) -> {
-            LiveCluster live = meanwhile == null ? new LiveCluster(name, limits) : meanwhile;
-            fold.accept(live);
+        clusters.compute(cluster, (name, existing) -> {
+            LiveCluster live = existing == null ? new LiveCluster(name, limits) : existing;
+            apply.accept(live);
             byName.put(name, live);
             return live;
         });

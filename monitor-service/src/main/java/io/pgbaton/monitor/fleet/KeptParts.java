@@ -7,13 +7,13 @@ import org.jspecify.annotations.Nullable;
 
 /// Reuses the unchanged parts of a node's previous description. Descriptions rarely change, so this reduces the
 /// number of new long-lived objects and shortens GC pauses in a large fleet.
-final class KeptParts {
+final class DescriptionInterner {
 
-    private KeptParts() {}
+    private DescriptionInterner() {}
 
     /// Returns a description equal to `next`. The server settings and the profile, which make up most of it, are
     /// shared with `last` if unchanged.
-    static NodeDescribed of(NodeDescribed next, NodeDescribed last) {
+    static NodeDescribed intern(NodeDescribed next, NodeDescribed last) {
         return new NodeDescribed(
                 last.cluster(),
                 last.node(),

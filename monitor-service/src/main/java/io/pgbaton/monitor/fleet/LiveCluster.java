@@ -6,7 +6,7 @@ import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.NodeDescribed;
-import io.pgbaton.monitor.limit.FindingLimits;
+import io.pgbaton.monitor.limit.FindingThresholds;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,14 +20,14 @@ import java.util.Objects;
 public final class LiveCluster {
 
     private final ClusterId cluster;
-    private final FindingLimits limits;
+    private final FindingThresholds limits;
     /// The state without the updates held in `counters`.
-    private ClusterPicture kept;
+    private MonitoredCluster base;
     /// One entry for each node that has a heartbeat in `base`.
-    private BeatFigures[] figures = {};
+    private HeartbeatCounters[] counters = {};
 
-    private int told;
-    private int states;
+    private int updateCount;
+    private int stateHash;
 
     /// Where the current view was read in the views topic.
     private int viewPartition = -1;
@@ -35,10 +35,10 @@ public final class LiveCluster {
     private long viewOffset;
     private boolean viewLost;
 
-    LiveCluster(ClusterId cluster, FindingLimits limits) {
+    LiveCluster(ClusterId cluster, FindingThresholds limits) {
         this.cluster = cluster;
         this.limits = limits;
-        this.kept = ClusterPicture.unknown(cluster);
+        this.base = MonitoredCluster.unknown(cluster);
     }
 
     /// A cheap indicator that a cluster must be evaluated again. It changes with a view, an event, a missed
@@ -46,115 +46,115 @@ public final class LiveCluster {
     ///
     /// @param told the number of views and events applied
     /// @param states a hash of the node states and the view version
-    public record Signs(int told, int states) {}
+    public record ChangeMarker(int told, int states) {}
 
     public ClusterId cluster() {
         return cluster;
     }
 
-    public synchronized Signs signs(Instant asOf) {
-        int now = states;
-        for (BeatFigures node : figures) {
+    public synchronized ChangeMarker changeMarker(Instant asOf) {
+        int now = stateHash;
+        for (HeartbeatCounters node : counters) {
             now = 31 * now + Boolean.hashCode(node.isFresh(asOf));
         }
-        return new Signs(told, now);
+        return new ChangeMarker(updateCount, now);
     }
 
-    public synchronized ClusterNow at(Instant asOf) {
-        return new ClusterNow(picture(), asOf, limits, viewLost);
+    public synchronized ClusterSnapshot at(Instant asOf) {
+        return new ClusterSnapshot(state(), asOf, limits, viewLost);
     }
 
     synchronized ClusterView view() {
-        return kept.view();
+        return base.view();
     }
 
-    synchronized void fold(Heartbeat heartbeat, Instant heard) {
-        for (BeatFigures node : figures) {
-            if (node.node().equals(heartbeat.node()) && node.take(heartbeat, heard)) {
+    synchronized void apply(Heartbeat heartbeat, Instant receivedAt) {
+        for (HeartbeatCounters node : counters) {
+            if (node.node().equals(heartbeat.node()) && node.tryUpdate(heartbeat, receivedAt)) {
                 return;
             }
         }
-        keep(picture().with(heartbeat, heard));
+        replaceState(state().with(heartbeat, receivedAt));
     }
 
-    synchronized void fold(ClusterView view) {
-        keep(picture().with(view));
-        told++;
+    synchronized void apply(ClusterView view) {
+        replaceState(state().with(view));
+        updateCount++;
     }
 
     /// A view restored from the agents may have a lower version than the last one published. It replaces the
     /// current view if that one was lost, or precedes it in the same partition. Across partitions the higher
     /// version wins.
-    public synchronized void fold(ClusterView view, int partition, long offset) {
+    public synchronized void apply(ClusterView view, int partition, long offset) {
         boolean supersedes = partition == viewPartition
                 ? offset > viewOffset
-                : view.version() >= kept.view().version();
+                : view.version() >= base.view().version();
         if (viewLost || supersedes) {
-            keep(picture().replacing(view));
+            replaceState(state().replacing(view));
             viewPartition = partition;
             viewOffset = offset;
             viewLost = false;
-            told++;
+            updateCount++;
         }
     }
 
     /// Keeps the last view for its members and labels, until the next one replaces it.
     public synchronized void markViewLost() {
         viewLost = true;
-        told++;
+        updateCount++;
     }
 
-    synchronized void fold(NodeDescribed described, Instant heard) {
-        int nodes = kept.nodes().ids().size();
-        kept = kept.with(described, heard);
-        if (kept.nodes().ids().size() != nodes) {
-            states = statesIn(kept);
+    synchronized void apply(NodeDescribed described, Instant receivedAt) {
+        int nodes = base.nodes().ids().size();
+        base = base.with(described, receivedAt);
+        if (base.nodes().ids().size() != nodes) {
+            stateHash = stateHashOf(base);
         }
     }
 
-    synchronized void fold(ClusterEvent event) {
-        kept = kept.with(event);
-        told++;
+    synchronized void apply(ClusterEvent event) {
+        base = base.with(event);
+        updateCount++;
     }
 
-    private synchronized ClusterPicture picture() {
-        List<NodePicture> nodes = new ArrayList<>(kept.nodes().all());
-        for (BeatFigures node : figures) {
-            int place = kept.nodes().ids().indexOf(node.node());
-            nodes.set(place, node.in(nodes.get(place)));
+    private synchronized MonitoredCluster state() {
+        List<MonitoredNode> nodes = new ArrayList<>(base.nodes().all());
+        for (HeartbeatCounters node : counters) {
+            int index = base.nodes().ids().indexOf(node.node());
+            nodes.set(index, node.applyTo(nodes.get(index)));
         }
-        return new ClusterPicture(
-                cluster, kept.view(), new NodePictures(kept.nodes().ids(), nodes), kept.others(), kept.recent());
+        return new MonitoredCluster(
+                cluster, base.view(), new MonitoredNodes(base.nodes().ids(), nodes), base.duplicateAgents(), base.recent());
     }
 
-    private void keep(ClusterPicture whole) {
-        List<BeatFigures> heard = new ArrayList<>();
-        for (NodePicture node : whole.nodes().all()) {
+    private void replaceState(MonitoredCluster next) {
+        List<HeartbeatCounters> receivedAt = new ArrayList<>();
+        for (MonitoredNode node : next.nodes().all()) {
             if (node.last() != null && node.heard() != null) {
-                heard.add(new BeatFigures(node.last(), node.heard()));
+                receivedAt.add(new HeartbeatCounters(node.last(), node.heard()));
             }
         }
-        kept = whole;
-        figures = heard.toArray(BeatFigures[]::new);
-        states = statesIn(whole);
+        base = next;
+        counters = receivedAt.toArray(HeartbeatCounters[]::new);
+        stateHash = stateHashOf(next);
     }
 
-    private static int statesIn(ClusterPicture picture) {
-        int states = Long.hashCode(picture.view().version());
-        for (NodePicture node : picture.nodes().all()) {
-            states = 31 * states + (node.last() == null ? node.node().value() : state(node.last(), picture.view()));
+    private static int stateHashOf(MonitoredCluster state) {
+        int stateHash = Long.hashCode(state.view().version());
+        for (MonitoredNode node : state.nodes().all()) {
+            stateHash = 31 * stateHash + (node.last() == null ? node.node().value() : heartbeatHash(node.last(), state.view()));
         }
-        return states;
+        return stateHash;
     }
 
-    private static int state(Heartbeat said, ClusterView view) {
-        Heartbeat.Replication replication = said.server().replication();
+    private static int heartbeatHash(Heartbeat heartbeat, ClusterView view) {
+        Heartbeat.Replication replication = heartbeat.server().replication();
         NodeId upstream = replication == null ? null : replication.upstream();
         return Objects.hash(
-                said.node(),
-                said.server().state(),
-                said.server().role(),
-                said.releases(view.term()),
+                heartbeat.node(),
+                heartbeat.server().state(),
+                heartbeat.server().role(),
+                heartbeat.releases(view.term()),
                 upstream,
                 replication == null ? null : replication.receiver());
     }

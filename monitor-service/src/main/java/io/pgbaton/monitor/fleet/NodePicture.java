@@ -18,70 +18,70 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// A node's latest description and heartbeat, and when the heartbeat arrived.
-public record NodePicture(
+public record MonitoredNode(
         NodeId node,
         @Nullable NodeDescribed description,
         @Nullable Heartbeat last,
         @Nullable Instant heard,
-        Described described) {
+        Trends described) {
 
     /// A node is unreachable after six missed heartbeats, but no sooner than the default lease duration. A shorter
     /// gap is more likely a Kafka delay.
-    private static final int MISSED_BEATS = 6;
+    private static final int MAX_MISSED_HEARTBEATS = 6;
 
-    private static final long SHORTEST_SILENCE_MILLIS = 3_000;
+    private static final long MIN_TIMEOUT_MILLIS = 3_000;
 
     /// Values derived from successive descriptions: the offset of the host's clock from the monitor's (null if
     /// unknown), and the disk usage history.
-    public record Described(@Nullable Duration clockAhead, DiskHistory disks) {
+    public record Trends(@Nullable Duration clockAhead, DiskHistory disks) {
 
-        private static final Described NOTHING = new Described(null, DiskHistory.EMPTY);
+        private static final Trends EMPTY = new Trends(null, DiskHistory.EMPTY);
 
-        private Described and(NodeDescribed said, Instant at) {
+        private Trends with(NodeDescribed said, Instant at) {
             ServerVitals vitals =
                     said.readiness() == null ? null : said.readiness().vitals();
-            return new Described(
+            return new Trends(
                     said.clock() == null ? null : Duration.between(at, said.clock()),
-                    vitals == null ? disks : disks.and(at, vitals));
+                    vitals == null ? disks : disks.withSample(at, vitals));
         }
     }
 
-    static NodePicture unknown(NodeId node) {
-        return new NodePicture(node, null, null, null, Described.NOTHING);
+    static MonitoredNode unknown(NodeId node) {
+        return new MonitoredNode(node, null, null, null, Trends.EMPTY);
     }
 
-    NodePicture describedAs(NodeDescribed now, Instant at) {
-        NodeDescribed kept = description == null ? now : KeptParts.of(now, description);
-        return new NodePicture(node, kept, last, heard, described.and(now, at));
+    MonitoredNode withDescription(NodeDescribed now, Instant at) {
+        NodeDescribed kept = description == null ? now : DescriptionInterner.intern(now, description);
+        return new MonitoredNode(node, kept, last, heard, described.with(now, at));
     }
 
     /// Returns only the reports whose boot ID is accepted, taken from this state or else from `other`.
-    NodePicture by(Predicate<String> counts, NodePicture other) {
-        NodePicture told = counts(counts, description) ? this : other;
-        NodePicture said = counts(counts, last) ? this : other;
-        return new NodePicture(
+    MonitoredNode filterByBoot(Predicate<String> accepts, MonitoredNode other) {
+        MonitoredNode descriptionSource = accepts(accepts, description) ? this : other;
+        MonitoredNode said = accepts(accepts, last) ? this : other;
+        return new MonitoredNode(
                 node,
-                counts(counts, told.description) ? told.description : null,
-                counts(counts, said.last) ? said.last : null,
-                counts(counts, said.last) ? said.heard : null,
-                counts(counts, told.description) ? told.described : Described.NOTHING);
+                accepts(accepts, descriptionSource.description) ? descriptionSource.description : null,
+                accepts(accepts, said.last) ? said.last : null,
+                accepts(accepts, said.last) ? said.heard : null,
+                accepts(accepts, descriptionSource.description) ? descriptionSource.described : Trends.EMPTY);
     }
 
-    private static boolean counts(Predicate<String> counts, @Nullable NodeDescribed description) {
-        return description != null && counts.test(description.boot());
+    private static boolean accepts(Predicate<String> accepts, @Nullable NodeDescribed description) {
+        return description != null && accepts.test(description.boot());
     }
 
-    private static boolean counts(Predicate<String> counts, @Nullable Heartbeat heartbeat) {
-        return heartbeat != null && counts.test(heartbeat.beat().boot());
+    private static boolean accepts(Predicate<String> accepts, @Nullable Heartbeat heartbeat) {
+        return heartbeat != null && accepts.test(heartbeat.beat().boot());
     }
 
     /// Records from one agent process arrive in order, so a sequence number that does not increase marks a
     /// duplicate.
-    NodePicture saying(Heartbeat heartbeat, Instant at) {
+    MonitoredNode withHeartbeat(Heartbeat heartbeat, Instant at) {
         boolean isRepeated = last != null
                 && last.beat().boot().equals(heartbeat.beat().boot())
                 && last.beat().sequence() >= heartbeat.beat().sequence();
-        return isRepeated ? this : new NodePicture(node, description, heartbeat, at, described);
+        return isRepeated ? this : new MonitoredNode(node, description, heartbeat, at, described);
     }
 
     public Optional<NodeProfile> profile() {
@@ -107,12 +107,12 @@ public record NodePicture(
         return heard == null ? -1 : Math.max(0, asOf.toEpochMilli() - heard.toEpochMilli());
     }
 
-    public boolean isFresh(Instant asOf) {
-        return last != null && ageMillis(asOf) <= patienceMillis(last);
+    public boolean isReporting(Instant asOf) {
+        return last != null && ageMillis(asOf) <= timeoutMillis(last);
     }
 
-    static long patienceMillis(Heartbeat heartbeat) {
-        return Math.max(SHORTEST_SILENCE_MILLIS, heartbeat.beat().intervalMillis() * MISSED_BEATS);
+    static long timeoutMillis(Heartbeat heartbeat) {
+        return Math.max(MIN_TIMEOUT_MILLIS, heartbeat.beat().intervalMillis() * MAX_MISSED_HEARTBEATS);
     }
 
     public boolean serves(Role role) {
@@ -128,7 +128,7 @@ public record NodePicture(
     }
 
     /// Returns the problems that the agent reports.
-    public Optional<NodeDescribed.Condition> wrong() {
+    public Optional<NodeDescribed.Condition> condition() {
         return Optional.ofNullable(description).map(NodeDescribed::condition);
     }
 

@@ -11,38 +11,38 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param ids the sorted node IDs
 /// @param all the node states, in the same order
-public record NodePictures(List<NodeId> ids, List<NodePicture> all) {
+public record MonitoredNodes(List<NodeId> ids, List<MonitoredNode> all) {
 
-    static final NodePictures NONE = new NodePictures(List.of(), List.of());
+    static final MonitoredNodes NONE = new MonitoredNodes(List.of(), List.of());
 
-    public NodePictures {
+    public MonitoredNodes {
         ids = List.copyOf(ids);
         all = List.copyOf(all);
     }
 
     /// Returns null if the node has not reported.
     @Nullable
-    NodePicture find(NodeId node) {
-        int place = ids.indexOf(node);
-        return place < 0 ? null : all.get(place);
+    MonitoredNode find(NodeId node) {
+        int index = ids.indexOf(node);
+        return index < 0 ? null : all.get(index);
     }
 
-    NodePicture get(NodeId node) {
-        NodePicture known = find(node);
-        return known == null ? NodePicture.unknown(node) : known;
+    MonitoredNode get(NodeId node) {
+        MonitoredNode known = find(node);
+        return known == null ? MonitoredNode.unknown(node) : known;
     }
 
     /// Adds or replaces a node's state.
-    NodePictures with(NodePicture said) {
-        int place = Collections.binarySearch(ids, said.node());
-        List<NodePicture> next = new ArrayList<>(all);
-        if (place >= 0) {
-            next.set(place, said);
-            return new NodePictures(ids, next);
+    MonitoredNodes with(MonitoredNode state) {
+        int index = Collections.binarySearch(ids, state.node());
+        List<MonitoredNode> next = new ArrayList<>(all);
+        if (index >= 0) {
+            next.set(index, state);
+            return new MonitoredNodes(ids, next);
         }
         List<NodeId> more = new ArrayList<>(ids);
-        more.add(-place - 1, said.node());
-        next.add(-place - 1, said);
-        return new NodePictures(more, next);
+        more.add(-index - 1, state.node());
+        next.add(-index - 1, state);
+        return new MonitoredNodes(more, next);
     }
 }

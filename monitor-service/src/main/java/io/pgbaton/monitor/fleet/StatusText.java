@@ -12,10 +12,10 @@ public final class StatusText {
 
     private StatusText() {}
 
-    public static String of(ClusterNow now, NodeId node) {
-        NodePicture picture = now.node(node);
-        Optional<ServerState> state = picture.state();
-        if (state.isEmpty() || !now.isFresh(node)) {
+    public static String of(ClusterSnapshot now, NodeId node) {
+        MonitoredNode monitored = now.node(node);
+        Optional<ServerState> state = monitored.state();
+        if (state.isEmpty() || !now.isReporting(node)) {
             return "? unreachable";
         }
         if (now.isForeign(node)) {
@@ -26,14 +26,14 @@ public final class StatusText {
             case STARTING, STOPPING, HUNG -> "? running";
             case CRASHED, STOPPED -> now.role(node) == Role.WITNESS ? running(now, node) : "- failed";
             case REBUILDING ->
-                picture.copying()
+                monitored.copying()
                         .map(copying -> "! cloning, " + copying.percent() + " %")
                         .orElse("! rebuilding");
             case NO_DATA -> now.role(node) == Role.WITNESS ? running(now, node) : "! no data";
         };
     }
 
-    private static String running(ClusterNow now, NodeId node) {
+    private static String running(ClusterSnapshot now, NodeId node) {
         Role registered = now.role(node);
         if (registered == Role.WITNESS) {
             return "* running";

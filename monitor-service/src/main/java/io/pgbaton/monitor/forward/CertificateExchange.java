@@ -1,6 +1,6 @@
 package io.pgbaton.monitor.forward;
 
-import io.pgbaton.credentials.CredentialsFolder;
+import io.pgbaton.credentials.CredentialsDirectory;
 import io.pgbaton.credentials.LiveCredentials;
 import io.pgbaton.service.ServiceCredentials;
 import io.pgbaton.service.problem.Problem;
@@ -29,28 +29,28 @@ class CertificateExchange {
     }
 
     void register(@Observes Router router) {
-        router.get(PATH).blockingHandler(this::lead);
+        router.get(PATH).blockingHandler(this::redirect);
     }
 
-    private void lead(RoutingContext exchange) {
-        Optional<String> issuer = credentials.own().map(LiveCredentials::folder).flatMap(CertificateExchange::issuer);
-        String host = exchange.request().getHeader(HttpHeaders.HOST);
-        if (issuer.isEmpty() || host == null || !exchange.request().isSSL()) {
+    private void redirect(RoutingContext context) {
+        Optional<String> issuer = credentials.own().map(LiveCredentials::directory).flatMap(CertificateExchange::issuer);
+        String host = context.request().getHeader(HttpHeaders.HOST);
+        if (issuer.isEmpty() || host == null || !context.request().isSSL()) {
             Problem.of(
                             503,
                             "this monitor has no token issuer configured; create a token with `pgbaton token create`")
-                    .end(exchange.response());
+                    .end(context.response());
             return;
         }
         String page = URLEncoder.encode("https://" + host, StandardCharsets.UTF_8);
-        exchange.response()
+        context.response()
                 .setStatusCode(303)
                 .putHeader(HttpHeaders.LOCATION, issuer.get() + "/api/v1/credentials/token?page=" + page)
                 .end();
     }
 
     /// Returns the issuer's first address.
-    private static Optional<String> issuer(CredentialsFolder folder) {
+    private static Optional<String> issuer(CredentialsDirectory folder) {
         try {
             return Optional.of(Files.readString(folder.issuer())
                             .strip()

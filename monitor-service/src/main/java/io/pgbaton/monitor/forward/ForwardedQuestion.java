@@ -18,18 +18,18 @@ import org.jspecify.annotations.Nullable;
 
 /// Proxies one request to another service, trying each address until one responds without a server error. A request
 /// that changes state is retried only if the connection failed before it was sent.
-final class ForwardedQuestion {
+final class ProxiedRequest {
 
-    private static final Duration TO_CONNECT = Duration.ofSeconds(2);
-    private static final Duration TO_ANSWER = Duration.ofSeconds(30);
-    private static final int OUT_OF_ORDER = 500;
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(30);
+    private static final int SERVER_ERROR = 500;
 
-    private static final List<CharSequence> ASKED = List.of(
+    private static final List<CharSequence> REQUEST_HEADERS = List.of(
             HttpHeaders.ACCEPT,
             HttpHeaders.CONTENT_TYPE,
             HttpHeaders.IF_NONE_MATCH,
             HttpHeaders.createOptimized("If-Match"));
-    private static final List<CharSequence> ANSWERED = List.of(
+    private static final List<CharSequence> RESPONSE_HEADERS = List.of(
             HttpHeaders.CONTENT_TYPE,
             HttpHeaders.CONTENT_LENGTH,
             HttpHeaders.ETAG,
@@ -38,25 +38,25 @@ final class ForwardedQuestion {
             HttpHeaders.createOptimized("Retry-After"));
 
     private final HttpClient client;
-    private final OtherService service;
-    private final RoutingContext exchange;
+    private final ProxiedService service;
+    private final RoutingContext context;
     private final Optional<String> token;
 
-    ForwardedQuestion(HttpClient client, OtherService service, RoutingContext exchange, Optional<String> token) {
+    ProxiedRequest(HttpClient client, ProxiedService service, RoutingContext context, Optional<String> token) {
         this.client = client;
         this.service = service;
-        this.exchange = exchange;
+        this.context = context;
         this.token = token;
     }
 
-    void ask(List<URI> addresses) {
+    void sendTo(List<URI> addresses) {
         URI address = addresses.getFirst();
         List<URI> others = addresses.subList(1, addresses.size());
         client.request(options(address)).onComplete(connected -> {
             if (connected.succeeded()) {
                 send(connected.result(), address, others);
             } else {
-                goOn(others, address, connected.cause());
+                tryNext(others, address, connected.cause());
             }
         });
     }
@@ -64,85 +64,85 @@ final class ForwardedQuestion {
     private RequestOptions options(URI address) {
         String base = address.toString().replaceFirst("/+$", "");
         RequestOptions options = new RequestOptions()
-                .setAbsoluteURI(base + asked())
-                .setMethod(exchange.request().method())
-                .setConnectTimeout(TO_CONNECT.toMillis())
-                .setTimeout(TO_ANSWER.toMillis());
-        for (CharSequence name : ASKED) {
-            String value = exchange.request().getHeader(name);
+                .setAbsoluteURI(base + pathAndQuery())
+                .setMethod(context.request().method())
+                .setConnectTimeout(CONNECT_TIMEOUT.toMillis())
+                .setTimeout(RESPONSE_TIMEOUT.toMillis());
+        for (CharSequence name : REQUEST_HEADERS) {
+            String value = context.request().getHeader(name);
             if (value != null) {
                 options.putHeader(name, value);
             }
         }
         // The target service writes the only audit entry, so it needs the client's address.
-        String client = exchange.request().remoteAddress().hostAddress();
+        String client = context.request().remoteAddress().hostAddress();
         options.putHeader("Forwarded", "for=\"" + (client.contains(":") ? "[" + client + "]" : client) + "\"");
-        token.ifPresent(proof -> options.putHeader(HttpHeaders.AUTHORIZATION, "Bearer " + proof));
+        token.ifPresent(bearer -> options.putHeader(HttpHeaders.AUTHORIZATION, "Bearer " + bearer));
         return options;
     }
 
     /// Returns the normalized path that was authorized, and the query. The raw URI is not used because a client may
     /// send an absolute one.
-    private String asked() {
-        String query = exchange.request().query();
-        return exchange.normalizedPath() + (query == null ? "" : "?" + query);
+    private String pathAndQuery() {
+        String query = context.request().query();
+        return context.normalizedPath() + (query == null ? "" : "?" + query);
     }
 
     private void send(HttpClientRequest request, URI address, List<URI> others) {
-        Future<HttpClientResponse> answer = exchange.body().buffer() == null
+        Future<HttpClientResponse> upstream = context.body().buffer() == null
                 ? request.send()
-                : request.send(exchange.body().buffer());
-        answer.onComplete(answered -> {
-            if (answered.failed()) {
-                if (changesNothing()) {
-                    goOn(others, address, answered.cause());
+                : request.send(context.body().buffer());
+        upstream.onComplete(result -> {
+            if (result.failed()) {
+                if (isReadOnly()) {
+                    tryNext(others, address, result.cause());
                 } else {
-                    refuse(
+                    fail(
                             504,
                             "the %s at %s did not respond in time; the request may have succeeded, so check before retrying"
                                     .formatted(service.title(), address));
                 }
-            } else if (answered.result().statusCode() >= OUT_OF_ORDER && changesNothing() && !others.isEmpty()) {
+            } else if (result.result().statusCode() >= SERVER_ERROR && isReadOnly() && !others.isEmpty()) {
                 request.reset();
-                ask(others);
+                sendTo(others);
             } else {
-                passOn(answered.result());
+                relay(result.result());
             }
         });
     }
 
-    private boolean changesNothing() {
-        HttpMethod method = exchange.request().method();
+    private boolean isReadOnly() {
+        HttpMethod method = context.request().method();
         return method.equals(HttpMethod.GET) || method.equals(HttpMethod.HEAD);
     }
 
-    private void goOn(List<URI> others, URI address, @Nullable Throwable why) {
+    private void tryNext(List<URI> others, URI address, @Nullable Throwable cause) {
         if (others.isEmpty()) {
-            refuse(
+            fail(
                     502,
                     "no response from the %s at %s: %s"
-                            .formatted(service.title(), address, why == null ? "unreachable" : why.getMessage()));
+                            .formatted(service.title(), address, cause == null ? "unreachable" : cause.getMessage()));
         } else {
-            ask(others);
+            sendTo(others);
         }
     }
 
-    private void refuse(int status, String sentence) {
-        Problem.of(status, sentence).end(exchange.response());
+    private void fail(int status, String detail) {
+        Problem.of(status, detail).end(context.response());
     }
 
     /// Streams the response without buffering it.
-    private void passOn(HttpClientResponse answer) {
-        HttpServerResponse response = exchange.response().setStatusCode(answer.statusCode());
-        for (CharSequence name : ANSWERED) {
-            String value = answer.getHeader(name);
+    private void relay(HttpClientResponse upstream) {
+        HttpServerResponse response = context.response().setStatusCode(upstream.statusCode());
+        for (CharSequence name : RESPONSE_HEADERS) {
+            String value = upstream.getHeader(name);
             if (value != null) {
                 response.putHeader(name, value);
             }
         }
-        if (answer.getHeader(HttpHeaders.CONTENT_LENGTH) == null) {
+        if (upstream.getHeader(HttpHeaders.CONTENT_LENGTH) == null) {
             response.setChunked(true);
         }
-        answer.pipeTo(response).onFailure(_ -> response.reset());
+        upstream.pipeTo(response).onFailure(_ -> response.reset());
     }
 }

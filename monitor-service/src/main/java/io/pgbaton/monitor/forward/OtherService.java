@@ -1,7 +1,7 @@
 package io.pgbaton.monitor.forward;
 
 /// The services whose routes the monitor proxies.
-enum OtherService {
+enum ProxiedService {
     FAILOVER(
             "failover service",
             "/api/v1/(clusters/[^/]+/(view|explanations|what-if|requests)|requests/[^/]+|ownership)"),
@@ -10,7 +10,7 @@ enum OtherService {
     private final String title;
     private final String routes;
 
-    OtherService(String title, String routes) {
+    ProxiedService(String title, String routes) {
         this.title = title;
         this.routes = routes;
     }

@@ -8,25 +8,25 @@ import java.util.Locale;
 import java.util.Optional;
 
 /// The addresses of a proxied service, and whether it requires authentication.
-record Passage(OtherService service, List<URI> places, boolean hasLogin) {
+record ProxyTarget(ProxiedService service, List<URI> addresses, boolean requiresLogin) {
 
     /// Returns the error that prevents proxying a request with or without a token, if any.
     Optional<Problem> problem(boolean hasToken) {
         String setting = "pgbaton." + service.name().toLowerCase(Locale.ROOT) + ".url";
-        if (places.isEmpty()) {
+        if (addresses.isEmpty()) {
             return Optional.of(Problem.of(
                     503,
                     "the address of the " + service.title() + " is not configured: set " + setting
                             + " in the monitor's configuration"));
         }
-        if (hasLogin && !hasToken) {
+        if (requiresLogin && !hasToken) {
             return Optional.of(Problem.of(
                     403,
                     "the " + service.title() + " requires authentication, and a client certificate cannot be forwarded: open "
                             + CertificateExchange.PATH + " to exchange the certificate for a token, or send the request directly to "
-                            + places.getFirst()));
+                            + addresses.getFirst()));
         }
-        return hasToken && !places.stream().allMatch(Passage::isPrivate)
+        return hasToken && !addresses.stream().allMatch(ProxyTarget::isConfidential)
                 ? Optional.of(Problem.of(
                         503,
                         "refusing to send your token unencrypted to the " + service.title() + ": set " + setting
@@ -34,7 +34,7 @@ record Passage(OtherService service, List<URI> places, boolean hasLogin) {
                 : Optional.empty();
     }
 
-    private static boolean isPrivate(URI address) {
+    private static boolean isConfidential(URI address) {
         return "https".equals(address.getScheme()) || CertificateHosts.isLoopback(String.valueOf(address.getHost()));
     }
 }

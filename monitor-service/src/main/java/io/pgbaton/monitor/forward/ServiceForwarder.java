@@ -1,8 +1,8 @@
 package io.pgbaton.monitor.forward;
 
 import io.pgbaton.service.ServiceCredentials;
-import io.pgbaton.service.access.RoutesOfOthers;
-import io.pgbaton.service.login.CallerLogin;
+import io.pgbaton.service.access.ProxiedRoutes;
+import io.pgbaton.service.login.CallerAuthenticator;
 import io.quarkus.runtime.ShutdownEvent;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClient;
@@ -25,54 +25,54 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 /// authorization. The monitor never presents its own certificate or vouches for a caller: stolen monitor
 /// credentials must not allow any influence on failover decisions.
 @ApplicationScoped
-class ServiceForwarder implements RoutesOfOthers {
+class ServiceProxy implements ProxiedRoutes {
 
-    private static final long MOST_BYTES = 256 * 1024;
+    private static final long MAX_BODY_BYTES = 256 * 1024;
     /// The limit per address. Further requests are queued.
-    private static final int MOST_AT_ONCE = 32;
+    private static final int MAX_CONNECTIONS = 32;
 
     private final HttpClient client;
-    private final CallerLogin logins;
-    private final Map<OtherService, List<URI>> addresses = new EnumMap<>(OtherService.class);
+    private final CallerAuthenticator logins;
+    private final Map<ProxiedService, List<URI>> addresses = new EnumMap<>(ProxiedService.class);
 
-    ServiceForwarder(
+    ServiceProxy(
             Vertx vertx,
             ServiceCredentials credentials,
-            CallerLogin logins,
+            CallerAuthenticator logins,
             @ConfigProperty(name = "pgbaton.failover.url") Optional<List<URI>> failover,
             @ConfigProperty(name = "pgbaton.notifier.url") Optional<List<URI>> notifier) {
-        HttpClientOptions options = new HttpClientOptions().setMaxPoolSize(MOST_AT_ONCE);
+        HttpClientOptions options = new HttpClientOptions().setMaxPoolSize(MAX_CONNECTIONS);
         credentials.own().ifPresent(own -> options.setTrustOptions(TrustOptions.wrap(own.trustManager())));
         this.client = vertx.createHttpClient(options);
         this.logins = logins;
-        addresses.put(OtherService.FAILOVER, failover.orElse(List.of()));
-        addresses.put(OtherService.NOTIFIER, notifier.orElse(List.of()));
+        addresses.put(ProxiedService.FAILOVER, failover.orElse(List.of()));
+        addresses.put(ProxiedService.NOTIFIER, notifier.orElse(List.of()));
     }
 
     void register(@Observes Router router) {
-        for (OtherService service : OtherService.values()) {
+        for (ProxiedService service : ProxiedService.values()) {
             router.routeWithRegex(service.routes())
-                    .handler(BodyHandler.create(false).setBodyLimit(MOST_BYTES))
-                    .handler(exchange -> forward(service, exchange));
+                    .handler(BodyHandler.create(false).setBodyLimit(MAX_BODY_BYTES))
+                    .handler(context -> forward(service, context));
         }
     }
 
-    void end(@Observes ShutdownEvent stopping) {
+    void stop(@Observes ShutdownEvent stopping) {
         client.close();
     }
 
     @Override
-    public boolean has(String path) {
-        return Stream.of(OtherService.values()).anyMatch(service -> path.matches(service.routes()));
+    public boolean contains(String path) {
+        return Stream.of(ProxiedService.values()).anyMatch(service -> path.matches(service.routes()));
     }
 
-    private void forward(OtherService service, RoutingContext exchange) {
-        Optional<String> token = logins.proofFor(exchange);
-        List<URI> places = addresses.getOrDefault(service, List.of());
-        new Passage(service, places, logins.isOn())
+    private void forward(ProxiedService service, RoutingContext context) {
+        Optional<String> token = logins.forwardableToken(context);
+        List<URI> targets = addresses.getOrDefault(service, List.of());
+        new ProxyTarget(service, targets, logins.isEnabled())
                 .problem(token.isPresent())
                 .ifPresentOrElse(
-                        problem -> problem.end(exchange.response()),
-                        () -> new ForwardedQuestion(client, service, exchange, token).ask(places));
+                        problem -> problem.end(context.response()),
+                        () -> new ProxiedRequest(client, service, context, token).sendTo(targets));
     }
 }

@@ -9,7 +9,7 @@ import io.pgbaton.monitor.history.keep.Partitions;
 import io.pgbaton.monitor.history.table.EventTable;
 import io.pgbaton.monitor.history.table.HistoryDatabase;
 import io.pgbaton.monitor.history.table.SampleTable;
-import io.pgbaton.monitor.history.table.UnsentEvents;
+import io.pgbaton.monitor.history.table.EventOutbox;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -23,46 +23,46 @@ import java.util.UUID;
 
 /// Implements repmgr's `cluster cleanup`. It deletes one cluster's samples in bounded batches for a limited time,
 /// and emits an event that names the requester.
-final class Cleanup {
+final class SampleCleanup {
 
-    private static final int ROWS_AT_ONCE = 20_000;
-    private static final Duration LONGEST = Duration.ofSeconds(5);
-    private static final int STATEMENT_SECONDS = 8;
-    private static final String FORMER = "samples_before";
+    private static final int BATCH_ROWS = 20_000;
+    private static final Duration MAX_DURATION = Duration.ofSeconds(5);
+    private static final int STATEMENT_TIMEOUT_SECONDS = 8;
+    private static final String LEGACY_TABLE = "samples_before";
 
     /// The rollup tables and their time columns. Each has few rows per cluster and an index to find them.
-    private static final Map<String, String> ROLLED_UP = Map.of("lag_by_minute", "since", "lag_by_hour", "since");
+    private static final Map<String, String> ROLLUP_TABLES = Map.of("lag_by_minute", "since", "lag_by_hour", "since");
 
     private final HistoryDatabase database;
-    private final HistoryCleanup wanted;
+    private final HistoryCleanup request;
     private final Instant now;
 
-    Cleanup(HistoryDatabase database, HistoryCleanup wanted, Instant now) {
+    SampleCleanup(HistoryDatabase database, HistoryCleanup request, Instant now) {
         this.database = database;
-        this.wanted = wanted;
+        this.request = request;
         this.now = now;
     }
 
     HistoryCleanup.Done run(Term term) throws SQLException {
-        if (wanted.asked().dryRun()) {
+        if (request.asked().dryRun()) {
             return new HistoryCleanup.Done(
-                    database.transact(connection -> one(connection, "SELECT count(*)", FORMER, SampleTable.TIME)
-                            + inAll(connection, "SELECT count(*)")),
+                    database.transact(connection -> executeOnTable(connection, "SELECT count(*)", LEGACY_TABLE, SampleTable.TIME)
+                            + executeOnAllTables(connection, "SELECT count(*)")),
                     true);
         }
-        long deadline = System.nanoTime() + LONGEST.toNanos();
+        long deadline = System.nanoTime() + MAX_DURATION.toNanos();
         long deleted = 0;
         long round;
         do {
-            round = database.transact(this::deleteSomeFormer);
+            round = database.transact(this::deleteLegacyBatch);
             deleted += round;
-        } while (round == ROWS_AT_ONCE && System.nanoTime() < deadline);
-        boolean complete = round < ROWS_AT_ONCE;
+        } while (round == BATCH_ROWS && System.nanoTime() < deadline);
+        boolean complete = round < BATCH_ROWS;
         if (complete) {
-            deleted += database.transact(connection -> inAll(connection, "DELETE"));
-            ClusterEvent event = event(term, wanted.deletedBefore() + deleted);
+            deleted += database.transact(connection -> executeOnAllTables(connection, "DELETE"));
+            ClusterEvent event = event(term, request.deletedBefore() + deleted);
             database.transact(connection -> {
-                UnsentEvents.add(connection, event);
+                EventOutbox.add(connection, event);
                 return EventTable.write(connection, List.of(event));
             });
         }
@@ -70,17 +70,17 @@ final class Cleanup {
     }
 
     /// Skips unindexed sample partitions, which are dropped within hours anyway.
-    private long inAll(Connection connection, String what) throws SQLException {
-        long rows = Partitions.isIndexed(connection, now) ? one(connection, what, "samples", SampleTable.TIME) : 0;
-        for (Map.Entry<String, String> table : ROLLED_UP.entrySet()) {
-            rows += one(connection, what, table.getKey(), table.getValue());
+    private long executeOnAllTables(Connection connection, String verb) throws SQLException {
+        long rows = Partitions.isIndexed(connection, now) ? executeOnTable(connection, verb, "samples", SampleTable.TIME) : 0;
+        for (Map.Entry<String, String> table : ROLLUP_TABLES.entrySet()) {
+            rows += executeOnTable(connection, verb, table.getKey(), table.getValue());
         }
         return rows;
     }
 
-    private long one(Connection connection, String what, String table, String time) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(what + from(table, time))) {
-            statement.setQueryTimeout(STATEMENT_SECONDS);
+    private long executeOnTable(Connection connection, String verb, String table, String time) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(verb + from(table, time))) {
+            statement.setQueryTimeout(STATEMENT_TIMEOUT_SECONDS);
             bind(statement);
             if (!statement.execute()) {
                 return statement.getLargeUpdateCount();
@@ -97,9 +97,9 @@ final class Cleanup {
                 + time + " < now() - make_interval(days => ?)";
     }
 
-    private long deleteSomeFormer(Connection connection) throws SQLException {
-        String sql = "DELETE FROM repmgr." + FORMER + " WHERE ctid = ANY (ARRAY(SELECT ctid"
-                + from(FORMER, SampleTable.TIME) + " LIMIT " + ROWS_AT_ONCE + "))";
+    private long deleteLegacyBatch(Connection connection) throws SQLException {
+        String sql = "DELETE FROM repmgr." + LEGACY_TABLE + " WHERE ctid = ANY (ARRAY(SELECT ctid"
+                + from(LEGACY_TABLE, SampleTable.TIME) + " LIMIT " + BATCH_ROWS + "))";
         try (PreparedStatement delete = connection.prepareStatement(sql)) {
             bind(delete);
             return delete.executeLargeUpdate();
@@ -107,25 +107,25 @@ final class Cleanup {
     }
 
     private void bind(PreparedStatement statement) throws SQLException {
-        NodeId node = wanted.node();
-        statement.setString(1, wanted.cluster().name());
+        NodeId node = request.node();
+        statement.setString(1, request.cluster().name());
         statement.setObject(2, node == null ? null : node.value(), Types.INTEGER);
         statement.setObject(3, node == null ? null : node.value(), Types.INTEGER);
-        statement.setInt(4, wanted.keepDays());
+        statement.setInt(4, request.keepDays());
     }
 
     private ClusterEvent event(Term term, long deleted) {
-        String which = wanted.node() == null ? "" : " of node " + wanted.node();
-        String age = wanted.keepDays() == 0 ? "" : " older than " + wanted.keepDays() + " days";
+        String which = request.node() == null ? "" : " of node " + request.node();
+        String age = request.keepDays() == 0 ? "" : " older than " + request.keepDays() + " days";
         return new ClusterEvent(
                 UUID.randomUUID().toString(),
                 now,
-                wanted.cluster(),
-                new ClusterEvent.Subject(EventKind.CLUSTER_CLEANUP.wireName(), wanted.node(), term, null),
+                request.cluster(),
+                new ClusterEvent.Subject(EventKind.CLUSTER_CLEANUP.wireName(), request.node(), term, null),
                 new ClusterEvent.Outcome(
                         true,
                         EventKind.CLUSTER_CLEANUP.severity(),
-                        wanted.asked().by() + " deleted " + deleted + " samples" + which + age,
-                        Map.of("samples", Long.toString(deleted), "keepDays", Integer.toString(wanted.keepDays()))));
+                        request.asked().by() + " deleted " + deleted + " samples" + which + age,
+                        Map.of("samples", Long.toString(deleted), "keepDays", Integer.toString(request.keepDays()))));
     }
 }

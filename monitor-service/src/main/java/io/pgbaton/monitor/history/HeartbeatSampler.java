@@ -18,12 +18,12 @@ import org.jspecify.annotations.Nullable;
 /// kept for each cluster. It performs no I/O and must be called by one thread in topic order.
 public final class HeartbeatSampler {
 
-    private static final Duration LONGEST_LAG = Duration.ofDays(36_500);
+    private static final Duration MAX_LAG = Duration.ofDays(36_500);
 
-    private final Map<ClusterId, Known> clusters = new HashMap<>();
+    private final Map<ClusterId, PrimaryPosition> clusters = new HashMap<>();
 
     /// The position is a mutable primitive to avoid an allocation per heartbeat.
-    private static final class Known {
+    private static final class PrimaryPosition {
         private Term term = Term.NONE;
         private @Nullable NodeId primary;
         private long written;
@@ -32,9 +32,9 @@ public final class HeartbeatSampler {
     /// Returns the sample for a standby's heartbeat. `at` is the broker's timestamp, which is stable when the
     /// record is read again.
     public Optional<Sample> sample(Heartbeat heartbeat, Instant at) {
-        Known known = clusters.computeIfAbsent(heartbeat.cluster(), _ -> new Known());
+        PrimaryPosition known = clusters.computeIfAbsent(heartbeat.cluster(), _ -> new PrimaryPosition());
         if (heartbeat.servesAs(Role.PRIMARY)) {
-            notePrimary(known, heartbeat);
+            recordPrimary(known, heartbeat);
             return Optional.empty();
         }
         if (!heartbeat.servesAs(Role.STANDBY) || heartbeat.server().wal() == null) {
@@ -43,7 +43,7 @@ public final class HeartbeatSampler {
         return standby(known, heartbeat, heartbeat.server().wal(), at);
     }
 
-    private static void notePrimary(Known known, Heartbeat heartbeat) {
+    private static void recordPrimary(PrimaryPosition known, Heartbeat heartbeat) {
         Heartbeat.Wal wal = heartbeat.server().wal();
         Term term = heartbeat.standing().term();
         if (wal != null && wal.written() != null && term.isAtLeast(known.term)) {
@@ -55,9 +55,9 @@ public final class HeartbeatSampler {
         }
     }
 
-    private static Optional<Sample> standby(Known known, Heartbeat heartbeat, Heartbeat.Wal wal, Instant at) {
+    private static Optional<Sample> standby(PrimaryPosition known, Heartbeat heartbeat, Heartbeat.Wal wal, Instant at) {
         NodeId primary = known.primary == null ? upstream(heartbeat) : known.primary;
-        Lsn primaryAt = known.primary == null ? byOwnLag(heartbeat, wal) : new Lsn(known.written);
+        Lsn primaryAt = known.primary == null ? primaryPositionFromLag(heartbeat, wal) : new Lsn(known.written);
         if (primary == null || primaryAt == null) {
             return Optional.empty();
         }
@@ -73,7 +73,7 @@ public final class HeartbeatSampler {
 
     /// Derives the upstream's position from the standby's reported lag, for use before the primary's first
     /// heartbeat.
-    private static @Nullable Lsn byOwnLag(Heartbeat heartbeat, Heartbeat.Wal wal) {
+    private static @Nullable Lsn primaryPositionFromLag(Heartbeat heartbeat, Heartbeat.Wal wal) {
         Heartbeat.Replication replication = heartbeat.server().replication();
         if (replication == null || replication.lagBytes() == null || wal.replayed() == null) {
             return null;
@@ -94,6 +94,6 @@ public final class HeartbeatSampler {
     private static @Nullable Instant applied(Heartbeat heartbeat, Instant at) {
         Heartbeat.Replication replication = heartbeat.server().replication();
         Long lag = replication == null ? null : replication.lagMillis();
-        return lag == null || lag < 0 || lag > LONGEST_LAG.toMillis() ? null : at.minusMillis(lag);
+        return lag == null || lag < 0 || lag > MAX_LAG.toMillis() ? null : at.minusMillis(lag);
     }
 }

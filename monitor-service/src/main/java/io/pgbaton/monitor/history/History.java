@@ -10,14 +10,14 @@ import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.monitor.fleet.EventFilter;
 import io.pgbaton.monitor.history.keep.Partitions;
-import io.pgbaton.monitor.history.keep.TimedTable;
+import io.pgbaton.monitor.history.keep.PartitionedTable;
 import io.pgbaton.monitor.history.table.AuditTable;
 import io.pgbaton.monitor.history.table.EventTable;
 import io.pgbaton.monitor.history.table.HistoryDatabase;
 import io.pgbaton.monitor.history.table.NewestSamples;
 import io.pgbaton.monitor.history.table.Sample;
 import io.pgbaton.monitor.history.table.SampleTable;
-import io.pgbaton.monitor.history.table.StoredUpTo;
+import io.pgbaton.monitor.history.table.StoredOffsets;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -46,7 +46,7 @@ public class History {
         this.samples = new HistoryWriter<>(
                 database,
                 partitions,
-                new HistoryWriter.Target<>("monitoring_history", TimedTable.SAMPLES, Sample::at, (connection, rows) -> {
+                new HistoryWriter.Target<>("monitoring_history", PartitionedTable.SAMPLES, Sample::at, (connection, rows) -> {
                     long written = SampleTable.write(connection, rows);
                     newest.write(connection, rows);
                     return written;
@@ -55,7 +55,7 @@ public class History {
         this.events = new HistoryWriter<>(
                 database,
                 partitions,
-                new HistoryWriter.Target<>("events", TimedTable.EVENTS, ClusterEvent::order, History::write),
+                new HistoryWriter.Target<>("events", PartitionedTable.EVENTS, ClusterEvent::order, History::write),
                 metrics);
     }
 
@@ -76,18 +76,18 @@ public class History {
 
     /// Stores samples, blocking while the database is unavailable. Returns false if another monitor has already
     /// stored these offsets; the caller must then reload its position.
-    public boolean storeSamples(List<Sample> rows, StoredUpTo.Span read) throws InterruptedException {
+    public boolean storeSamples(List<Sample> rows, StoredOffsets.Span read) throws InterruptedException {
         return samples.store(rows, read);
     }
 
     /// Stores events in the same way as [#storeSamples].
-    public boolean storeEvents(List<ClusterEvent> rows, StoredUpTo.Span read) throws InterruptedException {
+    public boolean storeEvents(List<ClusterEvent> rows, StoredOffsets.Span read) throws InterruptedException {
         return events.store(rows, read);
     }
 
     /// Returns the next offset to store for each partition that has stored records.
     public Map<Integer, Long> storedUpTo(String topic) throws Unavailable {
-        return read(connection -> StoredUpTo.read(connection, topic));
+        return read(connection -> StoredOffsets.read(connection, topic));
     }
 
     /// Returns the key under which the offsets of this topic ID are stored, for [#storedUpTo] and
@@ -122,7 +122,7 @@ public class History {
 
     /// Returns matching events, newest first. Fails immediately if the database was unreachable a moment ago.
     public List<ClusterEvent> events(EventFilter filter) throws Unavailable {
-        if (database.failedLately()) {
+        if (database.failedRecently()) {
             throw new Unavailable(new SQLException("the last connection attempt failed"));
         }
         return read(connection -> EventTable.read(connection, filter));
@@ -137,9 +137,9 @@ public class History {
 
     /// Deletes samples for a few seconds at most, and emits an event when the cleanup is complete. `term` is the
     /// cluster's current term.
-    public HistoryCleanup.Done cleanUp(HistoryCleanup wanted, Term term, Instant now) throws Unavailable {
+    public HistoryCleanup.Done cleanUp(HistoryCleanup request, Term term, Instant now) throws Unavailable {
         try {
-            return new Cleanup(database, wanted, now).run(term);
+            return new SampleCleanup(database, request, now).run(term);
         } catch (SQLException e) {
             throw new Unavailable(e);
         }

@@ -4,9 +4,9 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import io.pgbaton.monitor.history.keep.Partitions;
-import io.pgbaton.monitor.history.keep.TimedTable;
+import io.pgbaton.monitor.history.keep.PartitionedTable;
 import io.pgbaton.monitor.history.table.HistoryDatabase;
-import io.pgbaton.monitor.history.table.StoredUpTo;
+import io.pgbaton.monitor.history.table.StoredOffsets;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Savepoint;
@@ -23,20 +23,20 @@ import org.slf4j.LoggerFactory;
 public final class HistoryWriter<T> {
 
     private static final Logger LOG = LoggerFactory.getLogger(HistoryWriter.class);
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(250);
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(3);
-    private static final int LONGEST_IN_LOG = 300;
+    private static final Duration INITIAL_BACKOFF = Duration.ofMillis(250);
+    private static final Duration MAX_BACKOFF = Duration.ofSeconds(3);
+    private static final int MAX_LOGGED_ROW_LENGTH = 300;
     private static final long YEAR_10000_SECONDS = 253_402_300_800L;
-    private static final long OVERTAKEN = -1;
+    private static final long ALREADY_STORED = -1;
 
     /// Writes rows in the current transaction and returns the number of new rows.
     @FunctionalInterface
-    public interface Rows<T> {
+    public interface RowWriter<T> {
         long write(Connection connection, List<T> rows) throws SQLException;
     }
 
     /// The destination table, its partitioning timestamp and its row writer. `name` is the metric tag.
-    public record Target<T>(String name, TimedTable table, Function<T, Instant> time, Rows<T> rows) {}
+    public record Target<T>(String name, PartitionedTable table, Function<T, Instant> time, RowWriter<T> rows) {}
 
     private final HistoryDatabase database;
     private final Partitions partitions;
@@ -67,44 +67,44 @@ public final class HistoryWriter<T> {
 
     /// Blocks until all rows are stored. Returns false, storing nothing, if another monitor has already stored
     /// them. It is interrupted only at shutdown.
-    public boolean store(List<T> rows, StoredUpTo.Span read) throws InterruptedException {
-        Duration pause = FIRST_PAUSE;
+    public boolean store(List<T> rows, StoredOffsets.Span offsets) throws InterruptedException {
+        Duration backoff = INITIAL_BACKOFF;
         while (true) {
             try {
-                return attempt(rows, read);
+                return attempt(rows, offsets);
             } catch (SQLException e) {
                 LOG.debug("Failed to store {} rows; will retry: {}", rows.size(), HistoryDatabase.oneLine(e));
-                Thread.sleep(pause);
-                pause = pause.multipliedBy(2).compareTo(LONGEST_PAUSE) < 0 ? pause.multipliedBy(2) : LONGEST_PAUSE;
+                Thread.sleep(backoff);
+                backoff = backoff.multipliedBy(2).compareTo(MAX_BACKOFF) < 0 ? backoff.multipliedBy(2) : MAX_BACKOFF;
             }
         }
     }
 
     /// Tries a fast path first that does not inspect the rows, so that they can be decoded while they are written.
     /// Partitions normally exist already, and rows are rarely rejected.
-    private boolean attempt(List<T> rows, StoredUpTo.Span read) throws SQLException {
+    private boolean attempt(List<T> rows, StoredOffsets.Span offsets) throws SQLException {
         try {
-            return commit(rows, read, target.rows());
+            return commit(rows, offsets, target.rows());
         } catch (SQLException e) {
             if (HistoryDatabase.isUnreachable(e)) {
                 throw e;
             }
         }
-        makePartitions(rows);
-        return commit(rows, read, this::write);
+        createPartitions(rows);
+        return commit(rows, offsets, this::write);
     }
 
-    private boolean commit(List<T> rows, StoredUpTo.Span read, Rows<T> way) throws SQLException {
+    private boolean commit(List<T> rows, StoredOffsets.Span offsets, RowWriter<T> writer) throws SQLException {
         long begin = System.nanoTime();
         long added = database.transact(connection -> {
-            long written = rows.isEmpty() ? 0 : way.write(connection, rows);
-            if (StoredUpTo.advance(connection, read)) {
+            long written = rows.isEmpty() ? 0 : writer.write(connection, rows);
+            if (StoredOffsets.advance(connection, offsets)) {
                 return written;
             }
             connection.rollback();
-            return OVERTAKEN;
+            return ALREADY_STORED;
         });
-        if (added == OVERTAKEN) {
+        if (added == ALREADY_STORED) {
             return false;
         }
         duration.record(Duration.ofNanos(System.nanoTime() - begin));
@@ -112,17 +112,17 @@ public final class HistoryWriter<T> {
         return true;
     }
 
-    private void makePartitions(List<T> rows) throws SQLException {
+    private void createPartitions(List<T> rows) throws SQLException {
         LongStream seconds = rows.stream()
                 .mapToLong(row -> target.time().apply(row).getEpochSecond())
                 .filter(second -> second >= 0 && second < YEAR_10000_SECONDS);
-        List<TimedTable.Slice> missing = partitions.missing(target.table(), seconds);
+        List<PartitionedTable.Partition> missing = partitions.missing(target.table(), seconds);
         if (!missing.isEmpty()) {
             database.transact(connection -> {
-                Partitions.make(connection, missing);
+                Partitions.create(connection, missing);
                 return missing.size();
             });
-            partitions.note(missing);
+            partitions.markCreated(missing);
         }
     }
 
@@ -140,7 +140,7 @@ public final class HistoryWriter<T> {
             connection.rollback(before);
             if (rows.size() == 1) {
                 refused.increment();
-                LOG.error("Failed to store a row in the history database; skipping {}: {}", shortened(rows.getFirst()), HistoryDatabase.oneLine(e));
+                LOG.error("Failed to store a row in the history database; skipping {}: {}", truncate(rows.getFirst()), HistoryDatabase.oneLine(e));
                 return 0;
             }
         }
@@ -148,8 +148,8 @@ public final class HistoryWriter<T> {
         return write(connection, rows.subList(0, half)) + write(connection, rows.subList(half, rows.size()));
     }
 
-    private static String shortened(Object row) {
+    private static String truncate(Object row) {
         String text = row.toString();
-        return text.length() <= LONGEST_IN_LOG ? text : text.substring(0, LONGEST_IN_LOG) + " …";
+        return text.length() <= MAX_LOGGED_ROW_LENGTH ? text : text.substring(0, MAX_LOGGED_ROW_LENGTH) + " …";
     }
 }

@@ -24,69 +24,69 @@ class Housekeeping {
 
     private static final Logger LOG = LoggerFactory.getLogger(Housekeeping.class);
 
-    private static final Duration LONGEST_ROLL_UP = Duration.ofSeconds(3);
+    private static final Duration MAX_ROLLUP_DURATION = Duration.ofSeconds(3);
 
-    private static final int CLUSTERS_A_SECOND = 2_000;
+    private static final int CLUSTERS_PER_SECOND = 2_000;
 
     private final LiveFleet fleet;
     private final HistoryDatabase database;
-    private final NodeRegister register;
+    private final NodeTableSync register;
     private final ServerSamples servers;
     private final Retention retention;
     private long seconds;
-    private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor(
+    private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("history-housekeeping").daemon().factory());
 
     Housekeeping(LiveFleet fleet, HistoryDatabase database, Partitions partitions, HistoryConfig config) {
         this.fleet = fleet;
         this.database = database;
-        this.register = new NodeRegister(database);
+        this.register = new NodeTableSync(database);
         this.servers = new ServerSamples(database);
         this.retention = new Retention(database, partitions, Retention.of(config));
     }
 
-    void begin(@Observes StartupEvent started) {
+    void start(@Observes StartupEvent started) {
         every(1, TimeUnit.SECONDS, this::register);
         every(5, TimeUnit.SECONDS, this::rollUp);
-        every(30, TimeUnit.SECONDS, () -> servers.follow(fleet.now(), fleet.instant()));
-        every(30, TimeUnit.SECONDS, () -> retention.expect(fleet.now(), fleet.instant()));
-        every(5, TimeUnit.MINUTES, () -> retention.makeAhead(fleet.instant()));
+        every(30, TimeUnit.SECONDS, () -> servers.sync(fleet.now(), fleet.instant()));
+        every(30, TimeUnit.SECONDS, () -> retention.adaptToSampleRate(fleet.now(), fleet.instant()));
+        every(5, TimeUnit.MINUTES, () -> retention.createUpcoming(fleet.instant()));
         every(10, TimeUnit.MINUTES, () -> retention.drop(fleet.instant()));
     }
 
-    private void every(long time, TimeUnit unit, Chore chore) {
-        Future<?> _ = clock.scheduleWithFixedDelay(() -> quietly(chore), 1, unit.toSeconds(time), TimeUnit.SECONDS);
+    private void every(long time, TimeUnit unit, Task task) {
+        Future<?> _ = scheduler.scheduleWithFixedDelay(() -> runLogged(task), 1, unit.toSeconds(time), TimeUnit.SECONDS);
     }
 
     /// Runs less often for a large fleet, which takes longer to scan.
     private void register() throws SQLException {
         seconds++;
-        if (seconds % (1 + fleet.names().size() / CLUSTERS_A_SECOND) == 0) {
-            register.follow(fleet.now());
+        if (seconds % (1 + fleet.names().size() / CLUSTERS_PER_SECOND) == 0) {
+            register.sync(fleet.now());
         }
     }
 
     /// Rolls up the newest periods first, and stops after a time limit so that other tasks can run.
     private void rollUp() throws SQLException {
-        long until = System.nanoTime() + LONGEST_ROLL_UP.toNanos();
+        long until = System.nanoTime() + MAX_ROLLUP_DURATION.toNanos();
         boolean more = true;
         while (more && System.nanoTime() < until) {
             more = database.transact(RollUps::next);
         }
     }
 
-    void end(@Observes ShutdownEvent stopping) {
-        clock.shutdownNow();
+    void stop(@Observes ShutdownEvent stopping) {
+        scheduler.shutdownNow();
     }
 
-    private interface Chore {
+    private interface Task {
         void run() throws SQLException;
     }
 
     /// [HistoryDatabase] logs database outages, and the task is retried on its next run.
-    private static void quietly(Chore chore) {
+    private static void runLogged(Task task) {
         try {
-            chore.run();
+            task.run();
         } catch (SQLException e) {
             LOG.debug("Failed to run history maintenance; will retry: {}", e.getMessage());
         } catch (RuntimeException e) {

@@ -3,9 +3,9 @@ package io.pgbaton.monitor.history;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.vitals.ServerVitals;
-import io.pgbaton.monitor.fleet.ClusterNow;
+import io.pgbaton.monitor.fleet.ClusterSnapshot;
 import io.pgbaton.monitor.history.keep.Partitions;
-import io.pgbaton.monitor.history.keep.TimedTable;
+import io.pgbaton.monitor.history.keep.PartitionedTable;
 import io.pgbaton.monitor.history.table.HistoryDatabase;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -58,7 +58,7 @@ final class ServerSamples {
         this.database = database;
     }
 
-    void follow(List<ClusterNow> fleet, Instant now) throws SQLException {
+    void sync(List<ClusterSnapshot> fleet, Instant now) throws SQLException {
         Instant current = Instant.ofEpochSecond(now.getEpochSecond() / PERIOD_SECONDS * PERIOD_SECONDS);
         if (!current.equals(period)) {
             period = current;
@@ -66,7 +66,7 @@ final class ServerSamples {
         }
         List<Row> rows = fleet.stream()
                 .flatMap(cluster -> cluster.nodes().stream()
-                        .map(node -> new Server(cluster.picture().cluster(), node))
+                        .map(node -> new Server(cluster.state().cluster(), node))
                         .filter(server -> !written.contains(server))
                         .flatMap(server ->
                                 cluster.vitals(server.node()).stream().map(vitals -> new Row(server, vitals))))
@@ -78,7 +78,7 @@ final class ServerSamples {
     }
 
     private int write(Connection connection, List<Row> rows) throws SQLException {
-        Partitions.make(connection, List.of(TimedTable.SERVERS.at(period)));
+        Partitions.create(connection, List.of(PartitionedTable.SERVERS.at(period)));
         String sql = """
                 INSERT INTO repmgr.server_samples (cluster, node_id, at, disk_free, disk_size, retained_wal)
                 SELECT cluster, node_id, ?::timestamptz, disk_free, disk_size, retained_wal

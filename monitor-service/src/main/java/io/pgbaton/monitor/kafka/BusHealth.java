@@ -10,12 +10,12 @@ import org.eclipse.microprofile.health.Readiness;
 /// informational, because the live state does not depend on it.
 @Readiness
 @ApplicationScoped
-class BusHealth implements HealthCheck {
+class MonitorReadinessCheck implements HealthCheck {
 
     private final ReaderStatus readerStatus;
     private final HistoryDatabase history;
 
-    BusHealth(ReaderStatus readerStatus, HistoryDatabase history) {
+    MonitorReadinessCheck(ReaderStatus readerStatus, HistoryDatabase history) {
         this.readerStatus = readerStatus;
         this.history = history;
     }
@@ -23,7 +23,7 @@ class BusHealth implements HealthCheck {
     @Override
     public HealthCheckResponse call() {
         return HealthCheckResponse.named("bus")
-                .status(readerStatus.isWhole())
+                .status(readerStatus.isReady())
                 .withData("bus", readerStatus.bus().bootstrapServers())
                 .withData("history", history.isUp() ? "up" : "does not answer")
                 .withData("historySecondsBehind", readerStatus.historySecondsBehind())

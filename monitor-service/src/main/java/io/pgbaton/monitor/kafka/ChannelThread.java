@@ -22,7 +22,7 @@ final class ChannelThread {
     }
 
     /// Runs the work on this thread. The batch is acknowledged when the result completes.
-    Uni<Void> take(Work work) {
+    Uni<Void> submit(Work work) {
         return Uni.createFrom().voidItem().emitOn(thread).onItem().invoke(() -> {
             try {
                 work.run();
@@ -33,7 +33,7 @@ final class ChannelThread {
     }
 
     /// Stops the thread and interrupts any blocked work.
-    void end() {
+    void stop() {
         thread.shutdownNow();
     }
 }

@@ -14,18 +14,18 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /// Decodes Kafka records of one type. Unknown, malformed and misplaced records (rule D1) are counted and skipped;
 /// they never cause an exception.
-final class Decoder<T> {
+final class MeteredDecoder<T> {
 
     private final Class<T> type;
-    private final Consumer<String> complaints;
+    private final Consumer<String> warnings;
     private final Counter known;
     private final Counter unknown;
     private final Counter malformed;
     private final Counter misplaced;
 
-    Decoder(Topic topic, String reader, Class<T> type, MeterRegistry metrics, Consumer<String> complaints) {
+    MeteredDecoder(Topic topic, String reader, Class<T> type, MeterRegistry metrics, Consumer<String> warnings) {
         this.type = type;
-        this.complaints = complaints;
+        this.warnings = warnings;
         this.known = counter(metrics, topic, reader, "known");
         this.unknown = counter(metrics, topic, reader, "unknown");
         this.malformed = counter(metrics, topic, reader, "malformed");
@@ -42,25 +42,25 @@ final class Decoder<T> {
     }
 
     /// Returns the broker's timestamp, which is stable when the record is read again.
-    static Instant stamped(ConsumerRecord<byte[], byte[]> entry) {
+    static Instant timestamp(ConsumerRecord<byte[], byte[]> entry) {
         return Instant.ofEpochMilli(entry.timestamp());
     }
 
-    void read(ConsumerRecord<byte[], byte[]> entry, Consumer<T> use) {
-        Optional<T> _ = make(entry, value -> {
-            use.accept(value);
+    void read(ConsumerRecord<byte[], byte[]> entry, Consumer<T> handler) {
+        Optional<T> _ = map(entry, value -> {
+            handler.accept(value);
             return Optional.empty();
         });
     }
 
     /// Decodes a record and applies the handler. If the handler throws, the record is counted as malformed so that
     /// it does not block later records.
-    <R> Optional<R> make(ConsumerRecord<byte[], byte[]> entry, Function<T, Optional<R>> use) {
+    <R> Optional<R> map(ConsumerRecord<byte[], byte[]> entry, Function<T, Optional<R>> handler) {
         try {
-            return read(entry).flatMap(use);
+            return read(entry).flatMap(handler);
         } catch (RuntimeException e) {
             malformed.increment();
-            complain("malformed", entry, e.toString());
+            warn("malformed", entry, e.toString());
             return Optional.empty();
         }
     }
@@ -75,21 +75,21 @@ final class Decoder<T> {
                 unknown.increment();
                 yield Optional.empty();
             }
-            case JsonCodec.Malformed<T>(String why) -> {
+            case JsonCodec.Malformed<T>(String reason) -> {
                 malformed.increment();
-                complain("malformed", entry, why);
+                warn("malformed", entry, reason);
                 yield Optional.empty();
             }
-            case JsonCodec.Misplaced<T>(String why) -> {
+            case JsonCodec.Misplaced<T>(String reason) -> {
                 misplaced.increment();
-                complain("misplaced", entry, why);
+                warn("misplaced", entry, reason);
                 yield Optional.empty();
             }
         };
     }
 
-    private void complain(String kind, ConsumerRecord<byte[], byte[]> entry, String why) {
-        complaints.accept("Skipped a %s record at %s/%d offset %d: %s"
-                .formatted(kind, entry.topic(), entry.partition(), entry.offset(), why));
+    private void warn(String kind, ConsumerRecord<byte[], byte[]> entry, String reason) {
+        warnings.accept("Skipped a %s record at %s/%d offset %d: %s"
+                .formatted(kind, entry.topic(), entry.partition(), entry.offset(), reason));
     }
 }

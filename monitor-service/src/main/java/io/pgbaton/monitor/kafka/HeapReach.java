@@ -8,17 +8,17 @@ import org.slf4j.LoggerFactory;
 
 /// Logs at startup how many clusters the heap can hold. `./bench fleet` can verify the estimate.
 @ApplicationScoped
-class HeapReach {
+class HeapCapacityEstimate {
 
-    private static final Logger LOG = LoggerFactory.getLogger(HeapReach.class);
+    private static final Logger LOG = LoggerFactory.getLogger(HeapCapacityEstimate.class);
 
     private static final long MIB = 1 << 20;
     /// The service itself, with one batch in flight per channel.
-    private static final long ALONE = 160 * MIB;
+    private static final long BASE_BYTES = 160 * MIB;
     /// Three nodes with their metrics, plus headroom for snapshots.
-    private static final long A_CLUSTER = 64 * 1024;
+    private static final long BYTES_PER_CLUSTER = 64 * 1024;
 
-    void begin(@Observes StartupEvent started) {
+    void start(@Observes StartupEvent started) {
         long heap = Runtime.getRuntime().maxMemory();
         LOG.info(
                 "The {} MiB heap supports about {} three-node clusters; set PGBATON_JAVA_OPTS=-Xmx… to increase it",
@@ -27,6 +27,6 @@ class HeapReach {
     }
 
     private static long clusters(long heapBytes) {
-        return Math.max(100, (heapBytes - ALONE) / A_CLUSTER / 100 * 100);
+        return Math.max(100, (heapBytes - BASE_BYTES) / BYTES_PER_CLUSTER / 100 * 100);
     }
 }

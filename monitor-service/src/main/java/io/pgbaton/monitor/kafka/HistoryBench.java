@@ -17,7 +17,7 @@ import io.pgbaton.contracts.report.ServerState;
 import io.pgbaton.monitor.history.HeartbeatSampler;
 import io.pgbaton.monitor.history.table.Sample;
 import io.pgbaton.monitor.history.table.SampleTable;
-import io.pgbaton.monitor.history.table.StoredUpTo;
+import io.pgbaton.monitor.history.table.StoredOffsets;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -59,7 +59,7 @@ public final class HistoryBench {
     private static final int STANDBYS = 2;
     private static final int WARM_UP_ROWS = 100_000;
     /// Each round takes one or two seconds and can vary by a factor of two.
-    private static final int TURNS = 5;
+    private static final int ROUNDS = 5;
 
     private static final String PARTITION = "samples_of_bench";
 
@@ -84,22 +84,22 @@ public final class HistoryBench {
         try (Connection connection = DriverManager.getConnection(arguments[0])) {
             connection.setAutoCommit(false);
             HistoryBench bench = new HistoryBench(connection);
-            bench.makePartition();
-            bench.serviceWay(new HeartbeatSampler(), 0, WARM_UP_ROWS);
-            bench.bareCopy(WARM_UP_ROWS);
-            HeartbeatSampler fold = new HeartbeatSampler();
-            double[] bareSeconds = new double[TURNS];
-            double[] serviceSeconds = new double[TURNS];
-            for (int turn = 0; turn < TURNS; turn++) {
-                bareSeconds[turn] = bench.bareCopy(rows);
-                serviceSeconds[turn] = bench.serviceWay(fold, 0, rows);
+            bench.createPartition();
+            bench.measureService(new HeartbeatSampler(), 0, WARM_UP_ROWS);
+            bench.measureBareCopy(WARM_UP_ROWS);
+            HeartbeatSampler sampler = new HeartbeatSampler();
+            double[] bareSeconds = new double[ROUNDS];
+            double[] serviceSeconds = new double[ROUNDS];
+            for (int round = 0; round < ROUNDS; round++) {
+                bareSeconds[round] = bench.measureBareCopy(rows);
+                serviceSeconds[round] = bench.measureService(sampler, 0, rows);
             }
             double bare = rows / median(bareSeconds);
             double service = rows / median(serviceSeconds);
-            long firstHeap = heapInUse(fold);
+            long firstHeap = heapInUse(sampler);
             long begin = System.nanoTime();
             for (int written = rows; since(begin) < seconds; written += rows) {
-                bench.serviceWay(fold, written, rows);
+                bench.measureService(sampler, written, rows);
             }
             System.out.println(String.format(
                     Locale.ROOT,
@@ -110,39 +110,39 @@ public final class HistoryBench {
                     service,
                     service / bare,
                     firstHeap,
-                    heapInUse(fold)));
+                    heapInUse(sampler)));
         }
     }
 
-    private static double median(double[] figures) {
-        return Arrays.stream(figures).sorted().toArray()[figures.length / 2];
+    private static double median(double[] values) {
+        return Arrays.stream(values).sorted().toArray()[values.length / 2];
     }
 
     /// Measures the heap including the sampler's state, which is what could grow.
-    private static long heapInUse(HeartbeatSampler fold) {
+    private static long heapInUse(HeartbeatSampler sampler) {
         try {
             MemoryMXBean memory = ManagementFactory.getMemoryMXBean();
             memory.gc();
             return memory.getHeapMemoryUsage().getUsed();
         } finally {
-            Reference.reachabilityFence(fold);
+            Reference.reachabilityFence(sampler);
         }
     }
 
     /// Creates one partition without an index by cluster, as used for a large fleet.
-    private void makePartition() throws SQLException {
+    private void createPartition() throws SQLException {
         execute("SELECT repmgr.add_partition('samples', '%s', '%s', '%s')"
                 .formatted(PARTITION, at(0), at(Integer.MAX_VALUE)));
     }
 
     /// Returns the seconds taken by one COPY of pre-encoded rows.
-    private double bareCopy(int rows) throws SQLException, IOException {
+    private double measureBareCopy(int rows) throws SQLException, IOException {
         execute("DROP TABLE IF EXISTS repmgr.bare_copy");
         execute("CREATE TABLE repmgr.bare_copy (LIKE repmgr." + PARTITION + " INCLUDING ALL)");
-        HeartbeatSampler fold = new HeartbeatSampler();
+        HeartbeatSampler sampler = new HeartbeatSampler();
         List<Sample> samples = new ArrayList<>(rows);
         for (int i = 0; i < rows; i++) {
-            fold.sample(heartbeat(i), at(i)).ifPresent(samples::add);
+            sampler.sample(heartbeat(i), at(i)).ifPresent(samples::add);
         }
         byte[] bytes = SampleTable.rows(samples);
         long begin = System.nanoTime();
@@ -157,29 +157,29 @@ public final class HistoryBench {
     }
 
     /// Returns the seconds taken by the monitor's write path, excluding the time to build the Kafka records.
-    private double serviceWay(HeartbeatSampler fold, int from, int rows) throws SQLException, InterruptedException {
+    private double measureService(HeartbeatSampler sampler, int from, int rows) throws SQLException, InterruptedException {
         execute("TRUNCATE repmgr.samples, repmgr.rollups_due, repmgr.positions");
-        Decoder<Report> reports =
-                new Decoder<>(Topic.HEARTBEATS, "bench", Report.class, new SimpleMeterRegistry(), System.err::println);
+        MeteredDecoder<Report> reports =
+                new MeteredDecoder<>(Topic.HEARTBEATS, "bench", Report.class, new SimpleMeterRegistry(), System.err::println);
         StoredTopic<Sample> topic = new StoredTopic<>(
                 _ -> Map.of(),
-                entry -> reports.make(entry, report -> fold.sample((Heartbeat) report, Decoder.stamped(entry))),
+                entry -> reports.map(entry, report -> sampler.sample((Heartbeat) report, MeteredDecoder.timestamp(entry))),
                 this::store);
         double seconds = 0;
         for (int first = from; first < from + rows; first += BATCH) {
             ConsumerRecords<byte[], byte[]> polled = polled(first, Math.min(first + BATCH, from + rows));
             long begin = System.nanoTime();
-            topic.take(polled);
+            topic.process(polled);
             seconds += since(begin);
         }
         requireStored(rows);
         return seconds;
     }
 
-    private boolean store(List<Sample> samples, StoredUpTo.Span span) {
+    private boolean store(List<Sample> samples, StoredOffsets.Span span) {
         try {
             SampleTable.write(connection, samples);
-            StoredUpTo.advance(connection, span);
+            StoredOffsets.advance(connection, span);
             connection.commit();
             return true;
         } catch (SQLException e) {

@@ -13,37 +13,37 @@ import java.util.function.Function;
 final class LazyRows<R, T> extends AbstractList<T> {
 
     private final Iterator<R> records;
-    private final Function<R, Optional<T>> read;
-    private final List<T> made;
+    private final Function<R, Optional<T>> decode;
+    private final List<T> decoded;
 
-    LazyRows(List<R> records, Function<R, Optional<T>> read) {
+    LazyRows(List<R> records, Function<R, Optional<T>> decode) {
         this.records = records.iterator();
-        this.read = read;
-        this.made = new ArrayList<>(records.size());
+        this.decode = decode;
+        this.decoded = new ArrayList<>(records.size());
     }
 
-    private boolean has(int index) {
-        while (made.size() <= index && records.hasNext()) {
-            read.apply(records.next()).ifPresent(made::add);
+    private boolean decodeThrough(int index) {
+        while (decoded.size() <= index && records.hasNext()) {
+            decode.apply(records.next()).ifPresent(decoded::add);
         }
-        return index < made.size();
+        return index < decoded.size();
     }
 
     @Override
     public T get(int index) {
-        has(index);
-        return made.get(index);
+        decodeThrough(index);
+        return decoded.get(index);
     }
 
     @Override
     public int size() {
-        has(Integer.MAX_VALUE);
-        return made.size();
+        decodeThrough(Integer.MAX_VALUE);
+        return decoded.size();
     }
 
     @Override
     public boolean isEmpty() {
-        return !has(0);
+        return !decodeThrough(0);
     }
 
     @Override
@@ -53,7 +53,7 @@ final class LazyRows<R, T> extends AbstractList<T> {
 
             @Override
             public boolean hasNext() {
-                return has(next);
+                return decodeThrough(next);
             }
 
             @Override
@@ -61,7 +61,7 @@ final class LazyRows<R, T> extends AbstractList<T> {
                 if (!hasNext()) {
                     throw new NoSuchElementException();
                 }
-                return made.get(next++);
+                return decoded.get(next++);
             }
         };
     }

@@ -27,42 +27,42 @@ class LiveChannels {
     private static final String LIVE = "live-";
 
     private final LiveFleet fleet;
-    private final Decoder<ClusterView> views;
-    private final Decoder<Report> reports;
-    private final Decoder<ClusterEvent> events;
+    private final MeteredDecoder<ClusterView> views;
+    private final MeteredDecoder<Report> reports;
+    private final MeteredDecoder<ClusterEvent> events;
     private final ChannelThread viewsThread = new ChannelThread(VIEWS);
     private final ChannelThread reportsThread = new ChannelThread(HEARTBEATS);
     private final ChannelThread eventsThread = new ChannelThread(EVENTS);
 
     LiveChannels(LiveFleet fleet, MeterRegistry metrics) {
         this.fleet = fleet;
-        this.views = new Decoder<>(Topic.VIEWS, LIVE, ClusterView.class, metrics, LOG::warn);
+        this.views = new MeteredDecoder<>(Topic.VIEWS, LIVE, ClusterView.class, metrics, LOG::warn);
         // The history channels log malformed records.
-        this.reports = new Decoder<>(Topic.HEARTBEATS, LIVE, Report.class, metrics, _ -> {});
-        this.events = new Decoder<>(Topic.EVENTS, LIVE, ClusterEvent.class, metrics, _ -> {});
+        this.reports = new MeteredDecoder<>(Topic.HEARTBEATS, LIVE, Report.class, metrics, _ -> {});
+        this.events = new MeteredDecoder<>(Topic.EVENTS, LIVE, ClusterEvent.class, metrics, _ -> {});
     }
 
     @Incoming(VIEWS)
-    Uni<Void> views(ConsumerRecords<byte[], byte[]> read) {
-        return viewsThread.take(() ->
-                read.forEach(entry -> views.read(entry, view -> fleet.fold(view, entry.partition(), entry.offset()))));
+    Uni<Void> views(ConsumerRecords<byte[], byte[]> batch) {
+        return viewsThread.submit(() ->
+                batch.forEach(entry -> views.read(entry, view -> fleet.apply(view, entry.partition(), entry.offset()))));
     }
 
     @Incoming(HEARTBEATS)
-    Uni<Void> heartbeats(ConsumerRecords<byte[], byte[]> read) {
-        return reportsThread.take(() ->
-                read.forEach(entry -> reports.read(entry, report -> fleet.fold(report, Decoder.stamped(entry)))));
+    Uni<Void> heartbeats(ConsumerRecords<byte[], byte[]> batch) {
+        return reportsThread.submit(() ->
+                batch.forEach(entry -> reports.read(entry, report -> fleet.apply(report, MeteredDecoder.timestamp(entry)))));
     }
 
     @Incoming(EVENTS)
-    Uni<Void> events(ConsumerRecords<byte[], byte[]> read) {
-        return eventsThread.take(() ->
-                read.forEach(entry -> events.read(entry, event -> fleet.fold(event.loggedAt(Decoder.stamped(entry))))));
+    Uni<Void> events(ConsumerRecords<byte[], byte[]> batch) {
+        return eventsThread.submit(() ->
+                batch.forEach(entry -> events.read(entry, event -> fleet.apply(event.loggedAt(MeteredDecoder.timestamp(entry))))));
     }
 
-    void end(@Observes ShutdownEvent stopping) {
-        viewsThread.end();
-        reportsThread.end();
-        eventsThread.end();
+    void stop(@Observes ShutdownEvent stopping) {
+        viewsThread.stop();
+        reportsThread.stop();
+        eventsThread.stop();
     }
 }

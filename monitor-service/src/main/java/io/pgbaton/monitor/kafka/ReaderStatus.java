@@ -3,9 +3,9 @@ package io.pgbaton.monitor.kafka;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.pgbaton.contracts.Topic;
-import io.pgbaton.kafka.BusAddress;
-import io.pgbaton.kafka.BusProblem;
-import io.pgbaton.messaging.ChannelWatch;
+import io.pgbaton.kafka.KafkaEndpoint;
+import io.pgbaton.kafka.KafkaErrors;
+import io.pgbaton.messaging.ChannelListener;
 import io.pgbaton.messaging.TopicReplacedException;
 import io.pgbaton.monitor.live.LiveFleet;
 import io.pgbaton.service.ServiceCredentials;
@@ -25,10 +25,10 @@ import org.slf4j.LoggerFactory;
 
 /// Tracks whether the channels are consuming from Kafka, and logs a rate-limited warning while they are not.
 @ApplicationScoped
-public class ReaderStatus implements ChannelWatch {
+public class ReaderStatus implements ChannelListener {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReaderStatus.class);
-    private static final long QUIET_NANOS = Duration.ofSeconds(10).toNanos();
+    private static final long LOG_INTERVAL_NANOS = Duration.ofSeconds(10).toNanos();
 
     private static final Map<String, Topic> LIVE = Map.of(
             LiveChannels.VIEWS, Topic.VIEWS,
@@ -37,23 +37,23 @@ public class ReaderStatus implements ChannelWatch {
 
     private static final String KAFKA = "pgbaton.kafka";
 
-    private final BusAddress bus;
+    private final KafkaEndpoint bus;
     private final LiveFleet fleet;
     private final Set<String> reading = new ConcurrentSkipListSet<>();
-    private final Map<String, Long> tookAllNanos = new ConcurrentHashMap<>();
+    private final Map<String, Long> caughtUpNanos = new ConcurrentHashMap<>();
     /// By channel: the ID of the topic that its consumer was opened on.
     private final Map<String, String> topicIds = new ConcurrentHashMap<>();
 
     /// Channels whose partitions are all assigned to other monitors.
     private final Set<String> idle = ConcurrentHashMap.newKeySet();
-    private final AtomicLong lastSaid = new AtomicLong(System.nanoTime() - QUIET_NANOS);
+    private final AtomicLong lastLoggedNanos = new AtomicLong(System.nanoTime() - LOG_INTERVAL_NANOS);
 
     ReaderStatus(
             @ConfigProperty(name = "pgbaton.bus") String servers,
             ServiceCredentials credentials,
             LiveFleet fleet,
             MeterRegistry metrics) {
-        this.bus = credentials.bus(servers);
+        this.bus = credentials.kafkaEndpoint(servers);
         this.fleet = fleet;
         Gauge.builder("pgbaton.history.behind", this, ReaderStatus::secondsBehindOrNone)
                 .baseUnit("seconds")
@@ -63,7 +63,7 @@ public class ReaderStatus implements ChannelWatch {
     }
 
     @Override
-    public void opens(String channel, String topicId) {
+    public void onOpening(String channel, String topicId) {
         String before = topicIds.put(channel, topicId);
         if (channel.equals(LiveChannels.VIEWS) && before != null && !before.equals(topicId)) {
             LOG.warn(
@@ -81,7 +81,7 @@ public class ReaderStatus implements ChannelWatch {
     }
 
     @Override
-    public void reads(String channel, int partitions) {
+    public void onReading(String channel, int partitions) {
         reading.add(channel);
         if (partitions == 0) {
             idle.add(channel);
@@ -92,23 +92,23 @@ public class ReaderStatus implements ChannelWatch {
     }
 
     @Override
-    public void lost(String channel, Throwable why) {
+    public void onFailure(String channel, Throwable cause) {
         reading.remove(channel);
-        if (channel.equals(LiveChannels.VIEWS) && why instanceof UnknownTopicOrPartitionException) {
+        if (channel.equals(LiveChannels.VIEWS) && cause instanceof UnknownTopicOrPartitionException) {
             fleet.markViewsLost();
         }
-        if (why instanceof TopicReplacedException) {
-            LOG.debug("Reopening channel {}: {}", channel, why.getMessage());
-        } else if (why instanceof KafkaException) {
-            sayNowAndThen("Waiting for Kafka at %s: %s".formatted(bus.bootstrapServers(), BusProblem.of(why)));
+        if (cause instanceof TopicReplacedException) {
+            LOG.debug("Reopening channel {}: {}", channel, cause.getMessage());
+        } else if (cause instanceof KafkaException) {
+            logThrottled("Waiting for Kafka at %s: %s".formatted(bus.bootstrapServers(), KafkaErrors.describe(cause)));
         } else {
-            LOG.warn("Channel {} failed and is restarting: {}", channel, why.getMessage());
+            LOG.warn("Channel {} failed and is restarting: {}", channel, cause.getMessage());
         }
     }
 
     @Override
-    public void tookAll(String channel, Duration ago) {
-        tookAllNanos.put(channel, System.nanoTime() - ago.toNanos());
+    public void onCaughtUp(String channel, Duration ago) {
+        caughtUpNanos.put(channel, System.nanoTime() - ago.toNanos());
         Topic topic = LIVE.get(channel);
         if (topic != null) {
             fleet.readUntil(topic, fleet.instant().minus(ago));
@@ -117,20 +117,20 @@ public class ReaderStatus implements ChannelWatch {
 
     /// Whether all live channels are consuming and the fleet state is current. The history channels do not affect
     /// the result.
-    public boolean isWhole() {
+    public boolean isReady() {
         return reading.containsAll(LIVE.keySet()) && fleet.isCurrent();
     }
 
     /// Returns the seconds since the history database was last caught up with Kafka: -1 if it has not caught up
     /// since startup, and 0 if other monitors own all partitions.
     long historySecondsBehind() {
-        return Set.of(StoredChannels.HEARTBEATS, StoredChannels.EVENTS).stream()
+        return Set.of(HistoryChannels.HEARTBEATS, HistoryChannels.EVENTS).stream()
                 .filter(channel -> !idle.contains(channel))
                 .mapToLong(channel -> {
-                    Long took = tookAllNanos.get(channel);
-                    return took == null
+                    Long caughtUp = caughtUpNanos.get(channel);
+                    return caughtUp == null
                             ? -1
-                            : Duration.ofNanos(System.nanoTime() - took).toSeconds();
+                            : Duration.ofNanos(System.nanoTime() - caughtUp).toSeconds();
                 })
                 .reduce((one, other) -> one < 0 || other < 0 ? -1 : Math.max(one, other))
                 .orElse(0);
@@ -141,14 +141,14 @@ public class ReaderStatus implements ChannelWatch {
         return seconds < 0 ? Double.NaN : seconds;
     }
 
-    BusAddress bus() {
+    KafkaEndpoint bus() {
         return bus;
     }
 
-    private void sayNowAndThen(String line) {
+    private void logThrottled(String line) {
         long now = System.nanoTime();
-        long said = lastSaid.get();
-        if (now - said >= QUIET_NANOS && lastSaid.compareAndSet(said, now)) {
+        long previous = lastLoggedNanos.get();
+        if (now - previous >= LOG_INTERVAL_NANOS && lastLoggedNanos.compareAndSet(previous, now)) {
             LOG.warn("{}", line);
         }
     }

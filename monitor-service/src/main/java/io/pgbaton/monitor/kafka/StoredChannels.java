@@ -5,7 +5,7 @@ import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.Topic;
 import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.Report;
-import io.pgbaton.messaging.BusConnector;
+import io.pgbaton.messaging.ReconnectingKafkaConnector;
 import io.pgbaton.monitor.history.HeartbeatSampler;
 import io.pgbaton.monitor.history.History;
 import io.pgbaton.monitor.history.table.Sample;
@@ -34,14 +34,14 @@ import org.slf4j.LoggerFactory;
 /// the offsets and prevents duplicates. The next batch is read only after the previous one is committed, so during
 /// a database outage the backlog stays in Kafka.
 @ApplicationScoped
-@Identifier(StoredChannels.LISTENER)
-class StoredChannels implements KafkaConsumerRebalanceListener {
+@Identifier(HistoryChannels.LISTENER)
+class HistoryChannels implements KafkaConsumerRebalanceListener {
 
     static final String LISTENER = "history";
     static final String HEARTBEATS = "history-heartbeats";
     static final String EVENTS = "history-events";
 
-    private static final Logger LOG = LoggerFactory.getLogger(StoredChannels.class);
+    private static final Logger LOG = LoggerFactory.getLogger(HistoryChannels.class);
     private static final String STORED = "history-";
     private static final byte[] DESCRIPTION = "{\"type\":\"node\",".getBytes(StandardCharsets.US_ASCII);
 
@@ -53,29 +53,29 @@ class StoredChannels implements KafkaConsumerRebalanceListener {
     private final ChannelThread samplesThread = new ChannelThread(HEARTBEATS);
     private final ChannelThread eventsThread = new ChannelThread(EVENTS);
 
-    StoredChannels(
+    HistoryChannels(
             History history,
             LiveFleet fleet,
             ReaderStatus status,
-            @Connector(BusConnector.NAME) BusConnector bus,
+            @Connector(ReconnectingKafkaConnector.NAME) ReconnectingKafkaConnector bus,
             MeterRegistry metrics) {
         this.fleet = fleet;
         this.status = status;
-        Decoder<Report> reports = new Decoder<>(Topic.HEARTBEATS, STORED, Report.class, metrics, LOG::warn);
+        MeteredDecoder<Report> reports = new MeteredDecoder<>(Topic.HEARTBEATS, STORED, Report.class, metrics, LOG::warn);
         this.samples = new StoredLog<>(
                 Topic.HEARTBEATS.topicName(),
                 history,
                 bus.topics(),
                 entry -> isDescription(entry.value())
                         ? Optional.empty()
-                        : reports.make(entry, report -> sample(report, entry)),
+                        : reports.map(entry, report -> sample(report, entry)),
                 history::storeSamples);
-        Decoder<ClusterEvent> told = new Decoder<>(Topic.EVENTS, STORED, ClusterEvent.class, metrics, LOG::warn);
+        MeteredDecoder<ClusterEvent> eventDecoder = new MeteredDecoder<>(Topic.EVENTS, STORED, ClusterEvent.class, metrics, LOG::warn);
         this.events = new StoredLog<>(
                 Topic.EVENTS.topicName(),
                 history,
                 bus.topics(),
-                entry -> told.make(entry, event -> Optional.of(event.loggedAt(Decoder.stamped(entry)))),
+                entry -> eventDecoder.map(entry, event -> Optional.of(event.loggedAt(MeteredDecoder.timestamp(entry)))),
                 history::storeEvents);
     }
 
@@ -88,31 +88,31 @@ class StoredChannels implements KafkaConsumerRebalanceListener {
     }
 
     private Optional<Sample> sample(Report report, ConsumerRecord<byte[], byte[]> entry) {
-        return report instanceof Heartbeat heartbeat && fleet.heeds(heartbeat)
-                ? sampler.sample(heartbeat, Decoder.stamped(entry))
+        return report instanceof Heartbeat heartbeat && fleet.isFromActiveAgent(heartbeat)
+                ? sampler.sample(heartbeat, MeteredDecoder.timestamp(entry))
                 : Optional.empty();
     }
 
     @Incoming(HEARTBEATS)
-    Uni<Void> heartbeats(ConsumerRecords<byte[], byte[]> read) {
-        return samplesThread.take(() -> samples.verifyAndTake(read));
+    Uni<Void> heartbeats(ConsumerRecords<byte[], byte[]> batch) {
+        return samplesThread.submit(() -> samples.verifyAndProcess(batch));
     }
 
     @Incoming(EVENTS)
-    Uni<Void> events(ConsumerRecords<byte[], byte[]> read) {
-        return eventsThread.take(() -> events.take(read));
+    Uni<Void> events(ConsumerRecords<byte[], byte[]> batch) {
+        return eventsThread.submit(() -> events.process(batch));
     }
 
     @Override
     public void onPartitionsAssigned(Consumer<?, ?> consumer, Collection<TopicPartition> partitions) {
         boolean heartbeats = consumer.subscription().contains(Topic.HEARTBEATS.topicName());
         String channel = heartbeats ? HEARTBEATS : EVENTS;
-        (heartbeats ? samples : events).place(status.topicId(channel), consumer, partitions);
-        status.reads(channel, consumer.assignment().size());
+        (heartbeats ? samples : events).seek(status.topicId(channel), consumer, partitions);
+        status.onReading(channel, consumer.assignment().size());
     }
 
-    void end(@Observes ShutdownEvent stopping) {
-        samplesThread.end();
-        eventsThread.end();
+    void stop(@Observes ShutdownEvent stopping) {
+        samplesThread.stop();
+        eventsThread.stop();
     }
 }

@@ -3,7 +3,7 @@ package io.pgbaton.monitor.kafka;
 import io.pgbaton.messaging.TopicInspector;
 import io.pgbaton.messaging.TopicReplacedException;
 import io.pgbaton.monitor.history.History;
-import io.pgbaton.monitor.history.table.StoredUpTo.Span;
+import io.pgbaton.monitor.history.table.StoredOffsets.Span;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;
@@ -44,29 +44,29 @@ final class StoredLog<T> {
     }
 
     /// Positions a consumer that was opened on the topic with this ID.
-    void place(String topicId, Consumer<?, ?> consumer, Collection<TopicPartition> assigned) {
+    void seek(String topicId, Consumer<?, ?> consumer, Collection<TopicPartition> assigned) {
         Log log = current;
         if (log == null || !log.topicId.equals(topicId)) {
             log = new Log(topicId);
             current = log;
         }
-        log.stored.place(consumer, assigned);
+        log.stored.seek(consumer, assigned);
     }
 
     /// Stores rows that the database deduplicates.
-    void take(ConsumerRecords<byte[], byte[]> batch) throws InterruptedException {
-        Objects.requireNonNull(current).stored.take(batch);
+    void process(ConsumerRecords<byte[], byte[]> batch) throws InterruptedException {
+        Objects.requireNonNull(current).stored.process(batch);
     }
 
     /// Stores rows that only the offsets deduplicate. A consumer follows a replaced topic silently, so the batch
     /// may already come from the new log. It would then be stored a second time when that log is read from its
     /// beginning.
-    void verifyAndTake(ConsumerRecords<byte[], byte[]> batch) throws InterruptedException {
+    void verifyAndProcess(ConsumerRecords<byte[], byte[]> batch) throws InterruptedException {
         Log log = Objects.requireNonNull(current);
         if (!awaitTopicId().equals(log.topicId)) {
             throw new TopicReplacedException(topic);
         }
-        log.stored.take(batch);
+        log.stored.process(batch);
     }
 
     private String awaitTopicId() throws InterruptedException {
@@ -92,7 +92,7 @@ final class StoredLog<T> {
             this.stored = new StoredTopic<>(
                     _ -> positions(),
                     read,
-                    (rows, span) -> store.all(rows, new Span(Objects.requireNonNull(key), span.steps())));
+                    (rows, span) -> store.storeAll(rows, new Span(Objects.requireNonNull(key), span.steps())));
         }
 
         private Map<Integer, Long> positions() throws History.Unavailable {

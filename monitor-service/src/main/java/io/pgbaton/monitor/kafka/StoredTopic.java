@@ -1,7 +1,7 @@
 package io.pgbaton.monitor.kafka;
 
 import io.pgbaton.monitor.history.History;
-import io.pgbaton.monitor.history.table.StoredUpTo.Span;
+import io.pgbaton.monitor.history.table.StoredOffsets.Span;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -28,23 +28,23 @@ import org.apache.kafka.common.TopicPartition;
 /// that offset are skipped.
 final class StoredTopic<T> {
 
-    private static final long NOTHING = -1;
+    private static final long NO_OFFSET = -1;
     /// Skipping up to this many records is faster than restarting the consumer.
-    private static final long FAR = 100_000;
+    private static final long MAX_SKIPPED_RECORDS = 100_000;
 
-    private static final Duration PATIENCE = Duration.ofSeconds(3);
-    private static final Duration PAUSE = Duration.ofSeconds(1);
+    private static final Duration OFFSET_QUERY_TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
     private final Positions history;
     private final Function<ConsumerRecord<byte[], byte[]>, Optional<T>> read;
     private final Store<T> store;
     /// The stored offset of each partition, as last read or written by this monitor.
     private final Map<Integer, Long> storedUpTo = new ConcurrentHashMap<>();
-    private final ExecutorService asking = Executors.newVirtualThreadPerTaskExecutor();
+    private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
 
     /// Stores a batch. Returns false if another monitor has already stored part of it.
     interface Store<T> {
-        boolean all(List<T> rows, Span span) throws InterruptedException;
+        boolean storeAll(List<T> rows, Span span) throws InterruptedException;
     }
 
     /// Returns the next offset to store for each partition that has stored records.
@@ -61,66 +61,66 @@ final class StoredTopic<T> {
     /// Seeks to the offsets stored in the database. If the database is unavailable, the consumer starts at the
     /// offsets that an earlier version committed to Kafka, or at the oldest record. This runs during a rebalance
     /// and must return quickly.
-    void place(Consumer<?, ?> consumer, Collection<TopicPartition> assigned) {
-        assigned.forEach(log -> storedUpTo.remove(log.partition()));
+    void seek(Consumer<?, ?> consumer, Collection<TopicPartition> assigned) {
+        assigned.forEach(topicPartition -> storedUpTo.remove(topicPartition.partition()));
         if (assigned.isEmpty()) {
             return;
         }
-        positionsSoon(assigned.iterator().next().topic()).ifPresent(known -> {
-            for (TopicPartition log : assigned) {
-                long next = known.getOrDefault(log.partition(), NOTHING);
-                if (next != NOTHING) {
-                    consumer.seek(log, next);
+        tryLoadOffsets(assigned.iterator().next().topic()).ifPresent(known -> {
+            for (TopicPartition topicPartition : assigned) {
+                long next = known.getOrDefault(topicPartition.partition(), NO_OFFSET);
+                if (next != NO_OFFSET) {
+                    consumer.seek(topicPartition, next);
                 }
-                storedUpTo.put(log.partition(), next);
+                storedUpTo.put(topicPartition.partition(), next);
             }
         });
     }
 
-    private Optional<Map<Integer, Long>> positionsSoon(String topic) {
-        Future<Map<Integer, Long>> answer = asking.submit(() -> history.storedUpTo(topic));
+    private Optional<Map<Integer, Long>> tryLoadOffsets(String topic) {
+        Future<Map<Integer, Long>> result = executor.submit(() -> history.storedUpTo(topic));
         try {
-            return Optional.of(answer.get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS));
+            return Optional.of(result.get(OFFSET_QUERY_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return Optional.empty();
         } catch (ExecutionException | TimeoutException _) {
-            answer.cancel(true);
+            result.cancel(true);
             return Optional.empty();
         }
     }
 
     /// Blocks until this or another monitor has stored the whole batch. Throws if the consumer must seek to a
     /// different offset, which restarts the channel.
-    void take(ConsumerRecords<byte[], byte[]> batch) throws InterruptedException {
+    void process(ConsumerRecords<byte[], byte[]> batch) throws InterruptedException {
         String topic = batch.partitions().iterator().next().topic();
-        if (!batch.partitions().stream().allMatch(log -> storedUpTo.containsKey(log.partition()))) {
-            learn(topic, batch.partitions());
+        if (!batch.partitions().stream().allMatch(topicPartition -> storedUpTo.containsKey(topicPartition.partition()))) {
+            reloadOffsets(topic, batch.partitions());
         }
         while (true) {
             List<ConsumerRecord<byte[], byte[]>> fresh = new ArrayList<>(batch.count());
             Map<Integer, Span.Step> steps = new HashMap<>();
-            for (TopicPartition log : batch.partitions()) {
-                collect(batch.records(log), fresh).ifPresent(step -> steps.put(log.partition(), step));
+            for (TopicPartition topicPartition : batch.partitions()) {
+                collect(batch.records(topicPartition), fresh).ifPresent(step -> steps.put(topicPartition.partition(), step));
             }
             if (steps.isEmpty()) {
                 return;
             }
-            if (store.all(new LazyRows<>(fresh, read), new Span(topic, steps))) {
+            if (store.storeAll(new LazyRows<>(fresh, read), new Span(topic, steps))) {
                 steps.forEach((partition, step) -> storedUpTo.put(partition, step.to()));
                 return;
             }
-            learn(topic, batch.partitions());
+            reloadOffsets(topic, batch.partitions());
         }
     }
 
     /// Adds one partition's unstored records to `fresh` and returns their offset range, or empty if there are none.
     private Optional<Span.Step> collect(
             List<ConsumerRecord<byte[], byte[]>> records, List<ConsumerRecord<byte[], byte[]>> fresh) {
-        long from = storedUpTo.getOrDefault(records.getFirst().partition(), NOTHING);
+        long from = storedUpTo.getOrDefault(records.getFirst().partition(), NO_OFFSET);
         long to = records.getLast().offset() + 1;
         if (to <= from) {
-            if (from - to > FAR) {
+            if (from - to > MAX_SKIPPED_RECORDS) {
                 throw new IllegalStateException(
                         "partition " + records.getFirst().partition() + " is stored up to " + from
                                 + " but was read from " + records.getFirst().offset());
@@ -132,13 +132,13 @@ final class StoredTopic<T> {
     }
 
     /// Reloads the stored offsets, blocking while the database is unavailable.
-    private void learn(String topic, Collection<TopicPartition> logs) throws InterruptedException {
+    private void reloadOffsets(String topic, Collection<TopicPartition> partitions) throws InterruptedException {
         Map<Integer, Long> known = positions(topic);
-        for (TopicPartition log : logs) {
-            long now = known.getOrDefault(log.partition(), NOTHING);
-            Long before = storedUpTo.put(log.partition(), now);
+        for (TopicPartition topicPartition : partitions) {
+            long now = known.getOrDefault(topicPartition.partition(), NO_OFFSET);
+            Long before = storedUpTo.put(topicPartition.partition(), now);
             if (before != null && now < before) {
-                throw new IllegalStateException("the history database has lost data: " + log + " was stored up to offset "
+                throw new IllegalStateException("the history database has lost data: " + topicPartition + " was stored up to offset "
                         + before + " but is at " + now + "; reading again from that offset");
             }
         }
@@ -149,7 +149,7 @@ final class StoredTopic<T> {
             try {
                 return history.storedUpTo(topic);
             } catch (History.Unavailable _) {
-                Thread.sleep(PAUSE);
+                Thread.sleep(RETRY_DELAY);
             }
         }
     }

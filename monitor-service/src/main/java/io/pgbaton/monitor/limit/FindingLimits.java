@@ -11,13 +11,13 @@ import org.jspecify.annotations.Nullable;
 /// The configured thresholds by finding name, such as `16MB, reports-*=1GB, location:dc2=64MB, tier:1=4MB`. The
 /// first value applies everywhere, and later ones override it by cluster name, node location or label. The last
 /// match wins. `off` disables the finding, and `on` selects its default threshold.
-public record FindingLimits(Map<String, List<Rule>> rules) {
+public record FindingThresholds(Map<String, List<Rule>> rules) {
 
-    public static final FindingLimits STANDARD = new FindingLimits(Map.of());
+    public static final FindingThresholds DEFAULTS = new FindingThresholds(Map.of());
 
     private static final String LOCATION = "location";
 
-    public FindingLimits {
+    public FindingThresholds {
         rules = Map.copyOf(rules);
     }
 
@@ -37,7 +37,7 @@ public record FindingLimits(Map<String, List<Rule>> rules) {
                     Pattern.compile("\\Q" + value.replace("\\E", "").replace("*", "\\E.*\\Q") + "\\E"));
         }
 
-        private boolean fits(Site site) {
+        private boolean matches(FindingScope site) {
             String found = switch (key) {
                 case "" -> site.cluster();
                 case LOCATION -> site.location();
@@ -64,7 +64,7 @@ public record FindingLimits(Map<String, List<Rule>> rules) {
             case "on" -> null;
             case "off" -> Double.NaN;
             default ->
-                quantity.map(counted -> counted.parse(text))
+                quantity.map(unit -> unit.parse(text))
                         .orElseThrow(() -> new IllegalArgumentException(
                                 "\"" + text + "\" is invalid: this finding has no threshold, so the value must be on or off"));
         };
@@ -72,16 +72,16 @@ public record FindingLimits(Map<String, List<Rule>> rules) {
 
     /// Returns the threshold of `finding` in this scope, or `defaultValue`. NaN disables the finding because every
     /// comparison with it is false.
-    public double of(String finding, double standard, Supplier<Site> site) {
-        List<Rule> own = rules.getOrDefault(finding, List.of());
-        if (own.isEmpty()) {
-            return standard;
+    public double of(String finding, double defaultValue, Supplier<FindingScope> site) {
+        List<Rule> findingRules = rules.getOrDefault(finding, List.of());
+        if (findingRules.isEmpty()) {
+            return defaultValue;
         }
-        Site where = site.get();
-        return own.reversed().stream()
-                .filter(rule -> rule.selector().fits(where))
+        FindingScope where = site.get();
+        return findingRules.reversed().stream()
+                .filter(rule -> rule.selector().matches(where))
                 .findFirst()
-                .map(rule -> rule.limit() == null ? standard : rule.limit())
-                .orElse(standard);
+                .map(rule -> rule.limit() == null ? defaultValue : rule.limit())
+                .orElse(defaultValue);
     }
 }

@@ -36,7 +36,7 @@ public enum Quantity {
     Quantity(String unit, String example, List<Map.Entry<String, Long>> units) {
         this.unit = unit;
         this.example = example;
-        units.forEach(one -> this.units.put(one.getKey(), one.getValue()));
+        units.forEach(entry -> this.units.put(entry.getKey(), entry.getValue()));
     }
 
     /// Returns the base unit used in events.
@@ -56,7 +56,7 @@ public enum Quantity {
 
     private @Nullable Long factor(String written) {
         return units.entrySet().stream()
-                .filter(one -> one.getKey().toLowerCase(Locale.ROOT).equals(written.toLowerCase(Locale.ROOT)))
+                .filter(entry -> entry.getKey().toLowerCase(Locale.ROOT).equals(written.toLowerCase(Locale.ROOT)))
                 .map(Map.Entry::getValue)
                 .findFirst()
                 .orElse(null);
@@ -66,9 +66,9 @@ public enum Quantity {
     public String written(double amount) {
         long whole = (long) amount;
         return units.entrySet().stream()
-                .filter(one -> whole % one.getValue() == 0)
+                .filter(entry -> whole % entry.getValue() == 0)
                 .findFirst()
-                .map(one -> whole / one.getValue() + one.getKey())
+                .map(entry -> whole / entry.getValue() + entry.getKey())
                 .orElseGet(() -> Long.toString(whole));
     }
 }

@@ -12,17 +12,17 @@ final class BrokerClock {
     private static final Duration WINDOW = Duration.ofMinutes(1);
 
     private Instant windowEnd = Instant.MIN;
-    private Duration before = Duration.ofDays(36_500);
-    private Duration smallest = Duration.ofDays(36_500);
+    private Duration previousMinimum = Duration.ofDays(36_500);
+    private Duration currentMinimum = Duration.ofDays(36_500);
 
-    Instant heard(Instant stamped, Instant now) {
+    Instant toLocalTime(Instant brokerTime, Instant now) {
         if (now.isAfter(windowEnd)) {
-            before = smallest;
-            smallest = Duration.between(stamped, now);
+            previousMinimum = currentMinimum;
+            currentMinimum = Duration.between(brokerTime, now);
             windowEnd = now.plus(WINDOW);
         }
-        smallest = shorter(smallest, Duration.between(stamped, now));
-        return earlier(stamped.plus(shorter(before, smallest)), now);
+        currentMinimum = shorter(currentMinimum, Duration.between(brokerTime, now));
+        return earlier(brokerTime.plus(shorter(previousMinimum, currentMinimum)), now);
     }
 
     private static Duration shorter(Duration one, Duration other) {

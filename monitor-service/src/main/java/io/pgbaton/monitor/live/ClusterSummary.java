@@ -5,8 +5,8 @@ import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.monitor.diagnose.Diagnosis;
 import io.pgbaton.monitor.diagnose.finding.ClusterFinding;
 import io.pgbaton.monitor.diagnose.readiness.ClusterReadiness;
-import io.pgbaton.monitor.diagnose.readiness.FailoverPace;
-import io.pgbaton.monitor.fleet.ClusterNow;
+import io.pgbaton.monitor.diagnose.readiness.FailoverParameters;
+import io.pgbaton.monitor.fleet.ClusterSnapshot;
 import java.util.List;
 import java.util.Map;
 
@@ -29,17 +29,17 @@ public record ClusterSummary(
         String issue) {
 
     /// Lag changes constantly, so it is rounded to avoid needless updates of the web UI.
-    private static final int DIGITS = 3;
+    private static final int SIGNIFICANT_BITS = 3;
 
-    private static final long NO_LAG = 64 * 1024;
+    private static final long MIN_LAG_BYTES = 64 * 1024;
 
-    static ClusterSummary of(ClusterNow now, FailoverPace pace) {
-        List<ClusterFinding> whole = Diagnosis.whole(now);
-        Diagnosis diagnosis = Diagnosis.within(whole);
+    static ClusterSummary of(ClusterSnapshot now, FailoverParameters settings) {
+        List<ClusterFinding> findings = Diagnosis.allFindings(now);
+        Diagnosis diagnosis = Diagnosis.fromFindings(findings);
         return new ClusterSummary(
-                now.picture().cluster(),
+                now.state().cluster(),
                 diagnosis.health(),
-                ClusterReadiness.of(now, whole, pace).score(),
+                ClusterReadiness.of(now, findings, settings).score(),
                 rounded(now.worstLagBytes()),
                 now.nodes().size(),
                 now.view().primary().map(now::name).orElse(""),
@@ -50,14 +50,14 @@ public record ClusterSummary(
                         .sorted()
                         .toList(),
                 now.view().labels(),
-                diagnosis.sentences().stream().findFirst().orElse(""));
+                diagnosis.messages().stream().findFirst().orElse(""));
     }
 
     static long rounded(long lagBytes) {
-        if (lagBytes < NO_LAG) {
+        if (lagBytes < MIN_LAG_BYTES) {
             return 0;
         }
-        int rest = Long.SIZE - Long.numberOfLeadingZeros(lagBytes) - DIGITS;
+        int rest = Long.SIZE - Long.numberOfLeadingZeros(lagBytes) - SIGNIFICANT_BITS;
         return lagBytes >> rest << rest;
     }
 }

@@ -15,76 +15,76 @@ import java.util.function.Consumer;
 /// Sends updates as server-sent events, with keep-alive comments while idle. At most one tick's messages are
 /// buffered, so a slow client receives less frequent updates. A client that stops reading is disconnected and may
 /// reconnect.
-public final class EventStream implements Consumer<FleetSnapshot> {
+public final class EventStream implements Consumer<FleetTick> {
 
     private static final long RECONNECT_MILLIS = 2_000;
     /// Fifteen seconds. Proxies may close a connection that is idle for longer.
-    private static final long SILENT_BEATS = 60;
+    private static final long KEEP_ALIVE_TICKS = 60;
     /// One minute.
-    private static final long UNREAD_BEATS = 240;
+    private static final long SLOW_CLIENT_TICKS = 240;
 
-    private static final Duration LONGEST = Duration.ofHours(1);
+    private static final Duration MAX_AUTHENTICATED_DURATION = Duration.ofHours(1);
 
     private final StreamUpdates updates;
     private final Sse sse;
     private final MultiEmitter<? super OutboundSseEvent> client;
-    private final AtomicInteger waiting;
+    private final AtomicInteger pending;
     private long lastSent;
 
     private EventStream(
-            StreamUpdates updates, Sse sse, MultiEmitter<? super OutboundSseEvent> client, AtomicInteger waiting) {
+            StreamUpdates updates, Sse sse, MultiEmitter<? super OutboundSseEvent> client, AtomicInteger pending) {
         this.updates = updates;
         this.sse = sse;
         this.client = client;
-        this.waiting = waiting;
+        this.pending = pending;
     }
 
     /// Opens a stream. For an authenticated caller it closes after an hour or when the token expires, which forces
     /// the client to authenticate again.
     public static Multi<OutboundSseEvent> of(UpdateTicker ticker, StreamUpdates updates, Sse sse, Caller caller) {
-        Multi<OutboundSseEvent> endless = of(ticker, updates, sse);
-        Duration left = Duration.between(Instant.now(), caller.until());
+        Multi<OutboundSseEvent> stream = of(ticker, updates, sse);
+        Duration remaining = Duration.between(Instant.now(), caller.until());
         if (!caller.isKnown()) {
-            return endless;
+            return stream;
         }
         // A token is accepted briefly after it expires, to allow for clock skew.
-        return left.isPositive()
-                ? endless.select().first(left.compareTo(LONGEST) < 0 ? left : LONGEST)
+        return remaining.isPositive()
+                ? stream.select().first(remaining.compareTo(MAX_AUTHENTICATED_DURATION) < 0 ? remaining : MAX_AUTHENTICATED_DURATION)
                 : Multi.createFrom().empty();
     }
 
     private static Multi<OutboundSseEvent> of(UpdateTicker ticker, StreamUpdates updates, Sse sse) {
-        AtomicInteger waiting = new AtomicInteger();
+        AtomicInteger pending = new AtomicInteger();
         return Multi.createFrom()
                 .<OutboundSseEvent>emitter(
                         client -> {
-                            EventStream stream = new EventStream(updates, sse, client, waiting);
-                            client.onTermination(() -> ticker.letGo(stream));
-                            ticker.follow(stream);
+                            EventStream stream = new EventStream(updates, sse, client, pending);
+                            client.onTermination(() -> ticker.unsubscribe(stream));
+                            ticker.subscribe(stream);
                         },
                         BackPressureStrategy.IGNORE)
                 .onOverflow()
                 .bufferUnconditionally()
                 .onItem()
-                .invoke(waiting::decrementAndGet);
+                .invoke(pending::decrementAndGet);
     }
 
     @Override
-    public void accept(FleetSnapshot snapshot) {
+    public void accept(FleetTick snapshot) {
         if (lastSent == 0) {
             lastSent = snapshot.number();
         }
-        if (waiting.get() > 0) {
-            if (snapshot.number() - lastSent >= UNREAD_BEATS) {
+        if (pending.get() > 0) {
+            if (snapshot.number() - lastSent >= SLOW_CLIENT_TICKS) {
                 client.complete();
             }
             return;
         }
-        List<StreamUpdates.Message> news = updates.look(snapshot);
-        news.forEach(message -> send(event(message)));
-        if (!news.isEmpty()) {
+        List<StreamUpdates.Message> messages = updates.poll(snapshot);
+        messages.forEach(message -> send(event(message)));
+        if (!messages.isEmpty()) {
             lastSent = snapshot.number();
-        } else if (snapshot.number() - lastSent >= SILENT_BEATS) {
+        } else if (snapshot.number() - lastSent >= KEEP_ALIVE_TICKS) {
             send(sse.newEventBuilder().comment("keep-alive").build());
             lastSent = snapshot.number();
         }
@@ -99,7 +99,7 @@ public final class EventStream implements Consumer<FleetSnapshot> {
     }
 
     private void send(OutboundSseEvent event) {
-        waiting.incrementAndGet();
+        pending.incrementAndGet();
         client.emit(event);
     }
 }

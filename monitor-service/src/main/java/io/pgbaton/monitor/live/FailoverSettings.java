@@ -1,6 +1,6 @@
 package io.pgbaton.monitor.live;
 
-import io.pgbaton.monitor.diagnose.readiness.FailoverPace;
+import io.pgbaton.monitor.diagnose.readiness.FailoverParameters;
 import io.pgbaton.monitor.limit.Quantity;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import jakarta.enterprise.inject.Produces;
@@ -16,7 +16,7 @@ final class FailoverSettings {
 
     @Produces
     @Singleton
-    static FailoverPace pace(
+    static FailoverParameters parameters(
             @ConfigProperty(name = "pgbaton.failover.lease", defaultValue = "3s") Duration lease,
             @ConfigProperty(name = "pgbaton.failover.drift", defaultValue = "0.01") double drift,
             @ConfigProperty(name = "pgbaton.failover.minimum-failover-interval", defaultValue = "10m")
@@ -24,7 +24,7 @@ final class FailoverSettings {
             @ConfigProperty(name = "pgbaton.failover.maximum-lag", defaultValue = "16MiB") String maximumLag) {
         try {
             double bytes = Quantity.BYTES.parse(maximumLag.replace("iB", "B"));
-            return new FailoverPace(lease, drift, minimumInterval, (long) bytes);
+            return new FailoverParameters(lease, drift, minimumInterval, (long) bytes);
         } catch (IllegalArgumentException e) {
             throw new ConfigurationException("pgbaton.failover.maximum-lag: " + e.getMessage());
         }

@@ -5,7 +5,7 @@ import io.pgbaton.contracts.fleet.ClusterStatus;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.monitor.diagnose.StatusReport;
-import io.pgbaton.monitor.fleet.ClusterNow;
+import io.pgbaton.monitor.fleet.ClusterSnapshot;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.HashMap;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The data that all streams share during one tick: the tick number, the events since the previous tick, and lazily
 /// computed cluster statuses.
-public final class FleetSnapshot {
+public final class FleetTick {
 
     private final long number;
     private final LiveFleet fleet;
@@ -24,9 +24,9 @@ public final class FleetSnapshot {
     private final Map<ClusterId, Optional<ClusterStatus>> statuses = new HashMap<>();
     private final Map<ClusterId, Optional<String>> texts = new HashMap<>();
 
-    private FleetSummaries.@Nullable Look summaries;
+    private FleetSummaries.@Nullable Edition summaries;
 
-    FleetSnapshot(long number, LiveFleet fleet, List<ClusterEvent> events) {
+    FleetTick(long number, LiveFleet fleet, List<ClusterEvent> events) {
         this.number = number;
         this.fleet = fleet;
         this.events = List.copyOf(events);
@@ -54,7 +54,7 @@ public final class FleetSnapshot {
         return fleet.names();
     }
 
-    public Optional<ClusterNow> now(ClusterId cluster) {
+    public Optional<ClusterSnapshot> now(ClusterId cluster) {
         return fleet.now(cluster);
     }
 
@@ -64,9 +64,9 @@ public final class FleetSnapshot {
 
     /// Returns the summaries that streams use to detect changes. They are captured once, before any status is
     /// computed, so a later change is sent in the next tick.
-    public FleetSummaries.Look summaries(FleetSummaries all) {
+    public FleetSummaries.Edition summaries(FleetSummaries all) {
         if (summaries == null) {
-            summaries = all.whole();
+            summaries = all.current();
         }
         return summaries;
     }

@@ -1,7 +1,7 @@
 package io.pgbaton.monitor.live;
 
 import io.pgbaton.contracts.id.ClusterId;
-import io.pgbaton.monitor.diagnose.readiness.FailoverPace;
+import io.pgbaton.monitor.diagnose.readiness.FailoverParameters;
 import io.pgbaton.monitor.fleet.LiveCluster;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
@@ -28,28 +28,28 @@ import org.slf4j.LoggerFactory;
 public class FleetSummaries {
 
     private static final Logger LOG = LoggerFactory.getLogger(FleetSummaries.class);
-    private static final int LOOK_MILLIS = 100;
-    private static final int LOOKS_AT_ALL = 5;
-    private static final int LOOKS_A_ROUND = 20;
-    private static final int LEAST_AT_ONCE = 100;
+    private static final int TICK_MILLIS = 100;
+    private static final int TICKS_PER_SCAN = 5;
+    private static final int SCANS_PER_ROUND = 20;
+    private static final int MIN_BATCH_SIZE = 100;
 
     private final LiveFleet fleet;
-    private final FailoverPace pace;
+    private final FailoverParameters settings;
     private final Map<ClusterId, Known> known = new TreeMap<>();
-    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
+    private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("summaries").daemon().factory());
-    private int looks;
-    private int turn;
+    private int ticks;
+    private int nextIndex;
 
     /// Starts above any edition of an earlier process, so that a reconnecting client receives every summary.
-    private volatile Look whole = new Look(System.currentTimeMillis(), List.of());
+    private volatile Edition current = new Edition(System.currentTimeMillis(), List.of());
 
-    FleetSummaries(LiveFleet fleet, FailoverPace pace) {
+    FleetSummaries(LiveFleet fleet, FailoverParameters settings) {
         this.fleet = fleet;
-        this.pace = pace;
+        this.settings = settings;
     }
 
-    private record Known(Entry entry, LiveCluster.Signs signs) {}
+    private record Known(Entry entry, LiveCluster.ChangeMarker marker) {}
 
     /// A summary and its version.
     ///
@@ -57,7 +57,7 @@ public class FleetSummaries {
     public record Entry(ClusterSummary summary, long changed) {}
 
     /// All summaries of one edition, sorted by name.
-    public record Look(long edition, List<Entry> entries) {
+    public record Edition(long edition, List<Entry> entries) {
 
         public List<ClusterSummary> changedSince(long seen) {
             return entries.stream()
@@ -67,28 +67,28 @@ public class FleetSummaries {
         }
     }
 
-    void begin(@Observes StartupEvent started) {
-        Future<?> _ = thread.scheduleWithFixedDelay(this::refresh, LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
+    void start(@Observes StartupEvent started) {
+        Future<?> _ = scheduler.scheduleWithFixedDelay(this::refresh, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    void end(@Observes ShutdownEvent stopping) {
-        thread.shutdownNow();
+    void stop(@Observes ShutdownEvent stopping) {
+        scheduler.shutdownNow();
     }
 
     /// Returns the current edition, which is at most half a second old.
-    public Look whole() {
-        return whole;
+    public Edition current() {
+        return current;
     }
 
     /// Returns the visible clusters lazily, sorted by name, so that reading one page does not scan the whole fleet.
     public Stream<ClusterSummary> each(Predicate<ClusterId> visible) {
-        return whole.entries().stream().map(Entry::summary).filter(summary -> visible.test(summary.cluster()));
+        return current.entries().stream().map(Entry::summary).filter(summary -> visible.test(summary.cluster()));
     }
 
     /// Returns the current edition, restricted to the visible clusters.
-    public Look look(Predicate<ClusterId> visible) {
-        Look now = whole;
-        return new Look(
+    public Edition visibleTo(Predicate<ClusterId> visible) {
+        Edition now = current;
+        return new Edition(
                 now.edition(),
                 now.entries().stream()
                         .filter(entry -> visible.test(entry.summary().cluster()))
@@ -97,10 +97,10 @@ public class FleetSummaries {
 
     private void refresh() {
         try {
-            if (looks++ % LOOKS_AT_ALL == 0) {
+            if (ticks++ % TICKS_PER_SCAN == 0) {
                 refresh(fleet.clusters(), fleet.instant());
             } else {
-                lookAgain(fleet.takeChanged(), fleet.instant());
+                refreshChanged(fleet.takeChanged(), fleet.instant());
             }
         } catch (RuntimeException e) {
             LOG.error("Failed to refresh the cluster summaries; will retry", e);
@@ -109,49 +109,49 @@ public class FleetSummaries {
 
     /// Must be called from a single thread.
     void refresh(List<LiveCluster> all, Instant asOf) {
-        int most = Math.max(LEAST_AT_ONCE, all.size() / LOOKS_A_ROUND + 1);
-        long next = whole.edition() + 1;
-        boolean news = false;
-        for (int place = 0; place < all.size(); place++) {
-            boolean isDue = Math.floorMod(place - turn, all.size()) < most;
-            news |= enter(all.get(place), asOf, isDue, next);
+        int batchSize = Math.max(MIN_BATCH_SIZE, all.size() / SCANS_PER_ROUND + 1);
+        long next = current.edition() + 1;
+        boolean anyChanged = false;
+        for (int index = 0; index < all.size(); index++) {
+            boolean isDue = Math.floorMod(index - nextIndex, all.size()) < batchSize;
+            anyChanged |= update(all.get(index), asOf, isDue, next);
         }
-        turn = all.isEmpty() ? 0 : (turn + most) % all.size();
-        publish(next, news);
+        nextIndex = all.isEmpty() ? 0 : (nextIndex + batchSize) % all.size();
+        publish(next, anyChanged);
     }
 
-    private void lookAgain(List<LiveCluster> some, Instant asOf) {
-        long next = whole.edition() + 1;
-        boolean news = false;
+    private void refreshChanged(List<LiveCluster> some, Instant asOf) {
+        long next = current.edition() + 1;
+        boolean anyChanged = false;
         for (LiveCluster live : some) {
-            news |= enter(live, asOf, true, next);
+            anyChanged |= update(live, asOf, true, next);
         }
-        publish(next, news);
+        publish(next, anyChanged);
     }
 
-    private void publish(long next, boolean news) {
-        if (news) {
-            whole = new Look(next, known.values().stream().map(Known::entry).toList());
+    private void publish(long next, boolean anyChanged) {
+        if (anyChanged) {
+            current = new Edition(next, known.values().stream().map(Known::entry).toList());
         }
     }
 
     /// Refreshes one summary and returns whether it changed.
-    private boolean enter(LiveCluster live, Instant asOf, boolean isDue, long next) {
+    private boolean update(LiveCluster live, Instant asOf, boolean isDue, long next) {
         ClusterId cluster = live.cluster();
         // Read the marker before the state, so that a change in between is detected by the next scan.
-        LiveCluster.Signs signs = live.signs(asOf);
+        LiveCluster.ChangeMarker marker = live.changeMarker(asOf);
         Known before = known.get(cluster);
-        if (before != null && !isDue && before.signs().equals(signs)) {
+        if (before != null && !isDue && before.marker().equals(marker)) {
             return false;
         }
-        ClusterSummary summary = ClusterSummary.of(live.at(asOf), pace);
+        ClusterSummary summary = ClusterSummary.of(live.at(asOf), settings);
         if (before != null
-                && before.signs().states() == signs.states()
+                && before.marker().states() == marker.states()
                 && before.entry().summary().equals(summary)) {
-            known.put(cluster, new Known(before.entry(), signs));
+            known.put(cluster, new Known(before.entry(), marker));
             return false;
         }
-        known.put(cluster, new Known(new Entry(summary, next), signs));
+        known.put(cluster, new Known(new Entry(summary, next), marker));
         return true;
     }
 }

@@ -8,11 +8,11 @@ import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.Report;
 import io.pgbaton.monitor.diagnose.StatusReport;
-import io.pgbaton.monitor.fleet.ClusterNow;
+import io.pgbaton.monitor.fleet.ClusterSnapshot;
 import io.pgbaton.monitor.fleet.EventFilter;
 import io.pgbaton.monitor.fleet.FleetPicture;
 import io.pgbaton.monitor.fleet.LiveCluster;
-import io.pgbaton.monitor.limit.FindingLimits;
+import io.pgbaton.monitor.limit.FindingThresholds;
 import io.pgbaton.service.SteadyClock;
 import io.pgbaton.service.access.CommandLabels;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -35,49 +35,49 @@ public class LiveFleet implements CommandLabels {
     /// Missing heartbeats indicate a node failure only while these topics are being consumed.
     private static final Set<Topic> ESSENTIAL = EnumSet.of(Topic.VIEWS, Topic.HEARTBEATS);
 
-    private static final Duration CURRENT = Duration.ofSeconds(10);
+    private static final Duration STALE_AFTER = Duration.ofSeconds(10);
 
     private final Clock clock = new SteadyClock();
-    private final FleetPicture picture;
+    private final FleetPicture state;
     private final BrokerClock brokerClock = new BrokerClock();
     private final List<Consumer<ClusterEvent>> listeners = new CopyOnWriteArrayList<>();
 
     private final Map<Topic, Instant> readUntil = new ConcurrentHashMap<>();
     private final Set<ClusterId> changed = ConcurrentHashMap.newKeySet();
 
-    LiveFleet(FindingLimits limits) {
-        this.picture = new FleetPicture(limits);
+    LiveFleet(FindingThresholds limits) {
+        this.state = new FleetPicture(limits);
     }
 
     /// Applies a report. Only the heartbeat consumer thread may call this.
-    public void fold(Report report, Instant stamped) {
-        picture.fold(report, brokerClock.heard(stamped, clock.instant()));
+    public void apply(Report report, Instant brokerTime) {
+        state.apply(report, brokerClock.toLocalTime(brokerTime, clock.instant()));
     }
 
     /// Whether the heartbeat comes from the node's active agent according to the latest view (rule D2).
-    public boolean heeds(Heartbeat heartbeat) {
-        return picture.heeds(heartbeat);
+    public boolean isFromActiveAgent(Heartbeat heartbeat) {
+        return state.isFromActiveAgent(heartbeat);
     }
 
     /// Applies a view that was read at this position in the views topic.
-    public void fold(ClusterView view, int partition, long offset) {
-        if (picture.cluster(view.cluster()).isEmpty()) {
-            picture.fold(view);
+    public void apply(ClusterView view, int partition, long offset) {
+        if (state.cluster(view.cluster()).isEmpty()) {
+            state.apply(view);
         }
-        picture.cluster(view.cluster()).ifPresent(live -> live.fold(view, partition, offset));
+        state.cluster(view.cluster()).ifPresent(live -> live.apply(view, partition, offset));
         changed.add(view.cluster());
     }
 
     /// The views topic was deleted or replaced: no view that was read from it is still there.
     public void markViewsLost() {
-        for (LiveCluster live : picture.clusters()) {
+        for (LiveCluster live : state.clusters()) {
             live.markViewLost();
             changed.add(live.cluster());
         }
     }
 
-    public void fold(ClusterEvent event) {
-        picture.fold(event);
+    public void apply(ClusterEvent event) {
+        state.apply(event);
         changed.add(event.cluster());
         listeners.forEach(listener -> listener.accept(event));
     }
@@ -93,7 +93,7 @@ public class LiveFleet implements CommandLabels {
 
     /// Whether the state is current. It is stale while Kafka is unavailable or the monitor is lagging.
     public boolean isCurrent() {
-        Instant since = clock.instant().minus(CURRENT);
+        Instant since = clock.instant().minus(STALE_AFTER);
         return ESSENTIAL.stream()
                 .allMatch(topic -> readUntil.getOrDefault(topic, Instant.EPOCH).isAfter(since));
     }
@@ -103,16 +103,16 @@ public class LiveFleet implements CommandLabels {
     }
 
     public List<ClusterId> names() {
-        return picture.names();
+        return state.names();
     }
 
     /// See [FleetPicture#at].
-    public List<ClusterNow> now() {
-        return picture.at(clock.instant());
+    public List<ClusterSnapshot> now() {
+        return state.at(clock.instant());
     }
 
     List<LiveCluster> clusters() {
-        return picture.clusters();
+        return state.clusters();
     }
 
     /// Returns the clusters that received a view or event since the last call. Supports a single caller.
@@ -121,19 +121,19 @@ public class LiveFleet implements CommandLabels {
         // Changes after this point are returned by the next call.
         taken.forEach(changed::remove);
         return taken.stream()
-                .flatMap(cluster -> picture.cluster(cluster).stream())
+                .flatMap(cluster -> state.cluster(cluster).stream())
                 .toList();
     }
 
-    public Optional<ClusterNow> now(ClusterId cluster) {
-        return picture.cluster(cluster).map(live -> live.at(clock.instant()));
+    public Optional<ClusterSnapshot> now(ClusterId cluster) {
+        return state.cluster(cluster).map(live -> live.at(clock.instant()));
     }
 
     /// Returns no labels until the views topic has been read to its end, because earlier views may be outdated.
     @Override
     public Map<String, String> labelsOf(ClusterId cluster) {
         return readUntil.containsKey(Topic.VIEWS)
-                ? picture.viewOf(cluster).map(CommandLabels::in).orElse(Map.of())
+                ? state.viewOf(cluster).map(CommandLabels::in).orElse(Map.of())
                 : Map.of();
     }
 
@@ -143,10 +143,10 @@ public class LiveFleet implements CommandLabels {
 
     /// Returns the matching events in memory, newest first.
     public List<ClusterEvent> events(EventFilter filter) {
-        List<ClusterNow> looked =
+        List<ClusterSnapshot> snapshots =
                 filter.cluster().map(cluster -> now(cluster).stream().toList()).orElseGet(this::now);
-        return looked.stream()
-                .flatMap(now -> now.picture().recent().stream())
+        return snapshots.stream()
+                .flatMap(now -> now.state().recent().stream())
                 .filter(filter::matches)
                 .sorted(ClusterEvent.NEWEST_FIRST)
                 .limit(filter.limit())

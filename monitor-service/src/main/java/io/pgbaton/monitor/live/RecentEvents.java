@@ -15,22 +15,22 @@ import java.util.List;
 @ApplicationScoped
 public class RecentEvents {
 
-    private static final int KEPT = 10_000;
+    private static final int CAPACITY = 10_000;
     /// Registers the listener before the Kafka consumers start.
-    private static final int FIRST = 1;
+    private static final int STARTUP_PRIORITY = 1;
 
     private final LinkedHashMap<String, Numbered> byId = new LinkedHashMap<>();
     private final String run = Long.toString(System.currentTimeMillis(), 36);
     private long last;
-    private long forgotten;
+    private long lastEvicted;
 
     /// An event with its sequence number. Numbers are consecutive and restart with each process.
     public record Numbered(long number, ClusterEvent event) {}
 
     /// Events, oldest first. `complete` is false if some have already been evicted.
-    public record News(List<Numbered> events, boolean whole) {}
+    public record Batch(List<Numbered> events, boolean complete) {}
 
-    void begin(@Observes @Priority(FIRST) StartupEvent started, LiveFleet fleet) {
+    void start(@Observes @Priority(STARTUP_PRIORITY) StartupEvent started, LiveFleet fleet) {
         fleet.onEvent(this::add);
     }
 
@@ -39,8 +39,8 @@ public class RecentEvents {
             return;
         }
         last++;
-        if (byId.size() > KEPT) {
-            forgotten = byId.pollFirstEntry().getValue().number();
+        if (byId.size() > CAPACITY) {
+            lastEvicted = byId.pollFirstEntry().getValue().number();
         }
     }
 
@@ -64,7 +64,7 @@ public class RecentEvents {
     }
 
     /// Returns the events after a sequence number; 0 returns all buffered events.
-    public synchronized News after(long number) {
+    public synchronized Batch after(long number) {
         List<Numbered> found = new ArrayList<>();
         for (Numbered event : byId.sequencedValues().reversed()) {
             if (event.number() <= number) {
@@ -72,6 +72,6 @@ public class RecentEvents {
             }
             found.add(event);
         }
-        return new News(found.reversed(), number >= forgotten);
+        return new Batch(found.reversed(), number >= lastEvicted);
     }
 }

@@ -14,5 +14,5 @@ public interface StreamUpdates {
         }
     }
 
-    List<Message> look(FleetSnapshot snapshot);
+    List<Message> poll(FleetTick snapshot);
 }

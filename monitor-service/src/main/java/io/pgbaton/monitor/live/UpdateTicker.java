@@ -21,56 +21,56 @@ import org.slf4j.LoggerFactory;
 public class UpdateTicker {
 
     private static final Logger LOG = LoggerFactory.getLogger(UpdateTicker.class);
-    private static final int BEAT_MILLIS = 250;
+    private static final int TICK_MILLIS = 250;
 
     private final LiveFleet fleet;
     private final RecentEvents events;
-    private final List<Consumer<FleetSnapshot>> followers = new CopyOnWriteArrayList<>();
-    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
+    private final List<Consumer<FleetTick>> subscribers = new CopyOnWriteArrayList<>();
+    private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("pulse").daemon().factory());
     /// Starts above any tick number of an earlier process.
-    private long beat = System.currentTimeMillis();
+    private long tick = System.currentTimeMillis();
 
-    private long told;
+    private long lastEventNumber;
 
     UpdateTicker(LiveFleet fleet, RecentEvents events) {
         this.fleet = fleet;
         this.events = events;
     }
 
-    void begin(@Observes StartupEvent started) {
-        Future<?> _ = thread.scheduleWithFixedDelay(this::beat, BEAT_MILLIS, BEAT_MILLIS, TimeUnit.MILLISECONDS);
+    void start(@Observes StartupEvent started) {
+        Future<?> _ = scheduler.scheduleWithFixedDelay(this::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    void end(@Observes ShutdownEvent stopping) {
-        thread.shutdownNow();
+    void stop(@Observes ShutdownEvent stopping) {
+        scheduler.shutdownNow();
     }
 
     /// Calls the subscriber on every tick until it is unsubscribed.
-    public void follow(Consumer<FleetSnapshot> follower) {
-        followers.add(follower);
+    public void subscribe(Consumer<FleetTick> subscriber) {
+        subscribers.add(subscriber);
     }
 
-    public void letGo(Consumer<FleetSnapshot> follower) {
-        followers.remove(follower);
+    public void unsubscribe(Consumer<FleetTick> subscriber) {
+        subscribers.remove(subscriber);
     }
 
-    public int followers() {
-        return followers.size();
+    public int subscribers() {
+        return subscribers.size();
     }
 
-    private void beat() {
-        beat++;
-        FleetSnapshot snapshot = new FleetSnapshot(beat, fleet, happened());
-        List<Consumer<FleetSnapshot>> broken = followers.stream()
-                .filter(follower -> !shows(follower, snapshot))
+    private void tick() {
+        tick++;
+        FleetTick snapshot = new FleetTick(tick, fleet, newEvents());
+        List<Consumer<FleetTick>> broken = subscribers.stream()
+                .filter(subscriber -> !deliver(subscriber, snapshot))
                 .toList();
-        followers.removeAll(broken);
+        subscribers.removeAll(broken);
     }
 
-    private static boolean shows(Consumer<FleetSnapshot> follower, FleetSnapshot snapshot) {
+    private static boolean deliver(Consumer<FleetTick> subscriber, FleetTick snapshot) {
         try {
-            follower.accept(snapshot);
+            subscriber.accept(snapshot);
             return true;
         } catch (RuntimeException e) {
             LOG.error("Failed to update an event stream; closing it", e);
@@ -78,11 +78,11 @@ public class UpdateTicker {
         }
     }
 
-    private List<ClusterEvent> happened() {
-        List<RecentEvents.Numbered> news = events.after(told).events();
-        if (!news.isEmpty()) {
-            told = news.getLast().number();
+    private List<ClusterEvent> newEvents() {
+        List<RecentEvents.Numbered> batch = events.after(lastEventNumber).events();
+        if (!batch.isEmpty()) {
+            lastEventNumber = batch.getLast().number();
         }
-        return news.stream().map(RecentEvents.Numbered::event).toList();
+        return batch.stream().map(RecentEvents.Numbered::event).toList();
     }
 }

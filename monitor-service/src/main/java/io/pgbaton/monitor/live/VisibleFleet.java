@@ -4,7 +4,7 @@ import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.fleet.ClusterStatus;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.monitor.diagnose.StatusReport;
-import io.pgbaton.monitor.fleet.ClusterNow;
+import io.pgbaton.monitor.fleet.ClusterSnapshot;
 import io.pgbaton.monitor.fleet.EventFilter;
 import io.pgbaton.service.access.Caller;
 import io.pgbaton.service.login.CurrentCaller;
@@ -39,22 +39,22 @@ public class VisibleFleet {
 
     /// Returns a caching predicate for streams, which test every cluster four times per second outside the request
     /// context.
-    public Predicate<ClusterId> sight() {
+    public Predicate<ClusterId> visibility() {
         Caller caller = caller();
         if (caller.sees(ClusterId.FLEET)) {
             return _ -> true;
         }
-        Map<Labelled, Boolean> known = new ConcurrentHashMap<>();
+        Map<LabeledCluster, Boolean> known = new ConcurrentHashMap<>();
         return cluster -> known.computeIfAbsent(
-                new Labelled(cluster, caller.labels().labelsOf(cluster)),
+                new LabeledCluster(cluster, caller.labels().labelsOf(cluster)),
                 now -> caller.with(_ -> now.labels()).sees(now.cluster()));
     }
 
     /// The cache key. It includes the labels because changing them can change who may view the cluster.
-    private record Labelled(ClusterId cluster, Map<String, String> labels) {}
+    private record LabeledCluster(ClusterId cluster, Map<String, String> labels) {}
 
     /// Returns the visible clusters for an [EventFilter], or empty if the caller may view all of them.
-    public Optional<Set<ClusterId>> bounds() {
+    public Optional<Set<ClusterId>> visibleClusters() {
         return caller().sees(ClusterId.FLEET)
                 ? Optional.empty()
                 : Optional.of(names().stream().collect(Collectors.toUnmodifiableSet()));
@@ -68,7 +68,7 @@ public class VisibleFleet {
         return fleet.names().stream().filter(caller()::sees).toList();
     }
 
-    public Optional<ClusterNow> now(ClusterId cluster) {
+    public Optional<ClusterSnapshot> now(ClusterId cluster) {
         return caller().sees(cluster) ? fleet.now(cluster) : Optional.empty();
     }
 

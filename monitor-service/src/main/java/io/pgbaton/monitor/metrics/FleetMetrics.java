@@ -48,7 +48,7 @@ class FleetMetrics {
 
     /// Quarkus still ships this deprecated registry.
     @SuppressWarnings("deprecation")
-    void begin(@Observes StartupEvent startup, PrometheusMeterRegistry metrics, UpdateTicker ticker) {
+    void start(@Observes StartupEvent startup, PrometheusMeterRegistry metrics, UpdateTicker ticker) {
         fleet.onEvent(this::count);
         metrics.getPrometheusRegistry().register(new Collector() {
             @Override
@@ -56,7 +56,7 @@ class FleetMetrics {
                 return new FleetSeries(detail, failovers).of(fleet.now());
             }
         });
-        Gauge.builder("pgbaton.stream.clients", ticker, UpdateTicker::followers)
+        Gauge.builder("pgbaton.stream.clients", ticker, UpdateTicker::subscribers)
                 .description("Connected event stream clients, including the web UI")
                 .register(metrics);
     }

@@ -5,8 +5,8 @@ import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.metric.FamiliarMetric;
 import io.pgbaton.contracts.metric.MeasuredNode;
 import io.pgbaton.contracts.metric.MetricDialect;
-import io.pgbaton.monitor.fleet.ClusterNow;
-import io.pgbaton.monitor.fleet.NodePicture;
+import io.pgbaton.monitor.fleet.ClusterSnapshot;
+import io.pgbaton.monitor.fleet.MonitoredNode;
 import io.prometheus.client.Collector.MetricFamilySamples;
 import io.prometheus.client.CounterMetricFamily;
 import io.prometheus.client.GaugeMetricFamily;
@@ -21,10 +21,10 @@ import java.util.Set;
 final class FleetSeries {
 
     /// Long enough that a brief Kafka outage is not mistaken for a host failure.
-    private static final long GONE_MILLIS = 30_000;
+    private static final long NODE_GONE_MILLIS = 30_000;
 
     private final Detail detail;
-    private final Map<ClusterId, Long> failoversOf;
+    private final Map<ClusterId, Long> failoverCounts;
     private final GaugeMetricFamily writers = new GaugeMetricFamily(
             "pgbaton_cluster_writers",
             "Nodes in the cluster that report accepting writes; must never exceed 1",
@@ -41,36 +41,36 @@ final class FleetSeries {
             List.of("cluster", "node"));
     private final GaugeMetricFamily age = new GaugeMetricFamily(
             "pgbaton_heartbeat_age_seconds", "Time since the node's last heartbeat", List.of("cluster", "node"));
-    private final Map<FamiliarMetric, GaugeMetricFamily> familiar = new LinkedHashMap<>();
+    private final Map<FamiliarMetric, GaugeMetricFamily> compatibleFamilies = new LinkedHashMap<>();
 
     /// Selects per-cluster series, per-node series, and the tools whose metric names are also exported.
     record Detail(boolean clusters, boolean nodes, Set<MetricDialect> dialects) {}
 
     /// `failoverCounts` omits clusters without failovers.
-    FleetSeries(Detail detail, Map<ClusterId, Long> failoversOf) {
+    FleetSeries(Detail detail, Map<ClusterId, Long> failoverCounts) {
         this.detail = detail;
-        this.failoversOf = failoversOf;
+        this.failoverCounts = failoverCounts;
         FamiliarMetric.of(detail.dialects())
-                .forEach(metric -> familiar.put(
+                .forEach(metric -> compatibleFamilies.put(
                         metric, new GaugeMetricFamily(metric.metricName(), metric.meaning(), FamiliarMetric.LABELS)));
     }
 
-    List<MetricFamilySamples> of(List<ClusterNow> fleet) {
+    List<MetricFamilySamples> of(List<ClusterSnapshot> fleet) {
         Totals totals = new Totals();
-        for (ClusterNow cluster : fleet) {
-            int writing = cluster.writers().size();
+        for (ClusterSnapshot cluster : fleet) {
+            int writerCount = cluster.writers().size();
             totals.clusters++;
-            totals.headless += writing == 0 ? 1 : 0;
+            totals.withoutPrimary += writerCount == 0 ? 1 : 0;
             if (detail.clusters()) {
-                tell(cluster, writing);
+                addSeries(cluster, writerCount);
             }
             for (NodeId node : cluster.nodes()) {
-                OptionalLong behind = cluster.lagBytes(node);
+                OptionalLong lagBytes = cluster.lagBytes(node);
                 totals.nodes++;
-                totals.silent += cluster.isFresh(node) ? 0 : 1;
-                totals.furthestBehind = Math.max(totals.furthestBehind, behind.orElse(0));
+                totals.silent += cluster.isReporting(node) ? 0 : 1;
+                totals.maxLagBytes = Math.max(totals.maxLagBytes, lagBytes.orElse(0));
                 if (detail.nodes()) {
-                    tell(cluster, cluster.node(node), behind);
+                    addSeries(cluster, cluster.node(node), lagBytes);
                 }
             }
         }
@@ -80,43 +80,43 @@ final class FleetSeries {
         }
         if (detail.nodes()) {
             all.addAll(List.of(lag, age));
-            all.addAll(familiar.values());
+            all.addAll(compatibleFamilies.values());
         }
         return all;
     }
 
-    private void tell(ClusterNow cluster, int writing) {
-        ClusterId id = cluster.picture().cluster();
-        writers.addMetric(List.of(id.name()), writing);
-        failovers.addMetric(List.of(id.name()), failoversOf.getOrDefault(id, 0L));
+    private void addSeries(ClusterSnapshot cluster, int writerCount) {
+        ClusterId id = cluster.state().cluster();
+        writers.addMetric(List.of(id.name()), writerCount);
+        failovers.addMetric(List.of(id.name()), failoverCounts.getOrDefault(id, 0L));
         cluster.view().labels().forEach((label, value) -> labels.addMetric(List.of(id.name(), label, value), 1));
     }
 
-    private void tell(ClusterNow cluster, NodePicture node, OptionalLong behind) {
-        List<String> place =
-                List.of(cluster.picture().cluster().name(), node.node().toString());
-        behind.ifPresent(bytes -> lag.addMetric(place, (double) bytes));
+    private void addSeries(ClusterSnapshot cluster, MonitoredNode node, OptionalLong lagBytes) {
+        List<String> labelValues =
+                List.of(cluster.state().cluster().name(), node.node().toString());
+        lagBytes.ifPresent(bytes -> lag.addMetric(labelValues, (double) bytes));
         long millis = node.ageMillis(cluster.asOf());
         if (millis >= 0) {
-            age.addMetric(place, millis / 1_000.0);
+            age.addMetric(labelValues, millis / 1_000.0);
         }
-        if (!familiar.isEmpty()) {
-            tellFamiliar(cluster, node, millis);
+        if (!compatibleFamilies.isEmpty()) {
+            addCompatibleSeries(cluster, node, millis);
         }
     }
 
     /// Exports only the last-seen time for an unreachable node, because the other tools have no series for a host
     /// that is down.
-    private void tellFamiliar(ClusterNow cluster, NodePicture node, long ageMillis) {
+    private void addCompatibleSeries(ClusterSnapshot cluster, MonitoredNode node, long ageMillis) {
         node.heartbeat()
                 .ifPresent(last -> cluster.profile(node.node()).ifPresent(profile -> {
                     MeasuredNode measured = new MeasuredNode(
                             profile, last, cluster.view(), cluster.asOf().minusMillis(ageMillis));
-                    List<String> who = List.of(last.cluster().name(), profile.name());
-                    boolean isThere = ageMillis < GONE_MILLIS;
-                    familiar.forEach((metric, family) -> {
-                        if (isThere || metric == FamiliarMetric.PATRONI_DCS_LAST_SEEN) {
-                            family.addMetric(who, metric.of(measured));
+                    List<String> labelValues = List.of(last.cluster().name(), profile.name());
+                    boolean isPresent = ageMillis < NODE_GONE_MILLIS;
+                    compatibleFamilies.forEach((metric, family) -> {
+                        if (isPresent || metric == FamiliarMetric.PATRONI_DCS_LAST_SEEN) {
+                            family.addMetric(labelValues, metric.of(measured));
                         }
                     });
                 }));
@@ -126,10 +126,10 @@ final class FleetSeries {
     private static final class Totals {
 
         private long clusters;
-        private long headless;
+        private long withoutPrimary;
         private long nodes;
         private long silent;
-        private long furthestBehind;
+        private long maxLagBytes;
 
         private List<MetricFamilySamples> families() {
             return List.of(
@@ -137,13 +137,13 @@ final class FleetSeries {
                     new GaugeMetricFamily(
                             "pgbaton_fleet_clusters_without_primary",
                             "Clusters in which no node reports accepting writes",
-                            headless),
+                            withoutPrimary),
                     new GaugeMetricFamily("pgbaton_fleet_nodes", "Nodes known to the monitor", nodes),
                     new GaugeMetricFamily("pgbaton_fleet_nodes_silent", "Nodes that are not sending heartbeats", silent),
                     new GaugeMetricFamily(
                             "pgbaton_fleet_lag_max_bytes",
                             "Highest replication lag of any standby",
-                            furthestBehind));
+                            maxLagBytes));
         }
     }
 }

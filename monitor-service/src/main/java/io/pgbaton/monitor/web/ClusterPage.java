@@ -5,8 +5,8 @@ import io.pgbaton.contracts.fleet.ClusterStatus;
 import io.pgbaton.monitor.diagnose.Diagnosis;
 import io.pgbaton.monitor.diagnose.StatusReport;
 import io.pgbaton.monitor.diagnose.readiness.ClusterReadiness;
-import io.pgbaton.monitor.diagnose.readiness.FailoverPace;
-import io.pgbaton.monitor.fleet.ClusterNow;
+import io.pgbaton.monitor.diagnose.readiness.FailoverParameters;
+import io.pgbaton.monitor.fleet.ClusterSnapshot;
 import io.pgbaton.monitor.fleet.SizeText;
 import io.pgbaton.monitor.web.view.ClusterActions;
 import io.pgbaton.monitor.web.view.HealthBadge;
@@ -20,11 +20,11 @@ import org.jspecify.annotations.Nullable;
 
 /// The template model of the cluster page, including the actions available to the user.
 public record ClusterPage(
-        String name, Standing standing, ClusterActions actions, List<TopologyNode> roots, Forecast forecast) {
+        String name, Overview standing, ClusterActions actions, List<TopologyNode> roots, Forecast forecast) {
 
     /// The page header. `synchronous` describes the synchronous standbys and is empty if there are none. `labels`
     /// have the form `team=payments`.
-    public record Standing(
+    public record Overview(
             HealthBadge health,
             String term,
             String phase,
@@ -44,18 +44,18 @@ public record ClusterPage(
         }
     }
 
-    static ClusterPage of(ClusterNow now, FailoverPace pace, Caller caller) {
+    static ClusterPage of(ClusterSnapshot now, FailoverParameters settings, Caller caller) {
         ClusterStatus status = StatusReport.of(now);
         return new ClusterPage(
                 status.cluster().name(),
                 standing(status, now),
                 ClusterActions.of(now, caller),
                 TopologyNode.tree(status),
-                forecast(ClusterReadiness.of(now, pace)));
+                forecast(ClusterReadiness.of(now, settings)));
     }
 
-    private static Standing standing(ClusterStatus status, ClusterNow now) {
-        return new Standing(
+    private static Overview standing(ClusterStatus status, ClusterSnapshot now) {
+        return new Overview(
                 HealthBadge.of(status.health()),
                 status.standing().term().toString(),
                 status.standing().phase(),
@@ -95,7 +95,7 @@ public record ClusterPage(
                 : "the last " + SizeText.of(bytes) + " of WAL could be lost";
     }
 
-    private static String synchronous(ClusterPolicy.Synchronous set, ClusterNow now) {
+    private static String synchronous(ClusterPolicy.Synchronous set, ClusterSnapshot now) {
         String names = set.standbys().stream().map(now::name).collect(Collectors.joining(", "));
         return set.required() == 0 ? "" : "%d of %s".formatted(set.required(), names);
     }

@@ -1,9 +1,9 @@
 package io.pgbaton.monitor.web;
 
 import io.pgbaton.contracts.id.ClusterId;
-import io.pgbaton.monitor.diagnose.readiness.FailoverPace;
-import io.pgbaton.monitor.fleet.ClusterNow;
-import io.pgbaton.monitor.live.FleetSnapshot;
+import io.pgbaton.monitor.diagnose.readiness.FailoverParameters;
+import io.pgbaton.monitor.fleet.ClusterSnapshot;
+import io.pgbaton.monitor.live.FleetTick;
 import io.pgbaton.monitor.live.StreamUpdates;
 import io.pgbaton.service.access.Caller;
 import java.util.ArrayList;
@@ -17,54 +17,54 @@ import java.util.stream.Collectors;
 /// second.
 final class ClusterPageUpdates implements StreamUpdates {
 
-    private static final int LOOK_BEATS = 2;
-    private static final int CHART_BEATS = 4;
+    private static final int RENDER_TICKS = 2;
+    private static final int CHART_TICKS = 4;
 
     private final ClusterId cluster;
-    private final FailoverPace pace;
+    private final FailoverParameters settings;
     private final Caller caller;
     private final EventPageUpdates events;
-    private final Map<String, String> said = new HashMap<>();
+    private final Map<String, String> lastSent = new HashMap<>();
 
-    ClusterPageUpdates(ClusterId cluster, FailoverPace pace, Caller caller, String run) {
+    ClusterPageUpdates(ClusterId cluster, FailoverParameters settings, Caller caller, String run) {
         this.cluster = cluster;
-        this.pace = pace;
+        this.settings = settings;
         this.caller = caller;
         this.events = new EventPageUpdates(cluster::equals, run);
     }
 
     @Override
-    public List<Message> look(FleetSnapshot snapshot) {
-        List<Message> news = new ArrayList<>(events.look(snapshot));
+    public List<Message> poll(FleetTick snapshot) {
+        List<Message> messages = new ArrayList<>(events.poll(snapshot));
         if (!caller.sees(cluster)) {
             return List.of(); // a label change revoked the caller's access
         }
-        boolean happened = news.stream().anyMatch(message -> message.name().equals("happened"));
-        if (said.isEmpty() || happened || snapshot.number() % LOOK_BEATS == 0) {
-            snapshot.now(cluster).ifPresent(now -> show(ClusterPage.of(now, pace, caller), news));
+        boolean hasNewEvents = messages.stream().anyMatch(message -> message.name().equals("happened"));
+        if (lastSent.isEmpty() || hasNewEvents || snapshot.number() % RENDER_TICKS == 0) {
+            snapshot.now(cluster).ifPresent(now -> render(ClusterPage.of(now, settings, caller), messages));
         }
-        if (snapshot.number() % CHART_BEATS == 0) {
-            snapshot.now(cluster).ifPresent(now -> news.add(new Message("lag", lag(now))));
+        if (snapshot.number() % CHART_TICKS == 0) {
+            snapshot.now(cluster).ifPresent(now -> messages.add(new Message("lag", lag(now))));
         }
-        return news;
+        return messages;
     }
 
-    private void show(ClusterPage page, List<Message> news) {
-        addNew("standing", Templates.standing(page).render(), news);
-        addNew("topology", Templates.topology(page.roots()).render(), news);
-        addNew("readiness", Templates.readiness(page.forecast()).render(), news);
+    private void render(ClusterPage page, List<Message> messages) {
+        addIfChanged("standing", Templates.standing(page).render(), messages);
+        addIfChanged("topology", Templates.topology(page.roots()).render(), messages);
+        addIfChanged("readiness", Templates.readiness(page.forecast()).render(), messages);
     }
 
-    private void addNew(String name, String data, List<Message> news) {
-        if (!data.equals(said.put(name, data))) {
-            news.add(new Message(name, data));
+    private void addIfChanged(String name, String data, List<Message> messages) {
+        if (!data.equals(lastSent.put(name, data))) {
+            messages.add(new Message(name, data));
         }
     }
 
     /// Returns JSON such as `{"at":1700000000,"lag":{"2":0}}`. It contains only numbers and needs no escaping.
-    private static String lag(ClusterNow now) {
+    private static String lag(ClusterSnapshot now) {
         String lags = now.nodes().stream()
-                .filter(now::isFresh)
+                .filter(now::isReporting)
                 .map(node -> {
                     OptionalLong bytes = now.lagBytes(node);
                     return bytes.isPresent() ? "\"%s\":%d".formatted(node, bytes.getAsLong()) : "";

@@ -1,7 +1,7 @@
 package io.pgbaton.monitor.web;
 
 import io.pgbaton.contracts.id.ClusterId;
-import io.pgbaton.monitor.live.FleetSnapshot;
+import io.pgbaton.monitor.live.FleetTick;
 import io.pgbaton.monitor.live.StreamUpdates;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,19 +11,19 @@ import java.util.function.Predicate;
 final class EventPageUpdates implements StreamUpdates {
 
     private final Predicate<ClusterId> visible;
-    private final RunningPage page;
+    private final PageKeepAlive page;
 
     EventPageUpdates(Predicate<ClusterId> visible, String run) {
         this.visible = visible;
-        this.page = new RunningPage(run);
+        this.page = new PageKeepAlive(run);
     }
 
     @Override
-    public List<Message> look(FleetSnapshot snapshot) {
-        List<Message> news = new ArrayList<>(page.look(snapshot));
+    public List<Message> poll(FleetTick snapshot) {
+        List<Message> messages = new ArrayList<>(page.poll(snapshot));
         if (snapshot.events().stream().anyMatch(event -> visible.test(event.cluster()))) {
-            news.add(new Message("happened", "1"));
+            messages.add(new Message("happened", "1"));
         }
-        return news;
+        return messages;
     }
 }

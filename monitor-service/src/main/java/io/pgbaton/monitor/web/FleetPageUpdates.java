@@ -3,7 +3,7 @@ package io.pgbaton.monitor.web;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.monitor.live.ClusterSummary;
-import io.pgbaton.monitor.live.FleetSnapshot;
+import io.pgbaton.monitor.live.FleetTick;
 import io.pgbaton.monitor.live.FleetSummaries;
 import io.pgbaton.monitor.live.StreamUpdates;
 import java.nio.charset.StandardCharsets;
@@ -16,14 +16,14 @@ final class FleetPageUpdates implements StreamUpdates {
 
     private final FleetSummaries summaries;
     private final Predicate<ClusterId> visible;
-    private final RunningPage page;
+    private final PageKeepAlive page;
     private long seen;
 
     /// `seen` is the edition that the page already has, or 0 for none.
     FleetPageUpdates(FleetSummaries summaries, Predicate<ClusterId> visible, String run, long seen) {
         this.summaries = summaries;
         this.visible = visible;
-        this.page = new RunningPage(run);
+        this.page = new PageKeepAlive(run);
         this.seen = seen;
     }
 
@@ -31,18 +31,18 @@ final class FleetPageUpdates implements StreamUpdates {
     private record Changed(long edition, List<ClusterSummary> clusters) {}
 
     @Override
-    public List<Message> look(FleetSnapshot snapshot) {
-        List<Message> news = new ArrayList<>(page.look(snapshot));
-        if (summaries.whole().edition() == seen) {
-            return news;
+    public List<Message> poll(FleetTick snapshot) {
+        List<Message> messages = new ArrayList<>(page.poll(snapshot));
+        if (summaries.current().edition() == seen) {
+            return messages;
         }
-        FleetSummaries.Look look = summaries.look(visible);
-        List<ClusterSummary> changed = look.changedSince(seen);
+        FleetSummaries.Edition edition = summaries.visibleTo(visible);
+        List<ClusterSummary> changed = edition.changedSince(seen);
         if (!changed.isEmpty()) {
-            Changed message = new Changed(look.edition(), changed);
-            news.add(new Message("summaries", new String(JsonCodec.write(message), StandardCharsets.UTF_8)));
+            Changed message = new Changed(edition.edition(), changed);
+            messages.add(new Message("summaries", new String(JsonCodec.write(message), StandardCharsets.UTF_8)));
         }
-        seen = look.edition();
-        return news;
+        seen = edition.edition();
+        return messages;
     }
 }

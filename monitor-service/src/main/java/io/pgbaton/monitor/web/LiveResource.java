@@ -1,7 +1,7 @@
 package io.pgbaton.monitor.web;
 
 import io.pgbaton.contracts.id.ClusterId;
-import io.pgbaton.monitor.diagnose.readiness.FailoverPace;
+import io.pgbaton.monitor.diagnose.readiness.FailoverParameters;
 import io.pgbaton.monitor.live.EventStream;
 import io.pgbaton.monitor.live.FleetSummaries;
 import io.pgbaton.monitor.live.StreamUpdates;
@@ -32,14 +32,14 @@ public class LiveResource {
     private final FleetSummaries summaries;
     private final UpdateTicker ticker;
     private final Assets assets;
-    private final FailoverPace pace;
+    private final FailoverParameters settings;
 
-    LiveResource(VisibleFleet fleet, FleetSummaries summaries, UpdateTicker ticker, Assets assets, FailoverPace pace) {
+    LiveResource(VisibleFleet fleet, FleetSummaries summaries, UpdateTicker ticker, Assets assets, FailoverParameters settings) {
         this.fleet = fleet;
         this.summaries = summaries;
         this.ticker = ticker;
         this.assets = assets;
-        this.pace = pace;
+        this.settings = settings;
     }
 
     private Multi<OutboundSseEvent> stream(StreamUpdates updates, Sse sse) {
@@ -50,21 +50,21 @@ public class LiveResource {
     @Path("fleet")
     @Operation(hidden = true)
     public Multi<OutboundSseEvent> fleet(@QueryParam("since") @DefaultValue("0") long since, @Context Sse sse) {
-        return stream(new FleetPageUpdates(summaries, fleet.sight(), assets.run(), since), sse);
+        return stream(new FleetPageUpdates(summaries, fleet.visibility(), assets.run(), since), sse);
     }
 
     @GET
     @Path("events")
     @Operation(hidden = true)
     public Multi<OutboundSseEvent> events(@Context Sse sse) {
-        return stream(new EventPageUpdates(fleet.sight(), assets.run()), sse);
+        return stream(new EventPageUpdates(fleet.visibility(), assets.run()), sse);
     }
 
     @GET
     @Path("clusters/{cluster}")
     @Operation(hidden = true)
     public Multi<OutboundSseEvent> cluster(@PathParam("cluster") String name, @Context Sse sse) {
-        return stream(new ClusterPageUpdates(known(name), pace, fleet.caller(), assets.run()), sse);
+        return stream(new ClusterPageUpdates(known(name), settings, fleet.caller(), assets.run()), sse);
     }
 
     private ClusterId known(String name) {

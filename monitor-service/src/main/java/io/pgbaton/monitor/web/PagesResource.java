@@ -2,13 +2,13 @@ package io.pgbaton.monitor.web;
 
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.monitor.diagnose.Diagnosis;
-import io.pgbaton.monitor.diagnose.readiness.FailoverPace;
-import io.pgbaton.monitor.fleet.ClusterNow;
+import io.pgbaton.monitor.diagnose.readiness.FailoverParameters;
+import io.pgbaton.monitor.fleet.ClusterSnapshot;
 import io.pgbaton.monitor.live.VisibleFleet;
-import io.pgbaton.monitor.web.view.EventWord;
+import io.pgbaton.monitor.web.view.EventTypeOption;
 import io.pgbaton.monitor.web.view.HealthBadge;
-import io.pgbaton.monitor.web.view.Visitor;
-import io.pgbaton.service.login.CallerLogin;
+import io.pgbaton.monitor.web.view.PageUser;
+import io.pgbaton.service.login.CallerAuthenticator;
 import io.quarkus.qute.TemplateInstance;
 import io.smallrye.common.annotation.Blocking;
 import jakarta.ws.rs.GET;
@@ -30,18 +30,18 @@ public class PagesResource {
 
     private final VisibleFleet fleet;
     private final Assets assets;
-    private final CallerLogin logins;
-    private final FailoverPace pace;
+    private final CallerAuthenticator logins;
+    private final FailoverParameters settings;
 
-    PagesResource(VisibleFleet fleet, Assets assets, CallerLogin logins, FailoverPace pace) {
+    PagesResource(VisibleFleet fleet, Assets assets, CallerAuthenticator logins, FailoverParameters settings) {
         this.fleet = fleet;
         this.assets = assets;
         this.logins = logins;
-        this.pace = pace;
+        this.settings = settings;
     }
 
-    private Visitor visitor() {
-        return Visitor.of(fleet.caller());
+    private PageUser visitor() {
+        return PageUser.of(fleet.caller());
     }
 
     @GET
@@ -62,14 +62,14 @@ public class PagesResource {
     @Operation(hidden = true)
     public RestResponse<TemplateInstance> cluster(@PathParam("cluster") String name) {
         return find(name)
-                .map(now -> ClusterPage.of(now, pace, fleet.caller()))
+                .map(now -> ClusterPage.of(now, settings, fleet.caller()))
                 .map(page -> RestResponse.ok(Templates.cluster(page, assets, visitor())))
                 .orElseGet(() -> RestResponse.status(
                         RestResponse.Status.NOT_FOUND,
                         Templates.missing("Cluster \"%s\" was not found.".formatted(name), assets, visitor())));
     }
 
-    private Optional<ClusterNow> find(String name) {
+    private Optional<ClusterSnapshot> find(String name) {
         try {
             return fleet.now(new ClusterId(name));
         } catch (IllegalArgumentException _) {
@@ -81,7 +81,7 @@ public class PagesResource {
     @Path("events")
     @Operation(hidden = true)
     public TemplateInstance events() {
-        return Templates.events(EventWord.ALL, assets, visitor());
+        return Templates.events(EventTypeOption.ALL, assets, visitor());
     }
 
     @GET

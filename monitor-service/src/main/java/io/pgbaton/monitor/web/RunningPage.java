@@ -1,33 +1,33 @@
 package io.pgbaton.monitor.web;
 
-import io.pgbaton.monitor.live.FleetSnapshot;
+import io.pgbaton.monitor.live.FleetTick;
 import io.pgbaton.monitor.live.StreamUpdates;
 import java.util.ArrayList;
 import java.util.List;
 
 /// Sends every open page the monitor's process ID, and then a heartbeat each second that indicates whether the
 /// fleet state is current.
-final class RunningPage implements StreamUpdates {
+final class PageKeepAlive implements StreamUpdates {
 
-    private static final int BEATS = 4;
+    private static final int INTERVAL_TICKS = 4;
 
     private final String run;
-    private boolean greeted;
+    private boolean runSent;
 
-    RunningPage(String run) {
+    PageKeepAlive(String run) {
         this.run = run;
     }
 
     @Override
-    public List<Message> look(FleetSnapshot snapshot) {
-        List<Message> news = new ArrayList<>();
-        if (!greeted) {
-            greeted = true;
-            news.add(new Message("run", run));
+    public List<Message> poll(FleetTick snapshot) {
+        List<Message> messages = new ArrayList<>();
+        if (!runSent) {
+            runSent = true;
+            messages.add(new Message("run", run));
         }
-        if (snapshot.number() % BEATS == 0) {
-            news.add(new Message("alive", snapshot.isCurrent() ? "1" : "0"));
+        if (snapshot.number() % INTERVAL_TICKS == 0) {
+            messages.add(new Message("alive", snapshot.isCurrent() ? "1" : "0"));
         }
-        return news;
+        return messages;
     }
 }

@@ -1,10 +1,10 @@
 package io.pgbaton.monitor.web;
 
 import io.pgbaton.monitor.diagnose.finding.FindingKind;
-import io.pgbaton.monitor.web.view.EventWord;
+import io.pgbaton.monitor.web.view.EventTypeOption;
 import io.pgbaton.monitor.web.view.HealthBadge;
 import io.pgbaton.monitor.web.view.TopologyNode;
-import io.pgbaton.monitor.web.view.Visitor;
+import io.pgbaton.monitor.web.view.PageUser;
 import io.quarkus.qute.CheckedTemplate;
 import io.quarkus.qute.TemplateInstance;
 import java.util.List;
@@ -15,9 +15,9 @@ final class Templates {
 
     private Templates() {}
 
-    static native TemplateInstance fleet(List<HealthBadge> healths, Assets assets, Visitor visitor);
+    static native TemplateInstance fleet(List<HealthBadge> healths, Assets assets, PageUser visitor);
 
-    static native TemplateInstance cluster(ClusterPage page, Assets assets, Visitor visitor);
+    static native TemplateInstance cluster(ClusterPage page, Assets assets, PageUser visitor);
 
     static native TemplateInstance standing(ClusterPage page);
 
@@ -25,13 +25,13 @@ final class Templates {
 
     static native TemplateInstance readiness(ClusterPage.Forecast forecast);
 
-    static native TemplateInstance events(List<EventWord> kinds, Assets assets, Visitor visitor);
+    static native TemplateInstance events(List<EventTypeOption> kinds, Assets assets, PageUser visitor);
 
-    static native TemplateInstance findings(List<FindingKind> kinds, Assets assets, Visitor visitor);
+    static native TemplateInstance findings(List<FindingKind> kinds, Assets assets, PageUser visitor);
 
-    static native TemplateInstance notifications(Assets assets, Visitor visitor);
+    static native TemplateInstance notifications(Assets assets, PageUser visitor);
 
-    static native TemplateInstance missing(String line, Assets assets, Visitor visitor);
+    static native TemplateInstance missing(String line, Assets assets, PageUser visitor);
 
     static native TemplateInstance login(boolean provider);
 }

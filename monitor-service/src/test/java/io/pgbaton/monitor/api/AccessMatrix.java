@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.fleet.postgres.PostgresServer;
-import io.pgbaton.monitor.fixture.Bus;
+import io.pgbaton.monitor.fixture.TestPublisher;
 import io.pgbaton.monitor.fixture.Node;
 import io.pgbaton.monitor.fixture.Views;
 import java.io.IOException;
@@ -20,12 +20,12 @@ import java.util.List;
 import java.util.Optional;
 
 /// Verifies which caller may use which route of the service, for any authentication method.
-record AccessMatrix(URI home) {
+record AccessMatrix(URI baseUri) {
 
     /// One letter per caller: anonymous, then viewer, operator and admin of `orders-*`, then the same roles for all
     /// clusters. A: allowed, L: login required, R: rejected, H: hidden (404), P: proxied, which requires a token
     /// because a certificate cannot be forwarded.
-    private static final List<String> ROWS = List.of(
+    private static final List<String> EXPECTED_ACCESS = List.of(
             "GET /q/health/ready AAAAAAA",
             "GET /login AAAAAAA",
             "GET /assets/live.js AAAAAAA",
@@ -55,44 +55,44 @@ record AccessMatrix(URI home) {
             "CLEAN billing LRHHRRA");
 
     /// `token` is empty for an anonymous caller or one with a client certificate.
-    record Asker(HttpClient client, Optional<String> token) {}
+    record Caller(HttpClient client, Optional<String> token) {}
 
     interface Login {
-        Asker of(String name, String role, String clusters) throws Exception;
+        Caller of(String name, String role, String clusters) throws Exception;
     }
 
     /// Callers are named `ROLE-of-orders` or `ROLE-of-all`.
-    void holdsFor(HttpClient stranger, Login login) throws Exception {
-        List<Asker> askers = new ArrayList<>(List.of(new Asker(stranger, Optional.empty())));
+    void verify(HttpClient anonymous, Login login) throws Exception {
+        List<Caller> callers = new ArrayList<>(List.of(new Caller(anonymous, Optional.empty())));
         for (String clusters : List.of("orders-*", "*")) {
             for (String role : List.of("viewer", "operator", "admin")) {
-                askers.add(login.of(role + (clusters.equals("*") ? "-of-all" : "-of-orders"), role, clusters));
+                callers.add(login.of(role + (clusters.equals("*") ? "-of-all" : "-of-orders"), role, clusters));
             }
         }
-        holdsFor(askers);
+        verify(callers);
     }
 
     /// Takes the callers in column order.
-    void holdsFor(List<Asker> askers) {
-        char passedOn = askers.getLast().token().isPresent() ? 'A' : 'R';
-        assertThat(ROWS).allSatisfy(row -> {
-            String[] words = row.split(" ", -1);
+    void verify(List<Caller> callers) {
+        char forwarded = callers.getLast().token().isPresent() ? 'A' : 'R';
+        assertThat(EXPECTED_ACCESS).allSatisfy(row -> {
+            String[] columns = row.split(" ", -1);
             StringBuilder letters = new StringBuilder();
-            for (int each = 0; each < askers.size(); each++) {
+            for (int each = 0; each < callers.size(); each++) {
                 // Skip permitted streams, because they never end.
-                letters.append(words[2].charAt(each) == '-' ? '-' : answer(askers.get(each), words[0], words[1]));
+                letters.append(columns[2].charAt(each) == '-' ? '-' : outcome(callers.get(each), columns[0], columns[1]));
             }
-            assertThat(letters.toString()).as(row).isEqualTo(words[2].replace('P', passedOn));
+            assertThat(letters.toString()).as(row).isEqualTo(columns[2].replace('P', forwarded));
         });
     }
 
-    private char answer(Asker who, String method, String target) throws IOException, InterruptedException {
+    private char outcome(Caller caller, String method, String target) throws IOException, InterruptedException {
         HttpRequest.Builder request = switch (method) {
             case "CHECK", "CLEAN" -> cleanUp(target, method.equals("CHECK"));
-            default -> HttpRequest.newBuilder(home.resolve(target));
+            default -> HttpRequest.newBuilder(baseUri.resolve(target));
         };
-        who.token().ifPresent(token -> request.header("Authorization", "Bearer " + token));
-        return switch (who.client()
+        caller.token().ifPresent(token -> request.header("Authorization", "Bearer " + token));
+        return switch (caller.client()
                 .send(request.timeout(Duration.ofSeconds(20)).build(), HttpResponse.BodyHandlers.discarding())
                 .statusCode()) {
             case 200 -> 'A';
@@ -104,7 +104,7 @@ record AccessMatrix(URI home) {
     }
 
     private HttpRequest.Builder cleanUp(String cluster, boolean dryRun) {
-        return HttpRequest.newBuilder(home.resolve("/api/v1/history/cleanup"))
+        return HttpRequest.newBuilder(baseUri.resolve("/api/v1/history/cleanup"))
                 .header("Content-Type", "application/json")
                 .POST(HttpRequest.BodyPublishers.ofString(
                         "{\"cluster\":\"%s\",\"keepDays\":30,\"asked\":{\"by\":\"tidy\",\"dryRun\":%s},\"deletedBefore\":0}"
@@ -112,22 +112,22 @@ record AccessMatrix(URI home) {
     }
 
     /// Creates the two clusters and waits until a fleet-wide administrator can see them.
-    void fill(Asker admin) {
-        PostgresServer history = RealBusAndHistory.history();
+    void createClusters(Caller admin) {
+        PostgresServer history = SharedKafkaAndHistory.history();
         if (!history.isRunning()) {
             history.start();
         }
-        try (Bus bus = new Bus(RealBusAndHistory.bus())) {
+        try (TestPublisher bus = new TestPublisher(SharedKafkaAndHistory.bootstrapServers())) {
             for (String cluster : List.of("orders-eu", "billing")) {
-                bus.say(Views.steady(cluster, 1, 2));
-                bus.say(Node.of(cluster, 1).described());
-                bus.say(Views.event(cluster, cluster + "-1", EventKind.SERVER_UP, "it is up", Instant.now()));
+                bus.publish(Views.steady(cluster, 1, 2));
+                bus.publish(Node.of(cluster, 1).described());
+                bus.publish(Views.event(cluster, cluster + "-1", EventKind.SERVER_UP, "it is up", Instant.now()));
             }
             bus.flush();
         }
         await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> {
             for (String path : List.of("/clusters/orders-eu", "/clusters/billing", "/history?cluster=billing")) {
-                assertThat(answer(admin, "GET", "/api/v1" + path)).as(path).isEqualTo('A');
+                assertThat(outcome(admin, "GET", "/api/v1" + path)).as(path).isEqualTo('A');
             }
         });
     }

@@ -14,7 +14,7 @@ import io.pgbaton.contracts.decision.StandingOrders;
 import io.pgbaton.contracts.fleet.AuditEntry;
 import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.contracts.report.NodeProfile;
-import io.pgbaton.monitor.fixture.Bus;
+import io.pgbaton.monitor.fixture.TestPublisher;
 import io.pgbaton.monitor.fixture.Views;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.common.http.TestHTTPResource;
@@ -40,23 +40,23 @@ import org.junit.jupiter.api.Test;
 
 /// Tests authorization with TLS enabled, using certificates, tokens and a browser.
 @QuarkusTest
-@QuarkusTestResource(RealBusAndHistory.class)
+@QuarkusTestResource(SharedKafkaAndHistory.class)
 @QuarkusTestResource(value = SecuredMonitor.class, restrictToAnnotatedClass = true)
 class AccessMatrixTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
-    private static final double PATIENCE_MILLIS = (double) PATIENCE.toMillis();
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final double TIMEOUT_MILLIS = (double) TIMEOUT.toMillis();
 
     @TestHTTPResource(value = "/", tls = true)
     @SuppressWarnings("NullAway.Init")
-    URI home;
+    URI baseUri;
 
     @BeforeEach
-    void fill() {
-        HttpClient admin = client(SecuredMonitor.person("root", "admin", "*"));
-        new AccessMatrix(home).fill(new AccessMatrix.Asker(admin, Optional.empty()));
+    void createClusters() {
+        HttpClient admin = client(SecuredMonitor.userTls("root", "admin", "*"));
+        new AccessMatrix(baseUri).createClusters(new AccessMatrix.Caller(admin, Optional.empty()));
         // These tests cause many access_denied events, so filter by type.
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(get(admin, "/api/v1/events?event=server_up&limit=500")
                                 .body())
                         .contains("orders-eu-1", "billing-1"));
@@ -66,22 +66,22 @@ class AccessMatrixTest {
         return HttpClient.newBuilder().sslContext(tls).build();
     }
 
-    private HttpResponse<String> get(HttpClient who, String path, String... headers) {
-        HttpRequest.Builder request = HttpRequest.newBuilder(home.resolve(path));
-        return send(who, headers.length == 0 ? request : request.headers(headers));
+    private HttpResponse<String> get(HttpClient client, String path, String... headers) {
+        HttpRequest.Builder request = HttpRequest.newBuilder(baseUri.resolve(path));
+        return send(client, headers.length == 0 ? request : request.headers(headers));
     }
 
-    private HttpResponse<String> post(HttpClient who, String path, String json) {
+    private HttpResponse<String> post(HttpClient client, String path, String json) {
         return send(
-                who,
-                HttpRequest.newBuilder(home.resolve(path))
+                client,
+                HttpRequest.newBuilder(baseUri.resolve(path))
                         .header("Content-Type", "application/json")
                         .POST(HttpRequest.BodyPublishers.ofString(json)));
     }
 
-    private static HttpResponse<String> send(HttpClient who, HttpRequest.Builder request) {
+    private static HttpResponse<String> send(HttpClient client, HttpRequest.Builder request) {
         try {
-            return who.send(request.timeout(Duration.ofSeconds(20)).build(), HttpResponse.BodyHandlers.ofString());
+            return client.send(request.timeout(Duration.ofSeconds(20)).build(), HttpResponse.BodyHandlers.ofString());
         } catch (IOException e) {
             throw new AssertionError("Request failed", e);
         } catch (InterruptedException e) {
@@ -92,22 +92,22 @@ class AccessMatrixTest {
 
     @Test
     void tokenGrantsExactlyItsRole() throws Exception {
-        HttpClient nobody = client(SecuredMonitor.nobody());
-        new AccessMatrix(home)
-                .holdsFor(
-                        nobody,
-                        (name, role, clusters) -> new AccessMatrix.Asker(
-                                nobody, Optional.of(SecuredMonitor.token(name + "-by-token", role, clusters))));
+        HttpClient anonymous = client(SecuredMonitor.anonymousTls());
+        new AccessMatrix(baseUri)
+                .verify(
+                        anonymous,
+                        (name, role, clusters) -> new AccessMatrix.Caller(
+                                anonymous, Optional.of(SecuredMonitor.token(name + "-by-token", role, clusters))));
     }
 
     @Test
     void certificateGrantsExactlyItsRole() throws Exception {
-        new AccessMatrix(home)
-                .holdsFor(
-                        client(SecuredMonitor.nobody()),
-                        (name, role, clusters) -> new AccessMatrix.Asker(
-                                client(SecuredMonitor.person(name, role, clusters)), Optional.empty()));
-        HttpClient ordersOnly = client(SecuredMonitor.person("olga", "viewer", "orders-*"));
+        new AccessMatrix(baseUri)
+                .verify(
+                        client(SecuredMonitor.anonymousTls()),
+                        (name, role, clusters) -> new AccessMatrix.Caller(
+                                client(SecuredMonitor.userTls(name, role, clusters)), Optional.empty()));
+        HttpClient ordersOnly = client(SecuredMonitor.userTls("olga", "viewer", "orders-*"));
         for (String path : List.of("/api/v1/clusters", "/api/v1/fleet", "/api/v1/events")) {
             assertThat(get(ordersOnly, path).body())
                     .as(path)
@@ -117,39 +117,39 @@ class AccessMatrixTest {
         assertThat(get(ordersOnly, "/api/v1/clusters/orders-us").body())
                 .contains("known: orders-eu\"")
                 .doesNotContain("billing");
-        theAuditHasIt(client(SecuredMonitor.person("root", "admin", "*")));
+        assertAudited(client(SecuredMonitor.userTls("root", "admin", "*")));
     }
 
     @Test
     void labelScopedRoleFollowsOnlyLabelsSetByCommand() throws Exception {
-        HttpClient lena = client(SecuredMonitor.person("lena", "viewer", "team=stock&tier=1"));
+        HttpClient lena = client(SecuredMonitor.userTls("lena", "viewer", "team=stock&tier=1"));
         Map<String, String> labels = Map.of("team", "stock", "tier", "1");
         ClusterView plain = Views.steady("stock", 1, 2);
-        try (Bus bus = new Bus(RealBusAndHistory.bus())) {
-            bus.say(ofItsNodes(Views.steady("pretender", 1, 2), labels));
-            bus.say(byCommand(plain, labels, 1));
+        try (TestPublisher bus = new TestPublisher(SharedKafkaAndHistory.bootstrapServers())) {
+            bus.publish(withNodeLabels(Views.steady("pretender", 1, 2), labels));
+            bus.publish(withCommandLabels(plain, labels, 1));
             bus.flush();
-            HttpClient admin = client(SecuredMonitor.person("root", "admin", "*"));
-            await().atMost(PATIENCE)
+            HttpClient admin = client(SecuredMonitor.userTls("root", "admin", "*"));
+            await().atMost(TIMEOUT)
                     .untilAsserted(() -> assertThat(get(admin, "/api/v1/clusters?label=team=stock")
                                     .body())
                             .contains("\"pretender\"", "\"cluster\":\"stock\""));
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .until(() -> get(lena, "/api/v1/clusters/stock").statusCode() == 200);
             assertThat(get(lena, "/api/v1/clusters").body()).contains("stock").doesNotContain("pretender", "billing");
             assertThat(get(lena, "/api/v1/clusters/pretender").statusCode()).isEqualTo(404);
 
-            bus.say(byCommand(plain, Map.of("team", "stock"), 2));
+            bus.publish(withCommandLabels(plain, Map.of("team", "stock"), 2));
             bus.flush();
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .until(() -> get(lena, "/api/v1/clusters/stock").statusCode() == 404);
         }
     }
 
-    private static ClusterView byCommand(ClusterView view, Map<String, String> labels, int later) {
+    private static ClusterView withCommandLabels(ClusterView view, Map<String, String> labels, int versionIncrement) {
         return new ClusterView(
                 view.cluster(),
-                view.version() + later,
+                view.version() + versionIncrement,
                 view.reign(),
                 view.phase(),
                 view.members(),
@@ -157,7 +157,7 @@ class AccessMatrixTest {
     }
 
     /// Applies labels as if they were set in agent.conf.
-    private static ClusterView ofItsNodes(ClusterView view, Map<String, String> labels) {
+    private static ClusterView withNodeLabels(ClusterView view, Map<String, String> labels) {
         List<ClusterView.Member> members = view.members().stream()
                 .map(member -> new ClusterView.Member(
                         member.node(),
@@ -175,8 +175,8 @@ class AccessMatrixTest {
         return new ClusterView(view.cluster(), view.version(), view.reign(), view.phase(), members, view.policy());
     }
 
-    private void theAuditHasIt(HttpClient admin) {
-        await().atMost(PATIENCE).untilAsserted(() -> {
+    private void assertAudited(HttpClient admin) {
+        await().atMost(TIMEOUT).untilAsserted(() -> {
             String body = get(admin, "/api/v1/audit?after=0&limit=500").body();
             assertThat(body)
                     .contains("Access denied to operator-of-orders: POST /api/v1/history/cleanup")
@@ -197,19 +197,19 @@ class AccessMatrixTest {
     /// The service that executes a request also audits it.
     @Test
     void doesNotAuditForwardedRequests() throws Exception {
-        HttpClient admin = client(SecuredMonitor.nobody());
+        HttpClient admin = client(SecuredMonitor.anonymousTls());
         String login = "Bearer " + SecuredMonitor.token("root", "admin", "*");
         for (String path : List.of("/api/v1/silences", "/api/v1/session/link")) {
             assertThat(send(
                                     admin,
-                                    HttpRequest.newBuilder(home.resolve(path))
+                                    HttpRequest.newBuilder(baseUri.resolve(path))
                                             .headers("Authorization", login, "Content-Type", "application/json")
                                             .POST(HttpRequest.BodyPublishers.ofString("{}")))
                             .statusCode())
                     .as(path)
                     .isBetween(200, 202);
         }
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(get(admin, "/api/v1/audit?after=0&limit=500", "Authorization", login)
                                 .body())
                         .contains("Access granted to root: POST /api/v1/session/link")
@@ -218,13 +218,13 @@ class AccessMatrixTest {
 
     @Test
     void redirectsCertificateExchangeToTokenIssuer() throws Exception {
-        HttpClient dora = client(SecuredMonitor.person("dora", "operator", "orders-*"));
+        HttpClient dora = client(SecuredMonitor.userTls("dora", "operator", "orders-*"));
 
         assertThat(get(dora, "/api/v1/clusters/orders-eu/view").body())
                 .contains("a client certificate cannot be forwarded: open /login/certificate");
         assertThat(get(dora, "/login/certificate").headers().firstValue("Location"))
-                .hasValue(SecuredMonitor.ISSUER + "/api/v1/credentials/token?page=https%3A%2F%2F" + home.getHost()
-                        + "%3A" + home.getPort());
+                .hasValue(SecuredMonitor.ISSUER + "/api/v1/credentials/token?page=https%3A%2F%2F" + baseUri.getHost()
+                        + "%3A" + baseUri.getPort());
         assertThat(get(dora, "/").body()).contains("data-testid=\"exchange\"");
         assertThat(get(dora, "/api/v1/clusters", "Cookie", "pgbaton_session=of-yesterday")
                         .statusCode())
@@ -234,22 +234,22 @@ class AccessMatrixTest {
 
     @Test
     void anonymousClientsSeeOnlyHealthStatusAndLogin() throws Exception {
-        HttpClient nobody = client(SecuredMonitor.nobody());
+        HttpClient anonymous = client(SecuredMonitor.anonymousTls());
 
-        assertThat(get(nobody, "/q/health/ready").body()).isEqualTo("{\"status\":\"UP\"}");
-        assertThat(get(nobody, "/api/v1/clusters").headers().firstValue("WWW-Authenticate"))
+        assertThat(get(anonymous, "/q/health/ready").body()).isEqualTo("{\"status\":\"UP\"}");
+        assertThat(get(anonymous, "/api/v1/clusters").headers().firstValue("WWW-Authenticate"))
                 .hasValue("Bearer realm=\"pgbaton\"");
-        assertThat(get(nobody, "/clusters/billing", "Accept", "text/html"))
+        assertThat(get(anonymous, "/clusters/billing", "Accept", "text/html"))
                 .satisfies(page -> assertThat(page.statusCode()).isEqualTo(303))
                 .satisfies(page ->
                         assertThat(page.headers().firstValue("Location")).hasValue("/login?to=/clusters/billing"));
-        assertThat(get(nobody, "/events?label=team%3Dpay", "Accept", "text/html")
+        assertThat(get(anonymous, "/events?label=team%3Dpay", "Accept", "text/html")
                         .headers()
                         .firstValue("Location"))
                 .hasValue("/login?to=/events%3Flabel%3Dteam%253Dpay");
-        assertThat(get(nobody, "/api/v1/clusters", "Authorization", "Bearer x").statusCode())
+        assertThat(get(anonymous, "/api/v1/clusters", "Authorization", "Bearer x").statusCode())
                 .isEqualTo(401);
-        try (Socket plain = new Socket(home.getHost(), home.getPort())) {
+        try (Socket plain = new Socket(baseUri.getHost(), baseUri.getPort())) {
             plain.getOutputStream()
                     .write("GET / HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
             assertThat(new String(plain.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1))
@@ -259,53 +259,53 @@ class AccessMatrixTest {
 
     @Test
     void closesStreamAfterCertificateIsRevoked() throws Exception {
-        HttpClient eve = client(SecuredMonitor.person("eve", "viewer", "*"));
+        HttpClient eve = client(SecuredMonitor.userTls("eve", "viewer", "*"));
         HttpResponse<Stream<String>> stream = eve.send(
-                HttpRequest.newBuilder(home.resolve("/api/v1/stream")).build(), HttpResponse.BodyHandlers.ofLines());
+                HttpRequest.newBuilder(baseUri.resolve("/api/v1/stream")).build(), HttpResponse.BodyHandlers.ofLines());
         assertThat(stream.statusCode()).isEqualTo(200);
         CompletableFuture<Void> end =
                 CompletableFuture.runAsync(() -> stream.body().forEach(_ -> {}));
 
         SecuredMonitor.revoke("eve");
 
-        await("the stream closes before its one-hour limit").atMost(PATIENCE).until(end::isDone);
+        await("the stream closes before its one-hour limit").atMost(TIMEOUT).until(end::isDone);
     }
 
     @Test
     void acceptsTokenAsBearerAndAsSessionCookie() throws Exception {
-        HttpClient nobody = client(SecuredMonitor.nobody());
+        HttpClient anonymous = client(SecuredMonitor.anonymousTls());
         String token = SecuredMonitor.token("alice", "viewer", "orders-*");
 
-        assertThat(get(nobody, "/api/v1/clusters", "Authorization", "Bearer " + token)
+        assertThat(get(anonymous, "/api/v1/clusters", "Authorization", "Bearer " + token)
                         .body())
                 .contains("orders-eu");
-        assertThat(post(nobody, "/api/v1/session", "{\"token\":\"x.y.z\"}").statusCode())
+        assertThat(post(anonymous, "/api/v1/session", "{\"token\":\"x.y.z\"}").statusCode())
                 .isEqualTo(401);
-        assertThat(post(nobody, "/api/v1/session", "no JSON").statusCode()).isEqualTo(400);
-        HttpResponse<String> session = post(nobody, "/api/v1/session", "{\"token\":\"" + token + "\"}");
+        assertThat(post(anonymous, "/api/v1/session", "no JSON").statusCode()).isEqualTo(400);
+        HttpResponse<String> session = post(anonymous, "/api/v1/session", "{\"token\":\"" + token + "\"}");
         assertThat(session.body()).isEqualTo("{\"name\":\"alice\",\"rights\":\"viewer of orders-*\"}");
         String cookie = session.headers().firstValue("Set-Cookie").orElseThrow();
         assertThat(cookie).contains("; HTTPOnly", "; SameSite=Strict", "; Secure", "; Path=/");
-        assertThat(get(nobody, "/api/v1/clusters/orders-eu/view", "Cookie", cookie.split(";", -1)[0])
+        assertThat(get(anonymous, "/api/v1/clusters/orders-eu/view", "Cookie", cookie.split(";", -1)[0])
                         .body())
                 .isEqualTo("GET /api/v1/clusters/orders-eu/view Bearer " + token + " ");
-        assertThat(get(nobody, "/api/v1/clusters/billing/view", "Authorization", "Bearer " + token)
+        assertThat(get(anonymous, "/api/v1/clusters/billing/view", "Authorization", "Bearer " + token)
                         .statusCode())
                 .isEqualTo(404);
-        assertThat(get(nobody, "/", "Cookie", cookie.split(";", -1)[0]))
+        assertThat(get(anonymous, "/", "Cookie", cookie.split(";", -1)[0]))
                 .satisfies(page -> assertThat(page.body()).contains("data-testid=\"visitor\""))
                 .satisfies(page ->
                         assertThat(page.headers().firstValue("Cache-Control")).hasValue("no-store"));
     }
 
     private String linkFor(String token) throws GeneralSecurityException {
-        String lent = send(
-                        client(SecuredMonitor.nobody()),
-                        HttpRequest.newBuilder(home.resolve("/api/v1/session/link"))
+        String response = send(
+                        client(SecuredMonitor.anonymousTls()),
+                        HttpRequest.newBuilder(baseUri.resolve("/api/v1/session/link"))
                                 .headers("Authorization", "Bearer " + token, "Content-Type", "application/json")
                                 .POST(HttpRequest.BodyPublishers.ofString("{}")))
                 .body();
-        return home.resolve("/login#code=" + lent.replaceFirst("(?s).*\"code\":\"([^\"]+)\".*", "$1"))
+        return baseUri.resolve("/login#code=" + response.replaceFirst("(?s).*\"code\":\"([^\"]+)\".*", "$1"))
                 .toString();
     }
 
@@ -320,30 +320,30 @@ class AccessMatrixTest {
                                 .setExecutablePath(Path.of(path))
                                 .setArgs(List.of("--no-sandbox", "--disable-gpu", "--disable-background-networking")));
                 Page page = browser.newPage(new Browser.NewPageOptions().setIgnoreHTTPSErrors(true))) {
-            page.setDefaultTimeout(PATIENCE_MILLIS);
+            page.setDefaultTimeout(TIMEOUT_MILLIS);
             String link = linkFor(SecuredMonitor.token("alice", "viewer", "orders-*"));
             page.navigate(link);
-            page.waitForURL(home.toString());
+            page.waitForURL(baseUri.toString());
 
             assertThat(page.locator("[data-testid=visitor]").textContent()).isEqualTo("alice");
-            soon(page.locator("[data-testid=cluster-orders-eu]"));
+            awaitVisible(page.locator("[data-testid=cluster-orders-eu]"));
             assertThat(page.locator("[data-testid=cluster-billing]").count()).isZero();
             assertThat(page.locator("[data-testid=audit]").count()).isZero();
 
             page.locator("#log-out").click();
-            soon(page.locator("[data-testid=login]"));
+            awaitVisible(page.locator("[data-testid=login]"));
             page.navigate(link);
             PlaywrightAssertions.assertThat(page.locator("[data-testid=problem]"))
                     .containsText("This login link has already been used or has expired");
             page.locator("#token").fill("no token");
             page.locator("[data-testid=login] button").click();
-            soon(page.locator("[data-testid=problem]"));
+            awaitVisible(page.locator("[data-testid=problem]"));
         }
     }
 
-    private static void soon(Locator locator) {
+    private static void awaitVisible(Locator locator) {
         PlaywrightAssertions.assertThat(locator)
                 .isVisible(new com.microsoft.playwright.assertions.LocatorAssertions.IsVisibleOptions()
-                        .setTimeout(PATIENCE_MILLIS));
+                        .setTimeout(TIMEOUT_MILLIS));
     }
 }

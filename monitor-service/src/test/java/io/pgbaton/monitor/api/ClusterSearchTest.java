@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.contracts.fleet.ClusterStatus.Health;
 import io.pgbaton.contracts.id.ClusterId;
-import io.pgbaton.monitor.api.http.JsonAnswer;
+import io.pgbaton.monitor.api.http.JsonResponse;
 import io.pgbaton.monitor.live.ClusterSummary;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
@@ -77,12 +77,12 @@ class ClusterSearchTest {
         for (ClusterSearch.Order order : ClusterSearch.Order.values()) {
             ClusterSearch search = by(order);
             List<ClusterSummary> all = new ArrayList<>();
-            Optional<ClusterSearch.Place> after = Optional.empty();
+            Optional<ClusterSearch.Cursor> after = Optional.empty();
             for (List<ClusterSummary> page = search.find(FLEET.stream(), after, 1);
                     !page.isEmpty();
                     page = search.find(FLEET.stream(), after, 1)) {
                 all.addAll(page);
-                after = ClusterSearch.Place.parse(search.placeOf(page.getLast()).cursor());
+                after = ClusterSearch.Cursor.parse(search.cursorOf(page.getLast()).cursor());
             }
             assertThat(all).as("%s", order).isEqualTo(search.find(FLEET.stream(), Optional.empty(), 9));
         }
@@ -90,21 +90,21 @@ class ClusterSearchTest {
 
     @Test
     void etagChangesWhenPageGainsNextLink() {
-        JsonAnswer page = JsonAnswer.of(FLEET);
+        JsonResponse page = JsonResponse.of(FLEET);
         Optional<String> next = Optional.of("</api/v1/clusters?after=0.search>; rel=\"next\"");
-        String last = page.to(asking(null)).getHeaderString(HttpHeaders.ETAG);
+        String last = page.to(ifNoneMatch(null)).getHeaderString(HttpHeaders.ETAG);
 
-        assertThat(page.to(asking(last)).getStatus()).isEqualTo(304);
-        Response longer = page.to(asking(last), next);
+        assertThat(page.to(ifNoneMatch(last)).getStatus()).isEqualTo(304);
+        Response longer = page.to(ifNoneMatch(last), next);
         assertThat(longer.getStatus()).isEqualTo(200);
         assertThat(longer.getHeaderString(HttpHeaders.LINK)).isEqualTo(next.get());
-        assertThat(page.to(asking(longer.getHeaderString(HttpHeaders.ETAG)), next)
+        assertThat(page.to(ifNoneMatch(longer.getHeaderString(HttpHeaders.ETAG)), next)
                         .getStatus())
                 .isEqualTo(304);
     }
 
     /// Returns request headers with the client's cached ETag.
-    private static HttpHeaders asking(@Nullable String tag) {
+    private static HttpHeaders ifNoneMatch(@Nullable String tag) {
         return (HttpHeaders) Proxy.newProxyInstance(
                 HttpHeaders.class.getClassLoader(),
                 new Class<?>[] {HttpHeaders.class},
@@ -114,6 +114,6 @@ class ClusterSearchTest {
     @Test
     void rejectsMalformedCursors() {
         assertThat(List.of("", "orders", "1.Orders", "x.orders", "99999999999999999999.orders"))
-                .allMatch(cursor -> ClusterSearch.Place.parse(cursor).isEmpty());
+                .allMatch(cursor -> ClusterSearch.Cursor.parse(cursor).isEmpty());
     }
 }

@@ -21,16 +21,16 @@ import org.junit.jupiter.api.Test;
 
 /// Sends malformed and oversized requests to a service with TLS and authentication.
 @QuarkusTest
-@QuarkusTestResource(RealBusAndHistory.class)
+@QuarkusTestResource(SharedKafkaAndHistory.class)
 @QuarkusTestResource(value = SecuredMonitor.class, restrictToAnnotatedClass = true)
 class HostileClientsTest {
 
     /// The limit in the service's configuration.
-    private static final int MOST_CONNECTIONS = 1_000;
-    private static final int PATIENCE_MILLIS = 20_000;
+    private static final int MAX_CONNECTIONS = 1_000;
+    private static final int TIMEOUT_MILLIS = 20_000;
 
     /// Request lines that try to reach a protected route without matching its access rule.
-    private static final List<String> DETOURS = List.of(
+    private static final List<String> BYPASS_ATTEMPTS = List.of(
             "GET //metrics",
             "GET /metrics/",
             "GET /metrics;/login",
@@ -59,17 +59,17 @@ class HostileClientsTest {
 
     @TestHTTPResource(value = "/", tls = true)
     @SuppressWarnings("NullAway.Init")
-    URI home;
+    URI baseUri;
 
     private SSLSocket connect(SSLContext tls) throws IOException {
-        SSLSocket socket = (SSLSocket) tls.getSocketFactory().createSocket(home.getHost(), home.getPort());
-        socket.setSoTimeout(PATIENCE_MILLIS);
+        SSLSocket socket = (SSLSocket) tls.getSocketFactory().createSocket(baseUri.getHost(), baseUri.getPort());
+        socket.setSoTimeout(TIMEOUT_MILLIS);
         return socket;
     }
 
     /// Returns the whole response. `head` is the request without the final blank line.
-    private String ask(String head) throws Exception {
-        try (SSLSocket socket = connect(SecuredMonitor.nobody())) {
+    private String sendRaw(String head) throws Exception {
+        try (SSLSocket socket = connect(SecuredMonitor.anonymousTls())) {
             socket.getOutputStream().write((head + "\r\n\r\n").getBytes(StandardCharsets.ISO_8859_1));
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1);
         }
@@ -77,18 +77,18 @@ class HostileClientsTest {
 
     @Test
     void pathVariantsDoNotBypassAuthentication() throws Exception {
-        for (String detour : DETOURS) {
-            assertThat(ask(detour + " HTTP/1.1\r\nHost: localhost\r\nConnection: close"))
-                    .as(detour)
+        for (String attempt : BYPASS_ATTEMPTS) {
+            assertThat(sendRaw(attempt + " HTTP/1.1\r\nHost: localhost\r\nConnection: close"))
+                    .as(attempt)
                     .matches("(?s)HTTP/1.1 (30|4\\d)\\d.*")
                     .doesNotContain("pgbaton_", "# HELP");
         }
-        assertThat(ask("GET /login HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\nX-Original-URL: /metrics"
+        assertThat(sendRaw("GET /login HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\nX-Original-URL: /metrics"
                         + "\r\nX-Rewrite-URL: /metrics\r\nX-Forwarded-User: admin"))
                 .startsWith("HTTP/1.1 200")
                 .contains("Log in")
                 .doesNotContain("# HELP");
-        assertThat(ask("GET /metrics HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\nAuthorization: Basic "
+        assertThat(sendRaw("GET /metrics HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\nAuthorization: Basic "
                         + "YWRtaW46YWRtaW4="))
                 .startsWith("HTTP/1.1 401");
     }
@@ -96,49 +96,49 @@ class HostileClientsTest {
     @Test
     void rejectsOversizedRequestsAndUnknownHosts() throws Exception {
         String close = " HTTP/1.1\r\nHost: localhost\r\nConnection: close";
-        assertThat(ask("GET /login" + close + "\r\nX-Long: " + "x".repeat(20_000)))
+        assertThat(sendRaw("GET /login" + close + "\r\nX-Long: " + "x".repeat(20_000)))
                 .startsWith("HTTP/1.1 431");
-        assertThat(ask("GET /login HTTP/1.1\r\nHost: localhost\r\nX-Long: " + "x".repeat(1 << 20)))
+        assertThat(sendRaw("GET /login HTTP/1.1\r\nHost: localhost\r\nX-Long: " + "x".repeat(1 << 20)))
                 .startsWith("HTTP/1.1 431")
                 .contains("application/problem+json", "\"detail\":\"The request headers are too large\"");
-        assertThat(ask("GET /" + "x".repeat(9_000) + close)).matches("(?s)HTTP/1.[01] 414.*The request URI is too long.*");
-        assertThat(ask("POST /api/v1/session" + close
+        assertThat(sendRaw("GET /" + "x".repeat(9_000) + close)).matches("(?s)HTTP/1.[01] 414.*The request URI is too long.*");
+        assertThat(sendRaw("POST /api/v1/session" + close
                         + "\r\nContent-Type: application/json\r\nContent-Length: 9000000"))
                 .startsWith("HTTP/1.1 413");
-        assertThat(ask("GET /login HTTP/1.1\r\nHost: evil.example\r\nConnection: close"))
+        assertThat(sendRaw("GET /login HTTP/1.1\r\nHost: evil.example\r\nConnection: close"))
                 .startsWith("HTTP/1.1 421");
     }
 
     @Test
     void doesNotOfferHttp2() throws Exception {
-        try (SSLSocket socket = connect(SecuredMonitor.nobody())) {
-            SSLParameters wish = socket.getSSLParameters();
-            wish.setApplicationProtocols(new String[] {"h2", "http/1.1"});
-            socket.setSSLParameters(wish);
+        try (SSLSocket socket = connect(SecuredMonitor.anonymousTls())) {
+            SSLParameters parameters = socket.getSSLParameters();
+            parameters.setApplicationProtocols(new String[] {"h2", "http/1.1"});
+            socket.setSSLParameters(parameters);
             socket.startHandshake();
             assertThat(socket.getApplicationProtocol()).isNotEqualTo("h2");
         }
-        assertThat(ask("PRI * HTTP/2.0\r\n\r\nSM")).doesNotStartWith("\0");
+        assertThat(sendRaw("PRI * HTTP/2.0\r\n\r\nSM")).doesNotStartWith("\0");
     }
 
     @Test
     void limitsIdleConnections() throws Exception {
-        List<Socket> crowd = new ArrayList<>();
+        List<Socket> idleClients = new ArrayList<>();
         try {
-            for (int client = 0; client <= MOST_CONNECTIONS; client++) {
-                crowd.add(new Socket(home.getHost(), home.getPort()));
+            for (int client = 0; client <= MAX_CONNECTIONS; client++) {
+                idleClients.add(new Socket(baseUri.getHost(), baseUri.getPort()));
             }
-            Socket last = crowd.getLast();
-            last.setSoTimeout(PATIENCE_MILLIS);
+            Socket last = idleClients.getLast();
+            last.setSoTimeout(TIMEOUT_MILLIS);
             assertThat(isClosed(last)).isTrue();
         } finally {
-            for (Socket client : crowd) {
+            for (Socket client : idleClients) {
                 client.close();
             }
         }
-        await().atMost(Duration.ofMillis(PATIENCE_MILLIS))
+        await().atMost(Duration.ofMillis(TIMEOUT_MILLIS))
                 .ignoreExceptions()
-                .until(() -> ask("GET /q/health/live HTTP/1.1\r\nHost: localhost\r\nConnection: close")
+                .until(() -> sendRaw("GET /q/health/live HTTP/1.1\r\nHost: localhost\r\nConnection: close")
                         .startsWith("HTTP/1.1 200"));
     }
 

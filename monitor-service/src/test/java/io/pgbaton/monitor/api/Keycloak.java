@@ -26,7 +26,7 @@ final class Keycloak implements QuarkusTestResourceLifecycleManager {
     static final String SECRET = "a-secret-of-this-test-and-of-nothing-else";
 
     /// Startup takes about 30 s on an idle machine.
-    private static final Duration PATIENCE = Duration.ofMinutes(10);
+    private static final Duration STARTUP_TIMEOUT = Duration.ofMinutes(10);
 
     private static final String REALM = "/realms/company";
 
@@ -40,7 +40,7 @@ final class Keycloak implements QuarkusTestResourceLifecycleManager {
             Path home = unpacked();
             Files.createDirectories(home.resolve("data/import"));
             Files.writeString(home.resolve("data/import/company-realm.json"), realm());
-            ProcessBuilder program = new ProcessBuilder(List.of(
+            ProcessBuilder builder = new ProcessBuilder(List.of(
                             "sh",
                             home.resolve("bin/kc.sh").toString(),
                             "start-dev",
@@ -50,13 +50,13 @@ final class Keycloak implements QuarkusTestResourceLifecycleManager {
                             "--http-port=" + port))
                     .redirectErrorStream(true)
                     .redirectOutput(home.resolve("log").toFile());
-            program.environment().put("JAVA_OPTS_APPEND", "-XX:TieredStopAtLevel=1");
-            process = program.start();
+            builder.environment().put("JAVA_OPTS_APPEND", "-XX:TieredStopAtLevel=1");
+            process = builder.start();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
         try {
-            await().atMost(PATIENCE).until(() -> answers(realm));
+            await().atMost(STARTUP_TIMEOUT).until(() -> isReady(realm));
         } catch (ConditionTimeoutException e) {
             stop();
             throw e;
@@ -92,19 +92,19 @@ final class Keycloak implements QuarkusTestResourceLifecycleManager {
     }
 
     private static Path unpacked() throws IOException {
-        Path folder = Path.of("target", "keycloak");
-        if (Files.isDirectory(folder)) {
-            try (Stream<Path> versions = Files.list(folder)) {
+        Path directory = Path.of("target", "keycloak");
+        if (Files.isDirectory(directory)) {
+            try (Stream<Path> versions = Files.list(directory)) {
                 return versions.filter(Files::isDirectory)
                         .findFirst()
                         .orElseThrow()
                         .toAbsolutePath();
             }
         }
-        throw new IllegalStateException("Keycloak was not found in " + folder + ": run with -Dtest.long=none to unpack it");
+        throw new IllegalStateException("Keycloak was not found in " + directory + ": run with -Dtest.long=none to unpack it");
     }
 
-    private static boolean answers(String realm) {
+    private static boolean isReady(String realm) {
         try {
             HttpURLConnection http = (HttpURLConnection) URI.create(realm + "/.well-known/openid-configuration")
                     .toURL()

@@ -16,15 +16,15 @@ import org.junit.jupiter.api.Test;
 
 /// A service configured to listen on the network without TLS and authentication keeps warning about it.
 @QuarkusTest
-@QuarkusTestResource(RealBusAndHistory.class)
-@QuarkusTestResource(value = OpenToOthersTest.Insecure.class, restrictToAnnotatedClass = true)
-class OpenToOthersTest {
+@QuarkusTestResource(SharedKafkaAndHistory.class)
+@QuarkusTestResource(value = InsecureListenerTest.Insecure.class, restrictToAnnotatedClass = true)
+class InsecureListenerTest {
 
-    private static final String LINE = "This service listens on 0.0.0.0 without TLS and authentication";
+    private static final String WARNING = "This service listens on 0.0.0.0 without TLS and authentication";
 
     @TestHTTPResource("/")
     @SuppressWarnings("NullAway.Init")
-    URI home;
+    URI baseUri;
 
     public static final class Insecure implements QuarkusTestResourceLifecycleManager {
 
@@ -38,7 +38,7 @@ class OpenToOthersTest {
     }
 
     private HttpResponse<String> get(String path) throws IOException, InterruptedException {
-        URI page = URI.create("http://127.0.0.1:" + home.getPort() + path);
+        URI page = URI.create("http://127.0.0.1:" + baseUri.getPort() + path);
         try (HttpClient client = HttpClient.newHttpClient()) {
             return client.send(HttpRequest.newBuilder(page).build(), HttpResponse.BodyHandlers.ofString());
         }
@@ -46,11 +46,11 @@ class OpenToOthersTest {
 
     @Test
     void warnsInWebUiAndResponseHeader() throws IOException, InterruptedException {
-        assertThat(get("/").body()).contains("data-testid=\"warnings\"><li>" + LINE);
+        assertThat(get("/").body()).contains("data-testid=\"warnings\"><li>" + WARNING);
         assertThat(get("/api/v1/clusters").headers().allValues("Pgbaton-Warning"))
                 .singleElement()
                 .asString()
-                .startsWith(LINE);
+                .startsWith(WARNING);
         assertThat(get("/q/health/ready").headers().firstValue("Pgbaton-Warning"))
                 .isEmpty();
     }

@@ -10,7 +10,7 @@ import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.assertions.LocatorAssertions;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import io.pgbaton.contracts.EventKind;
-import io.pgbaton.monitor.fixture.Bus;
+import io.pgbaton.monitor.fixture.TestPublisher;
 import io.pgbaton.monitor.fixture.Node;
 import io.pgbaton.monitor.fixture.Views;
 import io.quarkus.test.common.QuarkusTestResource;
@@ -34,53 +34,53 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests the browser security headers, and that the web UI works with them. Does not need the history database.
 @QuarkusTest
-@QuarkusTestResource(RealBusAndHistory.class)
-class PageInBrowserTest {
+@QuarkusTestResource(SharedKafkaAndHistory.class)
+class BrowserSecurityTest {
 
-    private static final double PATIENCE_MILLIS = 60_000;
+    private static final double TIMEOUT_MILLIS = 60_000;
 
     @TestHTTPResource("/")
     @SuppressWarnings("NullAway.Init")
-    URI home;
+    URI baseUri;
 
     @Test
     void webUiWorksUnderItsContentSecurityPolicy() {
-        try (Bus bus = new Bus(RealBusAndHistory.bus());
+        try (TestPublisher bus = new TestPublisher(SharedKafkaAndHistory.bootstrapServers());
                 Playwright playwright = Playwright.create(
                         new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
                 Browser browser = playwright.chromium().launch(chromium());
                 Page page = browser.newPage()) {
-            List<String> refused = new CopyOnWriteArrayList<>();
+            List<String> violations = new CopyOnWriteArrayList<>();
             page.onConsoleMessage(message -> Optional.of(message.text())
                     .filter(text -> text.contains("Content Security Policy"))
-                    .ifPresent(refused::add));
-            bus.say(Views.steady("seen", 1, 2));
-            bus.say(Node.of("seen", 1).described());
-            bus.say(Node.of("seen", 1).primary(1, 9_000));
-            bus.say(Node.of("seen", 2).standby(1, 1, 8_000, 7_000));
+                    .ifPresent(violations::add));
+            bus.publish(Views.steady("seen", 1, 2));
+            bus.publish(Node.of("seen", 1).described());
+            bus.publish(Node.of("seen", 1).primary(1, 9_000));
+            bus.publish(Node.of("seen", 2).standby(1, 1, 8_000, 7_000));
             bus.flush();
 
-            page.navigate(home.resolve("/?q=seen").toString());
-            eventually(page.locator("[data-testid=cluster-seen]")).isVisible(soon());
-            page.navigate(home.resolve("/clusters/seen").toString());
-            eventually(page.locator("[data-testid=live]")).hasAttribute("data-state", "live", live());
-            eventually(page.locator("#chart canvas")).isVisible(soon());
+            page.navigate(baseUri.resolve("/?q=seen").toString());
+            eventually(page.locator("[data-testid=cluster-seen]")).isVisible(visibleTimeout());
+            page.navigate(baseUri.resolve("/clusters/seen").toString());
+            eventually(page.locator("[data-testid=live]")).hasAttribute("data-state", "live", attributeTimeout());
+            eventually(page.locator("#chart canvas")).isVisible(visibleTimeout());
             String hostile = "<img src=x onerror=alert(1)>";
-            bus.say(Views.event("seen", "seen-1", EventKind.SERVER_UP, hostile, Instant.now()));
+            bus.publish(Views.event("seen", "seen-1", EventKind.SERVER_UP, hostile, Instant.now()));
             bus.flush();
-            eventually(page.locator("[data-id=seen-1] svg")).isVisible(soon());
+            eventually(page.locator("[data-id=seen-1] svg")).isVisible(visibleTimeout());
             eventually(page.locator("[data-id=seen-1] .details")).hasText(hostile);
 
-            assertThat(refused).isEmpty();
+            assertThat(violations).isEmpty();
             page.evaluate("document.body.setAttribute('style', 'color: red')");
-            page.waitForCondition(() -> !refused.isEmpty());
+            page.waitForCondition(() -> !violations.isEmpty());
         }
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"/", "/metrics", "/q/health/live", "/assets/live.js", "/api/v1/clusters", "/nothing"})
     void everyResponseHasSecurityHeaders(String path) throws IOException {
-        assertThat(ask("GET " + path, "Host: localhost"))
+        assertThat(sendRaw("GET " + path, "Host: localhost"))
                 .contains("\r\nContent-Security-Policy: default-src 'none'; script-src 'self';")
                 .contains("\r\nX-Content-Type-Options: nosniff\r\n")
                 .contains("\r\nX-Frame-Options: DENY\r\n")
@@ -90,7 +90,7 @@ class PageInBrowserTest {
     @ParameterizedTest
     @ValueSource(strings = {"/", "/metrics", "/q/health/live", "/assets/live.js", "/api/v1/clusters"})
     void rejectsUnknownHostName(String path) throws IOException {
-        assertThat(ask("GET " + path, "Host: rebound.example"))
+        assertThat(sendRaw("GET " + path, "Host: rebound.example"))
                 .startsWith("HTTP/1.1 421 ")
                 .contains("pgbaton.http.hosts");
     }
@@ -98,8 +98,8 @@ class PageInBrowserTest {
     @Test
     void rejectsCrossSiteCleanupRequest() throws IOException {
         String cleanup = "POST /api/v1/history/cleanup";
-        assertThat(ask(cleanup, "Host: localhost", "Content-Length: 0")).startsWith("HTTP/1.1 415 ");
-        assertThat(ask(
+        assertThat(sendRaw(cleanup, "Host: localhost", "Content-Length: 0")).startsWith("HTTP/1.1 415 ");
+        assertThat(sendRaw(
                         cleanup,
                         "Host: localhost",
                         "Content-Length: 0",
@@ -118,16 +118,16 @@ class PageInBrowserTest {
     @Test
     void limitsRequestSize() throws IOException {
         String json = "Content-Type: application/json";
-        assertThat(ask("GET /", "Host: localhost", "X: " + "x".repeat(9_000))).startsWith("HTTP/1.1 431 ");
-        assertThat(ask("POST /api/v1/history/cleanup", "Host: localhost", json, "Content-Length: 100000"))
+        assertThat(sendRaw("GET /", "Host: localhost", "X: " + "x".repeat(9_000))).startsWith("HTTP/1.1 431 ");
+        assertThat(sendRaw("POST /api/v1/history/cleanup", "Host: localhost", json, "Content-Length: 100000"))
                 .startsWith("HTTP/1.1 413 ");
     }
 
     /// Uses a socket, because the JDK's HTTP clients do not allow setting the Host header.
-    private String ask(String what, String... headers) throws IOException {
-        String request = what + " HTTP/1.1\r\nConnection: close\r\n" + String.join("\r\n", headers) + "\r\n\r\n";
-        try (Socket socket = new Socket(home.getHost(), home.getPort())) {
-            socket.setSoTimeout((int) PATIENCE_MILLIS);
+    private String sendRaw(String requestLine, String... headers) throws IOException {
+        String request = requestLine + " HTTP/1.1\r\nConnection: close\r\n" + String.join("\r\n", headers) + "\r\n\r\n";
+        try (Socket socket = new Socket(baseUri.getHost(), baseUri.getPort())) {
+            socket.setSoTimeout((int) TIMEOUT_MILLIS);
             socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         }
@@ -144,11 +144,11 @@ class PageInBrowserTest {
         return PlaywrightAssertions.assertThat(locator);
     }
 
-    private static LocatorAssertions.IsVisibleOptions soon() {
-        return new LocatorAssertions.IsVisibleOptions().setTimeout(PATIENCE_MILLIS);
+    private static LocatorAssertions.IsVisibleOptions visibleTimeout() {
+        return new LocatorAssertions.IsVisibleOptions().setTimeout(TIMEOUT_MILLIS);
     }
 
-    private static LocatorAssertions.HasAttributeOptions live() {
-        return new LocatorAssertions.HasAttributeOptions().setTimeout(PATIENCE_MILLIS);
+    private static LocatorAssertions.HasAttributeOptions attributeTimeout() {
+        return new LocatorAssertions.HasAttributeOptions().setTimeout(TIMEOUT_MILLIS);
     }
 }

@@ -7,7 +7,7 @@ import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserType;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Playwright;
-import io.pgbaton.monitor.fixture.Bus;
+import io.pgbaton.monitor.fixture.TestPublisher;
 import io.pgbaton.monitor.fixture.Node;
 import io.pgbaton.monitor.fixture.Views;
 import io.quarkus.test.common.QuarkusTestResource;
@@ -28,21 +28,21 @@ import org.junit.jupiter.api.Test;
 
 /// Tests login with a real Keycloak: the authorization code flow in a browser, and bearer tokens.
 @QuarkusTest
-@QuarkusTestResource(RealBusAndHistory.class)
+@QuarkusTestResource(SharedKafkaAndHistory.class)
 @QuarkusTestResource(value = Keycloak.class, restrictToAnnotatedClass = true)
-class ProviderLoginTest {
+class OidcLoginTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @TestHTTPResource("/")
     @SuppressWarnings("NullAway.Init")
-    URI home;
+    URI baseUri;
 
     private final HttpClient client = HttpClient.newHttpClient();
 
     private HttpResponse<String> get(String path, String token) throws Exception {
         return client.send(
-                HttpRequest.newBuilder(home.resolve(path))
+                HttpRequest.newBuilder(baseUri.resolve(path))
                         .header("Authorization", "Bearer " + token)
                         .build(),
                 HttpResponse.BodyHandlers.ofString());
@@ -52,39 +52,39 @@ class ProviderLoginTest {
         String realm = ConfigProvider.getConfig().getValue("quarkus.oidc.auth-server-url", String.class);
         String form = "grant_type=password&scope=openid&client_id=pgbaton&client_secret=" + Keycloak.SECRET
                 + "&username=" + user + "&password=" + user;
-        HttpResponse<String> answer = client.send(
+        HttpResponse<String> response = client.send(
                 HttpRequest.newBuilder(URI.create(realm + "/protocol/openid-connect/token"))
                         .header("Content-Type", "application/x-www-form-urlencoded")
                         .POST(HttpRequest.BodyPublishers.ofString(form))
                         .build(),
                 HttpResponse.BodyHandlers.ofString());
-        return new JsonObject(answer.body()).getString("access_token");
+        return new JsonObject(response.body()).getString("access_token");
     }
 
-    private void fill() throws Exception {
-        try (Bus bus = new Bus(RealBusAndHistory.bus())) {
+    private void createClusters() throws Exception {
+        try (TestPublisher bus = new TestPublisher(SharedKafkaAndHistory.bootstrapServers())) {
             for (String cluster : List.of("orders-eu", "billing")) {
-                bus.say(Views.steady(cluster, 1, 2));
-                bus.say(Node.of(cluster, 1).described());
+                bus.publish(Views.steady(cluster, 1, 2));
+                bus.publish(Node.of(cluster, 1).described());
             }
             bus.flush();
         }
         String token = tokenOf("alice");
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(
                         () -> assertThat(get("/api/v1/clusters", token).body()).contains("orders-eu"));
     }
 
     @Test
     void mapsGroupToConfiguredRole() throws Exception {
-        fill();
+        createClusters();
         String alice = tokenOf("alice");
 
         assertThat(get("/api/v1/clusters", alice).body()).doesNotContain("billing");
         assertThat(get("/api/v1/clusters/billing", alice).statusCode()).isEqualTo(404);
         assertThat(get("/api/v1/clusters", tokenOf("bob")))
-                .satisfies(answer -> assertThat(answer.statusCode()).isEqualTo(403))
-                .satisfies(answer -> assertThat(answer.body()).contains("bob has no role"));
+                .satisfies(response -> assertThat(response.statusCode()).isEqualTo(403))
+                .satisfies(response -> assertThat(response.body()).contains("bob has no role"));
         assertThat(get("/api/v1/clusters", alice.substring(0, alice.length() - 8) + "AAAAAAAA")
                         .statusCode())
                 .isEqualTo(401);
@@ -92,7 +92,7 @@ class ProviderLoginTest {
 
     @Test
     void browserLogsInThroughProvider() throws Exception {
-        fill();
+        createClusters();
         String path = Optional.ofNullable(System.getenv("CHROMIUM")).orElse("/usr/bin/chromium");
         try (Playwright playwright = Playwright.create(
                         new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
@@ -102,13 +102,13 @@ class ProviderLoginTest {
                                 .setExecutablePath(Path.of(path))
                                 .setArgs(List.of("--no-sandbox", "--disable-gpu", "--disable-background-networking")));
                 Page page = browser.newPage()) {
-            page.setDefaultTimeout((double) PATIENCE.toMillis());
-            page.navigate(home.toString());
+            page.setDefaultTimeout((double) TIMEOUT.toMillis());
+            page.navigate(baseUri.toString());
             page.locator("[data-testid=provider]").click();
             page.locator("#username").fill("alice");
             page.locator("#password").fill("alice");
             page.locator("#kc-login").click();
-            page.waitForURL(home.toString());
+            page.waitForURL(baseUri.toString());
 
             assertThat(page.locator("[data-testid=visitor]").textContent()).isEqualTo("alice");
             assertThat(page.locator("[data-testid=visitor]").getAttribute("title"))
@@ -117,11 +117,11 @@ class ProviderLoginTest {
             assertThat(page.locator("[data-testid=cluster-billing]").count()).isZero();
 
             // Forwarded requests carry the provider's token, which is valid on its own.
-            String passedOn = page.request()
-                    .get(home.resolve("/api/v1/clusters/orders-eu/view").toString())
+            String forwarded = page.request()
+                    .get(baseUri.resolve("/api/v1/clusters/orders-eu/view").toString())
                     .text();
-            assertThat(passedOn).startsWith("GET /api/v1/clusters/orders-eu/view Bearer ey");
-            assertThat(get("/api/v1/clusters", passedOn.split(" ", -1)[3]).body())
+            assertThat(forwarded).startsWith("GET /api/v1/clusters/orders-eu/view Bearer ey");
+            assertThat(get("/api/v1/clusters", forwarded.split(" ", -1)[3]).body())
                     .contains("orders-eu");
 
             page.locator("#log-out").click();

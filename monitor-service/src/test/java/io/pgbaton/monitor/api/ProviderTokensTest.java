@@ -19,35 +19,35 @@ import org.junit.jupiter.api.Test;
 
 /// Tests the permissions and expiry of OIDC tokens.
 @QuarkusTest
-@QuarkusTestResource(RealBusAndHistory.class)
-@QuarkusTestResource(value = StandInProvider.class, restrictToAnnotatedClass = true)
-class ProviderTokensTest {
+@QuarkusTestResource(SharedKafkaAndHistory.class)
+@QuarkusTestResource(value = FakeOidcProviderResource.class, restrictToAnnotatedClass = true)
+class OidcTokenTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @TestHTTPResource("/")
     @SuppressWarnings("NullAway.Init")
-    URI home;
+    URI baseUri;
 
     private final HttpClient client = HttpClient.newHttpClient();
 
-    private AccessMatrix.Asker member(String group) throws IOException {
-        return new AccessMatrix.Asker(client, Optional.of(StandInProvider.token(group, Duration.ofMinutes(10))));
+    private AccessMatrix.Caller member(String group) throws IOException {
+        return new AccessMatrix.Caller(client, Optional.of(FakeOidcProviderResource.token(group, Duration.ofMinutes(10))));
     }
 
     @Test
     void groupGrantsExactlyItsRole() throws Exception {
-        AccessMatrix matrix = new AccessMatrix(home);
-        matrix.fill(member("admin-of-all"));
+        AccessMatrix matrix = new AccessMatrix(baseUri);
+        matrix.createClusters(member("admin-of-all"));
 
-        matrix.holdsFor(client, (name, _, _) -> member(name));
+        matrix.verify(client, (name, _, _) -> member(name));
     }
 
     @Test
     void closesStreamWhenTokenExpires() throws Exception {
-        String token = StandInProvider.token("viewer-of-all", Duration.ofSeconds(8));
+        String token = FakeOidcProviderResource.token("viewer-of-all", Duration.ofSeconds(8));
         HttpResponse<Stream<String>> stream = client.send(
-                HttpRequest.newBuilder(home.resolve("/api/v1/stream"))
+                HttpRequest.newBuilder(baseUri.resolve("/api/v1/stream"))
                         .header("Authorization", "Bearer " + token)
                         .build(),
                 HttpResponse.BodyHandlers.ofLines());
@@ -55,6 +55,6 @@ class ProviderTokensTest {
         CompletableFuture<Void> end =
                 CompletableFuture.runAsync(() -> stream.body().forEach(_ -> {}));
 
-        await("the stream closes before its one-hour limit").atMost(PATIENCE).until(end::isDone);
+        await("the stream closes before its one-hour limit").atMost(TIMEOUT).until(end::isDone);
     }
 }

@@ -4,7 +4,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.fleet.kafka.KafkaTopics;
 import io.pgbaton.fleet.postgres.PostgresServer;
-import io.pgbaton.fleet.process.Folders;
+import io.pgbaton.fleet.process.TestDirectories;
 import io.quarkus.test.common.QuarkusTestResourceLifecycleManager;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -15,22 +15,22 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /// Provides a running broker and a stopped history database, because the service must start without the database.
-public final class RealBusAndHistory implements QuarkusTestResourceLifecycleManager {
+public final class SharedKafkaAndHistory implements QuarkusTestResourceLifecycleManager {
 
-    private static final String FOLDER = "pgbaton.test.history.folder";
+    private static final String DIRECTORY = "pgbaton.test.history.folder";
     private static final String PORT = "pgbaton.test.history.port";
-    private static final String BUS = "pgbaton.test.bus";
+    private static final String BOOTSTRAP_SERVERS = "pgbaton.test.bus";
 
     @Override
     public Map<String, String> start() {
         KafkaBroker broker = KafkaBroker.shared();
         KafkaTopics.createAll(broker, 6);
-        Path folder = Folders.temporary("history");
-        PostgresServer history = PostgresServer.in(folder);
+        Path directory = TestDirectories.temporary("history");
+        PostgresServer history = PostgresServer.in(directory);
         history.initdb();
-        System.setProperty(FOLDER, folder.toString());
+        System.setProperty(DIRECTORY, directory.toString());
         System.setProperty(PORT, Integer.toString(history.port()));
-        System.setProperty(BUS, broker.bootstrapServers());
+        System.setProperty(BOOTSTRAP_SERVERS, broker.bootstrapServers());
         return Map.of(
                 "pgbaton.bus",
                 broker.bootstrapServers(),
@@ -39,26 +39,26 @@ public final class RealBusAndHistory implements QuarkusTestResourceLifecycleMana
                 "quarkus.datasource.username",
                 "postgres",
                 "pgbaton.failover.url",
-                "http://127.0.0.1:1," + otherService(),
+                "http://127.0.0.1:1," + startEchoService(),
                 "quarkus.http.test-port",
                 "0");
     }
 
     /// Starts a substitute for the failover service that echoes each request and its Authorization header.
-    private static String otherService() {
+    private static String startEchoService() {
         try {
             HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
             server.createContext("/", exchange -> {
-                String login = String.valueOf(exchange.getRequestHeaders().getFirst("Authorization"));
-                byte[] answer = "%s %s %s %s"
+                String authorization = String.valueOf(exchange.getRequestHeaders().getFirst("Authorization"));
+                byte[] response = "%s %s %s %s"
                         .formatted(
                                 exchange.getRequestMethod(),
                                 exchange.getRequestURI(),
-                                login,
+                                authorization,
                                 new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8))
                         .getBytes(StandardCharsets.UTF_8);
-                exchange.sendResponseHeaders(exchange.getRequestMethod().equals("POST") ? 202 : 200, answer.length);
-                exchange.getResponseBody().write(answer);
+                exchange.sendResponseHeaders(exchange.getRequestMethod().equals("POST") ? 202 : 200, response.length);
+                exchange.getResponseBody().write(response);
                 exchange.close();
             });
             server.start();
@@ -70,11 +70,11 @@ public final class RealBusAndHistory implements QuarkusTestResourceLifecycleMana
 
     /// Finds the server through system properties, because Quarkus may load this class twice.
     static PostgresServer history() {
-        return PostgresServer.in(Path.of(System.getProperty(FOLDER)), Integer.getInteger(PORT));
+        return PostgresServer.in(Path.of(System.getProperty(DIRECTORY)), Integer.getInteger(PORT));
     }
 
-    static String bus() {
-        return System.getProperty(BUS);
+    static String bootstrapServers() {
+        return System.getProperty(BOOTSTRAP_SERVERS);
     }
 
     @Override

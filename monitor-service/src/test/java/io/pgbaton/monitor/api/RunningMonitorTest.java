@@ -10,11 +10,11 @@ import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.fleet.ClusterStatus;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.json.JsonCodec;
-import io.pgbaton.fleet.ask.MetricsText;
+import io.pgbaton.fleet.ask.MetricsLinter;
 import io.pgbaton.fleet.kafka.KafkaTopics;
 import io.pgbaton.fleet.postgres.PostgresServer;
 import io.pgbaton.fleet.postgres.StopMode;
-import io.pgbaton.monitor.fixture.Bus;
+import io.pgbaton.monitor.fixture.TestPublisher;
 import io.pgbaton.monitor.fixture.Node;
 import io.pgbaton.monitor.fixture.Views;
 import io.quarkus.test.common.QuarkusTestResource;
@@ -47,31 +47,31 @@ import org.junit.jupiter.api.TestMethodOrder;
 
 /// Tests the whole service with a real broker. The history database starts at the end of the first test.
 @QuarkusTest
-@QuarkusTestResource(RealBusAndHistory.class)
+@QuarkusTestResource(SharedKafkaAndHistory.class)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class RunningMonitorTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @TestHTTPResource("/")
     @SuppressWarnings("NullAway.Init")
-    URI home;
+    URI baseUri;
 
     private final HttpClient client = HttpClient.newHttpClient();
 
     @SuppressWarnings("NullAway.Init")
-    private Bus bus;
+    private TestPublisher publisher;
 
     private long sequence = System.nanoTime();
 
     @BeforeEach
     void connect() {
-        bus = new Bus(RealBusAndHistory.bus());
+        publisher = new TestPublisher(SharedKafkaAndHistory.bootstrapServers());
     }
 
     @AfterEach
     void disconnect() {
-        bus.close();
+        publisher.close();
     }
 
     /// Removes the trailing comma that the exporter writes after the last label.
@@ -82,7 +82,7 @@ class RunningMonitorTest {
     private HttpResponse<String> get(String path) {
         try {
             return client.send(
-                    HttpRequest.newBuilder(home.resolve(path))
+                    HttpRequest.newBuilder(baseUri.resolve(path))
                             .timeout(Duration.ofSeconds(20))
                             .build(),
                     HttpResponse.BodyHandlers.ofString());
@@ -94,63 +94,63 @@ class RunningMonitorTest {
         }
     }
 
-    private void steady(String cluster) {
-        bus.say(Views.steady(cluster, 1, 2));
-        bus.say(Node.of(cluster, 1).described());
-        beat(cluster);
+    private void publishSteadyCluster(String cluster) {
+        publisher.publish(Views.steady(cluster, 1, 2));
+        publisher.publish(Node.of(cluster, 1).described());
+        sendHeartbeats(cluster);
     }
 
-    private void beat(String cluster) {
+    private void sendHeartbeats(String cluster) {
         sequence++;
-        bus.say(Node.of(cluster, 1).primary(sequence, 9_000));
-        bus.say(Node.of(cluster, 2).standby(sequence, 1, 8_000, 7_000));
-        bus.flush();
+        publisher.publish(Node.of(cluster, 1).primary(sequence, 9_000));
+        publisher.publish(Node.of(cluster, 2).standby(sequence, 1, 8_000, 7_000));
+        publisher.flush();
     }
 
     private void awaitHealth(String cluster, String health) {
-        await().atMost(PATIENCE).untilAsserted(() -> {
-            beat(cluster);
+        await().atMost(TIMEOUT).untilAsserted(() -> {
+            sendHeartbeats(cluster);
             assertThat(get("/api/v1/clusters/" + cluster).body()).contains("\"health\":\"" + health + "\"");
         });
     }
 
-    private String stored(String sql) {
-        return RealBusAndHistory.history().query(sql);
+    private String queryHistory(String sql) {
+        return SharedKafkaAndHistory.history().query(sql);
     }
 
     @Test
     @Order(1)
     void startsWithoutHistoryDatabaseAndCatchesUp() {
-        steady("early");
-        bus.say(Views.event("early", "early-1", EventKind.FAILOVER_PROMOTE, "n2 was chosen", Instant.now()));
+        publishSteadyCluster("early");
+        publisher.publish(Views.event("early", "early-1", EventKind.FAILOVER_PROMOTE, "n2 was chosen", Instant.now()));
         awaitHealth("early", "OK");
 
         assertThat(get("/q/health/ready").statusCode()).isEqualTo(200);
         // The fleet summary is refreshed periodically.
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(get("/api/v1/fleet").body()).contains("\"cluster\":\"early\""));
         assertThat(get("/clusters/early").body()).contains("data-testid=\"node-early-2\"");
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(get("/api/v1/events?cluster=early"))
-                        .satisfies(answer -> assertThat(answer.body()).contains("early-1"))
-                        .satisfies(answer -> assertThat(
-                                        answer.headers().firstValue("Warning").orElse(""))
+                        .satisfies(response -> assertThat(response.body()).contains("early-1"))
+                        .satisfies(response -> assertThat(
+                                        response.headers().firstValue("Warning").orElse(""))
                                 .contains("the history database is unavailable")));
         assertThat(get("/api/v1/history?cluster=early").statusCode()).isEqualTo(503);
         // An empty list must not suggest that all is healthy while findings are not evaluated.
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(
                                 get("/api/v1/findings").headers().firstValue("Warning"))
                         .hasValueSatisfying(why -> assertThat(why).contains("findings have not been evaluated since")));
 
-        RealBusAndHistory.history().start();
+        SharedKafkaAndHistory.history().start();
 
-        await().atMost(PATIENCE).ignoreExceptions().untilAsserted(() -> {
-            assertThat(stored("SELECT count(*) FROM repmgr.events WHERE cluster = 'early'"))
+        await().atMost(TIMEOUT).ignoreExceptions().untilAsserted(() -> {
+            assertThat(queryHistory("SELECT count(*) FROM repmgr.events WHERE cluster = 'early'"))
                     .isEqualTo("1");
-            assertThat(stored("SELECT count(*) > 0 FROM repmgr.monitoring_history WHERE cluster = 'early'"))
+            assertThat(queryHistory("SELECT count(*) > 0 FROM repmgr.monitoring_history WHERE cluster = 'early'"))
                     .isEqualTo("t");
-            assertThat(stored("SELECT count(*) FROM repmgr.nodes WHERE cluster = 'early'"))
+            assertThat(queryHistory("SELECT count(*) FROM repmgr.nodes WHERE cluster = 'early'"))
                     .isEqualTo("2");
         });
         assertThat(get("/api/v1/history?cluster=early&node=2&limit=1").body()).contains("\"replicationLag\":1000");
@@ -159,53 +159,53 @@ class RunningMonitorTest {
     @Test
     @Order(2)
     void storesEveryEventOnceAfterDatabaseOutage() {
-        PostgresServer history = RealBusAndHistory.history();
-        steady("outage");
-        tell("outage", 0, 50);
-        await().atMost(PATIENCE)
+        PostgresServer history = SharedKafkaAndHistory.history();
+        publishSteadyCluster("outage");
+        publishEvents("outage", 0, 50);
+        await().atMost(TIMEOUT)
                 .ignoreExceptions()
                 .untilAsserted(() -> assertThat(storedEvents("outage")).isEqualTo("50"));
 
         history.stop(StopMode.IMMEDIATE);
-        tell("outage", 50, 400);
+        publishEvents("outage", 50, 400);
         awaitHealth("outage", "OK");
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(
                                 get("/api/v1/events?cluster=outage&limit=1").body())
                         .contains("outage-399"));
         history.start();
 
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .ignoreExceptions()
                 .untilAsserted(() -> assertThat(storedEvents("outage")).isEqualTo("400"));
-        assertThat(stored("SELECT count(DISTINCT event_id) FROM repmgr.events WHERE cluster = 'outage'"))
+        assertThat(queryHistory("SELECT count(DISTINCT event_id) FROM repmgr.events WHERE cluster = 'outage'"))
                 .isEqualTo("400");
     }
 
-    private void tell(String cluster, int from, int to) {
+    private void publishEvents(String cluster, int from, int to) {
         for (int i = from; i < to; i++) {
-            bus.say(Views.event(cluster, cluster + "-" + i, EventKind.SERVER_UP, "number " + i, Instant.now()));
+            publisher.publish(Views.event(cluster, cluster + "-" + i, EventKind.SERVER_UP, "number " + i, Instant.now()));
         }
-        bus.flush();
+        publisher.flush();
     }
 
     private String storedEvents(String cluster) {
-        return stored("SELECT count(*) FROM repmgr.events WHERE cluster = '" + cluster + "'");
+        return queryHistory("SELECT count(*) FROM repmgr.events WHERE cluster = '" + cluster + "'");
     }
 
     @Test
     @Order(3)
     void countsAndSkipsMalformedAndUnknownRecords() {
-        bus.send(Topic.HEARTBEATS, "broken", "no JSON".getBytes(StandardCharsets.UTF_8));
-        bus.send(Topic.HEARTBEATS, "broken", "{\"type\":\"heartbeat\"}".getBytes(StandardCharsets.UTF_8));
-        bus.send(Topic.HEARTBEATS, "broken", "{\"type\":\"from-tomorrow\"}".getBytes(StandardCharsets.UTF_8));
-        bus.send(Topic.EVENTS, "broken", new byte[] {1, 2, 3});
-        bus.send(Topic.VIEWS, "broken", "[]".getBytes(StandardCharsets.UTF_8));
-        steady("after-broken");
+        publisher.send(Topic.HEARTBEATS, "broken", "no JSON".getBytes(StandardCharsets.UTF_8));
+        publisher.send(Topic.HEARTBEATS, "broken", "{\"type\":\"heartbeat\"}".getBytes(StandardCharsets.UTF_8));
+        publisher.send(Topic.HEARTBEATS, "broken", "{\"type\":\"from-tomorrow\"}".getBytes(StandardCharsets.UTF_8));
+        publisher.send(Topic.EVENTS, "broken", new byte[] {1, 2, 3});
+        publisher.send(Topic.VIEWS, "broken", "[]".getBytes(StandardCharsets.UTF_8));
+        publishSteadyCluster("after-broken");
         awaitHealth("after-broken", "OK");
 
         // A cluster's gauges appear within a second of its first record.
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(metrics())
                         .containsPattern("pgbaton_records_total\\{[^}]*result=\"malformed\"[^}]*heartbeats\"[^}]*\\} 2")
                         .containsPattern("pgbaton_records_total\\{[^}]*result=\"unknown\"[^}]*heartbeats\"[^}]*\\} 1")
@@ -215,18 +215,18 @@ class RunningMonitorTest {
                         .contains("pgbaton_heartbeat_age_seconds{cluster=\"after-broken\",node=\"1\"}")
                         .contains("pgbaton_failovers_total")
                         .contains("pgbaton_history_rows_total"));
-        assertThat(MetricsText.problems(get("/metrics").body())).isEmpty();
+        assertThat(MetricsLinter.problems(get("/metrics").body())).isEmpty();
     }
 
     @Test
     @Order(4)
     void returnsSingleLineErrorMessages() {
-        steady("known");
+        publishSteadyCluster("known");
         awaitHealth("known", "OK");
 
-        assertThat(get("/api/v1/clusters/nowhere")).satisfies(answer -> {
-            assertThat(answer.statusCode()).isEqualTo(404);
-            assertThat(answer.body()).contains("\"error\":\"unknown cluster", "known");
+        assertThat(get("/api/v1/clusters/nowhere")).satisfies(response -> {
+            assertThat(response.statusCode()).isEqualTo(404);
+            assertThat(response.body()).contains("\"error\":\"unknown cluster", "known");
         });
         assertThat(List.of(
                         "/api/v1/clusters/N%20o",
@@ -251,16 +251,16 @@ class RunningMonitorTest {
     @Test
     @Order(5)
     void streamSendsStatusThenEvents() throws Exception {
-        steady("streamed");
+        publishSteadyCluster("streamed");
         awaitHealth("streamed", "OK");
         List<String> lines = new CopyOnWriteArrayList<>();
         Thread reader = Thread.ofVirtual().start(() -> read("/api/v1/stream?cluster=streamed", lines));
 
-        await().atMost(PATIENCE).until(() -> lines.contains("event:cluster"));
-        bus.say(Views.event("streamed", "streamed-1", EventKind.SERVER_DOWN, "n2 stopped", Instant.now()));
-        bus.flush();
+        await().atMost(TIMEOUT).until(() -> lines.contains("event:cluster"));
+        publisher.publish(Views.event("streamed", "streamed-1", EventKind.SERVER_DOWN, "n2 stopped", Instant.now()));
+        publisher.flush();
 
-        await().atMost(PATIENCE).until(() -> lines.contains("event:event"));
+        await().atMost(TIMEOUT).until(() -> lines.contains("event:event"));
         assertThat(lines).anyMatch(line -> line.startsWith("id:")).contains("retry:2000");
         String status = lines.stream()
                 .filter(line -> line.startsWith("data:"))
@@ -268,15 +268,15 @@ class RunningMonitorTest {
                 .orElseThrow();
         assertThat(JsonCodec.read(status.substring(5).getBytes(StandardCharsets.UTF_8), ClusterStatus.class))
                 .isInstanceOf(JsonCodec.Known.class);
-        String told = lines.get(lines.indexOf("event:event") + 2);
-        assertThat(JsonCodec.read(told.substring(5).getBytes(StandardCharsets.UTF_8), ClusterEvent.class))
+        String eventLine = lines.get(lines.indexOf("event:event") + 2);
+        assertThat(JsonCodec.read(eventLine.substring(5).getBytes(StandardCharsets.UTF_8), ClusterEvent.class))
                 .isInstanceOf(JsonCodec.Known.class);
         reader.interrupt();
     }
 
     private void read(String path, List<String> lines) {
         try {
-            client.send(HttpRequest.newBuilder(home.resolve(path)).build(), HttpResponse.BodyHandlers.ofLines())
+            client.send(HttpRequest.newBuilder(baseUri.resolve(path)).build(), HttpResponse.BodyHandlers.ofLines())
                     .body()
                     .forEach(lines::add);
         } catch (IOException e) {
@@ -289,11 +289,11 @@ class RunningMonitorTest {
     @Test
     @Order(6)
     void escapesNodeNames() {
-        steady("hostile");
+        publishSteadyCluster("hostile");
         ClusterView view = Views.steady("hostile", 1, 2);
         ClusterView.Member second = new ClusterView.Member(
                 new NodeId(2), Node.of("hostile", 2).profileNamed("<script>alert(1)</script>\"'"), true, new NodeId(1));
-        bus.say(new ClusterView(
+        publisher.publish(new ClusterView(
                 view.cluster(),
                 view.version() + 1,
                 view.reign(),
@@ -301,7 +301,7 @@ class RunningMonitorTest {
                 List.of(view.members().getFirst(), second)));
         awaitHealth("hostile", "OK");
 
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(get("/clusters/hostile").body())
                         .contains("&lt;script&gt;alert(1)&lt;/script&gt;")
                         .doesNotContain("<script>alert"));
@@ -314,33 +314,33 @@ class RunningMonitorTest {
         String event = new String(
                 JsonCodec.write(Views.event("forged", "odd-1", EventKind.SERVER_UP, "it is up", now)),
                 StandardCharsets.UTF_8);
-        steady("forged");
-        tellAs("forged", event.replace(now.toString(), "+1000000000-12-31T00:00:00Z"));
-        tellAs("forged", event.replace("odd-1", "odd-2\\r\\nBcc: somebody"));
-        tellAs("forged", event.replace("odd-1", "odd-3").replace(now.toString(), "2999-01-01T00:00:00Z"));
-        bus.say(Views.event("forged", "odd-4", EventKind.SERVER_UP, "it is up", now));
+        publishSteadyCluster("forged");
+        publishRawEvent("forged", event.replace(now.toString(), "+1000000000-12-31T00:00:00Z"));
+        publishRawEvent("forged", event.replace("odd-1", "odd-2\\r\\nBcc: somebody"));
+        publishRawEvent("forged", event.replace("odd-1", "odd-3").replace(now.toString(), "2999-01-01T00:00:00Z"));
+        publisher.publish(Views.event("forged", "odd-4", EventKind.SERVER_UP, "it is up", now));
         awaitHealth("forged", "OK");
 
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(
                         () -> assertThat(get("/api/v1/events?cluster=forged").body())
                                 .contains("odd-4", "odd-3")
                                 .doesNotContain("odd-1", "odd-2", "2999"));
     }
 
-    private void tellAs(String cluster, String json) {
-        bus.send(Topic.EVENTS, cluster, json.getBytes(StandardCharsets.UTF_8));
+    private void publishRawEvent(String cluster, String json) {
+        publisher.send(Topic.EVENTS, cluster, json.getBytes(StandardCharsets.UTF_8));
     }
 
     @Test
     @Order(8)
     void consumesPartitionsAddedAtRuntime() {
-        KafkaTopics.moveByAddingPartitions(RealBusAndHistory.bus(), "moved");
-        steady("moved");
-        bus.say(Views.event("moved", "moved-1", EventKind.SERVER_UP, "it is up", Instant.now()));
+        KafkaTopics.moveByAddingPartitions(SharedKafkaAndHistory.bootstrapServers(), "moved");
+        publishSteadyCluster("moved");
+        publisher.publish(Views.event("moved", "moved-1", EventKind.SERVER_UP, "it is up", Instant.now()));
 
         awaitHealth("moved", "OK");
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .ignoreExceptions()
                 .untilAsserted(() -> assertThat(storedEvents("moved")).isEqualTo("1"));
     }
@@ -348,20 +348,20 @@ class RunningMonitorTest {
     @Test
     @Order(7)
     void filtersClustersByLabel() {
-        steady("unlabelled");
+        publishSteadyCluster("unlabelled");
         awaitHealth("unlabelled", "OK");
-        bus.say(Views.labelled(Views.steady("labelled", 1, 2), Map.of("team", "payments", "tier", "1")));
+        publisher.publish(Views.labelled(Views.steady("labelled", 1, 2), Map.of("team", "payments", "tier", "1")));
         awaitHealth("labelled", "OK");
 
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(get("/api/v1/clusters?label=team=payments,tier=1")
                                 .body())
                         .contains("\"cluster\":\"labelled\"")
                         .doesNotContain("\"cluster\":\"unlabelled\""));
         assertThat(get("/api/v1/clusters?label=payments").statusCode()).isEqualTo(400);
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(get("/api/v1/fleet").body()).contains("\"team\":\"payments\""));
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(metrics())
                         .contains("pgbaton_cluster_label{cluster=\"labelled\",label=\"team\",value=\"payments\"} 1"));
     }
@@ -369,7 +369,7 @@ class RunningMonitorTest {
     @Test
     @Order(8)
     void servesAllWebAssetsLocally() {
-        steady("files");
+        publishSteadyCluster("files");
         awaitHealth("files", "OK");
         List<String> files = Pattern.compile("(?:src|href)=\"([^\"#]+)")
                 .matcher(get("/clusters/files").body())
@@ -387,23 +387,23 @@ class RunningMonitorTest {
     @Test
     @Order(7)
     void exposesPersistentFindingInApiMetricsAndEvents() {
-        bus.say(Views.steady("torn", 1, 2));
-        await().atMost(PATIENCE).untilAsserted(() -> {
+        publisher.publish(Views.steady("torn", 1, 2));
+        await().atMost(TIMEOUT).untilAsserted(() -> {
             sequence++;
-            bus.say(Node.of("torn", 1).primary(sequence, 9_000));
-            bus.say(Node.of("torn", 2).primary(sequence, 9_000));
-            bus.flush();
+            publisher.publish(Node.of("torn", 1).primary(sequence, 9_000));
+            publisher.publish(Node.of("torn", 2).primary(sequence, 9_000));
+            publisher.flush();
             assertThat(get("/api/v1/findings?cluster=torn&severity=critical").body())
                     .contains("\"finding\":\"two_primaries\"", "n1 and n2 both accept writes");
         });
 
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(get("/api/v1/events?cluster=torn&event=finding_opened")
                                 .body())
                         .contains("\"finding\":\"two_primaries\"", "\"severity\":\"CRITICAL\""));
         assertThat(get("/api/v1/findings?severity=red").statusCode()).isEqualTo(400);
         assertThat(metrics()).containsPattern("pgbaton_findings_open\\{[^}]*finding=\"two_primaries\"");
-        assertThat(MetricsText.problems(get("/metrics").body())).isEmpty();
+        assertThat(MetricsLinter.problems(get("/metrics").body())).isEmpty();
     }
 
     @Test

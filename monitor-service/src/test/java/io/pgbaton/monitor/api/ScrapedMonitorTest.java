@@ -6,10 +6,10 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.pgbaton.contracts.json.JsonCodec;
-import io.pgbaton.fleet.ask.MetricsPage;
+import io.pgbaton.fleet.ask.MetricsReference;
 import io.pgbaton.fleet.ask.PrometheusServer;
 import io.pgbaton.fleet.ask.Promtool;
-import io.pgbaton.monitor.fixture.Bus;
+import io.pgbaton.monitor.fixture.TestPublisher;
 import io.pgbaton.monitor.fixture.Node;
 import io.pgbaton.monitor.fixture.Views;
 import io.quarkus.test.common.QuarkusTestResource;
@@ -34,53 +34,53 @@ import org.junit.jupiter.api.Test;
 
 /// Tests Prometheus and the shipped dashboard against a running monitor. One of the clusters has two primaries.
 @QuarkusTest
-@QuarkusTestResource(RealBusAndHistory.class)
+@QuarkusTestResource(SharedKafkaAndHistory.class)
 class ScrapedMonitorTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Path DASHBOARD = Path.of("..", "distribution", "src", "grafana", "pgbaton.json");
     private static final Pattern NAME = Pattern.compile("\\bpgbaton_\\w+");
 
     @TestHTTPResource("/")
     @SuppressWarnings("NullAway.Init")
-    URI home;
+    URI baseUri;
 
     @SuppressWarnings("NullAway.Init")
-    private Bus bus;
+    private TestPublisher publisher;
 
     private long sequence = System.nanoTime();
 
     @BeforeEach
-    void begin() {
-        if (!RealBusAndHistory.history().isRunning()) {
-            RealBusAndHistory.history().start();
+    void setUp() {
+        if (!SharedKafkaAndHistory.history().isRunning()) {
+            SharedKafkaAndHistory.history().start();
         }
-        bus = new Bus(RealBusAndHistory.bus());
-        bus.say(Views.labelled(Views.steady("scraped", 1, 2), Map.of("team", "payments")));
-        bus.say(Views.steady("scraped-torn", 1, 2));
-        await().atMost(PATIENCE)
+        publisher = new TestPublisher(SharedKafkaAndHistory.bootstrapServers());
+        publisher.publish(Views.labelled(Views.steady("scraped", 1, 2), Map.of("team", "payments")));
+        publisher.publish(Views.steady("scraped-torn", 1, 2));
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(metrics())
                         .contains("pgbaton_findings_open{", "pgbaton_node_lag_bytes{", "pgbaton_history_rows_total{"));
     }
 
     @AfterEach
-    void end() {
-        bus.close();
+    void tearDown() {
+        publisher.close();
     }
 
-    private void beat() {
+    private void sendHeartbeats() {
         sequence++;
-        bus.say(Node.of("scraped", 1).primary(sequence, 9_000));
-        bus.say(Node.of("scraped", 2).standby(sequence, 1, 8_000, 7_000));
-        bus.say(Node.of("scraped-torn", 1).primary(sequence, 9_000));
-        bus.say(Node.of("scraped-torn", 2).primary(sequence, 9_000));
-        bus.flush();
+        publisher.publish(Node.of("scraped", 1).primary(sequence, 9_000));
+        publisher.publish(Node.of("scraped", 2).standby(sequence, 1, 8_000, 7_000));
+        publisher.publish(Node.of("scraped-torn", 1).primary(sequence, 9_000));
+        publisher.publish(Node.of("scraped-torn", 2).primary(sequence, 9_000));
+        publisher.flush();
     }
 
     private String metrics() throws IOException, InterruptedException {
-        beat();
+        sendHeartbeats();
         try (HttpClient client = HttpClient.newHttpClient()) {
-            HttpRequest request = HttpRequest.newBuilder(home.resolve("/metrics"))
+            HttpRequest request = HttpRequest.newBuilder(baseUri.resolve("/metrics"))
                     .timeout(Duration.ofSeconds(20))
                     .build();
             return client.send(request, HttpResponse.BodyHandlers.ofString()).body();
@@ -92,7 +92,7 @@ class ScrapedMonitorTest {
         String metrics = metrics();
 
         assertThat(Promtool.problems(metrics)).isEmpty();
-        assertThat(MetricsPage.difference("monitor", metrics)).isEmpty();
+        assertThat(MetricsReference.difference("monitor", metrics)).isEmpty();
     }
 
     /// Every query must be valid, use documented metrics, and return data if the monitor exports those metrics.
@@ -101,23 +101,23 @@ class ScrapedMonitorTest {
         assumeThat(Promtool.isInstalled("prometheus"))
                 .as("prometheus is installed (package prometheus)")
                 .isTrue();
-        Set<String> told = names(metrics());
+        Set<String> exported = names(metrics());
         List<String> queries = JsonCodec.mapper().readTree(DASHBOARD.toFile()).findValues("expr").stream()
                 .map(JsonNode::asText)
-                .map(ScrapedMonitorTest::filledIn)
+                .map(ScrapedMonitorTest::substituteVariables)
                 .toList();
         assertThat(queries).hasSizeGreaterThan(15);
         assertThat(queries.stream().flatMap(query -> names(query).stream()))
-                .allMatch(name -> MetricsPage.names().contains(name.replaceFirst("_(bucket|sum|count)$", "")));
-        try (PrometheusServer prometheus = new PrometheusServer(home.getAuthority())) {
-            await().atMost(PATIENCE).ignoreExceptions().untilAsserted(() -> {
-                beat();
+                .allMatch(name -> MetricsReference.names().contains(name.replaceFirst("_(bucket|sum|count)$", "")));
+        try (PrometheusServer prometheus = new PrometheusServer(baseUri.getAuthority())) {
+            await().atMost(TIMEOUT).ignoreExceptions().untilAsserted(() -> {
+                sendHeartbeats();
                 assertThat(prometheus.query("count_over_time(pgbaton_fleet_clusters[1m]) > 2"))
                         .isNotEmpty();
             });
             assertThat(queries).allSatisfy(query -> {
                 JsonNode found = prometheus.query(query);
-                assertThat(found.isEmpty() && told.containsAll(names(query)))
+                assertThat(found.isEmpty() && exported.containsAll(names(query)))
                         .as("nothing found for " + query)
                         .isFalse();
             });
@@ -125,7 +125,7 @@ class ScrapedMonitorTest {
     }
 
     /// Substitutes Grafana's variables.
-    private static String filledIn(String query) {
+    private static String substituteVariables(String query) {
         return query.replace("$cluster", ".*").replace("$__rate_interval", "1m").replace("$__range", "1h");
     }
 

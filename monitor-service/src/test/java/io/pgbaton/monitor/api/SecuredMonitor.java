@@ -1,15 +1,15 @@
 package io.pgbaton.monitor.api;
 
-import io.pgbaton.authority.Authority;
-import io.pgbaton.authority.AuthorityFolder;
-import io.pgbaton.authority.NewCredentials;
-import io.pgbaton.credentials.CredentialsFolder;
+import io.pgbaton.authority.CertificateAuthority;
+import io.pgbaton.authority.CaDirectory;
+import io.pgbaton.authority.CredentialsWriter;
+import io.pgbaton.credentials.CredentialsDirectory;
 import io.pgbaton.credentials.Identity;
 import io.pgbaton.credentials.LiveCredentials;
 import io.pgbaton.credentials.PemFile;
 import io.pgbaton.credentials.TrustedAuthorities;
-import io.pgbaton.credentials.renewal.FreshKeys;
-import io.pgbaton.fleet.process.Folders;
+import io.pgbaton.credentials.renewal.KeyPairs;
+import io.pgbaton.fleet.process.TestDirectories;
 import io.quarkus.test.common.QuarkusTestResourceLifecycleManager;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -34,19 +34,19 @@ public final class SecuredMonitor implements QuarkusTestResourceLifecycleManager
     /// An address on which nothing listens.
     static final String ISSUER = "https://localhost:1";
 
-    private static final String FOLDER = "pgbaton.test.authority";
+    private static final String DIRECTORY = "pgbaton.test.authority";
     private static final Identity MONITOR = new Identity.Service("test", Identity.Kind.MONITOR, "m1");
-    private static final Duration LIFE = Duration.ofDays(1);
+    private static final Duration VALIDITY = Duration.ofDays(1);
 
     @Override
     public Map<String, String> start() {
-        Path folder = Folders.temporary("login");
-        System.setProperty(FOLDER, folder.toString());
-        Authority authority = Authority.create(authorityIn(folder), "test", InstantSource.system());
-        CredentialsFolder own = new NewCredentials(authority, LIFE)
-                .write(MONITOR, List.of("localhost", "127.0.0.1"), folder.resolve("monitor"));
+        Path directory = TestDirectories.temporary("login");
+        System.setProperty(DIRECTORY, directory.toString());
+        CertificateAuthority authority = CertificateAuthority.create(authorityIn(directory), "test", InstantSource.system());
+        CredentialsDirectory monitorCredentials = new CredentialsWriter(authority, VALIDITY)
+                .write(MONITOR, List.of("localhost", "127.0.0.1"), directory.resolve("monitor"));
         try {
-            PemFile.write(own.issuer(), ISSUER + "\n");
+            PemFile.write(monitorCredentials.issuer(), ISSUER + "\n");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -55,7 +55,7 @@ public final class SecuredMonitor implements QuarkusTestResourceLifecycleManager
                 "pgbaton.notifier.url",
                 "${pgbaton.failover.url}",
                 "pgbaton.security.credentials",
-                own.path().toString(),
+                monitorCredentials.path().toString(),
                 "pgbaton.security.https",
                 "on",
                 "pgbaton.security.signatures",
@@ -64,51 +64,51 @@ public final class SecuredMonitor implements QuarkusTestResourceLifecycleManager
                 "PLAINTEXT");
     }
 
-    private static AuthorityFolder authorityIn(Path folder) {
-        return new AuthorityFolder(folder.resolve("authority"));
+    private static CaDirectory authorityIn(Path directory) {
+        return new CaDirectory(directory.resolve("authority"));
     }
 
-    private static Path folder() {
-        return Path.of(System.getProperty(FOLDER));
+    private static Path directory() {
+        return Path.of(System.getProperty(DIRECTORY));
     }
 
-    private static Authority authority() {
-        return Authority.open(authorityIn(folder()), InstantSource.system());
+    private static CertificateAuthority authority() {
+        return CertificateAuthority.open(authorityIn(directory()), InstantSource.system());
     }
 
     /// Returns a TLS context with a user's client certificate.
-    static SSLContext person(String name, String role, String clusters) {
-        CredentialsFolder his = new NewCredentials(authority(), LIFE)
-                .write(new Identity.Person("test", name, role, clusters), List.of(), folder().resolve(name));
-        return new LiveCredentials(his).context();
+    static SSLContext userTls(String name, String role, String clusters) {
+        CredentialsDirectory credentials = new CredentialsWriter(authority(), VALIDITY)
+                .write(new Identity.Person("test", name, role, clusters), List.of(), directory().resolve(name));
+        return new LiveCredentials(credentials).context();
     }
 
     /// Revokes the certificate of `name` and installs the new CRL in the service.
     static void revoke(String name) throws IOException {
-        CredentialsFolder his = new CredentialsFolder(folder().resolve(name));
+        CredentialsDirectory credentials = new CredentialsDirectory(directory().resolve(name));
         authority()
                 .revoke(List.of(
-                        PemFile.certificates(his.certificate()).getFirst().getSerialNumber()));
+                        PemFile.certificates(credentials.certificate()).getFirst().getSerialNumber()));
         PemFile.write(
-                new CredentialsFolder(folder().resolve("monitor")).revoked(),
-                Files.readString(authorityIn(folder()).revoked()));
+                new CredentialsDirectory(directory().resolve("monitor")).revoked(),
+                Files.readString(authorityIn(directory()).revoked()));
     }
 
     /// Returns a TLS context without a client certificate.
-    static SSLContext nobody() throws GeneralSecurityException {
-        TrustedAuthorities fleets = new TrustedAuthorities(
-                PemFile.certificates(authorityIn(folder()).certificates()), List.of());
+    static SSLContext anonymousTls() throws GeneralSecurityException {
+        TrustedAuthorities trusted = new TrustedAuthorities(
+                PemFile.certificates(authorityIn(directory()).certificates()), List.of());
         SSLContext tls = SSLContext.getInstance("TLS");
-        tls.init(null, new TrustManager[] {fleets.forTls()}, null);
+        tls.init(null, new TrustManager[] {trusted.forTls()}, null);
         return tls;
     }
 
     static String token(String name, String role, String clusters) throws JoseException {
-        KeyPair key = FreshKeys.forTls();
+        KeyPair key = KeyPairs.forTls();
         JsonWebSignature token = new JsonWebSignature();
         token.setAlgorithmHeaderValue(AlgorithmIdentifiers.ECDSA_USING_P256_CURVE_AND_SHA256);
         token.setCertificateChainHeaderValue(
-                authority().issue(new Identity.Server("test", "tokens"), key.getPublic(), List.of(), LIFE));
+                authority().issue(new Identity.Server("test", "tokens"), key.getPublic(), List.of(), VALIDITY));
         token.setKey(key.getPrivate());
         token.setPayload(
                 "{\"iss\":\"test\",\"sub\":\"%s\",\"role\":\"%s\",\"clusters\":\"%s\",\"jti\":\"1a\",\"exp\":%d}"
@@ -122,6 +122,6 @@ public final class SecuredMonitor implements QuarkusTestResourceLifecycleManager
 
     @Override
     public void stop() {
-        Folders.delete(folder());
+        TestDirectories.delete(directory());
     }
 }

@@ -1,6 +1,6 @@
 package io.pgbaton.monitor.api;
 
-import io.pgbaton.fleet.access.LoginProvider;
+import io.pgbaton.fleet.access.StubOidcProvider;
 import io.quarkus.test.common.QuarkusTestResourceLifecycleManager;
 import java.io.IOException;
 import java.time.Duration;
@@ -9,20 +9,20 @@ import org.eclipse.microprofile.config.ConfigProvider;
 import org.jspecify.annotations.Nullable;
 
 /// Configures the service to trust a [LoginProvider], which starts much faster than [Keycloak].
-public final class StandInProvider implements QuarkusTestResourceLifecycleManager {
+public final class FakeOidcProviderResource implements QuarkusTestResourceLifecycleManager {
 
-    private @Nullable LoginProvider provider;
+    private @Nullable StubOidcProvider provider;
 
     @Override
     public Map<String, String> start() {
-        provider = new LoginProvider();
+        provider = new StubOidcProvider();
         return provider.settings();
     }
 
     /// Returns a token for a user who has the same name as the group.
-    static String token(String group, Duration life) throws IOException {
-        return LoginProvider.token(
-                ConfigProvider.getConfig().getValue(LoginProvider.ADDRESS, String.class), group, life);
+    static String token(String group, Duration validity) throws IOException {
+        return StubOidcProvider.token(
+                ConfigProvider.getConfig().getValue(StubOidcProvider.URL_SETTING, String.class), group, validity);
     }
 
     @Override

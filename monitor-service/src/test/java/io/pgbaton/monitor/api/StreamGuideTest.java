@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.pgbaton.fleet.process.ExternalCommand;
-import io.pgbaton.monitor.fixture.Bus;
+import io.pgbaton.monitor.fixture.TestPublisher;
 import io.pgbaton.monitor.fixture.Node;
 import io.pgbaton.monitor.fixture.Views;
 import io.quarkus.test.common.QuarkusTestResource;
@@ -22,15 +22,15 @@ import org.junit.jupiter.api.Test;
 
 /// Runs the stream example from docs/monitoring/consuming-events.md verbatim.
 @QuarkusTest
-@QuarkusTestResource(RealBusAndHistory.class)
+@QuarkusTestResource(SharedKafkaAndHistory.class)
 class StreamGuideTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final Pattern COMMAND = Pattern.compile("(?ms)^```bash\\n# stream.sh\\n(.*?)^```$");
 
     @TestHTTPResource("/")
     @SuppressWarnings("NullAway.Init")
-    URI home;
+    URI baseUri;
 
     @Test
     void examplePrintsClusterStatus() throws IOException {
@@ -39,18 +39,18 @@ class StreamGuideTest {
         List<String> command = List.of(
                 "env",
                 "TOKEN=none",
-                "MONITOR=" + home.toString().replaceFirst("/$", ""),
+                "MONITOR=" + baseUri.toString().replaceFirst("/$", ""),
                 "timeout",
                 "5",
                 "bash",
                 "-c",
                 guide.group(1));
 
-        try (Bus bus = new Bus(RealBusAndHistory.bus())) {
-            bus.say(Views.steady("orders", 1, 2));
-            bus.say(Node.of("orders", 1).described());
-            await().atMost(PATIENCE).untilAsserted(() -> {
-                bus.say(Node.of("orders", 1).primary(System.nanoTime(), 9_000));
+        try (TestPublisher bus = new TestPublisher(SharedKafkaAndHistory.bootstrapServers())) {
+            bus.publish(Views.steady("orders", 1, 2));
+            bus.publish(Node.of("orders", 1).described());
+            await().atMost(TIMEOUT).untilAsserted(() -> {
+                bus.publish(Node.of("orders", 1).primary(System.nanoTime(), 9_000));
                 bus.flush();
                 assertThat(ExternalCommand.tryToRun(Duration.ofSeconds(30), command)
                                 .output())

@@ -27,8 +27,8 @@ import org.junit.jupiter.api.Test;
 /// Sends invalid input to every route in the OpenAPI description. Each error must be a client error with a problem
 /// document. The class name sorts after [RunningMonitorTest], which must start without the history database.
 @QuarkusTest
-@QuarkusTestResource(RealBusAndHistory.class)
-class WhateverIsAskedTest {
+@QuarkusTestResource(SharedKafkaAndHistory.class)
+class UnexpectedInputTest {
 
     private static final List<String> VALUES = List.of(
             "%00",
@@ -48,18 +48,18 @@ class WhateverIsAskedTest {
     /// This route's response never ends.
     private static final String STREAM = "/api/v1/stream";
     /// The statuses for a proxied service that is unavailable.
-    private static final Set<Integer> ELSEWHERE = Set.of(502, 503);
+    private static final Set<Integer> UPSTREAM_ERRORS = Set.of(502, 503);
 
     @TestHTTPResource("/")
     @SuppressWarnings("NullAway.Init")
-    URI home;
+    URI baseUri;
 
     private final HttpClient client = HttpClient.newHttpClient();
-    private final List<String> wrong = new ArrayList<>();
+    private final List<String> failures = new ArrayList<>();
 
     @BeforeAll
     static void startHistory() {
-        PostgresServer history = RealBusAndHistory.history();
+        PostgresServer history = SharedKafkaAndHistory.history();
         if (!history.isRunning()) {
             history.start();
         }
@@ -72,9 +72,9 @@ class WhateverIsAskedTest {
                 : Optional.empty();
     }
 
-    private HttpResponse<String> ask(String method, String path, String body) throws IOException, InterruptedException {
+    private HttpResponse<String> send(String method, String path, String body) throws IOException, InterruptedException {
         return client.send(
-                HttpRequest.newBuilder(URI.create(home.toString().replaceFirst("/$", "") + path))
+                HttpRequest.newBuilder(URI.create(baseUri.toString().replaceFirst("/$", "") + path))
                         .timeout(Duration.ofSeconds(60))
                         .header("Content-Type", "application/json")
                         .method(method, HttpRequest.BodyPublishers.ofString(body))
@@ -82,26 +82,26 @@ class WhateverIsAskedTest {
                 HttpResponse.BodyHandlers.ofString());
     }
 
-    private void judge(String method, String path, String body) throws IOException, InterruptedException {
-        HttpResponse<String> answer = ask(method, path, body);
-        int status = answer.statusCode();
-        boolean isProblem = answer.headers()
+    private void check(String method, String path, String body) throws IOException, InterruptedException {
+        HttpResponse<String> response = send(method, path, body);
+        int status = response.statusCode();
+        boolean isProblem = response.headers()
                         .firstValue("Content-Type")
                         .filter("application/problem+json"::equals)
                         .isPresent()
-                && json(answer.body())
+                && json(response.body())
                         .map(problem -> problem.path("detail").asText())
                         .filter(detail -> !detail.isBlank() && !detail.contains("Exception"))
                         .isPresent();
-        if (status >= 400 && (!isProblem || (status >= 500 && !ELSEWHERE.contains(status)))) {
+        if (status >= 400 && (!isProblem || (status >= 500 && !UPSTREAM_ERRORS.contains(status)))) {
             String shown = path.length() > 200 ? path.substring(0, 200) + "…" : path;
-            wrong.add("%s %s %.40s: %d %.200s".formatted(method, shown, body, status, answer.body()));
+            failures.add("%s %s %.40s: %d %.200s".formatted(method, shown, body, status, response.body()));
         }
     }
 
     private Iterable<Map.Entry<String, JsonNode>> routes() throws IOException, InterruptedException {
         JsonNode description =
-                json(ask("GET", "/q/openapi?format=json", "").body()).orElseThrow();
+                json(send("GET", "/q/openapi?format=json", "").body()).orElseThrow();
         List<Map.Entry<String, JsonNode>> found = new ArrayList<>();
         description.path("paths").properties().forEach(found::add);
         found.removeIf(route -> route.getKey().equals(STREAM));
@@ -109,7 +109,7 @@ class WhateverIsAskedTest {
         return found;
     }
 
-    private static String filled(String route, String value) {
+    private static String withPathParameters(String route, String value) {
         return route.replaceAll("\\{[^}]+}", value);
     }
 
@@ -118,37 +118,37 @@ class WhateverIsAskedTest {
         for (Map.Entry<String, JsonNode> route : routes()) {
             for (String value : VALUES) {
                 if (route.getKey().contains("{")) {
-                    judge("GET", filled(route.getKey(), value), "");
+                    check("GET", withPathParameters(route.getKey(), value), "");
                 }
                 for (JsonNode parameter : route.getValue().path("get").path("parameters")) {
                     if (parameter.path("in").asText().equals("query")) {
                         String query = "?" + parameter.path("name").asText() + "=" + value;
-                        judge("GET", filled(route.getKey(), "nowhere") + query, "");
+                        check("GET", withPathParameters(route.getKey(), "nowhere") + query, "");
                     }
                 }
             }
         }
         for (String value : List.of("%00", "-1", "a=", "%3Cb%3E")) {
-            judge("GET", STREAM + "?severity=" + value, "");
-            judge("GET", STREAM + "?cluster=" + value, "");
+            check("GET", STREAM + "?severity=" + value, "");
+            check("GET", STREAM + "?cluster=" + value, "");
         }
-        assertThat(wrong).isEmpty();
+        assertThat(failures).isEmpty();
     }
 
     @Test
     void invalidBodiesAndMethodsCauseNoServerError() throws IOException, InterruptedException {
         for (Map.Entry<String, JsonNode> route : routes()) {
-            String path = filled(route.getKey(), "nowhere");
+            String path = withPathParameters(route.getKey(), "nowhere");
             for (String method : METHODS) {
                 if (!route.getValue().has(method)) {
-                    judge(method.toUpperCase(Locale.ROOT), path, "{}");
+                    check(method.toUpperCase(Locale.ROOT), path, "{}");
                 } else if (!method.equals("get")) {
                     for (String body : BODIES) {
-                        judge(method.toUpperCase(Locale.ROOT), path, body);
+                        check(method.toUpperCase(Locale.ROOT), path, body);
                     }
                 }
             }
         }
-        assertThat(wrong).isEmpty();
+        assertThat(failures).isEmpty();
     }
 }

@@ -8,7 +8,7 @@ import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.fleet.postgres.PostgresServer;
 import io.pgbaton.monitor.fixture.ApiLinter;
-import io.pgbaton.monitor.fixture.Bus;
+import io.pgbaton.monitor.fixture.TestPublisher;
 import io.pgbaton.monitor.fixture.Node;
 import io.pgbaton.monitor.fixture.Views;
 import io.quarkus.test.common.QuarkusTestResource;
@@ -44,41 +44,41 @@ import org.junit.jupiter.api.Test;
 /// Tests the REST API as clients use it: pagination, ETags, stream resumption, invalid requests, the OpenAPI
 /// description and the documented examples.
 @QuarkusTest
-@QuarkusTestResource(RealBusAndHistory.class)
-class WholeApiTest {
+@QuarkusTestResource(SharedKafkaAndHistory.class)
+class WebApiTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Pattern NEXT = Pattern.compile("<([^>]+)>; rel=\"next\"");
 
     @TestHTTPResource("/")
     @SuppressWarnings("NullAway.Init")
-    URI home;
+    URI baseUri;
 
     private final HttpClient client = HttpClient.newHttpClient();
 
     @SuppressWarnings("NullAway.Init")
-    private Bus bus;
+    private TestPublisher publisher;
 
     @BeforeEach
     void connect() {
-        PostgresServer history = RealBusAndHistory.history();
+        PostgresServer history = SharedKafkaAndHistory.history();
         if (!history.isRunning()) {
             history.start();
         }
-        bus = new Bus(RealBusAndHistory.bus());
+        publisher = new TestPublisher(SharedKafkaAndHistory.bootstrapServers());
     }
 
     @AfterEach
     void disconnect() {
-        bus.close();
+        publisher.close();
     }
 
     private HttpResponse<String> get(String path, String... headers) {
-        return ask("GET", path, "", headers);
+        return request("GET", path, "", headers);
     }
 
-    private HttpResponse<String> ask(String method, String path, String body, String... headers) {
-        HttpRequest.Builder request = HttpRequest.newBuilder(home.resolve(path))
+    private HttpResponse<String> request(String method, String path, String body, String... headers) {
+        HttpRequest.Builder request = HttpRequest.newBuilder(baseUri.resolve(path))
                 .timeout(Duration.ofSeconds(20))
                 .method(
                         method,
@@ -106,17 +106,17 @@ class WholeApiTest {
                 : JsonCodec.mapper().createObjectNode();
     }
 
-    private void steady(String cluster) {
-        bus.say(Views.labelled(Views.steady(cluster, 1, 2), Map.of("team", "payments")));
-        bus.say(Node.of(cluster, 1).described());
+    private void publishSteadyCluster(String cluster) {
+        publisher.publish(Views.labelled(Views.steady(cluster, 1, 2), Map.of("team", "payments")));
+        publisher.publish(Node.of(cluster, 1).described());
         long sequence = System.nanoTime();
-        bus.say(Node.of(cluster, 1).primary(sequence, 9_000));
-        bus.say(Node.of(cluster, 2).standby(sequence, 1, 8_000, 8_000));
-        bus.flush();
+        publisher.publish(Node.of(cluster, 1).primary(sequence, 9_000));
+        publisher.publish(Node.of(cluster, 2).standby(sequence, 1, 8_000, 8_000));
+        publisher.flush();
     }
 
     /// Follows the Link headers and returns `field` of every item.
-    private List<String> follow(String path, String field) {
+    private List<String> readAllPages(String path, String field) {
         List<String> found = new ArrayList<>();
         Optional<String> next = Optional.of(path);
         while (next.isPresent()) {
@@ -137,43 +137,43 @@ class WholeApiTest {
     void paginatesCachesAndCompressesLists() throws IOException {
         List<String> names =
                 IntStream.range(10, 24).mapToObj(number -> "page-" + number).toList();
-        names.forEach(this::steady);
-        await().atMost(PATIENCE)
-                .untilAsserted(() -> assertThat(follow("/api/v1/clusters?q=page-&limit=5", "cluster"))
+        names.forEach(this::publishSteadyCluster);
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(readAllPages("/api/v1/clusters?q=page-&limit=5", "cluster"))
                         .isEqualTo(names));
         // A cluster whose score changes between requests may appear on two pages.
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(
-                                follow("/api/v1/clusters?q=page-&limit=3&sort=score&label=team=payments", "cluster"))
+                                readAllPages("/api/v1/clusters?q=page-&limit=3&sort=score&label=team=payments", "cluster"))
                         .containsExactlyInAnyOrderElementsOf(names));
 
-        await().atMost(PATIENCE).untilAsserted(() -> {
+        await().atMost(TIMEOUT).untilAsserted(() -> {
             String tag =
                     get("/api/v1/clusters/page-10").headers().firstValue("ETag").orElseThrow();
             HttpResponse<String> again = get("/api/v1/clusters/page-10", "If-None-Match", tag);
             assertThat(again.statusCode()).isEqualTo(304);
             assertThat(again.body()).isEmpty();
         });
-        HttpResponse<byte[]> packed = send(
-                HttpRequest.newBuilder(home.resolve("/api/v1/clusters?q=page-")).header("Accept-Encoding", "gzip"),
+        HttpResponse<byte[]> compressed = send(
+                HttpRequest.newBuilder(baseUri.resolve("/api/v1/clusters?q=page-")).header("Accept-Encoding", "gzip"),
                 HttpResponse.BodyHandlers.ofByteArray());
-        assertThat(packed.headers().allValues("Content-Encoding")).containsExactly("gzip");
+        assertThat(compressed.headers().allValues("Content-Encoding")).containsExactly("gzip");
         String text = new String(
-                new GZIPInputStream(new ByteArrayInputStream(packed.body())).readAllBytes(), StandardCharsets.UTF_8);
+                new GZIPInputStream(new ByteArrayInputStream(compressed.body())).readAllBytes(), StandardCharsets.UTF_8);
         assertThat(json(text)).hasSize(names.size());
     }
 
     @Test
     void paginatesEventsWithEqualTimestamps() {
-        steady("paged");
+        publishSteadyCluster("paged");
         List<String> ids =
                 IntStream.range(0, 40).mapToObj(number -> "paged-" + number).toList();
-        ids.forEach(id -> bus.say(Views.event("paged", id, EventKind.SERVER_DOWN, "it stopped", Instant.now())));
-        bus.flush();
+        ids.forEach(id -> publisher.publish(Views.event("paged", id, EventKind.SERVER_DOWN, "it stopped", Instant.now())));
+        publisher.flush();
 
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(
-                                follow("/api/v1/events?cluster=paged&event=server_down&severity=notice&limit=7", "id"))
+                                readAllPages("/api/v1/events?cluster=paged&event=server_down&severity=notice&limit=7", "id"))
                         .isEqualTo(ids.reversed()));
         assertThat(json(get("/api/v1/events?cluster=paged&from=2030-01-01T00:00:00Z")
                         .body()))
@@ -182,33 +182,33 @@ class WholeApiTest {
 
     @Test
     void omitsAuditEventsOnlyOnRequest() {
-        steady("audited");
-        tell("audited", "audited-down", EventKind.SERVER_DOWN);
+        publishSteadyCluster("audited");
+        publishEvent("audited", "audited-down", EventKind.SERVER_DOWN);
         // More audit events than the cluster's list of recent events holds.
-        IntStream.range(0, 80).forEach(number -> tell("audited", "audited-" + number, EventKind.ACCESS_GRANTED));
+        IntStream.range(0, 80).forEach(number -> publishEvent("audited", "audited-" + number, EventKind.ACCESS_GRANTED));
         String events = "/api/v1/events?cluster=audited&limit=100";
         String stored = "SELECT count(*) FROM repmgr.events WHERE cluster = 'audited' AND event = 'access_granted'";
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .ignoreExceptions()
-                .until(() -> RealBusAndHistory.history().query(stored).equals("80"));
-        await().atMost(PATIENCE).until(() -> get(events).statusCode() == 200);
+                .until(() -> SharedKafkaAndHistory.history().query(stored).equals("80"));
+        await().atMost(TIMEOUT).until(() -> get(events).statusCode() == 200);
 
-        assertThat(follow(events, "id")).contains("audited-down", "audited-0", "audited-79");
-        assertThat(follow(events + "&audit=true", "id")).contains("audited-down", "audited-0", "audited-79");
-        assertThat(follow(events + "&audit=false", "id"))
+        assertThat(readAllPages(events, "id")).contains("audited-down", "audited-0", "audited-79");
+        assertThat(readAllPages(events + "&audit=true", "id")).contains("audited-down", "audited-0", "audited-79");
+        assertThat(readAllPages(events + "&audit=false", "id"))
                 .filteredOn(id -> id.startsWith("audited-"))
                 .containsExactly("audited-down");
     }
 
     @Test
     void resumesStreamFromLastEventId() throws InterruptedException {
-        steady("resumed");
-        await().atMost(PATIENCE).until(() -> get("/api/v1/clusters/resumed").statusCode() == 200);
+        publishSteadyCluster("resumed");
+        await().atMost(TIMEOUT).until(() -> get("/api/v1/clusters/resumed").statusCode() == 200);
         List<String> first = new CopyOnWriteArrayList<>();
         Thread reader = read("/api/v1/stream?cluster=resumed&severity=warning", "", first);
-        await().atMost(PATIENCE).until(() -> first.contains("event:cluster"));
-        tell("resumed", "heard", EventKind.SERVER_DOWN);
-        await().atMost(PATIENCE).until(() -> first.contains("event:event"));
+        await().atMost(TIMEOUT).until(() -> first.contains("event:cluster"));
+        publishEvent("resumed", "heard", EventKind.SERVER_DOWN);
+        await().atMost(TIMEOUT).until(() -> first.contains("event:event"));
         reader.interrupt();
         reader.join();
         String last = first.stream()
@@ -216,10 +216,10 @@ class WholeApiTest {
                 .reduce((_, later) -> later)
                 .orElseThrow();
 
-        tell("resumed", "missed-1", EventKind.SERVER_DOWN);
-        tell("resumed", "of-no-matter", EventKind.SERVER_UP);
-        tell("resumed", "missed-2", EventKind.SERVER_DOWN);
-        await().atMost(PATIENCE)
+        publishEvent("resumed", "missed-1", EventKind.SERVER_DOWN);
+        publishEvent("resumed", "of-no-matter", EventKind.SERVER_UP);
+        publishEvent("resumed", "missed-2", EventKind.SERVER_DOWN);
+        await().atMost(TIMEOUT)
                 .until(() -> get("/api/v1/events?cluster=resumed").body().contains("missed-2"));
         List<String> second = new CopyOnWriteArrayList<>();
         Thread next = read("/api/v1/stream?cluster=resumed&severity=warning", last.substring(3), second);
@@ -229,7 +229,7 @@ class WholeApiTest {
                 "otherrun.5." + Instant.now().toEpochMilli(),
                 after);
 
-        await().atMost(PATIENCE).until(() -> second.contains("event:cluster") && after.contains("event:cluster"));
+        await().atMost(TIMEOUT).until(() -> second.contains("event:cluster") && after.contains("event:cluster"));
         next.interrupt();
         elsewhere.interrupt();
         assertThat(events(second)).containsExactly("missed-1", "missed-2");
@@ -237,9 +237,9 @@ class WholeApiTest {
         assertThat(events(after)).endsWith("missed-1", "missed-2").doesNotHaveDuplicates();
     }
 
-    private void tell(String cluster, String id, EventKind kind) {
-        bus.say(Views.event(cluster, id, kind, "so it was", Instant.now()));
-        bus.flush();
+    private void publishEvent(String cluster, String id, EventKind kind) {
+        publisher.publish(Views.event(cluster, id, kind, "so it was", Instant.now()));
+        publisher.flush();
     }
 
     private static List<String> events(List<String> lines) {
@@ -251,7 +251,7 @@ class WholeApiTest {
     }
 
     private Thread read(String path, String last, List<String> lines) {
-        HttpRequest.Builder request = HttpRequest.newBuilder(home.resolve(path));
+        HttpRequest.Builder request = HttpRequest.newBuilder(baseUri.resolve(path));
         if (!last.isEmpty()) {
             request.header("Last-Event-ID", last);
         }
@@ -270,8 +270,8 @@ class WholeApiTest {
 
     @Test
     void returnsProblemDocumentForInvalidRequest() {
-        steady("asked");
-        await().atMost(PATIENCE).until(() -> get("/api/v1/clusters/asked").statusCode() == 200);
+        publishSteadyCluster("asked");
+        await().atMost(TIMEOUT).until(() -> get("/api/v1/clusters/asked").statusCode() == 200);
         assertThat(List.of(
                         "400 /api/v1/clusters?after=nowhere",
                         "400 /api/v1/clusters?limit=99999999999",
@@ -295,16 +295,16 @@ class WholeApiTest {
                         "404 /api/v1/clusters/asked/nothing"))
                 .allSatisfy(
                         line -> assertProblem(get(line.substring(4)), Integer.parseInt(line.substring(0, 3)), line));
-        assertProblem(ask("PUT", "/api/v1/clusters", "{}", "Content-Type", "application/json"), 405, "PUT");
-        assertProblem(ask("POST", "/api/v1/history/cleanup", "a=b"), 415, "no JSON");
+        assertProblem(request("PUT", "/api/v1/clusters", "{}", "Content-Type", "application/json"), 405, "PUT");
+        assertProblem(request("POST", "/api/v1/history/cleanup", "a=b"), 415, "no JSON");
         assertProblem(get("/api/v1/findings", "Accept", "text/csv"), 406, "Accept");
         assertThat(get("/api/v1/clusters/?limit=1").statusCode()).isEqualTo(200);
     }
 
-    private static void assertProblem(HttpResponse<String> answer, int status, String asked) {
-        assertThat(answer.statusCode()).as("%s: %s", asked, answer.body()).isEqualTo(status);
-        assertThat(answer.headers().firstValue("Content-Type")).as(asked).hasValue("application/problem+json");
-        JsonNode problem = json(answer.body());
+    private static void assertProblem(HttpResponse<String> response, int status, String description) {
+        assertThat(response.statusCode()).as("%s: %s", description, response.body()).isEqualTo(status);
+        assertThat(response.headers().firstValue("Content-Type")).as(description).hasValue("application/problem+json");
+        JsonNode problem = json(response.body());
         assertThat(problem.path("status").asInt()).isEqualTo(status);
         assertThat(problem.path("detail").asText())
                 .isNotBlank()
@@ -314,27 +314,27 @@ class WholeApiTest {
 
     @Test
     void rejectsMalformedHttpWithClientError() throws IOException {
-        assertThat(raw("GET /api/v1/clusters?q=%zz HTTP/1.1\r\nHost: localhost\r\n\r\n"))
+        assertThat(sendRaw("GET /api/v1/clusters?q=%zz HTTP/1.1\r\nHost: localhost\r\n\r\n"))
                 .matches("HTTP/1\\.[01] [24]\\d\\d");
-        assertThat(raw("GET /api/v1/clusters/%zz HTTP/1.1\r\nHost: localhost\r\n\r\n"))
+        assertThat(sendRaw("GET /api/v1/clusters/%zz HTTP/1.1\r\nHost: localhost\r\n\r\n"))
                 .matches("HTTP/1\\.[01] 4\\d\\d");
-        assertThat(raw("GET /api/v1/clusters HTTP/1.1\r\nHost: localhost\r\nX: " + "x".repeat(1 << 20) + "\r\n\r\n"))
+        assertThat(sendRaw("GET /api/v1/clusters HTTP/1.1\r\nHost: localhost\r\nX: " + "x".repeat(1 << 20) + "\r\n\r\n"))
                 .endsWith(" 431");
-        assertThat(raw("GET /" + "x".repeat(1 << 16) + " HTTP/1.1\r\nHost: localhost\r\n\r\n"))
+        assertThat(sendRaw("GET /" + "x".repeat(1 << 16) + " HTTP/1.1\r\nHost: localhost\r\n\r\n"))
                 .endsWith(" 414");
     }
 
     /// Returns the HTTP version and status of the response.
-    private String raw(String request) throws IOException {
-        try (Socket socket = new Socket(home.getHost(), home.getPort())) {
+    private String sendRaw(String request) throws IOException {
+        try (Socket socket = new Socket(baseUri.getHost(), baseUri.getPort())) {
             socket.setSoTimeout(20_000);
             try {
                 socket.getOutputStream().write(request.getBytes(StandardCharsets.ISO_8859_1));
             } catch (SocketException _) {
                 // The server closes the connection before it has read an oversized request.
             }
-            byte[] begin = socket.getInputStream().readNBytes(12);
-            return new String(begin, StandardCharsets.ISO_8859_1);
+            byte[] statusLine = socket.getInputStream().readNBytes(12);
+            return new String(statusLine, StandardCharsets.ISO_8859_1);
         }
     }
 
@@ -342,14 +342,14 @@ class WholeApiTest {
     void forwardsRequestsToOtherServices() {
         assertThat(get("/api/v1/clusters/orders/what-if?node=1").body())
                 .isEqualTo("GET /api/v1/clusters/orders/what-if?node=1 null ");
-        assertThat(ask(
+        assertThat(request(
                         "POST",
                         "/api/v1/clusters/orders/requests",
                         "{\"by\":\"alice\"}",
                         "Content-Type",
                         "application/json"))
-                .satisfies(answer -> assertThat(answer.statusCode()).isEqualTo(202))
-                .satisfies(answer -> assertThat(answer.body())
+                .satisfies(response -> assertThat(response.statusCode()).isEqualTo(202))
+                .satisfies(response -> assertThat(response.body())
                         .isEqualTo("POST /api/v1/clusters/orders/requests null {\"by\":\"alice\"}"));
         assertProblem(get("/api/v1/silences"), 503, "silences");
         assertThat(get("/api/v1/silences").body()).contains("set pgbaton.notifier.url");
@@ -368,10 +368,10 @@ class WholeApiTest {
     /// Sends each documented request and checks that the response has the documented fields.
     @Test
     void documentedExamplesMatchResponses() throws IOException {
-        steady("orders");
-        bus.say(Views.event("orders", "orders-1", EventKind.FAILOVER_PROMOTE, "n2 was chosen", Instant.now()));
-        bus.flush();
-        await().atMost(PATIENCE).untilAsserted(() -> {
+        publishSteadyCluster("orders");
+        publisher.publish(Views.event("orders", "orders-1", EventKind.FAILOVER_PROMOTE, "n2 was chosen", Instant.now()));
+        publisher.flush();
+        await().atMost(TIMEOUT).untilAsserted(() -> {
             assertThat(get("/api/v1/events?cluster=orders").body()).contains("orders-1");
             assertThat(get("/api/v1/clusters?label=team=payments&q=orders").body())
                     .contains("n1");
@@ -385,24 +385,24 @@ class WholeApiTest {
 
         assertThat(examples)
                 .hasSizeGreaterThan(5)
-                .allSatisfy(example -> await().atMost(PATIENCE)
+                .allSatisfy(example -> await().atMost(TIMEOUT)
                         .untilAsserted(
                                 () -> assertHas(example[0], json(get(example[0]).body()), json(example[1]))));
     }
 
-    private static void assertHas(String where, JsonNode answer, JsonNode example) {
-        boolean isSame = answer.getNodeType() == example.getNodeType() || example.isNull() || answer.isNull();
-        assertThat(isSame).as("%s: %s, not %s", where, answer, example).isTrue();
+    private static void assertHas(String where, JsonNode response, JsonNode example) {
+        boolean isSame = response.getNodeType() == example.getNodeType() || example.isNull() || response.isNull();
+        assertThat(isSame).as("%s: %s, not %s", where, response, example).isTrue();
         example.properties().forEach(field -> {
-            assertThat(answer.has(field.getKey()))
-                    .as("%s has %s: %s", where, field.getKey(), answer)
+            assertThat(response.has(field.getKey()))
+                    .as("%s has %s: %s", where, field.getKey(), response)
                     .isTrue();
             if (!field.getKey().equals("labels") && !field.getKey().equals("data")) {
-                assertHas(where + " " + field.getKey(), answer.get(field.getKey()), field.getValue());
+                assertHas(where + " " + field.getKey(), response.get(field.getKey()), field.getValue());
             }
         });
-        if (example.isArray() && !example.isEmpty() && !answer.isEmpty()) {
-            assertHas(where + "[0]", answer.get(0), example.get(0));
+        if (example.isArray() && !example.isEmpty() && !response.isEmpty()) {
+            assertHas(where + "[0]", response.get(0), example.get(0));
         }
     }
 }

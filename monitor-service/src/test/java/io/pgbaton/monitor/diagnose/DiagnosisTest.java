@@ -19,7 +19,7 @@ import io.pgbaton.contracts.report.Readiness;
 import io.pgbaton.contracts.report.ServerState;
 import io.pgbaton.monitor.fixture.Node;
 import io.pgbaton.monitor.fixture.Views;
-import io.pgbaton.monitor.fleet.ClusterPicture;
+import io.pgbaton.monitor.fleet.MonitoredCluster;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -34,58 +34,58 @@ class DiagnosisTest {
     private static final Node N2 = Node.of("orders", 2);
     private static final Node N3 = Node.of("orders", 3);
 
-    private final ClusterPicture well = with(new Phase.Steady());
+    private final MonitoredCluster healthy = with(new Phase.Steady());
 
-    private static ClusterPicture with(Phase phase) {
-        return ClusterPicture.unknown(new ClusterId("orders"))
+    private static MonitoredCluster with(Phase phase) {
+        return MonitoredCluster.unknown(new ClusterId("orders"))
                 .with(Views.of("orders", 1, 3, phase))
                 .with(N1.primary(1, 100 * MB), NOW)
                 .with(N2.standby(1, 1, 100 * MB, 100 * MB), NOW)
                 .with(N3.standby(1, 1, 100 * MB, 100 * MB), NOW);
     }
 
-    private static void assertFound(ClusterPicture picture, Health health, String... sentences) {
+    private static void assertFound(MonitoredCluster picture, Health health, String... sentences) {
         assertFound(picture, NOW, health, sentences);
     }
 
-    private static void assertFound(ClusterPicture picture, Instant asOf, Health health, String... sentences) {
+    private static void assertFound(MonitoredCluster picture, Instant asOf, Health health, String... sentences) {
         Diagnosis diagnosis = Diagnosis.of(picture.at(asOf));
-        assertThat(diagnosis.sentences()).containsExactly(sentences);
+        assertThat(diagnosis.messages()).containsExactly(sentences);
         assertThat(diagnosis.health()).isEqualTo(health);
     }
 
     @Test
     void healthyClusterHasNoFindings() {
-        assertFound(well, Health.OK);
+        assertFound(healthy, Health.OK);
     }
 
     @Test
     void unregisteredClusterHasNoPrimary() {
         Heartbeat standby = N1.standby(1, 1, 5, 5);
         Heartbeat.Standing noTerm = new Heartbeat.Standing(Term.NONE, Term.NONE, Term.NONE, 0);
-        ClusterPicture heardOnly = ClusterPicture.unknown(new ClusterId("orders"))
+        MonitoredCluster unregistered = MonitoredCluster.unknown(new ClusterId("orders"))
                 .with(new Heartbeat(N1.cluster(), N1.id(), standby.beat(), noTerm, standby.server()), NOW);
 
-        assertFound(heardOnly, Health.DOWN, "No primary is registered.");
+        assertFound(unregistered, Health.DOWN, "No primary is registered.");
     }
 
     @Test
     void clusterIsDownWhileCommitsWaitForMissingStandby() {
-        Readiness.Unconfirmed nobody = new Readiness.Unconfirmed("ANY 1 (\"n?\")", 1, 0, 7);
-        Readiness readiness = new Readiness(null, 0, 0, new Readiness.Spare(8, 8, MB), nobody);
-        NodeDescribed said = new NodeDescribed(N1.cluster(), N1.id(), N1.boot(), N1.profile(), readiness, null);
+        Readiness.Unconfirmed unconfirmed = new Readiness.Unconfirmed("ANY 1 (\"n?\")", 1, 0, 7);
+        Readiness readiness = new Readiness(null, 0, 0, new Readiness.Spare(8, 8, MB), unconfirmed);
+        NodeDescribed description = new NodeDescribed(N1.cluster(), N1.id(), N1.boot(), N1.profile(), readiness, null);
         assertFound(
-                well.with(said, NOW),
+                healthy.with(description, NOW),
                 Health.DOWN,
                 "Commits on n1 are blocked: synchronous_standby_names = 'ANY 1 (\"n?\")' requires 1 standby, but"
                         + " none is connected.");
-        assertFound(well.with(said, NOW).with(N1.described(), NOW), Health.OK);
+        assertFound(healthy.with(description, NOW).with(N1.described(), NOW), Health.OK);
     }
 
     @Test
     void crashedPrimaryTakesClusterDown() {
         assertFound(
-                well.with(N1.without(2, ServerState.CRASHED), NOW),
+                healthy.with(N1.withState(2, ServerState.CRASHED), NOW),
                 Health.DOWN,
                 "The primary n1 does not accept writes: its status is \"failed\".");
     }
@@ -93,11 +93,11 @@ class DiagnosisTest {
     @Test
     void reportsProblemsDetectedByAgent() {
         NodeDescribed described = N2.described();
-        NodeDescribed.Condition wrong = new NodeDescribed.Condition(
+        NodeDescribed.Condition condition = new NodeDescribed.Condition(
                 Reason.STATE_NOT_WRITABLE, "its agent cannot write", Map.of("sub1", 48 * MB));
 
         assertFound(
-                well.with(
+                healthy.with(
                         new NodeDescribed(
                                 described.cluster(),
                                 described.node(),
@@ -105,18 +105,18 @@ class DiagnosisTest {
                                 described.profile(),
                                 null,
                                 null,
-                                wrong),
+                                condition),
                         NOW),
                 Health.DEGRADED,
                 "n2: its agent cannot write.",
                 "The standby n2 has the unused replication slot sub1, which retains 48 MB of WAL. Connect its consumer"
                         + " to the primary, then run SELECT pg_drop_replication_slot('sub1') on n2.");
-        assertFound(well.with(described, NOW), Health.OK);
+        assertFound(healthy.with(described, NOW), Health.OK);
     }
 
     @Test
     void serverOfAnotherClusterIsNotSecondPrimary() {
-        ClusterPicture mixedUp = well.with(Node.of("orders", 9).primaryOf(new SystemId("7309999999999999999"), 1), NOW);
+        MonitoredCluster mixedUp = healthy.with(Node.of("orders", 9).primaryOf(new SystemId("7309999999999999999"), 1), NOW);
 
         assertFound(
                 mixedUp,
@@ -132,12 +132,12 @@ class DiagnosisTest {
     @Test
     void primaryWithoutHeartbeatsIsDegradedWhileStandbyStreams() {
         Instant later = NOW.plusSeconds(5);
-        ClusterPicture heard = well.with(N2.standby(2, 1, 1, 1), later).with(N3.standby(2, 1, 1, 1), later);
+        MonitoredCluster streaming = healthy.with(N2.standby(2, 1, 1, 1), later).with(N3.standby(2, 1, 1, 1), later);
 
-        Diagnosis diagnosis = Diagnosis.of(heard.at(later));
+        Diagnosis diagnosis = Diagnosis.of(streaming.at(later));
 
         assertThat(diagnosis.health()).isEqualTo(Health.DEGRADED);
-        assertThat(diagnosis.sentences())
+        assertThat(diagnosis.messages())
                 .contains("The agent of the primary n1 is not sending heartbeats, but a standby is still streaming from its server.");
     }
 
@@ -145,43 +145,43 @@ class DiagnosisTest {
     void primaryWithoutHeartbeatsOrStreamingIsDown() {
         Instant later = NOW.plusSeconds(5);
         Node.Stream none = new Node.Stream(null, null, 1);
-        ClusterPicture cut = well.with(N2.standby(2, none, 1, 1), later).with(N3.standby(2, none, 1, 1), later);
+        MonitoredCluster cut = healthy.with(N2.standby(2, none, 1, 1), later).with(N3.standby(2, none, 1, 1), later);
 
         assertThat(Diagnosis.of(cut.at(later)).health()).isEqualTo(Health.DOWN);
-        assertThat(Diagnosis.of(cut.at(later)).sentences()).contains("The primary n1 is not sending heartbeats.");
+        assertThat(Diagnosis.of(cut.at(later)).messages()).contains("The primary n1 is not sending heartbeats.");
     }
 
     @Test
     void twoPrimariesRequireOperatorAction() {
         Diagnosis diagnosis =
-                Diagnosis.of(well.with(N2.primary(2, 100 * MB), NOW).at(NOW));
+                Diagnosis.of(healthy.with(N2.primary(2, 100 * MB), NOW).at(NOW));
 
         assertThat(diagnosis.health()).isEqualTo(Health.HALTED);
-        assertThat(diagnosis.sentences())
+        assertThat(diagnosis.messages())
                 .contains("n1 and n2 both accept writes. Stop the node that is not the registered primary.")
                 .contains("n2 is registered as a standby but is running as a primary.");
     }
 
     @Test
     void crashedDetachedOrDivergedStandbyDegradesCluster() {
-        assertFound(well.with(N2.without(2, ServerState.CRASHED), NOW), Health.DEGRADED, "The standby n2 has crashed.");
+        assertFound(healthy.with(N2.withState(2, ServerState.CRASHED), NOW), Health.DEGRADED, "The standby n2 has crashed.");
         assertFound(
-                well.with(N2.standby(2, new Node.Stream(null, null, 1), 100 * MB, 100 * MB), NOW),
+                healthy.with(N2.standby(2, new Node.Stream(null, null, 1), 100 * MB, 100 * MB), NOW),
                 Health.DEGRADED,
                 "The standby n2 is not attached to its upstream n1.");
         assertFound(
-                well.with(N3.standby(2, 2, 100 * MB, 100 * MB), NOW),
+                healthy.with(N3.standby(2, 2, 100 * MB, 100 * MB), NOW),
                 Health.DEGRADED,
                 "The standby n3 is streaming from n2 instead of n1.");
         assertFound(
-                well.with(N2.standby(2, new Node.Stream(new NodeId(1), "streaming", 4), 100 * MB, 100 * MB), NOW),
+                healthy.with(N2.standby(2, new Node.Stream(new NodeId(1), "streaming", 4), 100 * MB, 100 * MB), NOW),
                 Health.DEGRADED,
                 "The standby n2 is on timeline 4, but the primary is on timeline 1.");
     }
 
     @Test
     void distinguishesStoppedHeartbeatsFromNoHeartbeats() {
-        ClusterPicture neverN3 = ClusterPicture.unknown(new ClusterId("orders"))
+        MonitoredCluster neverN3 = MonitoredCluster.unknown(new ClusterId("orders"))
                 .with(Views.steady("orders", 1, 3))
                 .with(N1.primary(1, 5), NOW)
                 .with(N2.standby(1, 1, 5, 5), NOW.minusSeconds(60));
@@ -191,19 +191,19 @@ class DiagnosisTest {
 
     @Test
     void reportsLagAboveFailoverLimit() {
-        assertFound(well.with(N2.standby(2, 1, 84 * MB, 84 * MB), NOW), Health.OK);
+        assertFound(healthy.with(N2.standby(2, 1, 84 * MB, 84 * MB), NOW), Health.OK);
         assertFound(
-                well.with(N2.standby(2, 1, 100 * MB, 80 * MB), NOW),
+                healthy.with(N2.standby(2, 1, 100 * MB, 80 * MB), NOW),
                 Health.DEGRADED,
                 "The standby n2 is 20 MB behind the primary.");
     }
 
     @Test
     void reportsUnregisteredNode() {
-        Node stranger = Node.of("orders", 9);
+        Node unregistered = Node.of("orders", 9);
 
         assertFound(
-                well.with(stranger.described(), NOW).with(stranger.standby(1, 1, 100 * MB, 100 * MB), NOW),
+                healthy.with(unregistered.described(), NOW).with(unregistered.standby(1, 1, 100 * MB, 100 * MB), NOW),
                 Health.DEGRADED,
                 "n9 is sending heartbeats but is not registered.");
     }
@@ -221,7 +221,7 @@ class DiagnosisTest {
                 before.policy().with(StandingOrders.NONE.unregister(new NodeId(9))));
 
         assertFound(
-                well.with(without).with(former.described(), NOW).with(former.standby(1, 1, 100 * MB, 100 * MB), NOW),
+                healthy.with(without).with(former.described(), NOW).with(former.standby(1, 1, 100 * MB, 100 * MB), NOW),
                 Health.DEGRADED,
                 "n9 was unregistered by an operator, but its agent is still running. Stop the agent, or register the"
                         + " node again with pgbaton standby register --node-id 9.");
@@ -245,7 +245,7 @@ class DiagnosisTest {
 
     @Test
     void statusListsEveryNodeWithItsLease() {
-        ClusterStatus report = StatusReport.of(well.with(N2.fenced(2, 3), NOW).at(NOW));
+        ClusterStatus report = StatusReport.of(healthy.with(N2.fenced(2, 3), NOW).at(NOW));
 
         assertThat(report.standing().phase()).isEqualTo("steady");
         assertThat(report.primary()).isEqualTo(N1.id());

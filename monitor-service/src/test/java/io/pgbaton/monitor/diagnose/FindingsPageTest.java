@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /// Checks the generated list in docs/reference/findings.md. `-Dpgbaton.docs.write=true` regenerates it.
-class FindingsPageTest {
+class FindingsReferenceTest {
 
     private static final String BEGIN = "<!-- findings: printed from the code -->\n\n";
     private static final String END = "\n\n<!-- end -->";
@@ -25,7 +25,7 @@ class FindingsPageTest {
         int from = text.indexOf(BEGIN) + BEGIN.length();
         int to = text.indexOf(END, from);
         String expected =
-                Diagnosis.kinds().stream().map(FindingsPageTest::entry).collect(Collectors.joining("\n\n"));
+                Diagnosis.kinds().stream().map(FindingsReferenceTest::entry).collect(Collectors.joining("\n\n"));
         if (Boolean.getBoolean("pgbaton.docs.write")) {
             Files.writeString(file, text.substring(0, from) + expected + text.substring(to));
             return;
@@ -46,27 +46,27 @@ class FindingsPageTest {
         return "### `%s`\n\n%s.\n\nSeverity: %s. Opens after %s%s.%s\n\n%s"
                 .formatted(
                         kind.name(),
-                        capital(kind.meaning()),
+                        capitalize(kind.meaning()),
                         kind.severity().name().toLowerCase(Locale.ROOT),
-                        span(kind.patience().toSeconds()),
-                        kind.limit().map(FindingsPageTest::limit).orElse(""),
+                        duration(kind.minDuration().toSeconds()),
+                        kind.limit().map(FindingsReferenceTest::limit).orElse(""),
                         kind.health() == Health.OK ? "" : health(kind.health()),
                         kind.advice());
     }
 
-    private static String limit(FindingKind.Limit limit) {
-        return (limit.high() ? " above " : " below ") + limit.quantity().written(limit.standard());
+    private static String limit(FindingKind.Threshold limit) {
+        return (limit.isUpperBound() ? " above " : " below ") + limit.quantity().written(limit.defaultValue());
     }
 
     private static String health(Health health) {
         return " Cluster health: " + health.name().toLowerCase(Locale.ROOT).replace('_', ' ') + ".";
     }
 
-    private static String span(long seconds) {
+    private static String duration(long seconds) {
         return seconds < 60 ? seconds + " s" : seconds < 3_600 ? seconds / 60 + " min" : seconds / 3_600 + " h";
     }
 
-    private static String capital(String word) {
+    private static String capitalize(String word) {
         return word.substring(0, 1).toUpperCase(Locale.ROOT) + word.substring(1);
     }
 }

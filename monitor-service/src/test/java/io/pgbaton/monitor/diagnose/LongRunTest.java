@@ -11,10 +11,10 @@ import io.pgbaton.contracts.report.NodeProfile;
 import io.pgbaton.contracts.vitals.ServerVitals;
 import io.pgbaton.monitor.diagnose.finding.ClusterFinding;
 import io.pgbaton.monitor.diagnose.readiness.ClusterReadiness;
-import io.pgbaton.monitor.diagnose.readiness.FailoverPace;
+import io.pgbaton.monitor.diagnose.readiness.FailoverParameters;
 import io.pgbaton.monitor.fixture.Node;
 import io.pgbaton.monitor.fixture.Views;
-import io.pgbaton.monitor.fleet.ClusterPicture;
+import io.pgbaton.monitor.fleet.MonitoredCluster;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /// Tests findings about future risks. Each cluster has exactly one risk and is otherwise healthy.
-class LongRunTest {
+class RiskFindingsTest {
 
     private static final Instant NOW = Instant.parse("2026-11-23T04:00:00Z");
     private static final long GB = 1L << 30;
@@ -45,8 +45,8 @@ class LongRunTest {
                 List.of(DISK), List.of(), null, new ServerVitals.Ages(transactions, prepared.toMillis()), SETTINGS);
     }
 
-    private static ClusterPicture steady(ClusterView view) {
-        return ClusterPicture.unknown(new ClusterId("orders"))
+    private static MonitoredCluster steady(ClusterView view) {
+        return MonitoredCluster.unknown(new ClusterId("orders"))
                 .with(view)
                 .with(N1.primary(1, 5), NOW)
                 .with(N2.standby(1, 1, 5, 5), NOW)
@@ -54,18 +54,18 @@ class LongRunTest {
                 .with(N2.described(vitals(List.of(), null), NOW), NOW);
     }
 
-    private static ClusterPicture well() {
+    private static MonitoredCluster healthy() {
         return steady(Views.steady("orders", 1, 2));
     }
 
     /// Excludes the advice that every two-node cluster gets.
-    private static List<ClusterFinding> problems(ClusterPicture picture) {
-        return Diagnosis.whole(picture.at(NOW)).stream()
+    private static List<ClusterFinding> problems(MonitoredCluster picture) {
+        return Diagnosis.allFindings(picture.at(NOW)).stream()
                 .filter(found -> !Diagnosis.isAdvice(found.kind().name()))
                 .toList();
     }
 
-    private static void assertFound(ClusterPicture picture, String finding, String sentence) {
+    private static void assertFound(MonitoredCluster picture, String finding, String sentence) {
         assertThat(problems(picture))
                 .filteredOn(ClusterFinding::isFound)
                 .singleElement()
@@ -78,18 +78,18 @@ class LongRunTest {
 
     @Test
     void healthyClusterHasNoRisks() {
-        assertThat(problems(well())).isEmpty();
+        assertThat(problems(healthy())).isEmpty();
     }
 
     @Test
     void detectsRetainingAndInactiveSlots() {
         ServerVitals.Slot ofStandby = new ServerVitals.Slot("repmgr_slot_2", 12 * GB, false);
         assertFound(
-                well().with(N1.described(vitals(List.of(ofStandby), null), NOW), NOW),
+                healthy().with(N1.described(vitals(List.of(ofStandby), null), NOW), NOW),
                 "slot_retains_wal",
                 "The replication slot repmgr_slot_2 on n1 is inactive and retains 12 GB of WAL.");
         assertFound(
-                well().with(
+                healthy().with(
                                 N1.described(vitals(List.of(new ServerVitals.Slot("reporting", 5, false)), null), NOW),
                                 NOW),
                 "slot_idle",
@@ -98,7 +98,7 @@ class LongRunTest {
 
     @Test
     void forecastsWhenDiskWillBeFull() {
-        ClusterPicture picture = ClusterPicture.unknown(new ClusterId("orders"))
+        MonitoredCluster picture = MonitoredCluster.unknown(new ClusterId("orders"))
                 .with(Views.steady("orders", 1, 2))
                 .with(N1.primary(1, 5), NOW)
                 .with(N2.standby(1, 1, 5, 5), NOW);
@@ -118,7 +118,7 @@ class LongRunTest {
     void detectsFullDiskWithoutGrowth() {
         ServerVitals.Volume disk = new ServerVitals.Volume("data", 4_096, 1000 * GB);
         ServerVitals vitals = new ServerVitals(List.of(disk), List.of(), null, new ServerVitals.Ages(1, 0), SETTINGS);
-        ClusterPicture picture = well();
+        MonitoredCluster picture = healthy();
         for (int minute = 60; minute >= 0; minute -= 5) {
             picture = picture.with(N1.described(vitals, NOW), NOW.minusSeconds(minute * 60L));
         }
@@ -129,7 +129,7 @@ class LongRunTest {
     @Test
     void detectsFailingArchiver() {
         assertFound(
-                well().with(N1.described(vitals(List.of(), "00000001000000000000000A"), NOW), NOW),
+                healthy().with(N1.described(vitals(List.of(), "00000001000000000000000A"), NOW), NOW),
                 "archiver_failing",
                 "n1 cannot archive WAL: archive_command fails for 00000001000000000000000A.");
     }
@@ -137,11 +137,11 @@ class LongRunTest {
     @Test
     void detectsWraparoundRiskAndOldPreparedTransaction() {
         assertFound(
-                well().with(N1.described(aged(1_400_000_000, Duration.ZERO), NOW), NOW),
+                healthy().with(N1.described(aged(1_400_000_000, Duration.ZERO), NOW), NOW),
                 "wraparound_ahead",
                 "The oldest unfrozen transaction ID on n1 is 1400 million transactions old.");
         assertFound(
-                well().with(N1.described(aged(1, Duration.ofHours(2)), NOW), NOW),
+                healthy().with(N1.described(aged(1, Duration.ofHours(2)), NOW), NOW),
                 "prepared_transaction_old",
                 "A transaction on n1 was prepared 120 minutes ago and is still open.");
     }
@@ -149,22 +149,22 @@ class LongRunTest {
     @Test
     void detectsSettingsThatAffectFailover() {
         assertFound(
-                well().with(N2.described(with(Map.of("max_connections", "50", "wal_log_hints", "on")), NOW), NOW),
+                healthy().with(N2.described(with(Map.of("max_connections", "50", "wal_log_hints", "on")), NOW), NOW),
                 "settings_differ",
                 "max_connections is '50' on n2 and '100' on the primary.");
         Map<String, String> noHints = Map.of("wal_log_hints", "off", "data_checksums", "off");
         assertFound(
-                well().with(N1.described(with(noHints), NOW), NOW).with(N2.described(with(Map.of()), NOW), NOW),
+                healthy().with(N1.described(with(noHints), NOW), NOW).with(N2.described(with(Map.of()), NOW), NOW),
                 "rewind_impossible",
                 "n1 cannot be rewound after a failover because wal_log_hints and data_checksums are off.");
     }
 
     @Test
     void detectsClockSkewIndependentlyOfMonitorClock() {
-        Instant odd = NOW.plusSeconds(3_600);
+        Instant skewed = NOW.plusSeconds(3_600);
         assertFound(
-                well().with(N1.described(vitals(List.of(), null), odd), NOW)
-                        .with(N2.described(vitals(List.of(), null), odd.minusSeconds(7)), NOW),
+                healthy().with(N1.described(vitals(List.of(), null), skewed), NOW)
+                        .with(N2.described(vitals(List.of(), null), skewed.minusSeconds(7)), NOW),
                 "clocks_apart",
                 "The clock of n2 is 7 s behind the primary's.");
     }
@@ -192,7 +192,7 @@ class LongRunTest {
                 steady(with(ClusterPolicy.NONE.with(pause))),
                 "pause_forgotten",
                 "alice paused failover 25 hours ago (new disks). A failed primary will not be replaced.");
-        ClusterPicture empty = steady(with(ClusterPolicy.NONE.with(new ClusterPolicy.Synchronous(0, List.of()))));
+        MonitoredCluster empty = steady(with(ClusterPolicy.NONE.with(new ClusterPolicy.Synchronous(0, List.of()))));
         assertThat(problems(empty)).as("synchronous mode may be disabled").isEmpty();
         assertFound(
                 empty.with(Views.event("orders", "e1", EventKind.SYNCHRONOUS_DEGRADED, "none is left", NOW)),
@@ -207,11 +207,11 @@ class LongRunTest {
 
     @Test
     void recommendsWitnessForTwoVotersWithoutAffectingHealth() {
-        assertThat(Diagnosis.whole(well().at(NOW)))
+        assertThat(Diagnosis.allFindings(healthy().at(NOW)))
                 .extracting(found -> found.kind().name())
                 .containsExactly("witness_recommended");
-        assertThat(Diagnosis.of(well().at(NOW)).findings()).isEmpty();
-        assertThat(ClusterReadiness.of(well().at(NOW), FailoverPace.STANDARD).score())
+        assertThat(Diagnosis.of(healthy().at(NOW)).findings()).isEmpty();
+        assertThat(ClusterReadiness.of(healthy().at(NOW), FailoverParameters.DEFAULTS).score())
                 .isEqualTo(100);
     }
 
@@ -226,7 +226,7 @@ class LongRunTest {
     }
 
     private static boolean recommendsWitness(ClusterView view) {
-        return Diagnosis.whole(steady(view).at(NOW)).stream()
+        return Diagnosis.allFindings(steady(view).at(NOW)).stream()
                 .anyMatch(found -> found.kind().name().equals("witness_recommended"));
     }
 

@@ -6,7 +6,7 @@ import io.pgbaton.contracts.fleet.ClusterStatus;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.monitor.fixture.Node;
-import io.pgbaton.monitor.fleet.ClusterPicture;
+import io.pgbaton.monitor.fleet.MonitoredCluster;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
@@ -15,7 +15,7 @@ class StatusReportTest {
     @Test
     void statusOfUndescribedNodeSurvivesJsonRoundTrip() {
         Instant now = Instant.parse("2026-11-23T04:00:00Z");
-        ClusterStatus status = StatusReport.of(ClusterPicture.unknown(new ClusterId("orders"))
+        ClusterStatus status = StatusReport.of(MonitoredCluster.unknown(new ClusterId("orders"))
                 .with(Node.of("orders", 1).primary(1, 5_000), now)
                 .at(now));
 

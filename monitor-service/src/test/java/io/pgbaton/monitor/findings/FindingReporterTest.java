@@ -16,11 +16,11 @@ import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.fleet.kafka.KafkaTopics;
 import io.pgbaton.fleet.postgres.PostgresServer;
 import io.pgbaton.fleet.postgres.StopMode;
-import io.pgbaton.kafka.BusAddress;
+import io.pgbaton.kafka.KafkaEndpoint;
 import io.pgbaton.monitor.fixture.Node;
 import io.pgbaton.monitor.fixture.Views;
-import io.pgbaton.monitor.fleet.ClusterNow;
-import io.pgbaton.monitor.fleet.ClusterPicture;
+import io.pgbaton.monitor.fleet.ClusterSnapshot;
+import io.pgbaton.monitor.fleet.MonitoredCluster;
 import io.pgbaton.monitor.history.table.HistoryDatabase;
 import io.pgbaton.service.EventWriter;
 import java.sql.SQLException;
@@ -55,9 +55,9 @@ class FindingReporterTest {
         return new HistoryDatabase(source, flyway, new SimpleMeterRegistry());
     }
 
-    private List<ClusterNow> lagging(int second, long bytes) {
+    private List<ClusterSnapshot> lagging(int second, long bytes) {
         Instant now = start.plusSeconds(second);
-        return List.of(ClusterPicture.unknown(new ClusterId(CLUSTER))
+        return List.of(MonitoredCluster.unknown(new ClusterId(CLUSTER))
                 .with(Views.steady(CLUSTER, 1, 2))
                 .with(Node.of(CLUSTER, 1).primary(++sequence, 100 * MB), now)
                 .with(Node.of(CLUSTER, 2).standby(sequence, 1, 100 * MB, 100 * MB - bytes), now)
@@ -70,26 +70,26 @@ class FindingReporterTest {
         KafkaTopics.createAll(broker, 3);
         try (CommittedReader events =
                         CommittedReader.fromNow(Map.of("bootstrap.servers", broker.bootstrapServers()), Topic.EVENTS);
-                EventWriter bus = new EventWriter(BusAddress.plain(broker.bootstrapServers()));
-                EventWriter nowhere = new EventWriter(BusAddress.plain("127.0.0.1:1"))) {
-            FindingReporter first = new FindingReporter(database(server), nowhere);
-            FindingReporter second = new FindingReporter(database(server), bus);
+                EventWriter writer = new EventWriter(KafkaEndpoint.plain(broker.bootstrapServers()));
+                EventWriter unreachable = new EventWriter(KafkaEndpoint.plain("127.0.0.1:1"))) {
+            FindingReporter first = new FindingReporter(database(server), unreachable);
+            FindingReporter second = new FindingReporter(database(server), writer);
             for (int at : List.of(0, 20, 40)) {
-                first.look(() -> lagging(at, 40 * MB));
-                assertThat(second.look(() -> lagging(at, 40 * MB))).hasSize(at == 40 ? 1 : 0);
+                first.evaluate(() -> lagging(at, 40 * MB));
+                assertThat(second.evaluate(() -> lagging(at, 40 * MB))).hasSize(at == 40 ? 1 : 0);
             }
-            first.tell(); // This monitor cannot reach Kafka and is then killed.
-            second.tell();
-            FindingReporter third = new FindingReporter(database(server), bus);
+            first.publish(); // This monitor cannot reach Kafka and is then killed.
+            second.publish();
+            FindingReporter third = new FindingReporter(database(server), writer);
             for (int at : List.of(60, 90, 121)) {
-                third.look(() -> lagging(at, 0));
-                third.tell();
+                third.evaluate(() -> lagging(at, 0));
+                third.publish();
             }
-            second.look(() -> lagging(125, 0));
-            second.tell();
+            second.evaluate(() -> lagging(125, 0));
+            second.publish();
 
-            List<ClusterEvent> told = read(events, 2);
-            ClusterEvent opened = told.getFirst();
+            List<ClusterEvent> published = read(events, 2);
+            ClusterEvent opened = published.getFirst();
             assertThat(opened.subject().kind()).isEqualTo("finding_opened");
             assertThat(opened.subject().node()).isEqualTo(new NodeId(2));
             assertThat(opened.outcome().severity()).isEqualTo(Severity.WARNING);
@@ -98,14 +98,14 @@ class FindingReporterTest {
                     .containsEntry("figure", Long.toString(40 * MB))
                     .containsEntry("threshold", Long.toString(16 * MB))
                     .containsEntry("unit", "bytes");
-            ClusterEvent over = told.getLast();
-            assertThat(over.subject().kind()).isEqualTo("finding_resolved");
-            assertThat(over.outcome().details()).isEqualTo("Resolved: The standby n2 is 40 MB behind the primary.");
-            assertThat(over.outcome().data())
+            ClusterEvent resolved = published.getLast();
+            assertThat(resolved.subject().kind()).isEqualTo("finding_resolved");
+            assertThat(resolved.outcome().details()).isEqualTo("Resolved: The standby n2 is 40 MB behind the primary.");
+            assertThat(resolved.outcome().data())
                     .containsEntry("figure", Long.toString(40 * MB))
                     .containsEntry("threshold", Long.toString(16 * MB))
                     .containsEntry("unit", "bytes");
-            assertThat(over.outcome().data().get("finding_id"))
+            assertThat(resolved.outcome().data().get("finding_id"))
                     .isEqualTo(opened.outcome().data().get("finding_id"));
             assertThat(server.query("SELECT count(*) || ' ' || count(resolved) FROM repmgr.findings"))
                     .isEqualTo("1 1");
@@ -116,11 +116,11 @@ class FindingReporterTest {
 
     @Test
     void adviceIsListedButEmitsNoEvent(PostgresServer server) throws Exception {
-        try (EventWriter unused = new EventWriter(BusAddress.plain("127.0.0.1:1"))) {
+        try (EventWriter unused = new EventWriter(KafkaEndpoint.plain("127.0.0.1:1"))) {
             FindingReporter reporter = new FindingReporter(database(server), unused);
-            reporter.look(() -> lagging(0, 0));
+            reporter.evaluate(() -> lagging(0, 0));
 
-            assertThat(reporter.look(() -> lagging(601, 0)))
+            assertThat(reporter.evaluate(() -> lagging(601, 0)))
                     .extracting(open -> open.key().finding())
                     .contains("witness_recommended");
             assertThat(server.query("SELECT count(*) FROM repmgr.unsent_events WHERE event::text LIKE '%witness%'"))
@@ -152,19 +152,19 @@ class FindingReporterTest {
 
     @Test
     void opensDueFindingAfterDatabaseRecovers(PostgresServer server) throws Exception {
-        try (EventWriter nowhere = new EventWriter(BusAddress.plain("127.0.0.1:1"))) {
-            FindingReporter reporter = new FindingReporter(database(server), nowhere);
-            List<ClusterNow> other = lagging(0, 40 * MB);
-            reporter.look(() -> other);
+        try (EventWriter unreachable = new EventWriter(KafkaEndpoint.plain("127.0.0.1:1"))) {
+            FindingReporter reporter = new FindingReporter(database(server), unreachable);
+            List<ClusterSnapshot> other = lagging(0, 40 * MB);
+            reporter.evaluate(() -> other);
             server.stop(StopMode.IMMEDIATE);
             try {
-                reporter.look(() -> lagging(40, 40 * MB));
+                reporter.evaluate(() -> lagging(40, 40 * MB));
                 throw new AssertionError("Expected a failure while the database is down");
             } catch (SQLException expected) {
                 server.start();
             }
 
-            assertThat(reporter.look(() -> lagging(45, 40 * MB))).isNotEmpty();
+            assertThat(reporter.evaluate(() -> lagging(45, 40 * MB))).isNotEmpty();
         }
     }
 }

@@ -22,21 +22,21 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-class ClusterPictureTest {
+class MonitoredClusterTest {
 
     private static final Instant NOW = Instant.parse("2026-11-23T04:00:00Z");
     private static final Node N1 = Node.of("orders", 1);
     private static final Node N2 = Node.of("orders", 2);
 
-    private final ClusterPicture steady =
-            ClusterPicture.unknown(new ClusterId("orders")).with(Views.steady("orders", 1, 2));
+    private final MonitoredCluster steady =
+            MonitoredCluster.unknown(new ClusterId("orders")).with(Views.steady("orders", 1, 2));
 
-    private final ClusterPicture running =
+    private final MonitoredCluster running =
             steady.with(N1.primary(1, 5_000), NOW).with(N2.standby(1, 1, 4_500, 4_000), NOW);
 
     @Test
     void statusTextMatchesRepmgr() {
-        ClusterNow now = running.at(NOW);
+        ClusterSnapshot now = running.at(NOW);
 
         assertThat(StatusText.of(now, N1.id())).isEqualTo("* running");
         assertThat(StatusText.of(now, N2.id())).isEqualTo("  running");
@@ -44,12 +44,12 @@ class ClusterPictureTest {
 
     @Test
     void keepsLatestDescription() {
-        ClusterPicture first = running.with(N1.described(vitals(900, "100"), NOW), NOW);
+        MonitoredCluster first = running.with(N1.described(vitals(900, "100"), NOW), NOW);
 
         for (ServerVitals next : List.of(vitals(800, "100"), vitals(800, "200"))) {
-            NodeDescribed said = N1.described(next, NOW.plusSeconds(10));
-            assertThat(first.with(said, NOW).at(NOW).node(N1.id()).description())
-                    .isEqualTo(said);
+            NodeDescribed description = N1.described(next, NOW.plusSeconds(10));
+            assertThat(first.with(description, NOW).at(NOW).node(N1.id()).description())
+                    .isEqualTo(description);
         }
         assertThat(first.with(N1.described(), NOW).at(NOW).node(N1.id()).description())
                 .isEqualTo(N1.described());
@@ -60,7 +60,7 @@ class ClusterPictureTest {
         ServerVitals before = vitals(900, "100");
         NodeDescribed first = N1.described(before, NOW);
 
-        NodePicture node = running.with(first, NOW)
+        MonitoredNode node = running.with(first, NOW)
                 .with(N1.described(vitals(800, "100"), NOW), NOW)
                 .at(NOW)
                 .node(N1.id());
@@ -80,7 +80,7 @@ class ClusterPictureTest {
 
     @Test
     void measuresLagFromLatestPrimaryPosition() {
-        ClusterPicture later = running.with(N1.primary(2, 9_000), NOW);
+        MonitoredCluster later = running.with(N1.primary(2, 9_000), NOW);
 
         assertThat(later.at(NOW).lagBytes(N2.id())).hasValue(5_000);
         assertThat(later.at(NOW).lagBytes(N1.id())).isEmpty();
@@ -88,7 +88,7 @@ class ClusterPictureTest {
 
     @Test
     void usesStandbyLagUntilPrimaryReports() {
-        ClusterPicture alone = steady.with(N2.standby(1, 1, 4_500, 4_000), NOW);
+        MonitoredCluster alone = steady.with(N2.standby(1, 1, 4_500, 4_000), NOW);
 
         assertThat(alone.at(NOW).lagBytes(N2.id())).hasValue(500);
     }
@@ -101,8 +101,8 @@ class ClusterPictureTest {
 
     @Test
     void distinguishesCrashedFromHungServer() {
-        ClusterPicture crashed = running.with(N2.without(2, ServerState.CRASHED), NOW);
-        ClusterPicture hung = running.with(N2.without(2, ServerState.HUNG), NOW);
+        MonitoredCluster crashed = running.with(N2.withState(2, ServerState.CRASHED), NOW);
+        MonitoredCluster hung = running.with(N2.withState(2, ServerState.HUNG), NOW);
 
         assertThat(StatusText.of(crashed.at(NOW), N2.id())).isEqualTo("- failed");
         assertThat(StatusText.of(hung.at(NOW), N2.id())).isEqualTo("? running");
@@ -110,7 +110,7 @@ class ClusterPictureTest {
 
     @Test
     void showsCloneProgress() {
-        Heartbeat rebuilding = N2.without(2, ServerState.REBUILDING);
+        Heartbeat rebuilding = N2.withState(2, ServerState.REBUILDING);
         Heartbeat cloning = new Heartbeat(
                 rebuilding.cluster(),
                 rebuilding.node(),
@@ -125,7 +125,7 @@ class ClusterPictureTest {
 
     @Test
     void marksRoleMismatch() {
-        ClusterPicture swapped = running.with(N2.primary(2, 6_000), NOW).with(N1.standby(2, 2, 6_000, 6_000), NOW);
+        MonitoredCluster swapped = running.with(N2.primary(2, 6_000), NOW).with(N1.standby(2, 2, 6_000, 6_000), NOW);
 
         assertThat(StatusText.of(swapped.at(NOW), N2.id())).isEqualTo("! running as primary");
         assertThat(StatusText.of(swapped.at(NOW), N1.id())).isEqualTo("! running as standby");
@@ -134,25 +134,25 @@ class ClusterPictureTest {
 
     @Test
     void marksUnregisteredNode() {
-        Node stranger = Node.of("orders", 9);
-        ClusterNow now = running.with(stranger.standby(1, 1, 1, 1), NOW).at(NOW);
+        Node unregistered = Node.of("orders", 9);
+        ClusterSnapshot now = running.with(unregistered.standby(1, 1, 1, 1), NOW).at(NOW);
 
-        assertThat(StatusText.of(now, stranger.id())).isEqualTo("! running");
+        assertThat(StatusText.of(now, unregistered.id())).isEqualTo("! running");
         assertThat(now.name(new NodeId(9))).isEqualTo("node 9");
     }
 
     @Test
     void duplicateHeartbeatDoesNotRefreshNode() {
-        ClusterPicture again = running.with(N2.standby(1, 1, 1, 1), NOW.plusSeconds(60));
+        MonitoredCluster again = running.with(N2.standby(1, 1, 1, 1), NOW.plusSeconds(60));
 
-        assertThat(again.at(NOW.plusSeconds(60)).isFresh(N2.id())).isFalse();
+        assertThat(again.at(NOW.plusSeconds(60)).isReporting(N2.id())).isFalse();
     }
 
     @Test
     void acceptsSequenceResetAfterAgentRestart() {
         Node restarted = new Node(N2.cluster(), N2.id(), "boot-2");
 
-        ClusterPicture back = running.with(N2.standby(50, 1, 1, 1), NOW).with(restarted.standby(1, 1, 7, 7), NOW);
+        MonitoredCluster back = running.with(N2.standby(50, 1, 1, 1), NOW).with(restarted.standby(1, 1, 7, 7), NOW);
 
         assertThat(back.at(NOW).node(N2.id()).position().orElseThrow().bytes()).isEqualTo(7);
     }
@@ -161,19 +161,19 @@ class ClusterPictureTest {
     void ignoresSecondAgentWithSameNodeId() {
         Node own = new Node(N1.cluster(), N1.id(), "a1/3/host");
         Node copy = new Node(N1.cluster(), N1.id(), "b2/1/other");
-        ClusterView named = Views.naming(steady.view(), N1.id(), "a1");
+        ClusterView named = Views.withInstallation(steady.view(), N1.id(), "a1");
         NodeDescribed elsewhere = new NodeDescribed(copy.cluster(), copy.id(), copy.boot(), copy.profileNamed("copy"));
 
-        ClusterPicture known = steady.with(named)
+        MonitoredCluster known = steady.with(named)
                 .with(own.described(), NOW)
                 .with(own.primary(1, 5_000), NOW)
                 .with(elsewhere, NOW)
-                .with(copy.without(9, ServerState.CRASHED), NOW);
+                .with(copy.withState(9, ServerState.CRASHED), NOW);
         // The reports arrive before the view.
-        ClusterPicture late = steady.with(own.described(), NOW)
+        MonitoredCluster late = steady.with(own.described(), NOW)
                 .with(own.primary(1, 5_000), NOW)
                 .with(elsewhere, NOW)
-                .with(copy.without(9, ServerState.CRASHED), NOW)
+                .with(copy.withState(9, ServerState.CRASHED), NOW)
                 .with(named)
                 .with(own.described(), NOW)
                 .with(own.primary(2, 5_000), NOW);
@@ -181,7 +181,7 @@ class ClusterPictureTest {
         assertThat(List.of(known.at(NOW), late.at(NOW))).allSatisfy(now -> {
             assertThat(StatusText.of(now, N1.id())).isEqualTo("* running");
             assertThat(now.name(N1.id())).isEqualTo("n1");
-            assertThat(Diagnosis.of(now).sentences())
+            assertThat(Diagnosis.of(now).messages())
                     .contains("A second agent uses the node ID 1 of n1 and is ignored. Stop it, or give it a unique"
                             + " node_id.")
                     .noneMatch(sentence -> sentence.contains("primary"));
@@ -192,11 +192,11 @@ class ClusterPictureTest {
     void switchesToAgentNamedByView() {
         Node former = new Node(N1.cluster(), N1.id(), "a1/3/host");
         Node next = new Node(N1.cluster(), N1.id(), "b2/1/other");
-        ClusterView named = Views.naming(steady.view(), N1.id(), "a1");
-        ClusterPicture two =
+        ClusterView named = Views.withInstallation(steady.view(), N1.id(), "a1");
+        MonitoredCluster two =
                 steady.with(named).with(former.primary(1, 5_000), NOW).with(next.primary(1, 7_000), NOW);
 
-        ClusterPicture taken = two.with(Views.naming(named, N1.id(), "b2"));
+        MonitoredCluster taken = two.with(Views.withInstallation(named, N1.id(), "b2"));
 
         assertThat(two.at(NOW).node(N1.id()).position().orElseThrow().bytes()).isEqualTo(5_000);
         assertThat(taken.at(NOW).node(N1.id()).position().orElseThrow().bytes()).isEqualTo(7_000);
@@ -204,7 +204,7 @@ class ClusterPictureTest {
 
     @Test
     void ignoresOlderView() {
-        ClusterPicture newer = steady.with(Views.of("orders", 2, 2, new Phase.Steady()));
+        MonitoredCluster newer = steady.with(Views.of("orders", 2, 2, new Phase.Steady()));
 
         assertThat(newer.view().primary()).contains(N2.id());
         assertThat(newer.with(io.pgbaton.contracts.decision.ClusterView.empty(new ClusterId("orders")))
@@ -214,21 +214,21 @@ class ClusterPictureTest {
 
     @Test
     void keepsBoundedDistinctEventsNewestFirst() {
-        ClusterPicture told = steady;
+        MonitoredCluster withEvents = steady;
         for (int i = 0; i < 80; i++) {
-            told = told.with(
+            withEvents = withEvents.with(
                     Views.event("orders", "e" + i, EventKind.SERVER_UP, "up", NOW.plus(Duration.ofSeconds(i))));
         }
-        told = told.with(Views.event("orders", "e79", EventKind.SERVER_UP, "up", NOW.plusSeconds(79)));
+        withEvents = withEvents.with(Views.event("orders", "e79", EventKind.SERVER_UP, "up", NOW.plusSeconds(79)));
 
-        assertThat(told.recent()).hasSize(ClusterPicture.RECENT_EVENTS);
-        assertThat(told.recent().getFirst().id()).isEqualTo("e79");
-        assertThat(told.recent()).doesNotHaveDuplicates();
+        assertThat(withEvents.recent()).hasSize(MonitoredCluster.RECENT_EVENTS);
+        assertThat(withEvents.recent().getFirst().id()).isEqualTo("e79");
+        assertThat(withEvents.recent()).doesNotHaveDuplicates();
     }
 
     @Test
     void ordersEventsByKafkaTimestamp() {
-        ClusterPicture told = steady.with(
+        MonitoredCluster withEvents = steady.with(
                         Views.event("orders", "lost", EventKind.FAILOVER_STARTED, "", NOW.plusSeconds(90))
                                 .loggedAt(NOW))
                 .with(Views.event("orders", "up", EventKind.FAILOVER_PROMOTE, "", NOW)
@@ -236,6 +236,6 @@ class ClusterPictureTest {
                 .with(Views.event("orders", "back", EventKind.NODE_REJOIN, "", NOW.minusSeconds(90))
                         .loggedAt(NOW.plusSeconds(1)));
 
-        assertThat(told.recent()).extracting(ClusterEvent::id).containsExactly("back", "up", "lost");
+        assertThat(withEvents.recent()).extracting(ClusterEvent::id).containsExactly("back", "up", "lost");
     }
 }

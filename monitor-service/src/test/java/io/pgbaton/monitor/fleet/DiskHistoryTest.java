@@ -19,7 +19,7 @@ class DiskHistoryTest {
         DiskHistory history = DiskHistory.EMPTY;
         for (int minute = 0; minute <= minutes; minute++) {
             ServerVitals.Volume data = new ServerVitals.Volume("data", freeAtMinute.applyAsLong(minute), 100 * GB);
-            history = history.and(
+            history = history.withSample(
                     START.plusSeconds(minute * 60L),
                     new ServerVitals(List.of(data), List.of(), null, new ServerVitals.Ages(0, 0), Map.of()));
         }
@@ -48,7 +48,7 @@ class DiskHistoryTest {
     void needsThirtyMinutesOfData() {
         DiskHistory history = over(25, minute -> (90 - minute) * GB);
 
-        assertThat(history.tells(START.plusSeconds(1_500))).isFalse();
+        assertThat(history.hasEnoughData(START.plusSeconds(1_500))).isFalse();
         assertThat(history.fullIn(0, 65 * GB, START.plusSeconds(1_500))).isEmpty();
     }
 }

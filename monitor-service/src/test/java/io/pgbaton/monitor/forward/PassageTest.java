@@ -9,11 +9,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-class PassageTest {
+class ProxyTargetTest {
 
     private static Optional<String> problem(boolean hasToken, String... places) {
-        return new Passage(
-                        OtherService.FAILOVER,
+        return new ProxyTarget(
+                        ProxiedService.FAILOVER,
                         Stream.of(places).map(URI::create).toList(),
                         true)
                 .problem(hasToken)
@@ -32,7 +32,7 @@ class PassageTest {
     void explainsHowToObtainToken() {
         assertThat(problem(false, "https://s1:8741"))
                 .hasValueSatisfying(why -> assertThat(why).contains("open /login/certificate to exchange", "https://s1:8741"));
-        assertThat(new Passage(OtherService.NOTIFIER, List.of(URI.create("http://n1:8743")), false).problem(false))
+        assertThat(new ProxyTarget(ProxiedService.NOTIFIER, List.of(URI.create("http://n1:8743")), false).problem(false))
                 .as("authentication is disabled")
                 .isEmpty();
     }

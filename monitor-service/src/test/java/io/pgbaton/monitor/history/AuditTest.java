@@ -14,7 +14,7 @@ import io.pgbaton.monitor.fixture.Views;
 import io.pgbaton.monitor.fleet.EventFilter;
 import io.pgbaton.monitor.history.keep.Partitions;
 import io.pgbaton.monitor.history.table.HistoryDatabase;
-import io.pgbaton.monitor.history.table.StoredUpTo.Span;
+import io.pgbaton.monitor.history.table.StoredOffsets.Span;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,7 +61,7 @@ class AuditTest {
         return Views.event(cluster, id, kind, "Access granted to alice: switchover of Örders", Instant.now());
     }
 
-    private static boolean isWhole(List<? extends AuditEntry> entries) {
+    private static boolean isIntact(List<? extends AuditEntry> entries) {
         AuditEntry last = AuditEntry.NONE;
         for (AuditEntry entry : entries) {
             if (!entry.follows(last)) {
@@ -101,7 +101,7 @@ class AuditTest {
         List<AuditEntry> entries = monitors.getFirst().audit(OptionalLong.of(0), 1_000);
         assertThat(entries)
                 .hasSize(41)
-                .satisfies(all -> assertThat(isWhole(all)).isTrue());
+                .satisfies(all -> assertThat(isIntact(all)).isTrue());
         assertThat(monitors.getLast().audit(OptionalLong.empty(), 2))
                 .containsExactly(entries.getLast(), entries.get(39));
         assertThat(server.query("SELECT count(*) FROM repmgr.audit_events WHERE cluster = 'billing'"))
@@ -125,9 +125,9 @@ class AuditTest {
 
         server.execute("ALTER TABLE repmgr.audit DISABLE TRIGGER audit_stays");
         server.execute("UPDATE repmgr.audit SET event = replace(event, 'alice', 'mallory') WHERE position = 2");
-        assertThat(isWhole(monitor.audit(OptionalLong.of(0), 9))).isFalse();
+        assertThat(isIntact(monitor.audit(OptionalLong.of(0), 9))).isFalse();
         server.execute("DELETE FROM repmgr.audit WHERE position = 2");
-        assertThat(isWhole(monitor.audit(OptionalLong.of(0), 9))).isFalse();
+        assertThat(isIntact(monitor.audit(OptionalLong.of(0), 9))).isFalse();
     }
 
     @Test

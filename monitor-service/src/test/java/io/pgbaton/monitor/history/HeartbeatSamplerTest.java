@@ -14,13 +14,13 @@ class HeartbeatSamplerTest {
     private static final Node N1 = Node.of("orders", 1);
     private static final Node N2 = Node.of("orders", 2);
 
-    private final HeartbeatSampler fold = new HeartbeatSampler();
+    private final HeartbeatSampler sampler = new HeartbeatSampler();
 
     @Test
     void measuresStandbyAgainstLastPrimaryPosition() {
-        assertThat(fold.sample(N1.primary(1, 9_000), AT)).isEmpty();
+        assertThat(sampler.sample(N1.primary(1, 9_000), AT)).isEmpty();
 
-        Sample sample = fold.sample(N2.standby(1, 1, 8_000, 7_500), AT).orElseThrow();
+        Sample sample = sampler.sample(N2.standby(1, 1, 8_000, 7_500), AT).orElseThrow();
 
         assertThat(sample.primary()).isEqualTo(N1.id());
         assertThat(sample.progress().replicationLag()).isEqualTo(1_000);
@@ -30,7 +30,7 @@ class HeartbeatSamplerTest {
 
     @Test
     void usesStandbyPositionWithoutPrimary() {
-        Sample sample = fold.sample(N2.standby(1, 1, 8_000, 7_500), AT).orElseThrow();
+        Sample sample = sampler.sample(N2.standby(1, 1, 8_000, 7_500), AT).orElseThrow();
 
         assertThat(sample.primary()).isEqualTo(N1.id());
         assertThat(sample.progress().primaryAt().bytes()).isEqualTo(8_000);
@@ -38,6 +38,6 @@ class HeartbeatSamplerTest {
 
     @Test
     void skipsServerThatIsDown() {
-        assertThat(fold.sample(N2.without(1, ServerState.CRASHED), AT)).isEmpty();
+        assertThat(sampler.sample(N2.withState(1, ServerState.CRASHED), AT)).isEmpty();
     }
 }

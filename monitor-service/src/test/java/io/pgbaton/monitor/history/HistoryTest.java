@@ -17,12 +17,12 @@ import io.pgbaton.fleet.postgres.PostgresServer;
 import io.pgbaton.fleet.postgres.StopMode;
 import io.pgbaton.monitor.fixture.Node;
 import io.pgbaton.monitor.fixture.Views;
-import io.pgbaton.monitor.fleet.ClusterPicture;
+import io.pgbaton.monitor.fleet.MonitoredCluster;
 import io.pgbaton.monitor.fleet.EventFilter;
 import io.pgbaton.monitor.history.keep.Partitions;
 import io.pgbaton.monitor.history.table.HistoryDatabase;
 import io.pgbaton.monitor.history.table.Sample;
-import io.pgbaton.monitor.history.table.StoredUpTo.Span;
+import io.pgbaton.monitor.history.table.StoredOffsets.Span;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -146,34 +146,34 @@ class HistoryTest {
     @Test
     void queriesWrittenForRepmgrRunPerCluster() throws Exception {
         String cluster = cluster();
-        ClusterPicture picture = ClusterPicture.unknown(new ClusterId(cluster))
+        MonitoredCluster picture = MonitoredCluster.unknown(new ClusterId(cluster))
                 .with(Views.steady(cluster, 1, 2))
                 .with(Node.of(cluster, 1).primary(1, 3_000_000), now)
                 .with(Node.of(cluster, 2).standby(1, 1, 2_000_000, 1_500_000), now);
-        new NodeRegister(database).follow(List.of(picture.at(now)));
+        new NodeTableSync(database).sync(List.of(picture.at(now)));
         history.storeSamples(List.of(sample(cluster, 2, now.minusSeconds(2)), sample(cluster, 2, now)), Span.NONE);
         history.storeEvents(
                 List.of(Views.event(cluster, cluster + "-1", EventKind.FAILOVER_PROMOTE, "n2 was chosen", now)),
                 Span.NONE);
-        String here = " WHERE cluster = '" + cluster + "'";
+        String whereCluster = " WHERE cluster = '" + cluster + "'";
 
         assertThat(server.query("SELECT string_agg(concat_ws(',', node_id, upstream_node_id, active, node_name, type,"
                         + " location, priority, conninfo, repluser, slot_name, config_file), ' ; ' ORDER BY node_id)"
-                        + " FROM repmgr.nodes" + here))
+                        + " FROM repmgr.nodes" + whereCluster))
                 .isEqualTo("1,t,n1,primary,default,100,host=127.0.0.1 port=5431 user=repmgr dbname=repmgr,repmgr, ; "
                         + "2,1,t,n2,standby,default,100,host=127.0.0.1 port=5432 user=repmgr dbname=repmgr,repmgr,");
         assertThat(server.query("SELECT concat_ws(',', node_id, node_name, active, upstream_node_id,"
-                        + " upstream_node_name, type, priority) FROM repmgr.show_nodes" + here + " AND node_id = 2"))
+                        + " upstream_node_name, type, priority) FROM repmgr.show_nodes" + whereCluster + " AND node_id = 2"))
                 .isEqualTo("2,n2,t,1,n1,standby,100");
         assertThat(server.query("SELECT concat_ws(',', primary_node_id, standby_node_id, standby_name, node_type,"
                         + " active, last_wal_primary_location, last_wal_standby_location, replication_lag,"
                         + " replication_time_lag, apply_lag, communication_time_lag < interval '1 hour')"
-                        + " FROM repmgr.replication_status" + here))
+                        + " FROM repmgr.replication_status" + whereCluster))
                 .isEqualTo("1,2,n2,standby,t,0/2DC6C0,0/1E8480,977 kB,00:00:00.04,488 kB,t");
         assertThat(server.query("SELECT concat_ws(',', node_id, event, successful, details, repmgr_event)"
-                        + " FROM repmgr.events" + here))
+                        + " FROM repmgr.events" + whereCluster))
                 .isEqualTo("2,failover_promote,t,n2 was chosen,repmgrd_failover_promote");
-        assertThat(server.query("SELECT max(replication_lag) FROM repmgr.monitoring_history" + here
+        assertThat(server.query("SELECT max(replication_lag) FROM repmgr.monitoring_history" + whereCluster
                         + " AND standby_node_id = 2 AND last_monitor_time > now() - interval '1 hour'"))
                 .isEqualTo("1000000");
     }
@@ -182,7 +182,7 @@ class HistoryTest {
     void rereadingKafkaAddsNoDuplicates() throws Exception {
         String cluster = cluster();
         List<Sample> first = samples(cluster, 500);
-        List<ClusterEvent> told = List.of(
+        List<ClusterEvent> events = List.of(
                 Views.event(cluster, cluster + "-a", EventKind.SERVER_DOWN, "down", now),
                 Views.event(cluster, cluster + "-b", EventKind.SERVER_UP, "up", now));
 
@@ -196,8 +196,8 @@ class HistoryTest {
         assertThat(history.storeSamples(first, read(cluster + "-lost", 300, 500)))
                 .as("the database has lost the offset")
                 .isFalse();
-        history.storeEvents(told.subList(0, 1), Span.NONE);
-        history.storeEvents(told, Span.NONE);
+        history.storeEvents(events.subList(0, 1), Span.NONE);
+        history.storeEvents(events, Span.NONE);
 
         assertThat(count("monitoring_history", cluster)).isEqualTo(500);
         assertThat(count("events", cluster)).isEqualTo(2);
@@ -227,15 +227,15 @@ class HistoryTest {
     @Test
     void storesUnknownEventTypes() throws Exception {
         String cluster = cluster();
-        ClusterEvent strange = Views.event(
+        ClusterEvent unknown = Views.event(
                 cluster,
                 cluster + "-x",
                 "node_teleported",
                 Severity.WARNING,
-                new Views.Said("n2 is elsewhere, \0 and \"quoted\" {it}", now));
+                new Views.EventText("n2 is elsewhere, \0 and \"quoted\" {it}", now));
         history.storeEvents(
                 List.of(
-                        strange,
+                        unknown,
                         Views.event(cluster, cluster + "-y", EventKind.SERVER_DOWN, "down", now.minusSeconds(1))),
                 Span.NONE);
 
@@ -304,11 +304,11 @@ class HistoryTest {
     void rejectedRowDoesNotBlockBatch() throws Exception {
         String cluster = cluster();
         Instant tooLate = Instant.parse("+300000-01-01T00:00:00Z");
-        ClusterEvent hopeless =
+        ClusterEvent invalid =
                 Views.event(cluster, cluster + "-0", EventKind.SERVER_UP, "no timestamp has this year", tooLate);
         List<ClusterEvent> batch = List.of(
                 Views.event(cluster, cluster + "-1", EventKind.SERVER_UP, "one", now),
-                hopeless,
+                invalid,
                 Views.event(cluster, cluster + "-2", EventKind.SERVER_UP, "two", now));
 
         history.storeEvents(batch, Span.NONE);
@@ -319,8 +319,8 @@ class HistoryTest {
     @Test
     void nodeTableFollowsViewsAndHeartbeats() throws Exception {
         String cluster = cluster();
-        NodeRegister register = new NodeRegister(database);
-        ClusterPicture picture = ClusterPicture.unknown(new ClusterId(cluster))
+        NodeTableSync register = new NodeTableSync(database);
+        MonitoredCluster picture = MonitoredCluster.unknown(new ClusterId(cluster))
                 .with(Views.steady(cluster, 1, 3))
                 .with(Node.of(cluster, 1).primary(1, 5), now)
                 .with(Node.of(cluster, 2).standby(1, 1, 5, 5), now)
@@ -328,10 +328,10 @@ class HistoryTest {
         String rows = "SELECT string_agg(concat_ws(',', node_id, upstream_node_id, active, type), ' ' ORDER BY node_id)"
                 + " FROM repmgr.nodes WHERE cluster = '" + cluster + "'";
 
-        register.follow(List.of(picture.at(now)));
+        register.sync(List.of(picture.at(now)));
         assertThat(server.query(rows)).isEqualTo("1,t,primary 2,1,t,standby 3,2,t,standby");
 
-        register.follow(List.of(picture.with(Views.steady(cluster, 2, 2)).at(now.plusSeconds(60))));
+        register.sync(List.of(picture.with(Views.steady(cluster, 2, 2)).at(now.plusSeconds(60))));
         assertThat(server.query(rows)).isEqualTo("1,2,f,standby 2,f,primary");
     }
 

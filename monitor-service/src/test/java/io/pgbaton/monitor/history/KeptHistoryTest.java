@@ -17,17 +17,17 @@ import io.pgbaton.contracts.vitals.ServerVitals;
 import io.pgbaton.fleet.junit.RealPostgres;
 import io.pgbaton.fleet.postgres.PostgresServer;
 import io.pgbaton.monitor.fixture.Node;
-import io.pgbaton.monitor.fixture.QuietHistory;
+import io.pgbaton.monitor.fixture.RollupFixture;
 import io.pgbaton.monitor.fixture.Views;
-import io.pgbaton.monitor.fleet.ClusterNow;
-import io.pgbaton.monitor.fleet.ClusterPicture;
+import io.pgbaton.monitor.fleet.ClusterSnapshot;
+import io.pgbaton.monitor.fleet.MonitoredCluster;
 import io.pgbaton.monitor.fleet.EventFilter;
 import io.pgbaton.monitor.history.keep.Partitions;
 import io.pgbaton.monitor.history.keep.RollUps;
-import io.pgbaton.monitor.history.keep.TimedTable;
+import io.pgbaton.monitor.history.keep.PartitionedTable;
 import io.pgbaton.monitor.history.table.HistoryDatabase;
 import io.pgbaton.monitor.history.table.Sample;
-import io.pgbaton.monitor.history.table.StoredUpTo.Span;
+import io.pgbaton.monitor.history.table.StoredOffsets.Span;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -44,7 +44,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 
 /// Tests rollups, partitions and retention. Each test uses a new database.
 @RealPostgres
-class KeptHistoryTest {
+class HistoryRetentionTest {
 
     private static final ClusterId ORDERS = new ClusterId("orders");
 
@@ -93,7 +93,7 @@ class KeptHistoryTest {
     void doesNotRollUpMinuteThatStillReceivesRows() throws Exception {
         Instant before = hour.minus(Duration.ofHours(2));
         history.storeSamples(List.of(sample(before, 10), sample(before.plusSeconds(60), 20)), Span.NONE);
-        QuietHistory.lastRowsCame(database, "-5 minutes");
+        RollupFixture.setLastWriteTime(database, "-5 minutes");
         history.storeSamples(List.of(sample(before.plusSeconds(70), 30)), Span.NONE);
         String minutes = "SELECT string_agg(samples::text, ' ' ORDER BY since) FROM repmgr.lag_by_minute";
 
@@ -109,7 +109,7 @@ class KeptHistoryTest {
         assertThat(query(minutes)).isEqualTo("1");
         assertThat(query("SELECT count(*) FROM repmgr.lag_by_hour")).isEqualTo("0");
 
-        QuietHistory.lastRowsCame(database, "1 year");
+        RollupFixture.setLastWriteTime(database, "1 year");
         database.transact(RollUps::next);
         assertThat(query(minutes)).as("despite a write time in the future").isEqualTo("1 2");
     }
@@ -123,14 +123,14 @@ class KeptHistoryTest {
                 new ServerVitals.Ages(0, 0),
                 Map.of());
         Node standby = Node.of("orders", 2);
-        ClusterPicture picture = ClusterPicture.unknown(ORDERS)
+        MonitoredCluster picture = MonitoredCluster.unknown(ORDERS)
                 .with(Views.steady("orders", 1, 2))
                 .with(standby.described(vitals, hour), hour)
                 .with(standby.standby(1, 1, 8_000, 7_000), hour);
         ServerSamples one = new ServerSamples(database);
-        one.follow(List.of(picture.at(hour)), hour);
-        one.follow(List.of(picture.at(hour)), hour.plusSeconds(2));
-        new ServerSamples(database).follow(List.of(picture.at(hour)), hour);
+        one.sync(List.of(picture.at(hour)), hour);
+        one.sync(List.of(picture.at(hour)), hour.plusSeconds(2));
+        new ServerSamples(database).sync(List.of(picture.at(hour)), hour);
 
         assertThat(query("SELECT string_agg(concat_ws(' ', node_id, disk_free, disk_size, retained_wal), ',')"
                         + " FROM repmgr.server_samples"))
@@ -144,7 +144,7 @@ class KeptHistoryTest {
                 List.of(sample(before, 10), sample(before.plusSeconds(20), 70), sample(before.plusSeconds(59), 40)),
                 Span.NONE);
         history.storeSamples(List.of(sample(before.plusSeconds(60), 400)), Span.NONE);
-        QuietHistory.rollUp(database);
+        RollupFixture.rollUp(database);
         String minute = "SELECT concat_ws(',', samples, replication_lag_min, replication_lag_max, replication_lag_avg,"
                 + " replication_lag_last, primary_node_id) FROM repmgr.lag_by_";
 
@@ -152,7 +152,7 @@ class KeptHistoryTest {
         assertThat(query(minute + "hour")).isEqualTo("4,10,400,130,400,1");
 
         history.storeSamples(List.of(sample(before.plusSeconds(30), 1_000)), Span.NONE);
-        QuietHistory.rollUp(database);
+        RollupFixture.rollUp(database);
 
         assertThat(query(minute + "minute WHERE since = '" + before + "'")).isEqualTo("4,10,1000,280,40,1");
         assertThat(query(minute + "hour")).startsWith("5,10,1000,");
@@ -168,15 +168,15 @@ class KeptHistoryTest {
                         .toList(),
                 Span.NONE);
         history.storeSamples(List.of(sample(hour, 5)), Span.NONE);
-        QuietHistory.rollUp(database);
+        RollupFixture.rollUp(database);
         assertThat(query("SELECT count(*) FROM repmgr.monitoring_history")).isEqualTo("241");
 
-        Retention retention = new Retention(database, partitions, Map.of(TimedTable.SAMPLES, Duration.ofHours(6)));
-        retention.makeAhead(Instant.now());
+        Retention retention = new Retention(database, partitions, Map.of(PartitionedTable.SAMPLES, Duration.ofHours(6)));
+        retention.createUpcoming(Instant.now());
         retention.drop(Instant.now());
 
         assertThat(query("SELECT to_regclass('repmgr."
-                        + TimedTable.SAMPLES.at(old).name() + "') IS NULL"))
+                        + PartitionedTable.SAMPLES.at(old).name() + "') IS NULL"))
                 .isEqualTo("t");
         assertThat(query("SELECT string_agg(replication_lag::text, ' ' ORDER BY last_monitor_time)"
                         + " FROM repmgr.monitoring_history WHERE cluster = 'orders'"))
@@ -196,7 +196,7 @@ class KeptHistoryTest {
     void monitorWithFutureClockDropsNothing() throws Exception {
         history.storeSamples(List.of(sample(hour, 5)), Span.NONE);
 
-        new Retention(database, partitions, Map.of(TimedTable.SAMPLES, Duration.ofHours(6)))
+        new Retention(database, partitions, Map.of(PartitionedTable.SAMPLES, Duration.ofHours(6)))
                 .drop(hour.plus(Duration.ofDays(3_650)));
 
         assertThat(query("SELECT count(*) FROM repmgr.samples")).isEqualTo("1");
@@ -205,7 +205,7 @@ class KeptHistoryTest {
     /// Overrides `pg_relation_size` to avoid writing gigabytes.
     @Test
     void precreatedPartitionOfLargeFleetHasNoClusterIndex() throws Exception {
-        String last = TimedTable.SAMPLES.at(hour.minus(Duration.ofHours(1))).name();
+        String last = PartitionedTable.SAMPLES.at(hour.minus(Duration.ofHours(1))).name();
         query("SELECT 1");
         try (var connection = source.getConnection();
                 var statement = connection.createStatement()) {
@@ -219,7 +219,7 @@ class KeptHistoryTest {
                     "ALTER DATABASE " + connection.getCatalog() + " SET search_path = pretended, pg_catalog, public");
         }
 
-        new Retention(database, partitions, Map.of()).makeAhead(hour.plusSeconds(60));
+        new Retention(database, partitions, Map.of()).createUpcoming(hour.plusSeconds(60));
 
         boolean isIndexed =
                 database.transact(connection -> Partitions.isIndexed(connection, hour.plus(Duration.ofHours(1))));
@@ -229,34 +229,34 @@ class KeptHistoryTest {
     @Test
     void dropsClusterIndexOnceFleetIsLarge() throws Exception {
         Retention retention = new Retention(database, partitions, Map.of());
-        retention.makeAhead(hour);
+        retention.createUpcoming(hour);
 
-        retention.expect(standbys(1_000), hour);
+        retention.adaptToSampleRate(standbys(1_000), hour);
         assertThat(indexed()).containsExactly(true, true);
 
-        retention.expect(standbys(4_000), hour.plus(Duration.ofMinutes(1)));
+        retention.adaptToSampleRate(standbys(4_000), hour.plus(Duration.ofMinutes(1)));
         assertThat(indexed()).as("unreachable standbys produce no samples").containsExactly(true, true);
 
         try (var dump = source.getConnection();
                 var statement = dump.createStatement()) {
             dump.setAutoCommit(false);
             statement.execute(
-                    "SELECT FROM repmgr." + TimedTable.SAMPLES.at(hour).name());
-            retention.expect(standbys(4_000), hour);
+                    "SELECT FROM repmgr." + PartitionedTable.SAMPLES.at(hour).name());
+            retention.adaptToSampleRate(standbys(4_000), hour);
             assertThat(indexed()).as("the current partition is being read").containsExactly(true, false);
         }
 
-        retention.expect(standbys(4_000), hour);
+        retention.adaptToSampleRate(standbys(4_000), hour);
         assertThat(indexed()).containsExactly(false, false);
     }
 
     /// Returns standbys that send two heartbeats per second, the last at the start of the hour.
-    private List<ClusterNow> standbys(int count) {
+    private List<ClusterSnapshot> standbys(int count) {
         Heartbeat.Server server = new Heartbeat.Server(ServerState.RUNNING, Role.STANDBY, null, null, null);
         Heartbeat.Standing standing = new Heartbeat.Standing(Term.NONE, Term.NONE, Term.NONE, 0);
-        Heartbeat said = new Heartbeat(ORDERS, new NodeId(2), new Heartbeat.Beat("boot", 1, 500), standing, server);
+        Heartbeat heartbeat = new Heartbeat(ORDERS, new NodeId(2), new Heartbeat.Beat("boot", 1, 500), standing, server);
         return Collections.nCopies(
-                count, ClusterPicture.unknown(ORDERS).with(said, hour).at(hour));
+                count, MonitoredCluster.unknown(ORDERS).with(heartbeat, hour).at(hour));
     }
 
     /// Returns whether the sample partitions of this hour and the next are indexed.
@@ -325,7 +325,7 @@ class KeptHistoryTest {
                 .isEqualTo("601");
 
         database.transact(connection -> {
-            Partitions.dropFormer(connection, Duration.ofDays(30), Instant.now().plus(Duration.ofDays(31)));
+            Partitions.dropLegacySamples(connection, Duration.ofDays(30), Instant.now().plus(Duration.ofDays(31)));
             return 0;
         });
         assertThat(Integer.parseInt(query("SELECT count(*) FROM repmgr.samples_before")))

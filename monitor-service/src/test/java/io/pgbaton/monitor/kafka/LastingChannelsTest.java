@@ -11,7 +11,7 @@ import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.fleet.kafka.KafkaTopics;
 import io.pgbaton.fleet.postgres.PostgresServer;
 import io.pgbaton.fleet.postgres.StopMode;
-import io.pgbaton.monitor.fixture.Bus;
+import io.pgbaton.monitor.fixture.TestPublisher;
 import io.pgbaton.monitor.fixture.Node;
 import io.pgbaton.monitor.fixture.Views;
 import io.quarkus.test.common.QuarkusTestResource;
@@ -45,21 +45,21 @@ import org.junit.jupiter.api.TestMethodOrder;
 /// Tests recovery from database and Kafka failures. Each record must be stored once, and readiness must reflect
 /// whether the live state is current.
 @QuarkusTest
-@QuarkusTestResource(value = OwnBusAndHistory.class, restrictToAnnotatedClass = true)
+@QuarkusTestResource(value = DedicatedKafkaAndHistory.class, restrictToAnnotatedClass = true)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-class LastingChannelsTest {
+class ChannelRecoveryTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     /// Longer than `max.poll.interval.ms` and every other timeout.
-    private static final Duration LONGER_THAN_EVERY_TIME_OUT = Duration.ofSeconds(7);
+    private static final Duration OUTAGE_DURATION = Duration.ofSeconds(7);
 
     private static final String GROUP = "pgbaton-monitor-history-heartbeats";
     private static final int CLUSTERS = 12;
 
     /// Accumulates across tests, so that later tests also detect lost rows.
-    private static long said;
+    private static long roundsSent;
     /// The number of heartbeats with an out-of-range value, which are still stored.
-    private static long odd;
+    private static long outOfRangeRows;
 
     @TestHTTPResource("/q/health/ready")
     @SuppressWarnings("NullAway.Init")
@@ -79,35 +79,35 @@ class LastingChannelsTest {
     }
 
     private void awaitReadiness(int status) {
-        await().atMost(PATIENCE).untilAsserted(() -> {
-            HttpResponse<String> answer = readiness();
-            assertThat(answer.statusCode()).as(answer.body()).isEqualTo(status);
+        await().atMost(TIMEOUT).untilAsserted(() -> {
+            HttpResponse<String> response = readiness();
+            assertThat(response.statusCode()).as(response.body()).isEqualTo(status);
         });
     }
 
-    private static void beat(int times) {
-        try (Bus bus = new Bus(OwnBusAndHistory.broker().bootstrapServers())) {
+    private static void sendHeartbeats(int times) {
+        try (TestPublisher bus = new TestPublisher(DedicatedKafkaAndHistory.broker().bootstrapServers())) {
             for (int time = 0; time < times; time++) {
-                said++;
+                roundsSent++;
                 for (int cluster = 0; cluster < CLUSTERS; cluster++) {
-                    bus.say(Node.of("lasting-" + cluster, 2).standby(said, 1, 8_000, 7_000));
+                    bus.publish(Node.of("lasting-" + cluster, 2).standby(roundsSent, 1, 8_000, 7_000));
                 }
             }
         }
     }
 
     private static void awaitAllRows() {
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .ignoreExceptions()
-                .untilAsserted(() -> assertThat(OwnBusAndHistory.history()
+                .untilAsserted(() -> assertThat(DedicatedKafkaAndHistory.history()
                                 .query("SELECT count(*) FROM repmgr.samples WHERE cluster LIKE 'lasting-%'"))
-                        .isEqualTo(Long.toString(said * CLUSTERS + odd)));
+                        .isEqualTo(Long.toString(roundsSent * CLUSTERS + outOfRangeRows)));
     }
 
     private static Set<String> members() throws ExecutionException, InterruptedException {
         try (Admin admin = Admin.create(Map.of(
                 AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG,
-                OwnBusAndHistory.broker().bootstrapServers()))) {
+                DedicatedKafkaAndHistory.broker().bootstrapServers()))) {
             return admin.describeConsumerGroups(List.of(GROUP)).all().get().values().stream()
                     .flatMap(group -> group.members().stream())
                     .map(MemberDescription::consumerId)
@@ -119,9 +119,9 @@ class LastingChannelsTest {
     @Order(1)
     void becomesReadyOnceTopicsExist() {
         assertThat(readiness().statusCode()).isEqualTo(503);
-        KafkaTopics.createAll(OwnBusAndHistory.broker(), 6);
+        KafkaTopics.createAll(DedicatedKafkaAndHistory.broker(), 6);
         awaitReadiness(200);
-        beat(20);
+        sendHeartbeats(20);
 
         awaitAllRows();
     }
@@ -129,12 +129,12 @@ class LastingChannelsTest {
     @Test
     @Order(2)
     void longDatabaseOutageLosesNoRowsOrGroupMembership() throws Exception {
-        PostgresServer history = OwnBusAndHistory.history();
+        PostgresServer history = DedicatedKafkaAndHistory.history();
         Set<String> before = members();
         history.stop(StopMode.IMMEDIATE);
-        long end = System.nanoTime() + LONGER_THAN_EVERY_TIME_OUT.toNanos();
+        long end = System.nanoTime() + OUTAGE_DURATION.toNanos();
         while (System.nanoTime() < end) {
-            beat(30);
+            sendHeartbeats(30);
             assertThat(readiness().statusCode()).isEqualTo(200);
         }
 
@@ -149,7 +149,7 @@ class LastingChannelsTest {
     void poisonRecordDoesNotBlockPartition() {
         String heartbeat =
                 new String(JsonCodec.write(Node.of("poisoned", 2).standby(1, 1, 8_000, 7_000)), StandardCharsets.UTF_8);
-        try (Bus bus = new Bus(OwnBusAndHistory.broker().bootstrapServers())) {
+        try (TestPublisher bus = new TestPublisher(DedicatedKafkaAndHistory.broker().bootstrapServers())) {
             for (int cluster = 0; cluster < CLUSTERS; cluster++) {
                 bus.send(Topic.HEARTBEATS, "lasting-" + cluster, new byte[] {'{', 0, 1});
                 // PostgreSQL cannot store a timestamp that far in the past.
@@ -157,10 +157,10 @@ class LastingChannelsTest {
                         .replace("poisoned", "lasting-" + cluster)
                         .replace("\"lagMillis\":12", "\"lagMillis\":" + Long.MAX_VALUE);
                 bus.send(Topic.HEARTBEATS, "lasting-" + cluster, impossible.getBytes(StandardCharsets.UTF_8));
-                odd++;
+                outOfRangeRows++;
             }
         }
-        beat(5);
+        sendHeartbeats(5);
 
         awaitAllRows();
         awaitReadiness(200);
@@ -169,10 +169,10 @@ class LastingChannelsTest {
     @Test
     @Order(4)
     void isNotReadyDuringBrokerOutageAndRecovers() {
-        OwnBusAndHistory.broker().kill();
+        DedicatedKafkaAndHistory.broker().kill();
         awaitReadiness(503);
-        OwnBusAndHistory.startBroker();
-        beat(20);
+        DedicatedKafkaAndHistory.startBroker();
+        sendHeartbeats(20);
 
         awaitReadiness(200);
         awaitAllRows();
@@ -181,13 +181,13 @@ class LastingChannelsTest {
     @Test
     @Order(5)
     void survivesRebalanceDuringBatch() {
-        PostgresServer history = OwnBusAndHistory.history();
+        PostgresServer history = DedicatedKafkaAndHistory.history();
         history.pause();
-        beat(50);
+        sendHeartbeats(50);
         try (KafkaConsumer<byte[], byte[]> other = new KafkaConsumer<>(
                 Map.of(
                         ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG,
-                        OwnBusAndHistory.broker().bootstrapServers(),
+                        DedicatedKafkaAndHistory.broker().bootstrapServers(),
                         ConsumerConfig.GROUP_ID_CONFIG,
                         GROUP,
                         ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG,
@@ -197,14 +197,14 @@ class LastingChannelsTest {
                 new ByteArrayDeserializer(),
                 new ByteArrayDeserializer())) {
             other.subscribe(List.of(Topic.HEARTBEATS.topicName()));
-            await().atMost(PATIENCE).until(() -> {
+            await().atMost(TIMEOUT).until(() -> {
                 other.poll(Duration.ofMillis(100));
                 return !other.assignment().isEmpty();
             });
-            beat(20);
+            sendHeartbeats(20);
             history.resume();
         }
-        beat(20);
+        sendHeartbeats(20);
 
         awaitAllRows();
     }
@@ -212,9 +212,9 @@ class LastingChannelsTest {
     @Test
     @Order(6)
     void rereadsRecordsLostByDatabase() {
-        OwnBusAndHistory.history()
+        DedicatedKafkaAndHistory.history()
                 .execute("TRUNCATE repmgr.samples; DELETE FROM repmgr.positions WHERE topic = 'pgbaton.heartbeats'");
-        beat(1);
+        sendHeartbeats(1);
 
         awaitAllRows();
     }
@@ -224,23 +224,23 @@ class LastingChannelsTest {
     void historyAndViewsResumeAfterKafkaComesBackEmpty() {
         ClusterView restored = Views.steady("restored", 1, 1);
         ClusterEvent resent = event("resent");
-        try (Bus bus = new Bus(OwnBusAndHistory.broker().bootstrapServers())) {
-            bus.say(Views.labelled(restored, Map.of()));
-            bus.say(event("first"));
-            bus.say(resent);
+        try (TestPublisher bus = new TestPublisher(DedicatedKafkaAndHistory.broker().bootstrapServers())) {
+            bus.publish(Views.labelled(restored, Map.of()));
+            bus.publish(event("first"));
+            bus.publish(resent);
         }
         awaitEvents("first,resent");
         awaitStatus("\"viewVersion\":8");
 
-        OwnBusAndHistory.restartBrokerEmpty();
-        KafkaTopics.createAll(OwnBusAndHistory.broker(), 4);
+        DedicatedKafkaAndHistory.restartBrokerEmpty();
+        KafkaTopics.createAll(DedicatedKafkaAndHistory.broker(), 4);
         awaitStatus("Automatic failover is unavailable");
-        try (Bus bus = new Bus(OwnBusAndHistory.broker().bootstrapServers())) {
-            bus.say(restored);
-            bus.say(event("second"));
-            bus.say(resent);
+        try (TestPublisher bus = new TestPublisher(DedicatedKafkaAndHistory.broker().bootstrapServers())) {
+            bus.publish(restored);
+            bus.publish(event("second"));
+            bus.publish(resent);
         }
-        beat(3);
+        sendHeartbeats(3);
 
         awaitAllRows();
         awaitEvents("first,resent,second");
@@ -253,17 +253,17 @@ class LastingChannelsTest {
     void storesRecreatedLongerTopicOnce() throws Exception {
         try (Admin admin = Admin.create(Map.of(
                 AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG,
-                OwnBusAndHistory.broker().bootstrapServers()))) {
+                DedicatedKafkaAndHistory.broker().bootstrapServers()))) {
             admin.deleteTopics(List.of(Topic.HEARTBEATS.topicName())).all().get();
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .until(() -> !admin.listTopics().names().get().contains(Topic.HEARTBEATS.topicName()));
         }
-        KafkaTopics.createAll(OwnBusAndHistory.broker(), 4);
-        beat(30);
+        KafkaTopics.createAll(DedicatedKafkaAndHistory.broker(), 4);
+        sendHeartbeats(30);
 
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() ->
-                        assertThat(OwnBusAndHistory.history().query("""
+                        assertThat(DedicatedKafkaAndHistory.history().query("""
                         SELECT sum(next_offset) FROM repmgr.positions WHERE topic = (
                             SELECT position_key FROM repmgr.topic_logs
                              WHERE topic = 'pgbaton.heartbeats' ORDER BY first_seen DESC LIMIT 1)
@@ -276,21 +276,21 @@ class LastingChannelsTest {
     }
 
     private static void awaitEvents(String ids) {
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(
-                        () -> assertThat(OwnBusAndHistory.history().query("""
+                        () -> assertThat(DedicatedKafkaAndHistory.history().query("""
                         SELECT string_agg(event_id, ',' ORDER BY event_id) FROM repmgr.events
                          WHERE cluster = 'restored' AND event = 'server_down'
                         """)).isEqualTo(ids));
     }
 
-    private String awaitStatus(String part) {
+    private String awaitStatus(String expected) {
         HttpRequest request = HttpRequest.newBuilder(ready.resolve("/api/v1/clusters/restored"))
                 .build();
-        return await().atMost(PATIENCE)
+        return await().atMost(TIMEOUT)
                 .until(
                         () -> client.send(request, HttpResponse.BodyHandlers.ofString())
                                 .body(),
-                        body -> body.contains(part));
+                        body -> body.contains(expected));
     }
 }

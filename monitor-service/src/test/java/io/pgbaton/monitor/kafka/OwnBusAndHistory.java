@@ -3,7 +3,7 @@ package io.pgbaton.monitor.kafka;
 import io.pgbaton.fleet.kafka.BrokerSettings;
 import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.fleet.postgres.PostgresServer;
-import io.pgbaton.fleet.process.Folders;
+import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.process.FreePort;
 import io.quarkus.test.common.QuarkusTestResourceLifecycleManager;
 import java.nio.file.Path;
@@ -11,24 +11,24 @@ import java.util.Map;
 
 /// Provides a broker without topics and a history database, both of which a test may restart. All timeouts are a
 /// few seconds.
-public final class OwnBusAndHistory implements QuarkusTestResourceLifecycleManager {
+public final class DedicatedKafkaAndHistory implements QuarkusTestResourceLifecycleManager {
 
     private static final String PREFIX = "pgbaton.test.own.";
-    private static final String STORED = "mp.messaging.incoming.history-heartbeats.";
+    private static final String HISTORY_CHANNEL = "mp.messaging.incoming.history-heartbeats.";
 
     @Override
     public Map<String, String> start() {
-        System.setProperty(PREFIX + "bus", Folders.temporary("own-bus").toString());
+        System.setProperty(PREFIX + "bus", TestDirectories.temporary("own-bus").toString());
         System.setProperty(PREFIX + "port", Integer.toString(FreePort.next()));
         System.setProperty(PREFIX + "controller", Integer.toString(FreePort.next()));
         KafkaBroker broker = new KafkaBroker(settings());
         broker.start();
         System.setProperty(PREFIX + "pid", Long.toString(broker.pid()));
-        Path folder = Folders.temporary("own-history");
-        PostgresServer history = PostgresServer.in(folder);
+        Path directory = TestDirectories.temporary("own-history");
+        PostgresServer history = PostgresServer.in(directory);
         history.initdb();
         history.start();
-        System.setProperty(PREFIX + "history", folder.toString());
+        System.setProperty(PREFIX + "history", directory.toString());
         System.setProperty(PREFIX + "historyPort", Integer.toString(history.port()));
         return Map.of(
                 "pgbaton.bus",
@@ -43,13 +43,13 @@ public final class OwnBusAndHistory implements QuarkusTestResourceLifecycleManag
                 "3",
                 "quarkus.http.test-port",
                 "0",
-                STORED + "max.poll.interval.ms",
+                HISTORY_CHANNEL + "max.poll.interval.ms",
                 "5000",
-                STORED + "session.timeout.ms",
+                HISTORY_CHANNEL + "session.timeout.ms",
                 "6000",
-                STORED + "heartbeat.interval.ms",
+                HISTORY_CHANNEL + "heartbeat.interval.ms",
                 "1000",
-                STORED + "request.timeout.ms",
+                HISTORY_CHANNEL + "request.timeout.ms",
                 "2000");
     }
 

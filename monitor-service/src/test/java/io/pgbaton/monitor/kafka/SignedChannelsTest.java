@@ -9,7 +9,7 @@ import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.fleet.kafka.KafkaTopics;
 import io.pgbaton.kafka.ClientSettings;
-import io.pgbaton.monitor.fixture.Bus;
+import io.pgbaton.monitor.fixture.TestPublisher;
 import io.pgbaton.monitor.fixture.Node;
 import io.pgbaton.monitor.live.LiveFleet;
 import io.quarkus.test.common.QuarkusTestResource;
@@ -23,11 +23,11 @@ import org.junit.jupiter.api.Test;
 
 /// Checks that the consumers of all channels verify signatures.
 @QuarkusTest
-@QuarkusTestResource(value = OwnBusAndHistory.class, restrictToAnnotatedClass = true)
-@QuarkusTestResource(value = SignedBus.class, restrictToAnnotatedClass = true)
+@QuarkusTestResource(value = DedicatedKafkaAndHistory.class, restrictToAnnotatedClass = true)
+@QuarkusTestResource(value = RequiredSignatures.class, restrictToAnnotatedClass = true)
 class SignedChannelsTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @Inject
     @SuppressWarnings("NullAway.Init")
@@ -35,12 +35,12 @@ class SignedChannelsTest {
 
     @Test
     void dropsUnsignedRecords() throws Exception {
-        String servers = OwnBusAndHistory.broker().bootstrapServers();
+        String servers = DedicatedKafkaAndHistory.broker().bootstrapServers();
         KafkaTopics.createAll(servers, 1);
-        try (Bus forger = new Bus(servers);
+        try (TestPublisher forger = new TestPublisher(servers);
                 KafkaProducer<byte[], byte[]> agent =
-                        new KafkaProducer<>(ClientSettings.producer(SignedBus.agent(servers), "agent"))) {
-            forger.say(Node.of("forged", 2).standby(1, 1, 8_000, 7_000));
+                        new KafkaProducer<>(ClientSettings.producer(RequiredSignatures.agent(servers), "agent"))) {
+            forger.publish(Node.of("forged", 2).standby(1, 1, 8_000, 7_000));
             forger.flush();
             Heartbeat heartbeat = Node.of("signed", 2).standby(1, 1, 8_000, 7_000);
             agent.send(new ProducerRecord<>(
@@ -50,12 +50,12 @@ class SignedChannelsTest {
                     .get();
         }
 
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .ignoreExceptions()
-                .untilAsserted(() -> assertThat(OwnBusAndHistory.history()
+                .untilAsserted(() -> assertThat(DedicatedKafkaAndHistory.history()
                                 .query("SELECT string_agg(DISTINCT cluster, ',') FROM repmgr.samples"))
                         .isEqualTo("signed"));
-        await().atMost(PATIENCE).until(() -> fleet.now(new ClusterId("signed")).isPresent());
+        await().atMost(TIMEOUT).until(() -> fleet.now(new ClusterId("signed")).isPresent());
         assertThat(fleet.now(new ClusterId("forged"))).isEmpty();
     }
 }

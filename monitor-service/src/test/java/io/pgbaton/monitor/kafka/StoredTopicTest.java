@@ -2,7 +2,7 @@ package io.pgbaton.monitor.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.monitor.history.table.StoredUpTo.Span;
+import io.pgbaton.monitor.history.table.StoredOffsets.Span;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -37,7 +37,7 @@ class StoredTopicTest {
                     assertThat(rows.subList(1, 3)).containsExactly("0/1", "0/2");
                     return commit(rows, span);
                 })
-                .take(batch());
+                .process(batch());
 
         assertThat(read).hasValue(PARTITIONS * RECORDS);
         assertThat(stored).hasSize(PARTITIONS * RECORDS).isSorted();
@@ -52,7 +52,7 @@ class StoredTopicTest {
                     }
                     return commit(rows, span);
                 })
-                .take(batch());
+                .process(batch());
 
         assertThat(stored).hasSize(PARTITIONS * RECORDS).doesNotHaveDuplicates();
         assertThat(positions.values()).hasSize(PARTITIONS).containsOnly((long) RECORDS);

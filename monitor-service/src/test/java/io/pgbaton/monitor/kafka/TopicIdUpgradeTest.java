@@ -7,7 +7,7 @@ import io.pgbaton.fleet.junit.RealKafka;
 import io.pgbaton.fleet.junit.RealPostgres;
 import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.fleet.postgres.PostgresServer;
-import io.pgbaton.kafka.BusAddress;
+import io.pgbaton.kafka.KafkaEndpoint;
 import io.pgbaton.messaging.TopicInspector;
 import io.pgbaton.monitor.history.History;
 import io.pgbaton.monitor.history.keep.Partitions;
@@ -49,7 +49,7 @@ class TopicIdUpgradeTest {
         History history = history(source);
         History second = history(source);
 
-        try (TopicInspector topics = new TopicInspector(BusAddress.plain(broker.bootstrapServers()), "test")) {
+        try (TopicInspector topics = new TopicInspector(KafkaEndpoint.plain(broker.bootstrapServers()), "test")) {
             assertThat(offsets(history, topics, KEPT)).isEqualTo(Map.of(0, 2L));
             assertThat(offsets(history, topics, SHORTER)).isEmpty();
             assertThat(offsets(history, topics, NARROWER)).isEmpty();

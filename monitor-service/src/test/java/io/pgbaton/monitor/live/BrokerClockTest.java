@@ -14,33 +14,33 @@ class BrokerClockTest {
 
     @Test
     void slowBrokerClockDoesNotAgeHeartbeats() {
-        clock.heard(NOW.minusSeconds(30), NOW);
+        clock.toLocalTime(NOW.minusSeconds(30), NOW);
 
-        assertThat(clock.heard(NOW.minusSeconds(29), NOW.plusSeconds(1))).isEqualTo(NOW.plusSeconds(1));
+        assertThat(clock.toLocalTime(NOW.minusSeconds(29), NOW.plusSeconds(1))).isEqualTo(NOW.plusSeconds(1));
     }
 
     @Test
     void fastBrokerClockDoesNotProduceFutureTimes() {
-        assertThat(clock.heard(NOW.plusSeconds(3600), NOW)).isEqualTo(NOW);
+        assertThat(clock.toLocalTime(NOW.plusSeconds(3600), NOW)).isEqualTo(NOW);
     }
 
     @Test
     void backlogKeepsItsAgeAfterFreshRecord() {
-        clock.heard(NOW.minusMillis(5), NOW);
+        clock.toLocalTime(NOW.minusMillis(5), NOW);
 
-        assertThat(clock.heard(NOW.minusSeconds(12), NOW))
+        assertThat(clock.toLocalTime(NOW.minusSeconds(12), NOW))
                 .isEqualTo(NOW.minusSeconds(12).plusMillis(5));
     }
 
     @Test
     void adaptsToClockCorrectionWithinTwoMinutes() {
-        clock.heard(NOW, NOW);
+        clock.toLocalTime(NOW, NOW);
         for (int i = 1; i <= 130; i++) {
             Instant now = NOW.plusSeconds(i);
-            clock.heard(now.minus(Duration.ofHours(1)), now);
+            clock.toLocalTime(now.minus(Duration.ofHours(1)), now);
         }
 
         Instant now = NOW.plusSeconds(131);
-        assertThat(clock.heard(now.minus(Duration.ofHours(1)), now)).isEqualTo(now);
+        assertThat(clock.toLocalTime(now.minus(Duration.ofHours(1)), now)).isEqualTo(now);
     }
 }

@@ -6,11 +6,11 @@ import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.fleet.ClusterStatus.Health;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.report.ServerState;
-import io.pgbaton.monitor.diagnose.readiness.FailoverPace;
+import io.pgbaton.monitor.diagnose.readiness.FailoverParameters;
 import io.pgbaton.monitor.fixture.Node;
 import io.pgbaton.monitor.fixture.Views;
 import io.pgbaton.monitor.fleet.FleetPicture;
-import io.pgbaton.monitor.limit.FindingLimits;
+import io.pgbaton.monitor.limit.FindingThresholds;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -22,16 +22,16 @@ class FleetSummariesTest {
     private static final long MB = 1L << 20;
     private static final int CLUSTERS = 1_000;
 
-    private final FleetPicture picture = new FleetPicture(FindingLimits.STANDARD);
+    private final FleetPicture picture = new FleetPicture(FindingThresholds.DEFAULTS);
     private final FleetSummaries summaries =
-            new FleetSummaries(new LiveFleet(FindingLimits.STANDARD), FailoverPace.STANDARD);
+            new FleetSummaries(new LiveFleet(FindingThresholds.DEFAULTS), FailoverParameters.DEFAULTS);
     private long beat;
 
     FleetSummariesTest() {
         for (int number = 0; number < CLUSTERS; number++) {
-            picture.fold(Views.steady(name(number), 1, 2));
-            picture.fold(Node.of(name(number), 1).described(), NOW);
-            say(name(number), 0);
+            picture.apply(Views.steady(name(number), 1, 2));
+            picture.apply(Node.of(name(number), 1).described(), NOW);
+            sendHeartbeats(name(number), 0);
         }
         summaries.refresh(picture.clusters(), NOW);
     }
@@ -40,15 +40,15 @@ class FleetSummariesTest {
         return "c" + (CLUSTERS + number);
     }
 
-    private void say(String cluster, long lag) {
+    private void sendHeartbeats(String cluster, long lag) {
         beat++;
-        picture.fold(Node.of(cluster, 1).primary(beat, 100 * MB), NOW);
-        picture.fold(Node.of(cluster, 2).standby(beat, 1, 100 * MB - lag, 100 * MB - lag), NOW);
+        picture.apply(Node.of(cluster, 1).primary(beat, 100 * MB), NOW);
+        picture.apply(Node.of(cluster, 2).standby(beat, 1, 100 * MB - lag, 100 * MB - lag), NOW);
     }
 
     private List<String> changedSince(long edition) {
         summaries.refresh(picture.clusters(), NOW);
-        return summaries.whole().changedSince(edition).stream()
+        return summaries.current().changedSince(edition).stream()
                 .map(summary -> summary.cluster().name())
                 .toList();
     }
@@ -57,37 +57,37 @@ class FleetSummariesTest {
     @Test
     void summariesAreConsistentWithStatusInSnapshot() {
         ClusterId orders = new ClusterId("orders");
-        LiveFleet fleet = new LiveFleet(FindingLimits.STANDARD);
-        FleetSummaries all = new FleetSummaries(fleet, FailoverPace.STANDARD);
-        fleet.fold(Views.steady("orders", 1, 2), 0, 0);
+        LiveFleet fleet = new LiveFleet(FindingThresholds.DEFAULTS);
+        FleetSummaries all = new FleetSummaries(fleet, FailoverParameters.DEFAULTS);
+        fleet.apply(Views.steady("orders", 1, 2), 0, 0);
         all.refresh(fleet.clusters(), fleet.instant());
 
-        FleetSnapshot beat = new FleetSnapshot(1, fleet, List.of());
-        FleetSummaries.Look first = beat.summaries(all);
+        FleetTick beat = new FleetTick(1, fleet, List.of());
+        FleetSummaries.Edition first = beat.summaries(all);
         assertThat(beat.status(orders)).isPresent();
-        fleet.fold(Views.steady("orders", 1, 3), 0, 1);
+        fleet.apply(Views.steady("orders", 1, 3), 0, 1);
         all.refresh(fleet.clusters(), fleet.instant());
 
         assertThat(beat.summaries(all)).as("as another stream sees it").isEqualTo(first);
-        assertThat(new FleetSnapshot(2, fleet, List.of()).summaries(all)).isNotEqualTo(first);
+        assertThat(new FleetTick(2, fleet, List.of()).summaries(all)).isNotEqualTo(first);
     }
 
     @Test
     void failureAndViewChangeAppearAtNextRefresh() {
-        long edition = summaries.whole().edition();
+        long edition = summaries.current().edition();
 
-        picture.fold(Node.of("c1999", 2).without(++beat, ServerState.CRASHED), NOW);
-        picture.fold(Views.steady("c1700", 2, 2));
+        picture.apply(Node.of("c1999", 2).withState(++beat, ServerState.CRASHED), NOW);
+        picture.apply(Views.steady("c1700", 2, 2));
 
         assertThat(changedSince(edition)).containsExactly("c1700", "c1999");
         assertThat(summaries
-                        .look(new ClusterId("c1999")::equals)
+                        .visibleTo(new ClusterId("c1999")::equals)
                         .entries()
                         .getFirst()
                         .summary()
                         .health())
                 .isEqualTo(Health.DEGRADED);
-        picture.fold(Views.event("c1500", "e1", EventKind.SERVER_UP, "it is up", NOW));
+        picture.apply(Views.event("c1500", "e1", EventKind.SERVER_UP, "it is up", NOW));
         assertThat(changedSince(edition + 1))
                 .as("an event alone changes no summary")
                 .isEmpty();
@@ -95,16 +95,16 @@ class FleetSummariesTest {
 
     @Test
     void onlySignificantLagAppearsWithinOneRotation() {
-        long edition = summaries.whole().edition();
-        say("c1990", 8 * MB);
-        say("c1991", 1_000);
-        int looks = 1;
+        long edition = summaries.current().edition();
+        sendHeartbeats("c1990", 8 * MB);
+        sendHeartbeats("c1991", 1_000);
+        int refreshes = 1;
         while (changedSince(edition).isEmpty()) {
-            looks++;
+            refreshes++;
         }
 
-        assertThat(looks).isBetween(2, 20);
-        assertThat(summaries.whole().changedSince(edition)).singleElement().satisfies(summary -> {
+        assertThat(refreshes).isBetween(2, 20);
+        assertThat(summaries.current().changedSince(edition)).singleElement().satisfies(summary -> {
             assertThat(summary.cluster().name()).isEqualTo("c1990");
             assertThat(summary.lagBytes()).isEqualTo(8 * MB);
         });
@@ -112,13 +112,13 @@ class FleetSummariesTest {
 
     @Test
     void unchangedFleetKeepsItsEdition() {
-        long edition = summaries.whole().edition();
-        for (int look = 0; look < 20; look++) {
-            say("c1234", look);
+        long edition = summaries.current().edition();
+        for (int refresh = 0; refresh < 20; refresh++) {
+            sendHeartbeats("c1234", refresh);
             assertThat(changedSince(edition)).isEmpty();
         }
 
-        assertThat(summaries.whole().edition()).isEqualTo(edition);
-        assertThat(summaries.whole().entries()).hasSize(CLUSTERS);
+        assertThat(summaries.current().edition()).isEqualTo(edition);
+        assertThat(summaries.current().entries()).hasSize(CLUSTERS);
     }
 }

@@ -12,17 +12,17 @@ import io.pgbaton.contracts.report.ServerState;
 import io.pgbaton.monitor.diagnose.StatusReport;
 import io.pgbaton.monitor.diagnose.ledger.FindingChange;
 import io.pgbaton.monitor.diagnose.ledger.FindingKey;
-import io.pgbaton.monitor.diagnose.ledger.FindingLedger;
+import io.pgbaton.monitor.diagnose.ledger.FindingDebouncer;
 import io.pgbaton.monitor.diagnose.ledger.OpenFinding;
 import io.pgbaton.monitor.diagnose.readiness.ClusterReadiness;
-import io.pgbaton.monitor.diagnose.readiness.FailoverPace;
+import io.pgbaton.monitor.diagnose.readiness.FailoverParameters;
 import io.pgbaton.monitor.fixture.Node;
 import io.pgbaton.monitor.fixture.Views;
-import io.pgbaton.monitor.fleet.ClusterNow;
-import io.pgbaton.monitor.fleet.ClusterPicture;
+import io.pgbaton.monitor.fleet.ClusterSnapshot;
+import io.pgbaton.monitor.fleet.MonitoredCluster;
 import io.pgbaton.monitor.fleet.FleetPicture;
 import io.pgbaton.monitor.fleet.LiveCluster;
-import io.pgbaton.monitor.limit.FindingLimits;
+import io.pgbaton.monitor.limit.FindingThresholds;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -39,13 +39,13 @@ class LostViewTest {
     private static final ClusterView NEWER = Views.labelled(OLDER, Map.of("team", "payments"));
 
     private static LiveCluster withoutView() {
-        FleetPicture fleet = new FleetPicture(FindingLimits.STANDARD);
-        fleet.fold(N1.primary(1, 5), NOW);
-        fleet.fold(N2.standby(1, 1, 5, 5), NOW);
+        FleetPicture fleet = new FleetPicture(FindingThresholds.DEFAULTS);
+        fleet.apply(N1.primary(1, 5), NOW);
+        fleet.apply(N2.standby(1, 1, 5, 5), NOW);
         return fleet.cluster(ORDERS).orElseThrow();
     }
 
-    private static void assertFailoverUnavailable(ClusterNow now) {
+    private static void assertFailoverUnavailable(ClusterSnapshot now) {
         ClusterStatus status = StatusReport.of(now);
         assertThat(status.health()).isEqualTo(Health.DEGRADED);
         assertThat(status.standing().phase()).isEqualTo("unknown");
@@ -54,7 +54,7 @@ class LostViewTest {
                 .asString()
                 .contains("Automatic failover is unavailable", "docs/troubleshooting/kafka-outage.md");
         assertThat(status.nodes()).extracting(NodeStatus::status).containsExactly("* running", "  running");
-        ClusterReadiness readiness = ClusterReadiness.of(now, FailoverPace.STANDARD);
+        ClusterReadiness readiness = ClusterReadiness.of(now, FailoverParameters.DEFAULTS);
         assertThat(readiness.score()).isZero();
         assertThat(readiness.expectedMillis()).isNull();
     }
@@ -64,19 +64,19 @@ class LostViewTest {
         LiveCluster cluster = withoutView();
         assertFailoverUnavailable(cluster.at(NOW));
 
-        cluster.fold(OLDER, 0, 0);
+        cluster.apply(OLDER, 0, 0);
         assertThat(StatusReport.of(cluster.at(NOW)).health()).isEqualTo(Health.OK);
     }
 
     @Test
     void aRunningMonitorKeepsTheLabelsAndAcceptsAnOlderRestoredView() {
         LiveCluster cluster = withoutView();
-        cluster.fold(NEWER, 0, 40);
+        cluster.apply(NEWER, 0, 40);
         cluster.markViewLost();
         assertFailoverUnavailable(cluster.at(NOW));
         assertThat(cluster.at(NOW).view().labels()).containsEntry("team", "payments");
 
-        cluster.fold(OLDER, 0, 0);
+        cluster.apply(OLDER, 0, 0);
         assertThat(cluster.at(NOW).view()).isEqualTo(OLDER);
         assertThat(StatusReport.of(cluster.at(NOW)).health()).isEqualTo(Health.OK);
     }
@@ -84,18 +84,18 @@ class LostViewTest {
     @Test
     void anOlderViewIsAcceptedOnlyIfItFollowsInTheSamePartition() {
         LiveCluster cluster = withoutView();
-        cluster.fold(NEWER, 0, 40);
-        cluster.fold(OLDER, 0, 39);
-        cluster.fold(OLDER, 1, 90);
+        cluster.apply(NEWER, 0, 40);
+        cluster.apply(OLDER, 0, 39);
+        cluster.apply(OLDER, 1, 90);
         assertThat(cluster.at(NOW).view()).isEqualTo(NEWER);
 
-        cluster.fold(OLDER, 0, 41);
+        cluster.apply(OLDER, 0, 41);
         assertThat(cluster.at(NOW).view()).isEqualTo(OLDER);
     }
 
     @Test
     void aClusterWithoutAViewAndWithoutAWriterIsDown() {
-        ClusterPicture crashed = ClusterPicture.unknown(ORDERS).with(N1.without(1, ServerState.CRASHED), NOW);
+        MonitoredCluster crashed = MonitoredCluster.unknown(ORDERS).with(N1.withState(1, ServerState.CRASHED), NOW);
 
         ClusterStatus status = StatusReport.of(crashed.at(NOW));
         assertThat(status.health()).isEqualTo(Health.DOWN);
@@ -106,18 +106,18 @@ class LostViewTest {
     void openFindingsAreNotResolvedWithoutAView() {
         List<OpenFinding> open = List.of(new OpenFinding(
                 "f1", ORDERS, new FindingKey("node_silent", N2.id(), ""), Severity.WARNING, NOW, "n2 is silent"));
-        FindingLedger ledger = new FindingLedger();
+        FindingDebouncer ledger = new FindingDebouncer();
         Instant later = NOW.plusSeconds(120);
-        ledger.look(ClusterPicture.unknown(ORDERS).with(N1.primary(1, 5), NOW).at(NOW), open);
+        ledger.evaluate(MonitoredCluster.unknown(ORDERS).with(N1.primary(1, 5), NOW).at(NOW), open);
 
-        assertThat(ledger.look(
-                        ClusterPicture.unknown(ORDERS)
+        assertThat(ledger.evaluate(
+                        MonitoredCluster.unknown(ORDERS)
                                 .with(N1.primary(2, 5), later)
                                 .at(later),
                         open))
                 .singleElement()
                 .isInstanceOfSatisfying(
-                        FindingChange.Opens.class,
+                        FindingChange.Opened.class,
                         opens -> assertThat(opens.found().kind().name()).isEqualTo("view_missing"));
     }
 }

@@ -3,7 +3,7 @@ package io.pgbaton.monitor.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
-import io.pgbaton.fleet.ask.MetricsPage;
+import io.pgbaton.fleet.ask.MetricsReference;
 import io.pgbaton.fleet.ask.Promtool;
 import io.pgbaton.fleet.process.ExternalCommand;
 import java.io.IOException;
@@ -20,10 +20,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// Tests the shipped alerting rules with promtool.
 class AlertRulesTest {
 
-    private static final Path FOLDER = Path.of("..", "distribution", "src", "prometheus");
+    private static final Path DIRECTORY = Path.of("..", "distribution", "src", "prometheus");
 
     @BeforeAll
-    static void look() {
+    static void requirePromtool() {
         assumeThat(Promtool.isInstalled())
                 .as("promtool is installed (package prometheus)")
                 .isTrue();
@@ -31,16 +31,16 @@ class AlertRulesTest {
 
     @ParameterizedTest
     @CsvSource({"check, pgbaton.rules.yml", "test, pgbaton.rules.test.yml"})
-    void rulesPassPromtool(String judge, String file) {
-        ExternalCommand.Ended judged =
-                Promtool.run("promtool", judge, "rules", FOLDER.resolve(file).toString());
+    void rulesPassPromtool(String command, String file) {
+        ExternalCommand.Result result =
+                Promtool.run("promtool", command, "rules", DIRECTORY.resolve(file).toString());
 
-        assertThat(judged.status()).as(judged.output()).isZero();
+        assertThat(result.status()).as(result.output()).isZero();
     }
 
     @Test
     void everyAlertNamesAnExistingPage() throws IOException {
-        String rules = Files.readString(FOLDER.resolve("pgbaton.rules.yml"));
+        String rules = Files.readString(DIRECTORY.resolve("pgbaton.rules.yml"));
 
         assertThat(Pattern.compile("- alert: ").splitAsStream(rules).skip(1))
                 .isNotEmpty()
@@ -53,9 +53,9 @@ class AlertRulesTest {
 
     @Test
     void rulesUseOnlyDocumentedMetrics() throws IOException {
-        String rules = Files.readString(FOLDER.resolve("pgbaton.rules.yml"));
+        String rules = Files.readString(DIRECTORY.resolve("pgbaton.rules.yml"));
 
-        assertThat(MetricsPage.names())
+        assertThat(MetricsReference.names())
                 .containsAll(Pattern.compile("\\bpgbaton_\\w+")
                         .matcher(rules)
                         .results()

@@ -6,9 +6,9 @@ import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.metric.MetricDialect;
 import io.pgbaton.monitor.fixture.Node;
 import io.pgbaton.monitor.fixture.Views;
-import io.pgbaton.monitor.fleet.ClusterNow;
+import io.pgbaton.monitor.fleet.ClusterSnapshot;
 import io.pgbaton.monitor.fleet.FleetPicture;
-import io.pgbaton.monitor.limit.FindingLimits;
+import io.pgbaton.monitor.limit.FindingThresholds;
 import io.prometheus.client.Collector.MetricFamilySamples;
 import java.time.Instant;
 import java.util.EnumSet;
@@ -20,30 +20,30 @@ import org.junit.jupiter.api.Test;
 
 class FleetSeriesTest {
 
-    private static final Instant HEARD = Instant.parse("2026-11-23T12:00:00Z");
+    private static final Instant RECEIVED_AT = Instant.parse("2026-11-23T12:00:00Z");
     private static final FleetSeries.Detail ALL =
             new FleetSeries.Detail(true, true, EnumSet.allOf(MetricDialect.class));
 
-    private static List<ClusterNow> fleet(int clusters) {
-        FleetPicture picture = new FleetPicture(FindingLimits.STANDARD);
+    private static List<ClusterSnapshot> fleet(int clusters) {
+        FleetPicture picture = new FleetPicture(FindingThresholds.DEFAULTS);
         for (int number = 1; number <= clusters; number++) {
             String name = "orders-" + number;
-            picture.fold(Views.labelled(Views.steady(name, 1, 2), Map.of("team", "payments")));
-            picture.fold(Node.of(name, 1).described(), HEARD);
-            picture.fold(Node.of(name, 1).primary(1, 9_000), HEARD);
-            picture.fold(Node.of(name, 2).standby(1, 1, 8_000, 7_000), HEARD);
+            picture.apply(Views.labelled(Views.steady(name, 1, 2), Map.of("team", "payments")));
+            picture.apply(Node.of(name, 1).described(), RECEIVED_AT);
+            picture.apply(Node.of(name, 1).primary(1, 9_000), RECEIVED_AT);
+            picture.apply(Node.of(name, 2).standby(1, 1, 8_000, 7_000), RECEIVED_AT);
         }
-        return picture.at(HEARD.plusSeconds(1));
+        return picture.at(RECEIVED_AT.plusSeconds(1));
     }
 
-    private static Map<String, Double> series(FleetSeries.Detail detail, List<ClusterNow> fleet) {
+    private static Map<String, Double> series(FleetSeries.Detail detail, List<ClusterSnapshot> fleet) {
         return new FleetSeries(detail, Map.of(new ClusterId("orders-1"), 2L))
                 .of(fleet).stream()
                         .flatMap(family -> family.samples.stream())
-                        .collect(Collectors.toMap(FleetSeriesTest::written, sample -> sample.value));
+                        .collect(Collectors.toMap(FleetSeriesTest::seriesKey, sample -> sample.value));
     }
 
-    private static String written(MetricFamilySamples.Sample sample) {
+    private static String seriesKey(MetricFamilySamples.Sample sample) {
         return sample.name + String.join(",", sample.labelValues);
     }
 
@@ -63,18 +63,18 @@ class FleetSeriesTest {
 
     @Test
     void dropsSeriesOfUnregisteredUnreachableNode() {
-        FleetPicture picture = new FleetPicture(FindingLimits.STANDARD);
-        picture.fold(Node.of("orders", 1).primary(1, 9_000), HEARD.plusSeconds(60));
-        picture.fold(Node.of("orders", 2).standby(1, 1, 9_000, 9_000), HEARD.plusSeconds(60));
-        picture.fold(Node.of("orders", 3).standby(1, 1, 10, 10), HEARD);
+        FleetPicture picture = new FleetPicture(FindingThresholds.DEFAULTS);
+        picture.apply(Node.of("orders", 1).primary(1, 9_000), RECEIVED_AT.plusSeconds(60));
+        picture.apply(Node.of("orders", 2).standby(1, 1, 9_000, 9_000), RECEIVED_AT.plusSeconds(60));
+        picture.apply(Node.of("orders", 3).standby(1, 1, 10, 10), RECEIVED_AT);
 
-        picture.fold(Views.steady("orders", 1, 3));
-        assertThat(series(ALL, picture.at(HEARD.plusSeconds(60))))
+        picture.apply(Views.steady("orders", 1, 3));
+        assertThat(series(ALL, picture.at(RECEIVED_AT.plusSeconds(60))))
                 .containsEntry("pgbaton_fleet_nodes_silent", 1.0)
                 .containsEntry("pgbaton_heartbeat_age_secondsorders,3", 60.0);
 
-        picture.fold(Views.steady("orders", 1, 2));
-        assertThat(series(ALL, picture.at(HEARD.plusSeconds(60))))
+        picture.apply(Views.steady("orders", 1, 2));
+        assertThat(series(ALL, picture.at(RECEIVED_AT.plusSeconds(60))))
                 .containsEntry("pgbaton_fleet_nodes", 2.0)
                 .containsEntry("pgbaton_fleet_nodes_silent", 0.0)
                 .containsEntry("pgbaton_fleet_lag_max_bytes", 0.0)
@@ -90,20 +90,20 @@ class FleetSeriesTest {
                 .containsEntry("patroni_xlog_locationorders-1,n1", 9_000.0)
                 .containsEntry("patroni_xlog_replayed_locationorders-1,n2", 7_000.0)
                 .containsEntry("patroni_cluster_unlockedorders-1,n2", 0.0)
-                .containsEntry("patroni_dcs_last_seenorders-1,n2", (double) HEARD.getEpochSecond())
+                .containsEntry("patroni_dcs_last_seenorders-1,n2", (double) RECEIVED_AT.getEpochSecond())
                 .containsEntry("pg_replication_is_replicaorders-1,n2", 1.0)
                 .containsEntry("pg_replication_lag_secondsorders-1,n2", 0.012);
     }
 
     @Test
     void omitsCompatibleStatusOfUnreachableNode() {
-        FleetPicture picture = new FleetPicture(FindingLimits.STANDARD);
-        picture.fold(Views.steady("orders", 1, 2));
-        picture.fold(Node.of("orders", 1).primary(1, 9_000), HEARD);
+        FleetPicture picture = new FleetPicture(FindingThresholds.DEFAULTS);
+        picture.apply(Views.steady("orders", 1, 2));
+        picture.apply(Node.of("orders", 1).primary(1, 9_000), RECEIVED_AT);
 
-        assertThat(series(ALL, picture.at(HEARD.plusSeconds(60))))
+        assertThat(series(ALL, picture.at(RECEIVED_AT.plusSeconds(60))))
                 .doesNotContainKeys("pg_uporders,n1", "patroni_primaryorders,n1", "patroni_postgres_runningorders,n1")
-                .containsEntry("patroni_dcs_last_seenorders,n1", (double) HEARD.getEpochSecond());
+                .containsEntry("patroni_dcs_last_seenorders,n1", (double) RECEIVED_AT.getEpochSecond());
     }
 
     @Test

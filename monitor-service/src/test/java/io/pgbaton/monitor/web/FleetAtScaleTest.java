@@ -8,7 +8,7 @@ import com.microsoft.playwright.Page;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.Phase;
-import io.pgbaton.monitor.fixture.Bus;
+import io.pgbaton.monitor.fixture.TestPublisher;
 import io.pgbaton.monitor.fixture.DemoFleet;
 import io.pgbaton.monitor.fixture.HeadlessBrowser;
 import io.pgbaton.monitor.fixture.Views;
@@ -34,18 +34,18 @@ class FleetAtScaleTest {
 
     @TestHTTPResource("/")
     @SuppressWarnings("NullAway.Init")
-    URI home;
+    URI baseUri;
 
     @SuppressWarnings("try") // the fleet is closed explicitly before the results are checked
     @Test
     void loadsScrollsAndUpdatesWithinLimits() throws InterruptedException {
-        try (Bus bus = new Bus(LargeFleet.bus());
+        try (TestPublisher bus = new TestPublisher(LargeFleet.bootstrapServers());
                 DemoFleet fleet = new DemoFleet(bus, CLUSTERS, Duration.ofSeconds(2));
                 HeadlessBrowser browser = new HeadlessBrowser();
                 Page page = browser.open(new Browser.NewPageOptions().setViewportSize(1920, 1080))) {
-            Thread speaker = Thread.ofVirtual().start(fleet);
+            Thread fleetThread = Thread.ofVirtual().start(fleet);
             page.setDefaultTimeout(60_000);
-            page.navigate(home.toString());
+            page.navigate(baseUri.toString());
             Locator all = page.locator(".count b").first();
             page.waitForCondition(() -> all.textContent().equals(Integer.toString(CLUSTERS)));
 
@@ -56,7 +56,7 @@ class FleetAtScaleTest {
             double seen = change(page, bus);
 
             fleet.close();
-            speaker.join();
+            fleetThread.join();
             System.out.printf(
                     "%d clusters: first paint %.0f ms, longest task while scrolling %.0f ms, a change shows after %.0f ms%n",
                     CLUSTERS, painted, longest, seen);
@@ -86,21 +86,21 @@ class FleetAtScaleTest {
     }
 
     /// Returns the median time in milliseconds from an event to the update of its cell.
-    private static double change(Page page, Bus bus) {
-        List<Double> taken = new ArrayList<>();
+    private static double change(Page page, TestPublisher bus) {
+        List<Double> latencies = new ArrayList<>();
         for (int each = 1; each <= CHANGES; each++) {
             String name = "audit-" + each;
             page.locator("[data-testid=cluster-" + name + "]").waitFor();
-            long begun = System.nanoTime();
-            bus.say(Views.labelled(
+            long start = System.nanoTime();
+            bus.publish(Views.labelled(
                     Views.of(name, 1, 3, new Phase.Halted(Reason.LAG_ABOVE_LIMIT, "promote by hand")), Map.of()));
-            bus.say(Views.event(name, name + "-halted", EventKind.FAILOVER_HALTED, "no candidate", Instant.now()));
+            bus.publish(Views.event(name, name + "-halted", EventKind.FAILOVER_HALTED, "no candidate", Instant.now()));
             bus.flush();
             page.locator("[data-testid=cluster-" + name + "][data-health=halted]")
                     .waitFor();
-            taken.add((System.nanoTime() - begun) / 1e6);
+            latencies.add((System.nanoTime() - start) / 1e6);
         }
-        Collections.sort(taken);
-        return taken.get(CHANGES / 2);
+        Collections.sort(latencies);
+        return latencies.get(CHANGES / 2);
     }
 }

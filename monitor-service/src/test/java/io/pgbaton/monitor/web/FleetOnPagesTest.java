@@ -12,7 +12,7 @@ import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.Phase;
-import io.pgbaton.monitor.fixture.Bus;
+import io.pgbaton.monitor.fixture.TestPublisher;
 import io.pgbaton.monitor.fixture.DemoFleet;
 import io.pgbaton.monitor.fixture.HeadlessBrowser;
 import io.pgbaton.monitor.fixture.Views;
@@ -34,51 +34,51 @@ import org.junit.jupiter.api.Test;
 /// Tests the web UI with 2,000 clusters. Responses of the other services are stubbed in the browser.
 @QuarkusTest
 @QuarkusTestResource(value = LargeFleet.class, restrictToAnnotatedClass = true)
-class FleetOnPagesTest {
+class WebUiTest {
 
     private static final int CLUSTERS = 2_000;
-    private static final double PATIENCE_MILLIS = 40_000;
+    private static final double TIMEOUT_MILLIS = 40_000;
 
     @SuppressWarnings("NullAway.Init")
-    private static Bus bus;
+    private static TestPublisher publisher;
 
     @SuppressWarnings("NullAway.Init")
     private static DemoFleet fleet;
 
     @SuppressWarnings("NullAway.Init")
-    private static Thread speaker;
+    private static Thread fleetThread;
 
     @SuppressWarnings("NullAway.Init")
     private static HeadlessBrowser browser;
 
     @TestHTTPResource("/")
     @SuppressWarnings("NullAway.Init")
-    URI home;
+    URI baseUri;
 
     @SuppressWarnings("NullAway.Init")
     private Page page;
 
     @BeforeAll
-    static void speak() {
-        bus = new Bus(LargeFleet.bus());
-        fleet = new DemoFleet(bus, CLUSTERS, Duration.ofSeconds(1));
-        speaker = Thread.ofVirtual().start(fleet);
+    static void startFleet() {
+        publisher = new TestPublisher(LargeFleet.bootstrapServers());
+        fleet = new DemoFleet(publisher, CLUSTERS, Duration.ofSeconds(1));
+        fleetThread = Thread.ofVirtual().start(fleet);
         browser = new HeadlessBrowser();
-        PlaywrightAssertions.setDefaultAssertionTimeout(PATIENCE_MILLIS);
+        PlaywrightAssertions.setDefaultAssertionTimeout(TIMEOUT_MILLIS);
     }
 
     @AfterAll
-    static void fallSilent() throws InterruptedException {
+    static void stopFleet() throws InterruptedException {
         fleet.close();
-        speaker.join();
-        bus.close();
+        fleetThread.join();
+        publisher.close();
         browser.close();
     }
 
     @BeforeEach
     void openPage() {
         page = browser.open(new Browser.NewPageOptions().setViewportSize(1280, 720));
-        page.setDefaultTimeout(PATIENCE_MILLIS);
+        page.setDefaultTimeout(TIMEOUT_MILLIS);
     }
 
     @AfterEach
@@ -86,8 +86,8 @@ class FleetOnPagesTest {
         page.close();
     }
 
-    private void go(String path) {
-        page.navigate(home.resolve(path).toString());
+    private void navigate(String path) {
+        page.navigate(baseUri.resolve(path).toString());
     }
 
     private static LocatorAssertions eventually(Locator locator) {
@@ -102,14 +102,14 @@ class FleetOnPagesTest {
         page.locator(selector).first().waitFor();
     }
 
-    private void allAreThere() {
+    private void awaitAllClusters() {
         hasText(".count[data-health=''] b", Integer.toString(CLUSTERS));
     }
 
     @Test
     void mapRendersOnlyClustersNearViewport() {
-        go("/");
-        allAreThere();
+        navigate("/");
+        awaitAllClusters();
         // The map is drawn incrementally over several frames.
         page.waitForCondition(() -> page.locator("#map a").count() >= 500);
         assertThat(page.locator("#map a").count()).isLessThan(1_600);
@@ -117,7 +117,7 @@ class FleetOnPagesTest {
         page.locator("#filter").fill("orders-12");
         eventually(page.locator("#map a")).hasCount(6);
         assertThat(page.url()).endsWith("?q=orders-12");
-        assertThat(page.request().get(home.resolve("/assets/map.js").toString()).headers())
+        assertThat(page.request().get(baseUri.resolve("/assets/map.js").toString()).headers())
                 .as("browsers must revalidate cached scripts")
                 .containsEntry("cache-control", "no-cache");
         page.reload();
@@ -131,11 +131,11 @@ class FleetOnPagesTest {
 
     @Test
     void updatesLive() {
-        go("/?q=geo-3");
+        navigate("/?q=geo-3");
         isVisible("[data-testid=cluster-geo-3]");
-        bus.say(Views.labelled(
+        publisher.publish(Views.labelled(
                 Views.of("geo-3", 1, 3, new Phase.Halted(Reason.LAG_ABOVE_LIMIT, "promote by hand")), Map.of()));
-        bus.flush();
+        publisher.flush();
 
         isVisible("[data-testid=cluster-geo-3][data-health=halted]");
         page.locator(".count[data-health=halted]").click();
@@ -144,10 +144,10 @@ class FleetOnPagesTest {
 
     @Test
     void clusterPageShowsDecisionAndSwitchoverPreview() {
-        page.route("**/api/v1/clusters/orders/requests", answer("""
+        page.route("**/api/v1/clusters/orders/requests", respondWith("""
                 {"id":"r1","cluster":"orders","state":"DONE","steps":[
                  {"at":"2026-01-01T00:00:00Z","text":"stop n2 cleanly, after a checkpoint; promote n1 under term 4"}]}"""));
-        go("/clusters/orders");
+        navigate("/clusters/orders");
         isVisible("[data-testid=node-orders-2][data-role=primary]");
         isVisible("[data-testid=decision][data-kind=FAILOVER] .steps");
         isVisible("#chart canvas");
@@ -156,31 +156,31 @@ class FleetOnPagesTest {
         page.locator("[data-action=switchover]").click();
         hasText("[data-testid=outcome]", "stop n2 cleanly, after a checkpoint; promote n1 under term 4");
         eventually(page.locator("[data-testid=go]")).isEnabled();
-        assertThat(HeadlessBrowser.serious(page)).isEqualTo(List.of());
+        assertThat(HeadlessBrowser.seriousViolations(page)).isEqualTo(List.of());
     }
 
     /// The monitor has no history database here, so this also tests filtering of the events in memory.
     @Test
     void hidesAuditEventsUnlessRequested() {
-        bus.say(Views.event("geo-4", "geo-4-down", EventKind.SERVER_DOWN, "down", Instant.now()));
+        publisher.publish(Views.event("geo-4", "geo-4-down", EventKind.SERVER_DOWN, "down", Instant.now()));
         for (int number = 0; number < 80; number++) {
-            bus.say(Views.event("geo-4", "geo-4-" + number, EventKind.ACCESS_GRANTED, "granted", Instant.now()));
+            publisher.publish(Views.event("geo-4", "geo-4-" + number, EventKind.ACCESS_GRANTED, "granted", Instant.now()));
         }
-        bus.flush();
-        go("/");
-        allAreThere();
+        publisher.flush();
+        navigate("/");
+        awaitAllClusters();
 
-        go("/events?cluster=geo-4&audit=true");
+        navigate("/events?cluster=geo-4&audit=true");
         hasText("[data-id=geo-4-79] .title b", "Access granted");
         page.locator("select[name=audit]").selectOption("");
         eventually(page.locator("[data-kind=access_granted]")).hasCount(0);
 
-        go("/clusters/geo-4");
+        navigate("/clusters/geo-4");
         hasText("[data-id=geo-4-down] .title b", "Server down");
         eventually(page.locator("[data-kind=access_granted]")).hasCount(0);
     }
 
-    private static Consumer<Route> answer(String json) {
+    private static Consumer<Route> respondWith(String json) {
         return route -> route.fulfill(
                 new Route.FulfillOptions().setContentType("application/json").setBody(json));
     }
@@ -192,7 +192,7 @@ class FleetOnPagesTest {
                 route -> route.fulfill(new Route.FulfillOptions()
                         .setContentType("text/event-stream")
                         .setBody("event: alive\ndata: 0\n\n".repeat(10))));
-        go("/events");
+        navigate("/events");
 
         isVisible("#deaf");
     }
@@ -200,9 +200,9 @@ class FleetOnPagesTest {
     @Test
     void hasNoSeriousAccessibilityViolations() {
         for (String path : List.of("/", "/?q=orders-1", "/events", "/findings", "/notifications")) {
-            go(path);
+            navigate(path);
             isVisible("[data-testid=live][data-state=live]");
-            assertThat(HeadlessBrowser.serious(page)).as(path).isEqualTo(List.of());
+            assertThat(HeadlessBrowser.seriousViolations(page)).as(path).isEqualTo(List.of());
         }
     }
 
@@ -210,6 +210,6 @@ class FleetOnPagesTest {
     @Test
     void takesScreenshotsForDocs() {
         assumeTrue(Boolean.getBoolean("pgbaton.docs.write"));
-        new PagePictures(browser, home).takeAll();
+        new DocScreenshots(browser, baseUri).takeAll();
     }
 }

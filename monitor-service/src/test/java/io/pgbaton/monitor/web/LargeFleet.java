@@ -2,7 +2,7 @@ package io.pgbaton.monitor.web;
 
 import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.fleet.kafka.KafkaTopics;
-import io.pgbaton.fleet.process.Folders;
+import io.pgbaton.fleet.process.TestDirectories;
 import io.quarkus.test.common.QuarkusTestResourceLifecycleManager;
 import java.nio.file.Path;
 import java.util.Map;
@@ -11,22 +11,22 @@ import org.jspecify.annotations.Nullable;
 /// Provides a dedicated broker, so that a large fleet does not affect other tests. There is no history database.
 public final class LargeFleet implements QuarkusTestResourceLifecycleManager {
 
-    private static final String BUS = "pgbaton.test.large.bus";
+    private static final String BOOTSTRAP_SERVERS = "pgbaton.test.large.bus";
 
     private @Nullable KafkaBroker broker;
-    private @Nullable Path folder;
+    private @Nullable Path directory;
 
     @Override
     public Map<String, String> start() {
-        folder = Folders.temporary("large-fleet");
-        broker = KafkaBroker.startIn(folder);
+        directory = TestDirectories.temporary("large-fleet");
+        broker = KafkaBroker.startIn(directory);
         KafkaTopics.createAll(broker, 6);
-        System.setProperty(BUS, broker.bootstrapServers());
+        System.setProperty(BOOTSTRAP_SERVERS, broker.bootstrapServers());
         return Map.of("pgbaton.bus", broker.bootstrapServers(), "quarkus.http.test-port", "0");
     }
 
-    static String bus() {
-        return System.getProperty(BUS);
+    static String bootstrapServers() {
+        return System.getProperty(BOOTSTRAP_SERVERS);
     }
 
     /// Runs after the resources that configure the shared broker, to override their setting.
@@ -37,9 +37,9 @@ public final class LargeFleet implements QuarkusTestResourceLifecycleManager {
 
     @Override
     public void stop() {
-        if (broker != null && folder != null) {
+        if (broker != null && directory != null) {
             broker.close();
-            Folders.delete(folder);
+            TestDirectories.delete(directory);
         }
     }
 }

@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Takes the screenshots in docs/images. All content comes from the service, except for the generated 24-hour chart
 /// data.
-record PagePictures(HeadlessBrowser browser, URI home) {
+record DocScreenshots(HeadlessBrowser browser, URI baseUri) {
 
-    private static final Path FOLDER = Path.of("..", "docs", "images");
+    private static final Path DIRECTORY = Path.of("..", "docs", "images");
     private static final int POINTS = 300;
 
     void takeAll() {
@@ -42,25 +42,25 @@ record PagePictures(HeadlessBrowser browser, URI home) {
 
     private void take(String name, String path, Browser.NewPageOptions options, String awaited) {
         try (Page page = browser.open(options)) {
-            page.route("**/series?*", PagePictures::day);
-            page.navigate(home.resolve(path).toString());
+            page.route("**/series?*", DocScreenshots::respondWithOneDay);
+            page.navigate(baseUri.resolve(path).toString());
             page.locator(awaited).first().waitFor();
             page.locator("[data-testid=live][data-state=live]").waitFor();
             page.waitForTimeout(2_000);
-            page.screenshot(new Page.ScreenshotOptions().setPath(FOLDER.resolve(name + ".png")));
+            page.screenshot(new Page.ScreenshotOptions().setPath(DIRECTORY.resolve(name + ".png")));
         }
     }
 
     private void takeDecision() {
         try (Page page = browser.open(options(1280, 960, ColorScheme.DARK))) {
-            page.navigate(home.resolve("/clusters/orders").toString());
+            page.navigate(baseUri.resolve("/clusters/orders").toString());
             Locator decision = page.locator(".p-decisions");
             decision.locator(".steps").waitFor();
-            decision.screenshot(new Locator.ScreenshotOptions().setPath(FOLDER.resolve("decision-dark.png")));
+            decision.screenshot(new Locator.ScreenshotOptions().setPath(DIRECTORY.resolve("decision-dark.png")));
         }
     }
 
-    private static void day(Route route) {
+    private static void respondWithOneDay(Route route) {
         Instant to = Instant.now();
         Instant from = to.minusSeconds(86_400);
         List<ClusterSeries.OfNode> nodes = new ArrayList<>();

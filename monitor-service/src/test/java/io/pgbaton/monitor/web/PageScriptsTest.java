@@ -18,7 +18,7 @@ class PageScriptsTest {
     private static final Path ASSETS = Path.of("src", "main", "resources", "META-INF", "resources", "assets");
 
     /// A minimal DOM. `answer` responds to the oldest pending request for a path.
-    private static final String PAGE = """
+    private static final String DOM_STUB = """
             const make = () => ({ children: [], dataset: {}, style: {}, attributes: {}, heard: {},
               setAttribute(name, value) {
                 this.attributes[name] = value;
@@ -42,16 +42,16 @@ class PageScriptsTest {
 
     @TempDir
     @SuppressWarnings("NullAway.Init")
-    private Path folder;
+    private Path directory;
 
     /// Runs the script and returns its output.
     private String run(String script) throws IOException, InterruptedException {
         for (String name : new String[] {"api.js", "decisions.js", "dom.js", "eventlist.js", "eventtext.js", "login.js"}) {
-            Files.copy(ASSETS.resolve(name), folder.resolve(name));
+            Files.copy(ASSETS.resolve(name), directory.resolve(name));
         }
-        Files.writeString(folder.resolve("package.json"), "{\"type\": \"module\"}");
-        Path test = Files.writeString(folder.resolve("test.js"), script);
-        Path output = folder.resolve("output.txt");
+        Files.writeString(directory.resolve("package.json"), "{\"type\": \"module\"}");
+        Path test = Files.writeString(directory.resolve("test.js"), script);
+        Path output = directory.resolve("output.txt");
         new ProcessBuilder(ApiLinter.node(), test.toString())
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile())
@@ -98,7 +98,7 @@ class PageScriptsTest {
 
     @Test
     void discardsResponseForPreviousFilter() throws Exception {
-        assertThat(run("import { EventList } from './eventlist.js';\n" + PAGE + """
+        assertThat(run("import { EventList } from './eventlist.js';\n" + DOM_STUB + """
                 const shown = make();
                 const list = new EventList(shown, () => "");
                 const before = list.show("/before");
@@ -117,7 +117,7 @@ class PageScriptsTest {
 
     @Test
     void loginReturnsOnlyToLocalPages() throws Exception {
-        assertThat(run("import { logIn } from './api.js';\n" + PAGE + """
+        assertThat(run("import { logIn } from './api.js';\n" + DOM_STUB + """
                 document.getElementById = make;
                 globalThis.history = { replaceState() {} };
                 const comeBack = async (to) => {
@@ -139,7 +139,7 @@ class PageScriptsTest {
 
     @Test
     void keepsSelectedDecisionUntilNewOneArrives() throws Exception {
-        assertThat(run("import { showDecisions } from './decisions.js';\n" + PAGE + """
+        assertThat(run("import { showDecisions } from './decisions.js';\n" + DOM_STUB + """
                 const explained = (summary) => ({ explanation: JSON.stringify({ at: "2026-01-01T00:00:00Z",
                   decided: { kind: "FAILOVER", summary, change: {} } }) });
                 const rows = [event("2", explained("newer")), event("1", explained("older"))];

@@ -10,17 +10,17 @@ import org.jspecify.annotations.Nullable;
 /// it. Moves that fence, freeze or promote always retry quickly.
 final class MoveBackoff {
 
-    private static final long FIRST_MILLIS = 500;
-    private static final long LONGEST_MILLIS = 30_000;
-    private static final long URGENT_MILLIS = 100;
-    private static final int TOLD_AFTER = 3;
+    private static final long INITIAL_DELAY_MILLIS = 500;
+    private static final long MAX_DELAY_MILLIS = 30_000;
+    private static final long URGENT_DELAY_MILLIS = 100;
+    private static final int REPORT_AFTER_FAILURES = 3;
     private static final Pattern NUMBERS = Pattern.compile("[0-9A-F]+/[0-9A-F]+|[0-9]+");
 
     private @Nullable Move failing;
     private long version;
     private int failures;
     private long dueAt;
-    private final Set<String> heard = new HashSet<>();
+    private final Set<String> reportedCauses = new HashSet<>();
 
     /// Returns how long `move` must wait, or zero if it is due.
     long waitMillis(Move move, long viewVersion, long now) {
@@ -36,7 +36,7 @@ final class MoveBackoff {
     long failed(Move move, long now) {
         failures = isFailing(move) ? failures + 1 : 1;
         failing = move;
-        long wait = urgent(move) ? URGENT_MILLIS : Math.min(LONGEST_MILLIS, FIRST_MILLIS << Math.min(failures - 1, 10));
+        long wait = urgent(move) ? URGENT_DELAY_MILLIS : Math.min(MAX_DELAY_MILLIS, INITIAL_DELAY_MILLIS << Math.min(failures - 1, 10));
         dueAt = now + wait * 1_000_000;
         return wait;
     }
@@ -44,34 +44,34 @@ final class MoveBackoff {
     /// A repeated freeze request for the same election is treated as the same move.
     private boolean isFailing(Move move) {
         return move.equals(failing)
-                || (move instanceof Move.Freeze asked
-                        && failing instanceof Move.Freeze before
-                        && asked.election().equals(before.election()));
+                || (move instanceof Move.Freeze current
+                        && failing instanceof Move.Freeze previous
+                        && current.election().equals(previous.election()));
     }
 
     /// Returns how the latest failure should be reported.
-    Telling told() {
-        return failures < TOLD_AFTER
-                ? Telling.EACH
-                : failures == TOLD_AFTER ? Telling.FOR_GOOD : Telling.NO_MORE;
+    Reporting reporting() {
+        return failures < REPORT_AFTER_FAILURES
+                ? Reporting.WARN
+                : failures == REPORT_AFTER_FAILURES ? Reporting.WARN_AND_EMIT_EVENT : Reporting.DEBUG_ONLY;
     }
 
     /// Returns whether this cause has not been reported yet. Each cause is reported once until
     /// [#resetReportedCauses], however often the move changes in between. WAL positions and numbers in `reason` are
     /// ignored.
-    boolean isNews(Move move, String why) {
-        return heard.add(move.getClass().getSimpleName() + NUMBERS.matcher(why).replaceAll("#"));
+    boolean isNewCause(Move move, String reason) {
+        return reportedCauses.add(move.getClass().getSimpleName() + NUMBERS.matcher(reason).replaceAll("#"));
     }
 
     /// Called when the problem is resolved, or when an operator is waiting for a result.
-    void tellAnew() {
-        heard.clear();
+    void resetReportedCauses() {
+        reportedCauses.clear();
     }
 
-    enum Telling {
-        EACH,
-        FOR_GOOD,
-        NO_MORE
+    enum Reporting {
+        WARN,
+        WARN_AND_EMIT_EVENT,
+        DEBUG_ONLY
     }
 
     void succeeded() {

@@ -9,13 +9,13 @@ import io.pgbaton.agent.act.fence.Fencing;
 import io.pgbaton.agent.act.promote.CommitQuorum;
 import io.pgbaton.agent.act.promote.ElectionResponder;
 import io.pgbaton.agent.act.promote.Promotion;
-import io.pgbaton.agent.act.promote.ReadySession;
+import io.pgbaton.agent.act.promote.PreopenedSession;
 import io.pgbaton.agent.act.rejoin.StandbyMoves;
 import io.pgbaton.agent.act.upkeep.ArchiveCatchUp;
 import io.pgbaton.agent.act.upkeep.RequiredSettings;
 import io.pgbaton.agent.concurrent.WakeUp;
 import io.pgbaton.agent.disk.LineageFile;
-import io.pgbaton.agent.disk.StateProblem;
+import io.pgbaton.agent.disk.StateFileException;
 import io.pgbaton.agent.lease.LeaseAfterRestart;
 import io.pgbaton.agent.lease.LeaseClock;
 import io.pgbaton.agent.moves.DecisionLog;
@@ -39,38 +39,38 @@ import org.slf4j.LoggerFactory;
 public final class MoveLoop {
 
     private static final Logger LOG = LoggerFactory.getLogger(MoveLoop.class);
-    private static final long LOOK_AGAIN_MILLIS = 250;
+    private static final long POLL_MILLIS = 250;
 
     private final ServerContext server;
     private final ClusterContext cluster;
     private final WakeUp wakeUp;
-    private final Consumer<StateProblem> cannotGoOn;
-    private final ReadySession session;
+    private final Consumer<StateFileException> onFatalError;
+    private final PreopenedSession session;
     private final LineageTracker lineage;
     private final ElectionResponder elections;
     private final Promotion promotion;
     private final StandbyMoves standbyMoves;
     private final Fencing fencing;
     private final ViewAdoption adoption;
-    private final ServiceOrders serviceOrders;
+    private final ServiceActions serviceOrders;
     private final RequiredSettings requiredSettings;
     private final ArchiveCatchUp catchUp;
     private final MoveBackoff backoff = new MoveBackoff();
     private final MoveMessages messages;
-    private @Nullable RequestId asked;
+    private @Nullable RequestId lastRequest;
 
     public MoveLoop(
             ServerContext server,
             ClusterContext cluster,
             Fencing fencing,
             WakeUp wakeUp,
-            Consumer<StateProblem> cannotGoOn) {
+            Consumer<StateFileException> onFatalError) {
         this.server = server;
         this.cluster = cluster;
         this.wakeUp = wakeUp;
-        this.cannotGoOn = cannotGoOn;
+        this.onFatalError = onFatalError;
         this.session =
-                new ReadySession(server.postgres(), server.config().timing().hang());
+                new PreopenedSession(server.postgres(), server.config().timing().hang());
         this.elections = new ElectionResponder(server, cluster, session);
         CommitQuorum commits = new CommitQuorum(server);
         this.adoption = new ViewAdoption(cluster, commits);
@@ -79,8 +79,8 @@ public final class MoveLoop {
         this.standbyMoves = new StandbyMoves(server, cluster, lineage);
         this.messages = new MoveMessages(cluster.events(), standbyMoves, backoff);
         this.fencing = fencing;
-        this.requiredSettings = new RequiredSettings(server, cluster, session::lend);
-        this.serviceOrders = new ServiceOrders(server, cluster);
+        this.requiredSettings = new RequiredSettings(server, cluster, session::borrow);
+        this.serviceOrders = new ServiceActions(server, cluster);
         this.catchUp = new ArchiveCatchUp(server);
     }
 
@@ -91,34 +91,34 @@ public final class MoveLoop {
 
     private void run(LeaseAfterRestart restart) {
         try {
-            goOnOrFence(restart);
+            resumeLeaseOrFence(restart);
             standbyMoves.cleanUp();
             if (server.observer().last().state() == ServerState.NO_DATA) {
                 // Identify the data directory before anything is written to it.
-                server.observer().look();
+                server.observer().observe();
             }
             while (!Thread.currentThread().isInterrupted()) {
-                wakeUp.await(round());
+                wakeUp.await(runOnce());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-        } catch (StateProblem e) {
-            cannotGoOn.accept(e);
+        } catch (StateFileException e) {
+            onFatalError.accept(e);
         }
     }
 
     /// Runs before any other move (rule L7).
-    private void goOnOrFence(LeaseAfterRestart restart) throws InterruptedException {
+    private void resumeLeaseOrFence(LeaseAfterRestart restart) throws InterruptedException {
         switch (restart) {
             case LeaseAfterRestart.NoLease _ -> {}
-            case LeaseAfterRestart.GoesOn(LeaseClock lease, long _) ->
+            case LeaseAfterRestart.Resumed(LeaseClock lease, long _) ->
                 LOG.info(
                         "Resuming the lease of term {}, valid for another {} ms",
                         lease.term(),
                         lease.until() - cluster.leases().now());
-            case LeaseAfterRestart.Fence(Term term, String why) -> {
-                Move.Fence fence = new Move.Fence(term, Move.How.AT_ONCE, why);
-                messages.say(fence);
+            case LeaseAfterRestart.Fence(Term term, String reason) -> {
+                Move.Fence fence = new Move.Fence(term, Move.ShutdownMode.AT_ONCE, reason);
+                messages.log(fence);
                 while (fencing.fence(fence) instanceof MoveResult.Failed(String failure)) {
                     LOG.error("Failed to fence this node: {}", failure);
                     wakeUp.await(1_000);
@@ -128,31 +128,31 @@ public final class MoveLoop {
     }
 
     /// Executes one move and returns how many milliseconds to wait for a signal before the next iteration.
-    private long round() {
+    private long runOnce() {
         try {
             // Create the scope before observing, so that any later decision preempts the move.
             MoveScope scope = new MoveScope(cluster.decisions());
-            serviceOrders.giveUpLate();
-            catchUp.keep(server.observer().last());
+            serviceOrders.expireOldRequests();
+            catchUp.finishIfStreaming(server.observer().last());
             Move move = Reconciler.next(situation());
-            messages.say(move);
+            messages.log(move);
             if (!(move instanceof Move.Refuse)) {
-                requiredSettings.look();
+                requiredSettings.enforce();
             }
             if (move instanceof Move.Fence || move instanceof Move.Start || move instanceof Move.Rejoin) {
-                lineage.witness(server.observer().last(), server.directory()::timelineLeftBehind);
+                lineage.recordIfWritable(server.observer().last(), server.directory()::lastLocalTimeline);
             }
-            heed(cluster.decisions().log());
+            trackRecovery(cluster.decisions().log());
             if (move instanceof Move.Stay || move instanceof Move.Refuse) {
-                session.keep(server.observer().last());
-                lineage.keepUp(cluster.decisions().log(), server.observer().last());
-                return LOOK_AGAIN_MILLIS;
+                session.maintain(server.observer().last());
+                lineage.update(cluster.decisions().log(), server.observer().last());
+                return POLL_MILLIS;
             }
             long now = System.nanoTime();
             long wait =
                     backoff.waitMillis(move, cluster.decisions().log().view().version(), now);
-            return wait > 0 ? Math.min(wait, LOOK_AGAIN_MILLIS) : after(move, make(move, scope));
-        } catch (StateProblem e) {
+            return wait > 0 ? Math.min(wait, POLL_MILLIS) : after(move, execute(move, scope));
+        } catch (StateFileException e) {
             throw e;
         } catch (RuntimeException e) {
             LOG.error("Unexpected error in the control loop: {}", e.toString(), e);
@@ -161,14 +161,14 @@ public final class MoveLoop {
     }
 
     /// Resets the record of reported failures when the node has recovered or an operator makes a new request.
-    private void heed(DecisionLog log) {
+    private void trackRecovery(DecisionLog log) {
         ServerStatus status = server.observer().last().status();
         boolean follows = status != null
                 && server.observer().last().streams()
                 && status.wal().timeline().equals(log.view().reign().timeline());
         if (follows || server.observer().last().runsAs(Role.PRIMARY)) {
-            standbyMoves.arrived();
-            backoff.tellAnew();
+            standbyMoves.healthy();
+            backoff.resetReportedCauses();
         } else {
             standbyMoves.detached();
         }
@@ -176,64 +176,64 @@ public final class MoveLoop {
                 .pending(Decision.Rejoin.class)
                 .map(order -> order.how().request())
                 .or(() -> log.orders().pending(Decision.Clone.class).map(Decision.Clone::request))
-                .orElse(asked);
-        if (request != null && !request.equals(asked)) {
-            asked = request;
-            standbyMoves.askedAnew(request);
-            backoff.tellAnew();
+                .orElse(lastRequest);
+        if (request != null && !request.equals(lastRequest)) {
+            lastRequest = request;
+            standbyMoves.requested(request);
+            backoff.resetReportedCauses();
         }
     }
 
     private MoveSituation situation() {
-        cluster.leases().heedGuard();
-        Observation seen = server.observer().last();
-        long detached = seen.state() == ServerState.STARTING ? standbyMoves.waitsAtStartMillis() : detachedMillis(seen);
+        cluster.leases().applyGuardFence();
+        Observation observation = server.observer().last();
+        long detached = observation.state() == ServerState.STARTING ? standbyMoves.startupWaitMillis() : detachedMillis(observation);
         MoveSituation.Upstream upstream =
-                new MoveSituation.Upstream(standbyMoves.upstreamOf(seen).orElse(null), seen.streams(), detached);
+                new MoveSituation.Upstream(standbyMoves.upstreamOf(observation).orElse(null), observation.streams(), detached);
         return new MoveSituation(
                 cluster.decisions().log(),
-                cluster.durable().standing(),
+                cluster.durable().current(),
                 new MoveSituation.Lease(
                         cluster.leases().lease(),
                         cluster.leases().now(),
-                        cluster.leases().grantRuns()),
-                new MoveSituation.Server(seen.state(), seen.role(), seen.systemId(), upstream, seen.status() != null),
-                new MoveSituation.Past(
+                        cluster.leases().hasActiveGrant()),
+                new MoveSituation.Server(observation.state(), observation.role(), observation.systemId(), upstream, observation.status() != null),
+                new MoveSituation.AgentHistory(
                         cluster.decisions().isCaughtUp(),
                         server.state().halfRebuilt(),
                         elections.answered(),
                         server.config().server().replication().cloneAllowed(),
-                        fencing.millisAgo(),
-                        seen.state() == ServerState.NO_DATA ? server.state().cloned() : null,
+                        fencing.millisSinceFence(),
+                        observation.state() == ServerState.NO_DATA ? server.state().cloned() : null,
                         server.state().installation()));
     }
 
     /// Returns zero for a standby that is not expected to stream yet: a restarted delayed standby, or one that is
     /// restoring WAL from the backup archive.
-    private long detachedMillis(Observation seen) {
-        return seen.detachedSince() == null || seen.isDelayed() || catchUp.goesOn(seen)
+    private long detachedMillis(Observation observation) {
+        return observation.detachedSince() == null || observation.isDelayed() || catchUp.isProgressing(observation)
                 ? 0
-                : (System.nanoTime() - seen.detachedSince()) / 1_000_000;
+                : (System.nanoTime() - observation.detachedSince()) / 1_000_000;
     }
 
-    private MoveResult make(Move move, MoveScope scope) {
+    private MoveResult execute(Move move, MoveScope scope) {
         return switch (move) {
             case Move.Stay _, Move.Refuse _ -> MoveResult.DONE;
             case Move.Fence fence -> fencing.fence(fence);
             case Move.Start start -> standbyMoves.start(start.source(), scope);
             case Move.Stop _ -> serviceOrders.stop();
-            case Move.Serve serve -> serviceOrders.serve(serve);
+            case Move.Serve serve -> serviceOrders.execute(serve);
             case Move.Resume _ -> serviceOrders.resume();
             case Move.Freeze freeze -> elections.freeze(freeze);
             case Move.Promote promote -> promotion.promote(promote.command());
             case Move.Adopt adopt -> adoption.adopt(adopt);
             case Move.Follow follow -> standbyMoves.follow(follow, scope);
             case Move.Rejoin rejoin -> {
-                requiredSettings.anew();
+                requiredSettings.reset();
                 yield standbyMoves.rejoin(rejoin, scope);
             }
             case Move.Clone clone -> {
-                requiredSettings.anew();
+                requiredSettings.reset();
                 yield standbyMoves.copy(clone);
             }
         };
@@ -241,7 +241,7 @@ public final class MoveLoop {
 
     private long after(Move move, MoveResult result) {
         if (server.observer().last().state() != ServerState.HUNG && !(move instanceof Move.Adopt)) {
-            server.observer().look();
+            server.observer().observe();
         }
         return switch (result) {
             case MoveResult.Done _ -> {
@@ -251,12 +251,12 @@ public final class MoveLoop {
                 }
                 yield 0;
             }
-            case MoveResult.GaveWay _ -> 0;
-            case MoveResult.Again(long millis) -> millis;
-            case MoveResult.Failed(String why) -> {
+            case MoveResult.Preempted _ -> 0;
+            case MoveResult.Retry(long millis) -> millis;
+            case MoveResult.Failed(String reason) -> {
                 long wait = backoff.failed(move, System.nanoTime());
-                messages.failed(move, why);
-                yield Math.min(wait, LOOK_AGAIN_MILLIS);
+                messages.failed(move, reason);
+                yield Math.min(wait, POLL_MILLIS);
             }
         };
     }

@@ -17,7 +17,7 @@ final class MoveMessages {
     private final Events events;
     private final StandbyMoves standbyMoves;
     private final MoveBackoff backoff;
-    private String said = "";
+    private String lastLogged = "";
 
     MoveMessages(Events events, StandbyMoves standbyMoves, MoveBackoff backoff) {
         this.events = events;
@@ -26,25 +26,25 @@ final class MoveMessages {
     }
 
     /// Logs the move unless it is the same as the previous one.
-    void say(Move move) {
-        String what = describe(move);
-        if (what.equals(said)) {
+    void log(Move move) {
+        String description = describe(move);
+        if (description.equals(lastLogged)) {
             return;
         }
-        said = what;
-        if (move instanceof Move.Refuse(String why, boolean isNews)) {
-            LOG.error("Cannot manage this node: {}", why);
-            if (isNews) {
-                events.announce(EventKind.AGENT_REFUSED, Events.Said.failed("Cannot manage this node: " + why));
+        lastLogged = description;
+        if (move instanceof Move.Refuse(String reason, boolean shouldReport)) {
+            LOG.error("Cannot manage this node: {}", reason);
+            if (shouldReport) {
+                events.emit(EventKind.AGENT_REFUSED, Events.Content.failed("Cannot manage this node: " + reason));
             }
         } else {
-            LOG.info("{}", what);
+            LOG.info("{}", description);
         }
     }
 
     private static String describe(Move move) {
         return switch (move) {
-            case Move.Stay(String why) -> why;
+            case Move.Stay(String reason) -> reason;
             case Move.Fence fence -> "Fencing this node up to term " + fence.term() + ": " + fence.why();
             case Move.Promote promote ->
                 "Promoting to primary in term " + promote.command().term();
@@ -59,11 +59,11 @@ final class MoveMessages {
             case Move.Start _ -> "Starting PostgreSQL";
             case Move.Stop _ -> "Stopping PostgreSQL";
             case Move.Resume _ -> "Allowing PostgreSQL to start again";
-            case Move.Refuse(String why, boolean _) -> why;
+            case Move.Refuse(String reason, boolean _) -> reason;
         };
     }
 
-    private static String name(Move move) {
+    private static String action(Move move) {
         return switch (move) {
             case Move.Fence _ -> "fence this node";
             case Move.Promote _ -> "promote this node";
@@ -80,26 +80,26 @@ final class MoveMessages {
 
     /// Reports a failed move, which is retried indefinitely. The first failures are warnings, the third also emits
     /// an event, and later ones are logged at debug level.
-    void failed(Move move, String why) {
-        switch (backoff.told()) {
-            case EACH -> LOG.warn("Failed to {}, will retry: {}", name(move), why);
-            case FOR_GOOD -> {
+    void failed(Move move, String reason) {
+        switch (backoff.reporting()) {
+            case WARN -> LOG.warn("Failed to {}, will retry: {}", action(move), reason);
+            case WARN_AND_EMIT_EVENT -> {
                 LOG.warn(
                         "Failed to {} repeatedly, will keep retrying (at least every 30 s) without further warnings: {}",
-                        name(move),
-                        why);
+                        action(move),
+                        reason);
                 eventOf(move)
-                        .filter(_ -> backoff.isNews(move, why))
-                        .ifPresent(kind -> events.announce(kind, Events.Said.failed("Failed to " + name(move) + ": " + why)));
+                        .filter(_ -> backoff.isNewCause(move, reason))
+                        .ifPresent(kind -> events.emit(kind, Events.Content.failed("Failed to " + action(move) + ": " + reason)));
             }
-            case NO_MORE -> LOG.debug("Failed to {}: {}", name(move), why);
+            case DEBUG_ONLY -> LOG.debug("Failed to {}: {}", action(move), reason);
         }
     }
 
     private Optional<EventKind> eventOf(Move move) {
         return switch (move) {
             case Move.Start _ ->
-                standbyMoves.hasUntoldClone() ? Optional.of(EventKind.STANDBY_CLONE) : Optional.empty();
+                standbyMoves.hasUnreportedClone() ? Optional.of(EventKind.STANDBY_CLONE) : Optional.empty();
             case Move.Follow _ -> Optional.of(EventKind.STANDBY_FOLLOW);
             case Move.Rejoin _ -> Optional.of(EventKind.NODE_REJOIN);
             case Move.Clone _ -> Optional.of(EventKind.STANDBY_CLONE);

@@ -20,43 +20,43 @@ import java.util.Optional;
 
 /// Runs the service actions that an operator requests (like repmgr's `node service`) and reports the result. Each
 /// request is attempted once, because the operator can repeat it.
-final class ServiceOrders {
+final class ServiceActions {
 
-    private static final Duration START = Duration.ofSeconds(60);
-    private static final Duration KILL = Duration.ofSeconds(10);
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration KILL_TIMEOUT = Duration.ofSeconds(10);
     /// The requester waits for two minutes and can then repeat the request.
-    private static final Duration LATE = Duration.ofSeconds(60);
+    private static final Duration REQUEST_EXPIRY = Duration.ofSeconds(60);
 
     private final ServerContext server;
     private final ClusterContext cluster;
-    private boolean startAsked;
-    private boolean outlives;
+    private boolean startRequested;
+    private boolean stopFailed;
 
-    ServiceOrders(ServerContext server, ClusterContext cluster) {
+    ServiceActions(ServerContext server, ClusterContext cluster) {
         this.server = server;
         this.cluster = cluster;
     }
 
-    MoveResult serve(Move.Serve move) {
+    MoveResult execute(Move.Serve move) {
         ServiceAction action = move.order().service().action();
         cluster.decisions().served(move.order());
         if (action == ServiceAction.CHECKPOINT) {
             // A checkpoint can take a long time and must not block other moves.
-            Thread.ofVirtual().name("checkpoint").start(() -> tell(action, System.nanoTime(), this::checkpoint));
+            Thread.ofVirtual().name("checkpoint").start(() -> runAndReport(action, System.nanoTime(), this::checkpoint));
         } else {
-            tell(action, System.nanoTime(), () -> now(action));
+            runAndReport(action, System.nanoTime(), () -> runAction(action));
         }
         return MoveResult.DONE;
     }
 
     /// Fails a request that could not run in time, so that a server is not restarted long after the operator asked.
-    void giveUpLate() {
-        cluster.decisions().serveOlderThan(LATE).ifPresent(order -> {
+    void expireOldRequests() {
+        cluster.decisions().serveOlderThan(REQUEST_EXPIRY).ifPresent(order -> {
             cluster.decisions().served(order);
-            tell(
+            runAndReport(
                     order.service().action(),
                     System.nanoTime(),
-                    () -> Postgres.Outcome.failed("the server was not ready for this action within " + LATE.toSeconds() + " s"));
+                    () -> Postgres.Outcome.failed("the server was not ready for this action within " + REQUEST_EXPIRY.toSeconds() + " s"));
         });
     }
 
@@ -64,11 +64,11 @@ final class ServiceOrders {
         Postgres.Outcome run() throws SQLException;
     }
 
-    private Postgres.Outcome now(ServiceAction action) throws SQLException {
+    private Postgres.Outcome runAction(ServiceAction action) throws SQLException {
         return switch (action) {
             case RELOAD -> {
-                Postgres.Outcome told = server.postgres().reload();
-                yield told.done() ? Postgres.Outcome.done("configuration reloaded") : told;
+                Postgres.Outcome reloaded = server.postgres().reload();
+                yield reloaded.done() ? Postgres.Outcome.done("configuration reloaded") : reloaded;
             }
             case RESTART -> restart();
             case CHECKPOINT -> checkpoint();
@@ -77,42 +77,42 @@ final class ServiceOrders {
     }
 
     private Postgres.Outcome checkpoint() throws SQLException {
-        server.postgres().checkpoint(server.patience().shutdown());
+        server.postgres().checkpoint(server.timeouts().shutdown());
         return Postgres.Outcome.done("checkpoint completed");
     }
 
     /// Restarts a standby with its current configuration. A primary is only ever stopped by a fence.
     private Postgres.Outcome restart() {
-        Observation seen = server.observer().last();
-        boolean up = seen.state() == ServerState.RUNNING || seen.state() == ServerState.HUNG;
-        if (!up || seen.role() != Role.STANDBY) {
+        Observation observation = server.observer().last();
+        boolean up = observation.state() == ServerState.RUNNING || observation.state() == ServerState.HUNG;
+        if (!up || observation.role() != Role.STANDBY) {
             return Postgres.Outcome.failed("the server was not restarted because it is not a running standby");
         }
-        Postgres.Outcome ended = end();
+        Postgres.Outcome ended = stopServer();
         if (!ended.done()) {
             return ended;
         }
-        Optional<String> wrong = wrongBeforeStart();
-        if (wrong.isPresent()) {
-            return Postgres.Outcome.failed(wrong.get());
+        Optional<String> problem = checkBeforeStart();
+        if (problem.isPresent()) {
+            return Postgres.Outcome.failed(problem.get());
         }
-        Postgres.Outcome started = server.postgres().start(START);
-        server.observer().look();
-        return started.done() ? Postgres.Outcome.done("server restarted" + ended.words()) : started;
+        Postgres.Outcome started = server.postgres().start(START_TIMEOUT);
+        server.observer().observe();
+        return started.done() ? Postgres.Outcome.done("server restarted" + ended.message()) : started;
     }
 
     /// Stops the server and leaves no process behind. A server that hangs or exceeds the shutdown timeout is
     /// killed, and the outcome's message says so.
-    private Postgres.Outcome end() {
+    private Postgres.Outcome stopServer() {
         boolean hung = server.observer().last().state() == ServerState.HUNG;
         Postgres.Outcome clean = hung
                 ? Postgres.Outcome.failed("it was unresponsive and was killed")
-                : server.postgres().stopCleanly(server.patience().shutdown());
-        Postgres.Outcome gone = server.postgres().kill(KILL);
-        return gone.done() ? Postgres.Outcome.done(clean.done() ? "" : " (" + clean.words() + ")") : gone;
+                : server.postgres().stopCleanly(server.timeouts().shutdown());
+        Postgres.Outcome killed = server.postgres().kill(KILL_TIMEOUT);
+        return killed.done() ? Postgres.Outcome.done(clean.done() ? "" : " (" + clean.message() + ")") : killed;
     }
 
-    private Optional<String> wrongBeforeStart() {
+    private Optional<String> checkBeforeStart() {
         try {
             return new InheritedSettingsRepair(server, cluster).beforeStart();
         } catch (IOException e) {
@@ -122,50 +122,50 @@ final class ServiceOrders {
 
     /// Stops the server and keeps it stopped until an operator starts it.
     MoveResult stop() {
-        boolean news = !cluster.durable().standing().atRest();
-        MoveResult rest = rest(true);
-        Postgres.Outcome gone = end();
-        stopped(gone, news);
-        return gone.done() ? rest : MoveResult.failed(gone.words());
+        boolean newlyStopped = !cluster.durable().current().atRest();
+        MoveResult setStopped = setStopped(true);
+        Postgres.Outcome killed = stopServer();
+        stopped(killed, newlyStopped);
+        return killed.done() ? setStopped : MoveResult.failed(killed.message());
     }
 
     /// Allows the server to start again. A later move starts it.
     MoveResult resume() {
-        startAsked = true;
-        return rest(false);
+        startRequested = true;
+        return setStopped(false);
     }
 
-    private MoveResult rest(boolean stopped) {
-        cluster.durable().change(standing -> standing.rest(stopped));
-        cluster.heartbeats().beat();
+    private MoveResult setStopped(boolean stopped) {
+        cluster.durable().change(standing -> standing.withStopped(stopped));
+        cluster.heartbeats().publish();
         return MoveResult.DONE;
     }
 
     /// Called after every successful start. Emits an event if an operator requested the start.
     void started() {
-        if (startAsked) {
-            startAsked = false;
-            tell(ServiceAction.START, System.nanoTime(), () -> Postgres.Outcome.done("server started"));
+        if (startRequested) {
+            startRequested = false;
+            runAndReport(ServiceAction.START, System.nanoTime(), () -> Postgres.Outcome.done("server started"));
         }
     }
 
     /// Reports the stop once, and again if a server that could not be killed has finally exited.
-    private void stopped(Postgres.Outcome gone, boolean news) {
-        boolean isNews = news || gone.done() == outlives;
-        outlives = !gone.done();
-        if (!isNews) {
+    private void stopped(Postgres.Outcome killed, boolean newlyStopped) {
+        boolean shouldReport = newlyStopped || killed.done() == stopFailed;
+        stopFailed = !killed.done();
+        if (!shouldReport) {
             return;
         }
-        tell(
+        runAndReport(
                 ServiceAction.STOP,
                 System.nanoTime(),
-                () -> gone.done()
+                () -> killed.done()
                         ? Postgres.Outcome.done(
-                                "server stopped until an operator starts it" + gone.words())
-                        : gone);
+                                "server stopped until an operator starts it" + killed.message())
+                        : killed);
     }
 
-    private void tell(ServiceAction action, long begin, Work work) {
+    private void runAndReport(ServiceAction action, long startNanos, Work work) {
         Postgres.Outcome outcome;
         try {
             outcome = work.run();
@@ -174,13 +174,13 @@ final class ServiceOrders {
         }
         String name = server.config().node().name();
         String details = outcome.done()
-                ? name + ": " + outcome.words()
-                : name + ": " + action.word() + " failed: " + outcome.words();
-        long millis = (System.nanoTime() - begin) / 1_000_000;
+                ? name + ": " + outcome.message()
+                : name + ": " + action.word() + " failed: " + outcome.message();
+        long millis = (System.nanoTime() - startNanos) / 1_000_000;
         cluster.events()
-                .announce(
+                .emit(
                         EventKind.NODE_SERVICE,
-                        new Events.Said(
+                        new Events.Content(
                                 outcome.done(),
                                 details,
                                 Map.of("action", action.word(), "took_ms", Long.toString(millis))));

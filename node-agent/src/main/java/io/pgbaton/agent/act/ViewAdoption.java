@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 final class ViewAdoption {
 
     private static final Logger LOG = LoggerFactory.getLogger(ViewAdoption.class);
-    private static final long LOOK_AGAIN_MILLIS = 250;
+    private static final long RETRY_MILLIS = 250;
 
     private final ClusterContext cluster;
     private final CommitQuorum commits;
@@ -33,26 +33,26 @@ final class ViewAdoption {
     MoveResult adopt(Move.Adopt adopt) {
         DecisionLog log = cluster.decisions().log();
         if (log.view().version() != adopt.view()) {
-            return MoveResult.GAVE_WAY;
+            return MoveResult.PREEMPTED;
         }
-        Optional<String> lacking = Optional.empty();
-        if (log.iAmPrimary() && log.view().term().equals(adopt.term())) {
+        Optional<String> pendingReason = Optional.empty();
+        if (log.isSelfPrimary() && log.view().term().equals(adopt.term())) {
             // Kept off the promotion path: only a restart uses the stored view, and it can do without.
             cluster.leases().facts().storeView(cluster.decisions());
-            LeaseClock.Reign reign = LeaseClock.Reign.of(log.view(), log.me());
-            cluster.leases().change((lease, now) -> lease.holds(now) ? lease.lead(reign, now) : lease);
+            LeaseClock.Leadership leadership = LeaseClock.Leadership.of(log.view(), log.self());
+            cluster.leases().change((lease, now) -> lease.isValid(now) ? lease.lead(leadership, now) : lease);
             cluster.leases().write();
-            lacking = commits.lacking(log.view());
+            pendingReason = commits.pendingReason(log.view());
         } else {
             prepareCommits(log.view());
         }
-        boolean named = lacking.isEmpty();
-        if (named || adopt.term().isAbove(cluster.durable().standing().term())) {
-            cluster.durable().change(standing -> standing.adopt(adopt.term(), named ? adopt.view() : standing.view()));
-            cluster.heartbeats().beat();
+        boolean adopted = pendingReason.isEmpty();
+        if (adopted || adopt.term().isAbove(cluster.durable().current().term())) {
+            cluster.durable().change(standing -> standing.adopt(adopt.term(), adopted ? adopt.view() : standing.view()));
+            cluster.heartbeats().publish();
         }
-        lacking.ifPresent(why -> LOG.debug("View {} is not adopted yet: {}", adopt.view(), why));
-        return named ? MoveResult.DONE : new MoveResult.Again(LOOK_AGAIN_MILLIS);
+        pendingReason.ifPresent(reason -> LOG.debug("View {} is not adopted yet: {}", adopt.view(), reason));
+        return adopted ? MoveResult.DONE : new MoveResult.Retry(RETRY_MILLIS);
     }
 
     /// The setting has no effect on a standby. It is set early so that it is already active at promotion.

@@ -22,7 +22,7 @@ final class AccessRules {
 
     List<Finding> all() {
         List<Finding> findings = new ArrayList<>();
-        rights(findings);
+        privileges(findings);
         String refused = access.replicationProblem();
         if (refused != null) {
             String user = facts.conf().get("replication_user").orElse(access.role());
@@ -39,22 +39,22 @@ final class AccessRules {
         return findings;
     }
 
-    private void rights(List<Finding> findings) {
+    private void privileges(List<Finding> findings) {
         if (access.superuser()) {
             findings.add(fine("role " + access.role(), "superuser", "has all required privileges"));
             return;
         }
-        access.lacking().stream()
+        access.missing().stream()
                 .sorted(Comparator.naturalOrder())
-                .map(right -> right.lackedBy(access.role(), facts.server().version()))
+                .map(privilege -> privilege.missingFor(access.role(), facts.server().version()))
                 .forEach(findings::add);
-        if (access.lacking().isEmpty()) {
+        if (access.missing().isEmpty()) {
             findings.add(fine("role " + access.role(), "not a superuser", "has all required privileges"));
         }
     }
 
     private void password(List<Finding> findings) {
-        if (!access.passwordWritten()) {
+        if (!access.hasInlinePassword()) {
             return;
         }
         String refused = access.passfileProblem();

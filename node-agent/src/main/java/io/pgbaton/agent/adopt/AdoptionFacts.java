@@ -26,7 +26,7 @@ public record AdoptionFacts(RepmgrFile conf, List<Node> nodes, Server server, Ac
 
     /// The server that repmgr manages. `version` is `server_version_num`. `settings` are the rows of `pg_settings`
     /// that the role can see.
-    public record Server(int version, boolean standby, Map<String, String> settings, Streams streams, Launch launch) {
+    public record Server(int version, boolean standby, Map<String, String> settings, Streaming streaming, StartCommand startCommand) {
 
         public Server {
             settings = Map.copyOf(settings);
@@ -47,14 +47,14 @@ public record AdoptionFacts(RepmgrFile conf, List<Node> nodes, Server server, Ac
     }
 
     /// Whether the server receives WAL as a standby, and how many WAL senders are in use.
-    public record Streams(boolean receives, long senders) {}
+    public record Streaming(boolean receives, long senders) {}
 
     /// The program and options that started the server, from `postmaster.opts`. `problem` is why that file could
     /// not be read, or null.
-    public record Launch(
+    public record StartCommand(
             String program, List<String> options, @Nullable String problem) {
 
-        public Launch {
+        public StartCommand {
             options = List.copyOf(options);
         }
     }
@@ -65,13 +65,13 @@ public record AdoptionFacts(RepmgrFile conf, List<Node> nodes, Server server, Ac
     public record Access(
             String role,
             boolean superuser,
-            Set<RequiredPrivilege> lacking,
-            boolean passwordWritten,
+            Set<RequiredPrivilege> missing,
+            boolean hasInlinePassword,
             @Nullable String replicationProblem,
             @Nullable String passfileProblem) {
 
         public Access {
-            lacking = Set.copyOf(lacking);
+            missing = Set.copyOf(missing);
         }
     }
 

@@ -7,9 +7,9 @@ import java.util.List;
 
 /// Lists what must or should be fixed before a node is adopted, most important first. The result depends only on
 /// the facts.
-public final class Assessment {
+public final class AdoptionAssessment {
 
-    private Assessment() {}
+    private AdoptionAssessment() {}
 
     public static List<Finding> of(AdoptionFacts facts) {
         List<Finding> findings = new ArrayList<>(new ClusterRules(facts).all());

@@ -59,24 +59,24 @@ final class ClusterRules {
 
     private void node(AdoptionFacts.Node node) {
         Survey.Registered registered = node.registered();
-        String what = "node " + registered.id() + " (" + registered.name() + ")";
+        String subject = "node " + registered.id() + " (" + registered.name() + ")";
         Survey.Found found = registered.found();
         if (!registered.active()) {
-            should(what, "inactive", "the node will not be adopted", "rejoin it with repmgr, or run repmgr standby unregister");
+            should(subject, "inactive", "the node will not be adopted", "rejoin it with repmgr, or run repmgr standby unregister");
         } else if (found == null) {
             must(
-                    what,
+                    subject,
                     "unreachable",
                     "cannot connect from this host with its conninfo in repmgr.nodes: " + node.problem(),
                     "start the node, fix its conninfo or pg_hba.conf, or unregister it");
         } else if (found.as() != actual(registered.type())) {
             must(
-                    what,
-                    "registered as " + word(registered.type()) + ", running as " + word(found.as()),
+                    subject,
+                    "registered as " + label(registered.type()) + ", running as " + label(found.as()),
                     "two servers may be accepting writes, or the primary is unknown",
                     "resolve this with repmgr first");
         } else {
-            well(registered, found, what);
+            healthy(registered, found, subject);
         }
     }
 
@@ -85,20 +85,20 @@ final class ClusterRules {
         return registered == Survey.Kind.WITNESS ? Survey.Kind.PRIMARY : registered;
     }
 
-    private void well(Survey.Registered registered, Survey.Found found, String what) {
+    private void healthy(Survey.Registered registered, Survey.Found found, String subject) {
         String daemon = ", repmgrd " + found.repmgrd();
         findings.add(
                 registered.hasServer()
-                        ? Finding.fine(what, word(registered.type()) + daemon, "running as registered")
+                        ? Finding.fine(subject, label(registered.type()) + daemon, "running as registered")
                         : Finding.fine(
-                                what,
+                                subject,
                                 "witness" + daemon,
                                 "becomes a witness without a server; its database is not needed"));
     }
 
     private void stream() {
         AdoptionFacts.Server server = facts.server();
-        if (!facts.isWitness() && server.standby() && !server.streams().receives()) {
+        if (!facts.isWitness() && server.standby() && !server.streaming().receives()) {
             must(
                     "pg_stat_wal_receiver",
                     "not streaming",
@@ -138,26 +138,26 @@ final class ClusterRules {
         differs("location", self.location(), "default");
     }
 
-    private void differs(String name, String registered, String usual) {
-        String written = facts.conf().get(name).orElse(usual);
-        if (!written.equals(registered)) {
+    private void differs(String name, String registered, String defaultValue) {
+        String configured = facts.conf().get(name).orElse(defaultValue);
+        if (!configured.equals(registered)) {
             should(
                     name,
-                    written,
+                    configured,
                     "repmgr.nodes has " + registered + ", but the value from repmgr.conf will be used",
                     "set " + name + "='" + registered + "' in repmgr.conf to keep the registered value");
         }
     }
 
-    private static String word(Survey.Kind kind) {
+    private static String label(Survey.Kind kind) {
         return kind.name().toLowerCase(Locale.ROOT);
     }
 
-    private void must(String what, String value, String why, String change) {
-        findings.add(new Finding(MUST, what, value, why, change, false));
+    private void must(String subject, String value, String reason, String change) {
+        findings.add(new Finding(MUST, subject, value, reason, change, false));
     }
 
-    private void should(String what, String value, String why, String change) {
-        findings.add(new Finding(SHOULD, what, value, why, change, false));
+    private void should(String subject, String value, String reason, String change) {
+        findings.add(new Finding(SHOULD, subject, value, reason, change, false));
     }
 }

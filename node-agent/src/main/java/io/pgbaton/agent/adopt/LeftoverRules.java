@@ -4,8 +4,8 @@ import static io.pgbaton.contracts.adopt.Finding.Level.MUST;
 import static io.pgbaton.contracts.adopt.Finding.Level.SHOULD;
 import static io.pgbaton.contracts.adopt.Finding.fine;
 
-import io.pgbaton.agent.inherited.OverruleRules;
-import io.pgbaton.agent.inherited.OverruledSetting;
+import io.pgbaton.agent.inherited.SettingOverrideRules;
+import io.pgbaton.agent.inherited.SettingOverride;
 import io.pgbaton.agent.plan.SlotPlan;
 import io.pgbaton.contracts.adopt.Finding;
 import io.pgbaton.contracts.id.NodeId;
@@ -20,7 +20,7 @@ final class LeftoverRules {
 
     private static final int MAJOR = 10_000;
     /// These have dedicated, more detailed findings.
-    private static final Set<String> TOLD_ELSEWHERE = Set.of("hot_standby", "recovery_min_apply_delay");
+    private static final Set<String> REPORTED_ELSEWHERE = Set.of("hot_standby", "recovery_min_apply_delay");
 
     private static final Set<String> LOOPBACK = Set.of("", "localhost", "127.0.0.1", "::1");
 
@@ -36,8 +36,8 @@ final class LeftoverRules {
     List<Finding> all() {
         name();
         overruled();
-        said("archive_cleanup_command", "it removes WAL from the archive that other nodes may need");
-        said("recovery_end_command", "a promotion waits for it, and the cluster has no primary during that time");
+        warnIfSet("archive_cleanup_command", "it removes WAL from the archive that other nodes may need");
+        warnIfSet("recovery_end_command", "a promotion waits for it, and the cluster has no primary during that time");
         readOnly();
         slot();
         listening();
@@ -57,25 +57,25 @@ final class LeftoverRules {
     }
 
     private void overruled() {
-        OverruleRules.Heir heir = new OverruleRules.Heir(server.version() / MAJOR, false, false);
-        for (OverruledSetting one : OverruleRules.of(heir, server::setting)) {
-            if (one.name().equals("restore_command")) {
-                findings.add(fine(one.name(), one.found(), "the agent excludes timeline history files from it: " + one.why()));
-            } else if (!TOLD_ELSEWHERE.contains(one.name())) {
-                findings.add(reset(one.name(), one.found(), "the agent overrides it: " + one.why()));
+        SettingOverrideRules.Context target = new SettingOverrideRules.Context(server.version() / MAJOR, false, false);
+        for (SettingOverride setting : SettingOverrideRules.of(target, server::setting)) {
+            if (setting.name().equals("restore_command")) {
+                findings.add(fine(setting.name(), setting.found(), "the agent excludes timeline history files from it: " + setting.reason()));
+            } else if (!REPORTED_ELSEWHERE.contains(setting.name())) {
+                findings.add(reset(setting.name(), setting.found(), "the agent overrides it: " + setting.reason()));
             }
         }
     }
 
-    private void said(String name, String why) {
+    private void warnIfSet(String name, String reason) {
         String value = server.setting(name);
         if (!value.isEmpty()) {
-            findings.add(reset(name, value, why));
+            findings.add(reset(name, value, reason));
         }
     }
 
-    private static Finding reset(String name, String value, String why) {
-        return new Finding(SHOULD, name, value, why, "ALTER SYSTEM SET " + name + " = '';", false);
+    private static Finding reset(String name, String value, String reason) {
+        return new Finding(SHOULD, name, value, reason, "ALTER SYSTEM SET " + name + " = '';", false);
     }
 
     private void readOnly() {
@@ -111,8 +111,8 @@ final class LeftoverRules {
         String addresses = server.setting("listen_addresses");
         boolean local = LOOPBACK.contains(addresses.strip())
                 && !LOOPBACK.contains(facts.conf().conninfo().host());
-        boolean told = server.settings().containsKey("listen_addresses");
-        if (told && local && facts.servers() > 1) {
+        boolean visible = server.settings().containsKey("listen_addresses");
+        if (visible && local && facts.servers() > 1) {
             findings.add(new Finding(
                             SHOULD,
                             "listen_addresses",

@@ -23,7 +23,7 @@ public enum RequiredPrivilege {
     ALTER_SYSTEM(
             Finding.Level.MUST,
             "the agent sets the upstream with ALTER SYSTEM; before PostgreSQL 15 this requires a superuser",
-            "GRANT ALTER SYSTEM ON PARAMETER " + String.join(", ", Altered.PARAMETERS) + " TO %s;"),
+            "GRANT ALTER SYSTEM ON PARAMETER " + String.join(", ", AlteredParameters.PARAMETERS) + " TO %s;"),
     CHECKPOINT(Finding.Level.SHOULD, "a checkpoint before a switchover shortens the outage", "GRANT pg_checkpoint TO %s;"),
     SIGNAL(
             Finding.Level.SHOULD,
@@ -36,7 +36,7 @@ public enum RequiredPrivilege {
                     + "pg_read_binary_file(text), pg_read_binary_file(text, bigint, bigint, boolean) TO %s;");
 
     /// The parameters that the agent sets with `ALTER SYSTEM`.
-    public static final class Altered {
+    public static final class AlteredParameters {
         public static final List<String> PARAMETERS = List.of(
                 "hot_standby",
                 "primary_conninfo",
@@ -54,16 +54,16 @@ public enum RequiredPrivilege {
                 "wal_receiver_timeout",
                 "wal_retrieve_retry_interval");
 
-        private Altered() {}
+        private AlteredParameters() {}
     }
 
     private final Finding.Level level;
-    private final String why;
+    private final String reason;
     private final String grant;
 
-    RequiredPrivilege(Finding.Level level, String why, String grant) {
+    RequiredPrivilege(Finding.Level level, String reason, String grant) {
         this.level = level;
-        this.why = why;
+        this.reason = reason;
         this.grant = grant;
     }
 
@@ -72,13 +72,13 @@ public enum RequiredPrivilege {
         return grant.formatted(role);
     }
 
-    Finding lackedBy(String role, int version) {
+    Finding missingFor(String role, int version) {
         boolean impossible = version < 150000 && (this == ALTER_SYSTEM || this == CHECKPOINT);
         String change = impossible ? "ALTER ROLE " + role + " SUPERUSER;" : grantTo(role);
-        return new Finding(level, "privilege " + word(), "missing", why, change, false);
+        return new Finding(level, "privilege " + label(), "missing", reason, change, false);
     }
 
-    private String word() {
+    private String label() {
         return name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
 }

@@ -13,7 +13,7 @@ final class ServerOptions {
     private ServerOptions() {}
 
     /// Returns an empty string if there are no options. Omits `-D`, which the agent supplies.
-    static String written(List<String> options) {
+    static String format(List<String> options) {
         List<String> words = new ArrayList<>();
         for (int i = 0; i < options.size(); i++) {
             String option = options.get(i);

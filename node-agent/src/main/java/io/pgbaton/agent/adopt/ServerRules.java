@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /// Checks the server's settings. Every node is evaluated as a potential primary.
 final class ServerRules {
 
-    private static final int OLDEST = 130000;
+    private static final int MIN_VERSION = 130000;
     private static final int SPARE_SENDERS = 2;
 
     private final AdoptionFacts facts;
@@ -44,7 +44,7 @@ final class ServerRules {
     }
 
     private List<Finding> version() {
-        return server.version() >= OLDEST
+        return server.version() >= MIN_VERSION
                 ? List.of()
                 : List.of(new Finding(
                         MUST,
@@ -77,22 +77,22 @@ final class ServerRules {
     }
 
     private List<Finding> walLevel() {
-        return one("wal_level", !server.setting("wal_level").equals("minimal"), "replica", "required for streaming replication");
+        return require("wal_level", !server.setting("wal_level").equals("minimal"), "replica", "required for streaming replication");
     }
 
     private List<Finding> hotStandby() {
-        return one("hot_standby", !server.isOff("hot_standby"), "on", "the agent must be able to query a standby");
+        return require("hot_standby", !server.isOff("hot_standby"), "on", "the agent must be able to query a standby");
     }
 
-    private List<Finding> one(String name, boolean good, String wanted, String why) {
+    private List<Finding> require(String name, boolean satisfied, String wanted, String reason) {
         String value = server.setting(name);
         return List.of(
-                good ? fine(name, value, why) : set(MUST, name, wanted, why).afterRestart());
+                satisfied ? fine(name, value, reason) : set(MUST, name, wanted, reason).afterRestart());
     }
 
-    private Finding set(Finding.Level level, String name, String wanted, String why) {
+    private Finding set(Finding.Level level, String name, String wanted, String reason) {
         return new Finding(
-                level, name, server.setting(name), why, "ALTER SYSTEM SET " + name + " = '" + wanted + "';", false);
+                level, name, server.setting(name), reason, "ALTER SYSTEM SET " + name + " = '" + wanted + "';", false);
     }
 
     private List<Finding> rewinding() {
@@ -119,18 +119,18 @@ final class ServerRules {
 
     private List<Finding> senders() {
         String name = "max_wal_senders";
-        long there = server.number(name);
+        long current = server.number(name);
         long others = facts.servers() - 1;
         long wanted = facts.servers() + SPARE_SENDERS;
-        String why = "the primary needs a WAL sender for each standby (" + others + "), and a clone temporarily uses two more";
-        if (there >= wanted) {
-            boolean full = server.streams().senders() >= there;
+        String reason = "the primary needs a WAL sender for each standby (" + others + "), and a clone temporarily uses two more";
+        if (current >= wanted) {
+            boolean full = server.streaming().senders() >= current;
             return List.of(
                     full
-                            ? new Finding(SHOULD, name, "all " + there + " are in use", why, "stop one of the replication connections", false)
-                            : fine(name, Long.toString(there), why));
+                            ? new Finding(SHOULD, name, "all " + current + " are in use", reason, "stop one of the replication connections", false)
+                            : fine(name, Long.toString(current), reason));
         }
-        return List.of(set(there < others ? MUST : SHOULD, name, Long.toString(wanted), why)
+        return List.of(set(current < others ? MUST : SHOULD, name, Long.toString(wanted), reason)
                 .afterRestart());
     }
 
@@ -144,22 +144,22 @@ final class ServerRules {
     private List<Finding> slots() {
         String name = "max_replication_slots";
         long needed = facts.servers() - 1;
-        String why = "use_replication_slots is on, so the primary needs a slot for each standby (" + needed + ")";
+        String reason = "use_replication_slots is on, so the primary needs a slot for each standby (" + needed + ")";
         if (!usesSlots()) {
             return List.of();
         }
         return List.of(
                 server.number(name) < needed
-                        ? set(MUST, name, Long.toString(Math.max(10, facts.servers())), why)
+                        ? set(MUST, name, Long.toString(Math.max(10, facts.servers())), reason)
                                 .afterRestart()
-                        : fine(name, server.setting(name), why));
+                        : fine(name, server.setting(name), reason));
     }
 
     private List<Finding> retention() {
-        boolean kept = usesSlots()
+        boolean retained = usesSlots()
                 || server.number("wal_keep_size") > 0
                 || server.setting("archive_mode").matches("on|always");
-        return kept
+        return retained
                 ? List.of()
                 : List.of(set(
                         SHOULD,
@@ -229,7 +229,7 @@ final class ServerRules {
     }
 
     private List<Finding> launch() {
-        String problem = server.launch().problem();
+        String problem = server.startCommand().problem();
         return problem == null
                 ? List.of()
                 : List.of(new Finding(

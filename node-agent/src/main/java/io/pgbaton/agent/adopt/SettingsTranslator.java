@@ -18,7 +18,7 @@ public final class SettingsTranslator {
     private static final String NEEDS_SERVER = "a pgbaton witness has no server";
 
     /// Settings with the same name and meaning in repmgr and pgbaton.
-    private static final List<String> SAME = List.of(
+    private static final List<String> UNCHANGED = List.of(
             "node_id",
             "node_name",
             "data_directory",
@@ -39,10 +39,10 @@ public final class SettingsTranslator {
             "archive_ready_critical",
             "log_level");
 
-    private static final Set<String> OF_A_WITNESS = Set.of("node_id", "node_name", "location", "log_level");
+    private static final Set<String> WITNESS_SETTINGS = Set.of("node_id", "node_name", "location", "log_level");
 
     private final AdoptionFacts facts;
-    private final List<Setting> taken = new ArrayList<>();
+    private final List<Setting> translated = new ArrayList<>();
     private final Set<String> used = new TreeSet<>(List.of("conninfo", "failover", "pg_bindir", "pg_ctl_options"));
 
     private SettingsTranslator(AdoptionFacts facts) {
@@ -68,58 +68,58 @@ public final class SettingsTranslator {
 
     private Survey.Translation translation() {
         boolean witness = facts.isWitness();
-        SAME.stream().filter(name -> !witness || OF_A_WITNESS.contains(name)).forEach(this::same);
+        UNCHANGED.stream().filter(name -> !witness || WITNESS_SETTINGS.contains(name)).forEach(this::copy);
         if (witness) {
-            take("witness", "on", "repmgr.nodes");
+            add("witness", "on", "repmgr.nodes");
         } else {
-            take("conninfo", facts.conf().conninfo().without("password").written(), FILE);
+            add("conninfo", facts.conf().conninfo().without("password").format(), FILE);
             // Always written, because repmgr defaults to manual and the agent to automatic.
-            take("failover", facts.conf().get("failover").orElse("manual"), FILE);
+            add("failover", facts.conf().get("failover").orElse("manual"), FILE);
             facts.self()
                     .flatMap(self -> cascade(self.registered(), facts.nodes()))
-                    .ifPresent(upstream -> take("upstream_node_id", upstream.toString(), "repmgr.nodes"));
+                    .ifPresent(upstream -> add("upstream_node_id", upstream.toString(), "repmgr.nodes"));
             programs();
         }
-        return new Survey.Translation(taken, dropped());
+        return new Survey.Translation(translated, dropped());
     }
 
-    private void same(String name) {
+    private void copy(String name) {
         used.add(name);
-        facts.conf().get(name).ifPresent(value -> take(name, value, FILE));
+        facts.conf().get(name).ifPresent(value -> add(name, value, FILE));
     }
 
-    private void take(String name, String value, String from) {
-        taken.add(new Setting(name, value, from));
+    private void add(String name, String value, String from) {
+        translated.add(new Setting(name, value, from));
     }
 
     private void programs() {
-        String program = facts.server().launch().program();
+        String program = facts.server().startCommand().program();
         int end = program.lastIndexOf('/');
-        facts.conf().get("pg_bindir").ifPresentOrElse(folder -> take("pg_bindir", folder, FILE), () -> {
+        facts.conf().get("pg_bindir").ifPresentOrElse(directory -> add("pg_bindir", directory, FILE), () -> {
             if (end > 0) {
-                take("pg_bindir", program.substring(0, end), "the running server");
+                add("pg_bindir", program.substring(0, end), "the running server");
             }
         });
-        String written = facts.conf().get("pg_ctl_options").orElse("");
+        String configured = facts.conf().get("pg_ctl_options").orElse("");
         // repmgr starts the server with these, so their -o options take precedence over the running server's.
-        String started = written.contains("-o ")
+        String started = configured.contains("-o ")
                 ? ""
-                : ServerOptions.written(facts.server().launch().options());
-        String both = (written + " " + started).strip();
-        if (!both.isEmpty()) {
-            take("pg_ctl_options", both, started.isEmpty() ? FILE : "the running server");
+                : ServerOptions.format(facts.server().startCommand().options());
+        String combined = (configured + " " + started).strip();
+        if (!combined.isEmpty()) {
+            add("pg_ctl_options", combined, started.isEmpty() ? FILE : "the running server");
         }
     }
 
     private List<Setting> dropped() {
         boolean witness = facts.isWitness();
         return facts.conf().settings().keySet().stream()
-                .filter(name -> !used.contains(name) || (witness && !OF_A_WITNESS.contains(name)))
-                .map(name -> new Setting(name, "", isOfServer(name) ? NEEDS_SERVER : DroppedSettingReason.of(name)))
+                .filter(name -> !used.contains(name) || (witness && !WITNESS_SETTINGS.contains(name)))
+                .map(name -> new Setting(name, "", needsServer(name) ? NEEDS_SERVER : DroppedSettingReason.of(name)))
                 .toList();
     }
 
-    private boolean isOfServer(String name) {
-        return facts.isWitness() && (used.contains(name) || SAME.contains(name));
+    private boolean needsServer(String name) {
+        return facts.isWitness() && (used.contains(name) || UNCHANGED.contains(name));
     }
 }

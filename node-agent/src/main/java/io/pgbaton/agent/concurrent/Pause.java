@@ -17,13 +17,13 @@ public final class Pause {
     }
 
     /// Polls `condition` until it is true. Returns false on timeout or interruption.
-    public static boolean until(BooleanSupplier holds, Duration patience, long step) {
-        long deadline = System.nanoTime() + patience.toNanos();
-        while (!holds.getAsBoolean()) {
+    public static boolean until(BooleanSupplier condition, Duration timeout, long pollMillis) {
+        long deadline = System.nanoTime() + timeout.toNanos();
+        while (!condition.getAsBoolean()) {
             if (System.nanoTime() >= deadline || Thread.currentThread().isInterrupted()) {
                 return false;
             }
-            millis(step);
+            millis(pollMillis);
         }
         return true;
     }

@@ -16,23 +16,23 @@ public final class SharedResult<T> {
 
     private static final ExecutorService THREADS = Executors.newVirtualThreadPerTaskExecutor();
 
-    private final Duration fresh;
+    private final Duration maxAge;
     private @Nullable Future<T> last;
     private volatile long endedNanos;
 
-    public SharedResult(Duration fresh) {
-        this.fresh = fresh;
+    public SharedResult(Duration maxAge) {
+        this.maxAge = maxAge;
     }
 
     /// Returns the result if it arrives within `timeout`. Otherwise the task keeps running, and no second one is
     /// started.
-    public T within(Duration patience, Callable<T> work) throws TimeoutException {
-        return awaited(begun(work), patience);
+    public T get(Duration timeout, Callable<T> work) throws TimeoutException {
+        return await(submit(work), timeout);
     }
 
-    public static <T> T awaited(Future<T> work, Duration patience) throws TimeoutException {
+    public static <T> T await(Future<T> work, Duration timeout) throws TimeoutException {
         try {
-            return work.get(patience.toNanos(), TimeUnit.NANOSECONDS);
+            return work.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
         } catch (ExecutionException e) {
             throw new IllegalStateException("a background check failed: " + e.getCause(), e);
         } catch (InterruptedException e) {
@@ -41,19 +41,19 @@ public final class SharedResult<T> {
         }
     }
 
-    public synchronized Future<T> begun(Callable<T> work) {
-        Future<T> known = last;
-        if (known != null && (!known.isDone() || System.nanoTime() - endedNanos < fresh.toNanos())) {
-            return known;
+    public synchronized Future<T> submit(Callable<T> work) {
+        Future<T> current = last;
+        if (current != null && (!current.isDone() || System.nanoTime() - endedNanos < maxAge.toNanos())) {
+            return current;
         }
-        Future<T> begun = THREADS.submit(() -> {
+        Future<T> submit = THREADS.submit(() -> {
             try {
                 return work.call();
             } finally {
                 endedNanos = System.nanoTime();
             }
         });
-        last = begun;
-        return begun;
+        last = submit;
+        return submit;
     }
 }

@@ -8,14 +8,14 @@ import java.util.concurrent.locks.ReentrantLock;
 public final class WakeUp {
 
     private final ReentrantLock lock = new ReentrantLock();
-    private final Condition rung = lock.newCondition();
+    private final Condition signalled = lock.newCondition();
     private boolean pending;
 
     public void signal() {
         lock.lock();
         try {
             pending = true;
-            rung.signalAll();
+            signalled.signalAll();
         } finally {
             lock.unlock();
         }
@@ -24,9 +24,9 @@ public final class WakeUp {
     public void await(long millis) throws InterruptedException {
         lock.lock();
         try {
-            long left = TimeUnit.MILLISECONDS.toNanos(millis);
-            while (!pending && left > 0) {
-                left = rung.awaitNanos(left);
+            long remainingNanos = TimeUnit.MILLISECONDS.toNanos(millis);
+            while (!pending && remainingNanos > 0) {
+                remainingNanos = signalled.awaitNanos(remainingNanos);
             }
             pending = false;
         } finally {

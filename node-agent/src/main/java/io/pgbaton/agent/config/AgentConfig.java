@@ -8,7 +8,7 @@ import io.pgbaton.contracts.metric.MetricDialect;
 import io.pgbaton.contracts.request.CloneOptions;
 import io.pgbaton.credentials.LiveCredentials;
 import io.pgbaton.credentials.renewal.CertificateHosts;
-import io.pgbaton.kafka.BusAddress;
+import io.pgbaton.kafka.KafkaEndpoint;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -18,38 +18,38 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /// The agent's configuration, grouped by purpose. [AgentFile] loads it.
-public record AgentConfig(Node node, Server server, Bus bus, Local local, Timing timing) {
+public record AgentConfig(Node node, Server server, Network network, Local local, Timing timing) {
 
     /// Returns one line, with a remedy, for each way in which this node is exposed. Only the warning about an old
     /// libpq can occur without `insecure`.
-    public List<String> dangers() {
+    public List<String> securityWarnings() {
         Stream<String> listening = Stream.of(local.http(), local.peers())
-                .filter(place -> local.credentials().isEmpty() && !place.isLoopback())
+                .filter(address -> local.credentials().isEmpty() && !address.isLoopback())
                 .limit(1)
-                .map(place -> "This agent listens on " + place
+                .map(address -> "This agent listens on " + address
                         + " without TLS or authentication: create credentials with `pgbaton node enrol`");
         Optional<String> password =
-                ConninfoRules.danger(node.login(), server.replication().passfile(), server.dataDirectory());
-        return Stream.of(listening, bus.kafka().warning(SettingsReader.KAFKA).stream(), password.stream())
+                ConninfoRules.cleartextPasswordWarning(node.login(), server.replication().passfile(), server.dataDirectory());
+        return Stream.of(listening, network.kafka().warning(SettingsReader.KAFKA).stream(), password.stream())
                 .flatMap(some -> some)
                 .toList();
     }
 
     /// Returns a copy for a throwaway agent that listens on ephemeral ports and keeps its state in
     /// `stateDirectory`.
-    public AgentConfig apart(Path folder) {
-        Listen anywhere = new Listen("127.0.0.1", 0);
-        Local apart = new Local(
-                folder,
-                anywhere,
-                anywhere,
+    public AgentConfig isolated(Path stateDirectory) {
+        Listen ephemeral = new Listen("127.0.0.1", 0);
+        Local isolated = new Local(
+                stateDirectory,
+                ephemeral,
+                ephemeral,
                 local.secret(),
                 local.credentials(),
                 local.insecure(),
                 local.logging(),
                 false,
                 local.dialects());
-        return new AgentConfig(node, server, bus, apart, timing);
+        return new AgentConfig(node, server, network, isolated, timing);
     }
 
     /// The identity of this node. `login` holds the settings for connecting to other nodes' servers. `upstream` is
@@ -66,8 +66,8 @@ public record AgentConfig(Node node, Server server, Bus bus, Local local, Timing
             Map<String, String> labels) {
 
         /// Returns the connection string for another node's server at `address`.
-        public Conninfo at(Conninfo place) {
-            return login.at(place);
+        public Conninfo at(Conninfo address) {
+            return login.at(address);
         }
     }
 
@@ -108,7 +108,7 @@ public record AgentConfig(Node node, Server server, Bus bus, Local local, Timing
 
     /// The Kafka connection and the URLs that this agent advertises: one for clients, one for the agents of its
     /// cluster.
-    public record Bus(BusAddress kafka, String advertisedUrl, String advertisedPeerUrl) {}
+    public record Network(KafkaEndpoint kafka, String advertisedUrl, String advertisedPeerUrl) {}
 
     /// Host-local settings: the state directory, the client and peer listeners, the cluster secret, credentials and
     /// logging.
@@ -155,14 +155,14 @@ public record AgentConfig(Node node, Server server, Bus bus, Local local, Timing
     /// @param hang how long a query may go without a response
     /// @param write how long a commit may take to be written
     public record Timing(
-            Duration heartbeat, Duration lease, double drift, Duration hang, Duration write, Patience patience) {
+            Duration heartbeat, Duration lease, double drift, Duration hang, Duration write, Timeouts timeouts) {
         public LeaseRules leaseRules() {
             return LeaseRules.of(lease, heartbeat, drift);
         }
     }
 
     /// The timeout of each kind of move.
-    public record Patience(Duration promote, Duration follow, Duration rejoin, Duration shutdown) {}
+    public record Timeouts(Duration promote, Duration follow, Duration rejoin, Duration shutdown) {}
 
     /// A configuration and its warnings, one line each.
     public record Loaded(AgentConfig config, List<String> warnings) {}

@@ -41,17 +41,17 @@ public final class AgentFile {
     }
 
     public static AgentConfig.Loaded load(Path file) {
-        AgentFile reading = new AgentFile(SettingsReader.unambiguous(ConfFile.read(file)));
-        AgentConfig.Node node = reading.node();
-        reading.network.requireOwn(node);
+        AgentFile parser = new AgentFile(SettingsReader.unambiguous(ConfFile.read(file)));
+        AgentConfig.Node node = parser.node();
+        parser.network.requireMatchingCredentials(node);
         AgentConfig config = new AgentConfig(
                 node,
-                new ServerSettingsReader(reading.settings).server(node),
-                reading.network.bus(),
-                reading.local(node),
-                reading.timing());
-        List<String> warnings = new ArrayList<>(reading.settings.warnings(ALSO_KNOWN));
-        warnings.addAll(reading.network.warnings(config));
+                new ServerSettingsReader(parser.settings).server(node),
+                parser.network.network(),
+                parser.local(node),
+                parser.timing());
+        List<String> warnings = new ArrayList<>(parser.settings.warnings(ALSO_KNOWN));
+        warnings.addAll(parser.network.warnings(config));
         if (config.server().replication().applyDelay().isPresent()
                 && node.election().automatic()
                 && node.election().priority() > 0) {
@@ -65,20 +65,20 @@ public final class AgentFile {
         int id = settings.requiredNumber("node_id", 1);
         String name = settings.required("node_name", "the unique name of this node");
         NodeName.problem(name, id).ifPresent(expected -> {
-            throw settings.wrong("node_name", expected);
+            throw settings.invalid("node_name", expected);
         });
         AgentConfig.Election election = new AgentConfig.Election(
                 settings.number("priority", 0, 100),
                 settings.text("location", "default"),
                 settings.oneOf("failover", "automatic", "automatic", "manual").equals("automatic"),
                 validation());
-        Conninfo own = conninfo();
+        Conninfo local = conninfo();
         return new AgentConfig.Node(
                 cluster(),
                 new NodeId(id),
                 name,
-                own,
-                network.atPeers(own),
+                local,
+                network.peerLogin(local),
                 election,
                 upstream(id),
                 isWitness(),
@@ -89,21 +89,21 @@ public final class AgentFile {
         try {
             return Labels.parse(settings.text("labels", ""));
         } catch (IllegalArgumentException e) {
-            throw settings.wrong("labels", String.valueOf(e.getMessage()));
+            throw settings.invalid("labels", String.valueOf(e.getMessage()));
         }
     }
 
     private boolean isWitness() {
-        return settings.yesNo("witness", false);
+        return settings.bool("witness", false);
     }
 
-    private Optional<NodeId> upstream(int own) {
+    private Optional<NodeId> upstream(int local) {
         if (settings.text("upstream_node_id").isEmpty()) {
             return Optional.empty();
         }
         int upstream = settings.requiredNumber("upstream_node_id", 1);
-        if (upstream == own) {
-            throw settings.wrong("upstream_node_id", "expected the node_id of another node");
+        if (upstream == local) {
+            throw settings.invalid("upstream_node_id", "expected the node_id of another node");
         }
         return Optional.of(new NodeId(upstream));
     }
@@ -128,7 +128,7 @@ public final class AgentFile {
         } catch (IllegalArgumentException e) {
             // Reported below, like the reserved name.
         }
-        throw settings.wrong(
+        throw settings.invalid(
                 "cluster",
                 "expected 1 to 63 characters from a-z, 0-9, _ and -, starting with a letter or digit, other than " + ClusterId.FLEET);
     }
@@ -140,15 +140,15 @@ public final class AgentFile {
         String text = settings.required("conninfo", "the connection string that all nodes use for this server (host=... port=... user=...)");
         try {
             Conninfo conninfo = Conninfo.parse(text);
-            Optional<String> problem = isWitness() ? ConninfoRules.ofLogin(conninfo) : ConninfoRules.problem(conninfo);
+            Optional<String> problem = isWitness() ? ConninfoRules.loginProblem(conninfo) : ConninfoRules.problem(conninfo);
             if (problem.isPresent()) {
-                throw new ConfigProblem(settings.place("conninfo") + "conninfo: " + problem.get());
+                throw new AgentConfigException(settings.locationOf("conninfo") + "conninfo: " + problem.get());
             }
             return conninfo;
         } catch (IllegalArgumentException e) {
             // Do not show the value, which may contain a password.
         }
-        throw new ConfigProblem(
+        throw new AgentConfigException(
                 "conninfo: expected a libpq connection string (keyword=value pairs or a postgresql:// URI)");
     }
 
@@ -166,21 +166,21 @@ public final class AgentFile {
                 network.credentials(),
                 network.insecure(),
                 logging,
-                settings.yesNo("guard", true) && !isWitness(),
+                settings.bool("guard", true) && !isWitness(),
                 dialects());
     }
 
     private Set<MetricDialect> dialects() {
-        String words = settings.text("metrics_compatible", "");
+        String text = settings.text("metrics_compatible", "");
         try {
-            return MetricDialect.parse(words.isBlank() ? List.of() : List.of(words.split(",", -1)));
+            return MetricDialect.parse(text.isBlank() ? List.of() : List.of(text.split(",", -1)));
         } catch (IllegalArgumentException e) {
-            throw settings.wrong("metrics_compatible", String.valueOf(e.getMessage()));
+            throw settings.invalid("metrics_compatible", String.valueOf(e.getMessage()));
         }
     }
 
     private AgentConfig.Timing timing() {
-        AgentConfig.Patience patience = new AgentConfig.Patience(
+        AgentConfig.Timeouts timeouts = new AgentConfig.Timeouts(
                 timeout("promote_check_timeout", 60),
                 timeout("standby_follow_timeout", 30),
                 timeout("node_rejoin_timeout", 60),
@@ -188,15 +188,15 @@ public final class AgentFile {
         AgentConfig.Timing timing = new AgentConfig.Timing(
                 settings.duration(
                         "heartbeat_interval", Duration.ofMillis(500), Duration.ofMillis(50), Duration.ofMinutes(1)),
-                settings.duration("lease", Duration.ofSeconds(3), LeaseRules.SHORTEST, Duration.ofMinutes(5)),
+                settings.duration("lease", Duration.ofSeconds(3), LeaseRules.MIN_LENGTH, Duration.ofMinutes(5)),
                 settings.fraction("drift", LeaseRules.DRIFT, 0.5),
                 settings.duration("hang_timeout", Duration.ofSeconds(2), Duration.ofMillis(500), Duration.ofMinutes(5)),
                 settings.duration(
                         "write_timeout", Duration.ofSeconds(10), Duration.ofSeconds(1), Duration.ofMinutes(5)),
-                patience);
+                timeouts);
         // The lease must survive two consecutive lost heartbeats.
         if (timing.heartbeat().multipliedBy(3).compareTo(timing.lease()) > 0) {
-            throw settings.wrong("heartbeat_interval", "must be at most a third of lease");
+            throw settings.invalid("heartbeat_interval", "must be at most a third of lease");
         }
         return timing;
     }

@@ -14,14 +14,14 @@ import java.util.stream.Stream;
 /// `include_dir`.
 final class ConfFile {
 
-    private static final int DEEPEST_INCLUDE = 10;
+    private static final int MAX_INCLUDE_DEPTH = 10;
     /// Far above any real value. Anything longer is the content of some other file.
-    private static final int LONGEST_VALUE = 16_384;
+    private static final int MAX_VALUE_LENGTH = 16_384;
 
     /// A setting as written, and its location.
-    record Entry(String name, String value, Place place) {}
+    record Entry(String name, String value, Location location) {}
 
-    record Place(Path file, int line) {
+    record Location(Path file, int line) {
         @Override
         public String toString() {
             return file.getFileName() + " line " + line;
@@ -34,15 +34,15 @@ final class ConfFile {
 
     /// Returns the settings in the order in which they were read, including duplicates.
     static List<Entry> read(Path file) {
-        ConfFile reading = new ConfFile();
-        reading.readFile(file, 0);
-        return List.copyOf(reading.entries);
+        ConfFile parser = new ConfFile();
+        parser.readFile(file, 0);
+        return List.copyOf(parser.entries);
     }
 
     private void readFile(Path file, int depth) {
         List<String> lines = linesOf(file);
         for (int i = 0; i < lines.size(); i++) {
-            readLine(lines.get(i), new Place(file, i + 1), file, depth);
+            readLine(lines.get(i), new Location(file, i + 1), file, depth);
         }
     }
 
@@ -50,53 +50,53 @@ final class ConfFile {
         try {
             return Files.readAllLines(file);
         } catch (NoSuchFileException e) {
-            throw new ConfigProblem(file + ": no such file");
+            throw new AgentConfigException(file + ": no such file");
         } catch (java.nio.charset.CharacterCodingException e) {
-            throw new ConfigProblem(file + ": not valid UTF-8");
+            throw new AgentConfigException(file + ": not valid UTF-8");
         } catch (IOException e) {
-            throw new ConfigProblem(file + ": cannot read the file: " + e.getMessage());
+            throw new AgentConfigException(file + ": cannot read the file: " + e.getMessage());
         }
     }
 
-    private void readLine(String line, Place place, Path file, int depth) {
+    private void readLine(String line, Location location, Path file, int depth) {
         switch (ConfLine.parse(line)) {
             case ConfLine.Blank _ -> {}
-            case ConfLine.Wrong(String why) -> throw new ConfigProblem(place + ": " + why);
-            case ConfLine.Setting setting -> readSetting(setting.name(), setting.value(), place, file, depth);
+            case ConfLine.Wrong(String reason) -> throw new AgentConfigException(location + ": " + reason);
+            case ConfLine.Setting setting -> readSetting(setting.name(), setting.value(), location, file, depth);
         }
     }
 
-    private void readSetting(String name, String value, Place place, Path file, int depth) {
-        if (value.length() > LONGEST_VALUE) {
-            throw new ConfigProblem(place + ": " + name + ": the value has " + value.length()
-                    + " characters, but the maximum is " + LONGEST_VALUE);
+    private void readSetting(String name, String value, Location location, Path file, int depth) {
+        if (value.length() > MAX_VALUE_LENGTH) {
+            throw new AgentConfigException(location + ": " + name + ": the value has " + value.length()
+                    + " characters, but the maximum is " + MAX_VALUE_LENGTH);
         }
         switch (name) {
-            case "include", "include_if_exists", "include_dir" -> include(name, value, file, depth, place);
-            default -> entries.add(new Entry(name, value, place));
+            case "include", "include_if_exists", "include_dir" -> include(name, value, file, depth, location);
+            default -> entries.add(new Entry(name, value, location));
         }
     }
 
-    private void include(String how, String value, Path from, int depth, Place place) {
-        if (depth >= DEEPEST_INCLUDE) {
-            throw new ConfigProblem(place + ": includes are nested more deeply than the maximum of " + DEEPEST_INCLUDE);
+    private void include(String directive, String value, Path from, int depth, Location location) {
+        if (depth >= MAX_INCLUDE_DEPTH) {
+            throw new AgentConfigException(location + ": includes are nested more deeply than the maximum of " + MAX_INCLUDE_DEPTH);
         }
         Path target = from.toAbsolutePath().resolveSibling(value);
-        if (how.equals("include_dir")) {
-            filesIn(target, place).forEach(file -> readFile(file, depth + 1));
-        } else if (how.equals("include") || Files.exists(target)) {
+        if (directive.equals("include_dir")) {
+            filesIn(target, location).forEach(file -> readFile(file, depth + 1));
+        } else if (directive.equals("include") || Files.exists(target)) {
             readFile(target, depth + 1);
         }
     }
 
-    private static List<Path> filesIn(Path directory, Place place) {
+    private static List<Path> filesIn(Path directory, Location location) {
         try (Stream<Path> files = Files.list(directory)) {
             return files.filter(file -> file.toString().endsWith(".conf")
                             && !file.getFileName().toString().startsWith("."))
                     .sorted()
                     .toList();
         } catch (IOException | UncheckedIOException e) {
-            throw new ConfigProblem(place + ": cannot read include_dir '" + directory + "'");
+            throw new AgentConfigException(location + ": cannot read include_dir '" + directory + "'");
         }
     }
 }

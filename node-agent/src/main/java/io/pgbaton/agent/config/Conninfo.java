@@ -18,7 +18,7 @@ public record Conninfo(Map<String, String> keywords) {
     /// Methods without a password (certificate, GSSAPI, `peer`, `trust`) still work.
     public static final String SCRAM_ONLY = "!password,!md5";
 
-    private static final List<String> PLACE = List.of("host", "hostaddr", "port");
+    private static final List<String> ADDRESS_KEYWORDS = List.of("host", "hostaddr", "port");
     private static final Pattern HOST = Pattern.compile("[A-Za-z0-9.:_-]{1,253}");
 
     public Conninfo {
@@ -43,32 +43,32 @@ public record Conninfo(Map<String, String> keywords) {
     }
 
     /// Returns the host that libpq uses for the password file lookup, preferring `host` over `hostaddr`.
-    public String nameOfHost() {
+    public String hostName() {
         return first(get("host").or(() -> get("hostaddr")).orElse(""));
     }
 
     /// Returns only the host and port, or empty if either is invalid.
-    public Optional<Conninfo> place() {
-        Map<String, String> place = new LinkedHashMap<>();
-        PLACE.forEach(keyword -> get(keyword).ifPresent(value -> place.put(keyword, value)));
-        boolean named = place.containsKey("host") || place.containsKey("hostaddr");
+    public Optional<Conninfo> address() {
+        Map<String, String> address = new LinkedHashMap<>();
+        ADDRESS_KEYWORDS.forEach(keyword -> get(keyword).ifPresent(value -> address.put(keyword, value)));
+        boolean named = address.containsKey("host") || address.containsKey("hostaddr");
         boolean plain = Stream.of("host", "hostaddr")
                 .flatMap(keyword -> get(keyword).stream())
                 .allMatch(host -> HOST.matcher(host).matches());
         return named && plain && Endpoints.port(get("port").orElse("5432")).isPresent()
-                ? Optional.of(new Conninfo(place))
+                ? Optional.of(new Conninfo(address))
                 : Optional.empty();
     }
 
     /// Returns these settings for another server. The password is omitted, because it comes from the password file.
-    public Conninfo at(Conninfo place) {
-        Map<String, String> there = new LinkedHashMap<>(place.keywords);
+    public Conninfo at(Conninfo address) {
+        Map<String, String> merged = new LinkedHashMap<>(address.keywords);
         keywords.forEach((keyword, value) -> {
-            if (!PLACE.contains(keyword) && !keyword.equals("password")) {
-                there.put(keyword, value);
+            if (!ADDRESS_KEYWORDS.contains(keyword) && !keyword.equals("password")) {
+                merged.put(keyword, value);
             }
         });
-        return new Conninfo(there);
+        return new Conninfo(merged);
     }
 
     private static String first(String hosts) {
@@ -105,12 +105,12 @@ public record Conninfo(Map<String, String> keywords) {
     }
 
     /// Returns whether both have the same host and port.
-    public boolean reaches(Conninfo other) {
+    public boolean sameServerAs(Conninfo other) {
         return host().equals(other.host()) && port() == other.port();
     }
 
     /// Formats this as a libpq keyword/value string.
-    public String written() {
+    public String format() {
         return keywords.entrySet().stream()
                 .map(entry -> entry.getKey() + "=" + quoted(entry.getValue()))
                 .collect(Collectors.joining(" "));
@@ -118,15 +118,15 @@ public record Conninfo(Map<String, String> keywords) {
 
     /// Formats this for PostgreSQL's programs and WAL receivers, whose libpq has at least this major version. libpq
     /// supports `require_auth` from version 16 on, and rejects the keyword before that.
-    public String writtenForLibpq(int major) {
+    public String formatForLibpq(int major) {
         return major >= 16
-                ? with("require_auth", get("require_auth").orElse(SCRAM_ONLY)).written()
-                : without("require_auth").written();
+                ? with("require_auth", get("require_auth").orElse(SCRAM_ONLY)).format()
+                : without("require_auth").format();
     }
 
     @Override
     public String toString() {
-        return without("password").written();
+        return without("password").format();
     }
 
     private static String quoted(String value) {
@@ -140,19 +140,19 @@ public record Conninfo(Map<String, String> keywords) {
         String path = query < 0 ? rest : rest.substring(0, query);
         int at = path.lastIndexOf('@');
         if (at >= 0) {
-            String[] who = path.substring(0, at).split(":", 2);
-            put(keywords, "user", who[0]);
-            put(keywords, "password", who.length > 1 ? who[1] : "");
+            String[] userInfo = path.substring(0, at).split(":", 2);
+            put(keywords, "user", userInfo[0]);
+            put(keywords, "password", userInfo.length > 1 ? userInfo[1] : "");
         }
-        String[] place = path.substring(at + 1).split("/", 2);
-        hostAndPort(keywords, place[0]);
-        put(keywords, "dbname", place.length > 1 ? place[1] : "");
+        String[] address = path.substring(at + 1).split("/", 2);
+        hostAndPort(keywords, address[0]);
+        put(keywords, "dbname", address.length > 1 ? address[1] : "");
         if (query >= 0) {
             for (String pair : rest.substring(query + 1).split("&", -1)) {
-                String[] both = pair.split("=", 2);
+                String[] keyValue = pair.split("=", 2);
                 // JDBC's spelling, which libpq also accepts.
-                boolean ssl = both[0].equals("ssl") && both.length > 1 && both[1].equals("true");
-                put(keywords, ssl ? "sslmode" : both[0], ssl ? "require" : both.length > 1 ? both[1] : "");
+                boolean ssl = keyValue[0].equals("ssl") && keyValue.length > 1 && keyValue[1].equals("true");
+                put(keywords, ssl ? "sslmode" : keyValue[0], ssl ? "require" : keyValue.length > 1 ? keyValue[1] : "");
             }
         }
         return keywords;
@@ -185,7 +185,7 @@ public record Conninfo(Map<String, String> keywords) {
 
         Map<String, String> read() {
             Map<String, String> keywords = new LinkedHashMap<>();
-            skipBlanks();
+            skipWhitespace();
             while (at < text.length()) {
                 int equals = text.indexOf('=', at);
                 if (equals < 0) {
@@ -193,9 +193,9 @@ public record Conninfo(Map<String, String> keywords) {
                 }
                 String keyword = text.substring(at, equals).strip();
                 at = equals + 1;
-                skipBlanks();
+                skipWhitespace();
                 keywords.put(keyword, value());
-                skipBlanks();
+                skipWhitespace();
             }
             return keywords;
         }
@@ -222,7 +222,7 @@ public record Conninfo(Map<String, String> keywords) {
             return value.toString();
         }
 
-        private void skipBlanks() {
+        private void skipWhitespace() {
             while (at < text.length() && Character.isWhitespace(text.charAt(at))) {
                 at++;
             }

@@ -18,7 +18,7 @@ import java.util.Set;
 final class ConninfoRules {
 
     /// Keywords that the driver handles like libpq, or that the agent implements for it.
-    private static final Set<String> UNDERSTOOD = Set.of(
+    private static final Set<String> SUPPORTED = Set.of(
             "host",
             "hostaddr",
             "port",
@@ -36,7 +36,7 @@ final class ConninfoRules {
     private static final String METHOD = "(password|md5|gss|sspi|scram-sha-256|none)";
 
     /// Supported keywords with the values that both libpq and the driver accept.
-    private static final Map<String, String> WORDS = Map.of(
+    private static final Map<String, String> ALLOWED_VALUES = Map.of(
             "channel_binding", "disable|prefer|require",
             "gssencmode", "disable|prefer|require",
             "require_auth", METHOD + "(," + METHOD + ")*|!" + METHOD + "(,!" + METHOD + ")*",
@@ -44,7 +44,7 @@ final class ConninfoRules {
             "sslnegotiation", "postgres|direct");
 
     /// Timeouts and similar options. libpq applies them to streaming, and the agent uses its own timeouts.
-    private static final Set<String> OF_LIBPQ = Set.of(
+    private static final Set<String> LIBPQ_ONLY = Set.of(
             "application_name",
             "fallback_application_name",
             "client_encoding",
@@ -58,11 +58,11 @@ final class ConninfoRules {
             "sslsni");
 
     /// Keywords that are accepted only with the value that has no effect.
-    private static final Map<String, String> ONLY =
+    private static final Map<String, String> DEFAULT_ONLY =
             Map.of("target_session_attrs", "any", "load_balance_hosts", "disable", "replication", "false");
 
     /// Requirements that the agent's own connections cannot enforce.
-    private static final Set<String> STRICTER = Set.of(
+    private static final Set<String> UNENFORCEABLE = Set.of(
             "gssdelegation",
             "gsslib",
             "min_protocol_version",
@@ -79,22 +79,22 @@ final class ConninfoRules {
     /// Returns the first problem, or empty if there is none. The message never contains a value that could be a
     /// secret.
     static Optional<String> problem(Conninfo conninfo) {
-        return ofLogin(conninfo).or(() -> ofPlace(conninfo));
+        return loginProblem(conninfo).or(() -> addressProblem(conninfo));
     }
 
     /// Validates only the login settings. This is all that applies to a witness, which has no server.
-    static Optional<String> ofLogin(Conninfo conninfo) {
+    static Optional<String> loginProblem(Conninfo conninfo) {
         return conninfo.keywords().entrySet().stream()
                 .map(entry -> problem(entry.getKey(), entry.getValue()))
                 .flatMap(Optional::stream)
                 .findFirst()
-                .or(() -> ofTls(conninfo));
+                .or(() -> tlsProblem(conninfo));
     }
 
     /// Returns whether `channel_binding=require` can be added to this login. That option rejects any server that
     /// does not use SCRAM, so there must be a password and no sign of another method, such as a client certificate
     /// or `require_auth`.
-    static boolean provesAPasswordInTls(Conninfo login, Optional<Path> passfile) {
+    static boolean supportsChannelBinding(Conninfo login, Optional<Path> passfile) {
         String mode = login.get("sslmode")
                 .orElse(
                         login.get("sslrootcert")
@@ -113,12 +113,12 @@ final class ConninfoRules {
 
     /// Before version 16, libpq has no `require_auth` and sends the password to any server that requests it in
     /// cleartext.
-    static Optional<String> danger(Conninfo login, Optional<Path> passfile, Path dataDirectory) {
-        boolean tells = login.get("channel_binding").filter("require"::equals).isEmpty()
+    static Optional<String> cleartextPasswordWarning(Conninfo login, Optional<Path> passfile, Path dataDirectory) {
+        boolean exposed = login.get("channel_binding").filter("require"::equals).isEmpty()
                 && !CertificateHosts.isLoopback(login.host())
                 && linesOf(dataDirectory.resolve("PG_VERSION")).stream().anyMatch(major -> major.matches("1[0-5]"))
                 && hasPassword(login, passfile);
-        return tells
+        return exposed
                 ? Optional.of("PostgreSQL before version 16 would send the password of " + login.user() + " in cleartext to"
                         + " a server that impersonates a node: set peer_sslmode = 'verify-full' and peer_channel_binding ="
                         + " 'require', or remove the password from the password file if it is not needed")
@@ -150,7 +150,7 @@ final class ConninfoRules {
     }
 
     private static Optional<String> problem(String keyword, String value) {
-        if (value.isEmpty() || OF_LIBPQ.contains(keyword)) {
+        if (value.isEmpty() || LIBPQ_ONLY.contains(keyword)) {
             return Optional.empty();
         }
         if (value.chars().anyMatch(c -> c < ' ')) {
@@ -161,26 +161,26 @@ final class ConninfoRules {
                     ? Optional.empty()
                     : Optional.of("port=" + value + ": expected a single port from 1 to 65535");
         }
-        if (UNDERSTOOD.contains(keyword)) {
+        if (SUPPORTED.contains(keyword)) {
             return Optional.empty();
         }
-        if (WORDS.containsKey(keyword)) {
-            return value.matches(WORDS.get(keyword))
+        if (ALLOWED_VALUES.containsKey(keyword)) {
+            return value.matches(ALLOWED_VALUES.get(keyword))
                     ? Optional.empty()
                     : Optional.of(
                             keyword + "=" + ConfLine.shortened(value) + " is not a value that both libpq and the agent support");
         }
-        String only = ONLY.get(keyword);
+        String only = DEFAULT_ONLY.get(keyword);
         if (only != null) {
             return value.equals(only)
                     ? Optional.empty()
                     : Optional.of(keyword + "=" + value + ": conninfo must connect to this node's server in any role; remove "
                             + keyword);
         }
-        return Optional.of(refused(keyword));
+        return Optional.of(unsupported(keyword));
     }
 
-    private static String refused(String keyword) {
+    private static String unsupported(String keyword) {
         return switch (keyword) {
             case "service", "servicefile" ->
                 keyword + " is not supported: specify the connection directly with host=... port=... user=...";
@@ -188,14 +188,14 @@ final class ConninfoRules {
                 "sslpassword would be visible in the process list: store the key unencrypted (openssl pkcs8 -topk8 -nodes)"
                         + " and make it readable only by the PostgreSQL user";
             default ->
-                STRICTER.contains(keyword)
+                UNENFORCEABLE.contains(keyword)
                         ? keyword + " is not supported by the agent's connections: remove it, and enforce the requirement in"
                                 + " pg_hba.conf or postgresql.conf"
                         : keyword + " is not a libpq connection keyword";
         };
     }
 
-    private static Optional<String> ofPlace(Conninfo conninfo) {
+    private static Optional<String> addressProblem(Conninfo conninfo) {
         String host = conninfo.get("host").orElse("");
         String address = conninfo.get("hostaddr").orElse("");
         if (host.contains(",") || address.contains(",")) {
@@ -209,7 +209,7 @@ final class ConninfoRules {
         if (host.isEmpty() && address.isEmpty()) {
             return Optional.of("host is missing: specify the address that all nodes use for this server");
         }
-        if (conninfo.place().isEmpty()) {
+        if (conninfo.address().isEmpty()) {
             return Optional.of("host=" + ConfLine.shortened(host.isEmpty() ? address : host)
                     + ": expected a host name or an IP address (IPv6 without brackets)");
         }
@@ -232,15 +232,15 @@ final class ConninfoRules {
         }
     }
 
-    private static Optional<String> ofTls(Conninfo conninfo) {
+    private static Optional<String> tlsProblem(Conninfo conninfo) {
         boolean system =
                 conninfo.get("sslrootcert").filter(SystemRoots.KEYWORD::equals).isPresent();
         String mode = conninfo.get("sslmode").orElse("verify-full");
         // libpq checks the CRL whenever it verifies certificates, but the agent's driver only with verify-full.
-        boolean unheeded = conninfo.get("sslcrl").isPresent()
+        boolean crlIgnored = conninfo.get("sslcrl").isPresent()
                 && !List.of("verify-full", "disable")
                         .contains(system ? mode : conninfo.get("sslmode").orElse("prefer"));
-        if (unheeded) {
+        if (crlIgnored) {
             return Optional.of("sslcrl requires sslmode=verify-full");
         }
         return system && !mode.equals("verify-full")

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 /// Parses the addresses in a configuration: `host:port`, `[2001:db8::1]:port` and `http://host:port`.
 final class Endpoints {
 
-    private static final int HIGHEST_PORT = 65535;
+    private static final int MAX_PORT = 65535;
     private static final String ANY = "0.0.0.0";
 
     private Endpoints() {}
@@ -19,7 +19,7 @@ final class Endpoints {
     record Endpoint(String host, int port) {
 
         /// Returns the host as written in a URL or before a port.
-        String written() {
+        String urlHost() {
             return host.contains(":") ? "[" + host + "]" : host;
         }
 
@@ -35,9 +35,9 @@ final class Endpoints {
         if (colon <= 0) {
             return Optional.empty();
         }
-        String place = text.substring(0, colon);
-        boolean bracketed = place.startsWith("[") && place.endsWith("]");
-        String host = bracketed ? place.substring(1, place.length() - 1) : place;
+        String address = text.substring(0, colon);
+        boolean bracketed = address.startsWith("[") && address.endsWith("]");
+        String host = bracketed ? address.substring(1, address.length() - 1) : address;
         boolean plain = !host.isEmpty() && host.chars().noneMatch(Endpoints::isForbidden);
         // A host that contains a colon is an IPv6 address and must be in brackets.
         return plain && host.contains(":") == bracketed
@@ -53,7 +53,7 @@ final class Endpoints {
     static Optional<Integer> port(String text) {
         boolean digits = !text.isEmpty() && text.length() <= 5 && text.chars().allMatch(c -> c >= '0' && c <= '9');
         return digits
-                ? Optional.of(Integer.valueOf(text)).filter(port -> port > 0 && port <= HIGHEST_PORT)
+                ? Optional.of(Integer.valueOf(text)).filter(port -> port > 0 && port <= MAX_PORT)
                 : Optional.empty();
     }
 
@@ -66,7 +66,7 @@ final class Endpoints {
         return all.stream().allMatch(Optional::isPresent)
                 ? Optional.of(all.stream()
                         .flatMap(Optional::stream)
-                        .map(place -> place.written() + ":" + place.port())
+                        .map(address -> address.urlHost() + ":" + address.port())
                         .collect(Collectors.joining(",")))
                 : Optional.empty();
     }
@@ -75,7 +75,7 @@ final class Endpoints {
         try {
             URI url = new URI(text);
             boolean web = "http".equals(url.getScheme()) || "https".equals(url.getScheme());
-            return web && url.getHost() != null && url.getPort() != 0 && url.getPort() <= HIGHEST_PORT;
+            return web && url.getHost() != null && url.getPort() != 0 && url.getPort() <= MAX_PORT;
         } catch (URISyntaxException e) {
             return false;
         }

@@ -9,7 +9,7 @@ public final class ManagedSettings {
 
     /// Recovery stops at these targets. A managed server always starts as a standby (rule L5), so none of them may
     /// be set.
-    public static final List<String> TARGETS = List.of(
+    public static final List<String> RECOVERY_TARGETS = List.of(
             "recovery_target",
             "recovery_target_lsn",
             "recovery_target_name",
@@ -31,9 +31,9 @@ public final class ManagedSettings {
 
     /// Returns a managed setting found in the server's command-line options, which override all configuration
     /// files.
-    static Optional<String> amongOptions(String options) {
+    static Optional<String> findInOptions(String options) {
         String text = options.toLowerCase(Locale.ROOT).replace('-', '_');
-        return java.util.stream.Stream.concat(TARGETS.stream(), OTHERS.stream())
+        return java.util.stream.Stream.concat(RECOVERY_TARGETS.stream(), OTHERS.stream())
                 .filter(name -> isSet(text, name))
                 .findFirst();
     }
@@ -43,12 +43,12 @@ public final class ManagedSettings {
         int at = text.indexOf(name);
         while (at >= 0) {
             int end = at + name.length();
-            boolean whole = at == 0 || !Character.isLetterOrDigit(text.charAt(at - 1));
+            boolean wordStart = at == 0 || !Character.isLetterOrDigit(text.charAt(at - 1));
             int next = end;
             while (next < text.length() && text.charAt(next) == ' ') {
                 next++;
             }
-            if (whole && next < text.length() && text.charAt(next) == '=') {
+            if (wordStart && next < text.length() && text.charAt(next) == '=') {
                 return true;
             }
             at = text.indexOf(name, end);

@@ -15,15 +15,15 @@ public record RepmgrFile(Path file, Map<String, String> settings) {
     }
 
     public static RepmgrFile read(Path file) {
-        Map<String, String> written = new LinkedHashMap<>();
+        Map<String, String> values = new LinkedHashMap<>();
         List<ConfFile.Entry> entries = ConfFile.read(file);
-        entries.forEach(entry -> written.put(entry.name(), entry.value()));
+        entries.forEach(entry -> values.put(entry.name(), entry.value()));
         SettingsReader settings = new SettingsReader(entries);
         settings.requiredNumber("node_id", 1);
         for (String name : List.of("node_name", "conninfo", "data_directory")) {
             settings.required(name, "repmgr requires this setting; check that " + file + " is a repmgr.conf");
         }
-        RepmgrFile read = new RepmgrFile(file, written);
+        RepmgrFile read = new RepmgrFile(file, values);
         read.conninfo();
         return read;
     }
@@ -45,7 +45,7 @@ public record RepmgrFile(Path file, Map<String, String> settings) {
         } catch (IllegalArgumentException e) {
             // Do not show the value, which may contain a password.
         }
-        throw new ConfigProblem(
+        throw new AgentConfigException(
                 file + ": conninfo: expected a libpq connection string (keyword=value pairs or a postgresql:// URI)");
     }
 

@@ -20,18 +20,18 @@ final class ServerSettingsReader {
         AgentConfig.Replication replication = new AgentConfig.Replication(
                 settings.text("replication_user", node.conninfo().user()),
                 settings.text("passfile").map(Path::of),
-                settings.yesNo("use_replication_slots", false),
-                settings.yesNo("rejoin_by_clone", true),
+                settings.bool("use_replication_slots", false),
+                settings.bool("rejoin_by_clone", true),
                 applyDelay(),
                 new AgentConfig.Cloning(settings.text("pg_basebackup_options", ""), tablespaces(), backups()));
         Path data = Path.of(
                 node.witness() ? "/nonexistent" : settings.required("data_directory", "the server's data directory"));
         if (!data.isAbsolute()) {
-            throw settings.wrong("data_directory", "expected an absolute path");
+            throw settings.invalid("data_directory", "expected an absolute path");
         }
         String options = settings.text("pg_ctl_options", "");
-        ManagedSettings.amongOptions(options).ifPresent(name -> {
-            throw new ConfigProblem(settings.place("pg_ctl_options") + "pg_ctl_options: " + name
+        ManagedSettings.findInOptions(options).ifPresent(name -> {
+            throw new AgentConfigException(settings.locationOf("pg_ctl_options") + "pg_ctl_options: " + name
                     + " on the command line would override the value that the agent sets: remove it");
         });
         Optional<Path> binaries = settings.text("pg_bindir").map(Path::of);
@@ -42,23 +42,23 @@ final class ServerSettingsReader {
     private Optional<String> applyDelay() {
         Optional<String> delay = settings.text("recovery_min_apply_delay");
         if (delay.isPresent() && !delay.get().matches("\\d{1,9}\\s*(ms|s|min|h|d)?")) {
-            throw settings.wrong("recovery_min_apply_delay", "expected a PostgreSQL duration, such as 30min or 1h");
+            throw settings.invalid("recovery_min_apply_delay", "expected a PostgreSQL duration, such as 30min or 1h");
         }
         return delay;
     }
 
     private Map<Path, Path> tablespaces() {
-        Map<Path, Path> places = new LinkedHashMap<>();
+        Map<Path, Path> mapping = new LinkedHashMap<>();
         for (String pair : settings.text("tablespace_mapping")
                 .map(text -> text.split(",", -1))
                 .orElse(new String[0])) {
             String[] sides = pair.strip().split("=", -1);
             if (sides.length != 2 || !sides[0].startsWith("/") || !sides[1].startsWith("/")) {
-                throw settings.wrong("tablespace_mapping", "expected OLD=NEW[,OLD=NEW] with absolute paths");
+                throw settings.invalid("tablespace_mapping", "expected OLD=NEW[,OLD=NEW] with absolute paths");
             }
-            places.put(Path.of(sides[0]).normalize(), Path.of(sides[1]).normalize());
+            mapping.put(Path.of(sides[0]).normalize(), Path.of(sides[1]).normalize());
         }
-        return places;
+        return mapping;
     }
 
     private Optional<AgentConfig.Backups> backups() {
@@ -66,7 +66,7 @@ final class ServerSettingsReader {
                 backups(CloneOptions.Tool.PGBACKREST, "pgbackrest_stanza", "pgbackrest_config");
         Optional<AgentConfig.Backups> barman = backups(CloneOptions.Tool.BARMAN, "barman_server", "barman_config");
         if (pgbackrest.isPresent() && barman.isPresent()) {
-            throw new ConfigProblem("pgbackrest_stanza and barman_server are both set, but clones can use only one"
+            throw new AgentConfigException("pgbackrest_stanza and barman_server are both set, but clones can use only one"
                     + " backup tool: remove one of them");
         }
         return pgbackrest.or(() -> barman);
@@ -76,17 +76,17 @@ final class ServerSettingsReader {
         Optional<String> name = settings.text(nameSetting);
         Optional<Path> file = settings.text(fileSetting).map(Path::of);
         if (file.isPresent() && name.isEmpty()) {
-            throw settings.wrong(fileSetting, "must be set together with " + nameSetting);
+            throw settings.invalid(fileSetting, "must be set together with " + nameSetting);
         }
         if (file.filter(path -> !path.isAbsolute()).isPresent()) {
-            throw settings.wrong(fileSetting, "expected an absolute path");
+            throw settings.invalid(fileSetting, "expected an absolute path");
         }
         // The value ends up in restore_command, which a shell interprets.
         if (name.filter(text -> !text.matches("[A-Za-z0-9_][A-Za-z0-9_.-]*")).isPresent()) {
-            throw settings.wrong(nameSetting, "expected a name of letters, digits, _, . and -");
+            throw settings.invalid(nameSetting, "expected a name of letters, digits, _, . and -");
         }
         if (file.filter(path -> !path.toString().matches("[A-Za-z0-9_./-]+")).isPresent()) {
-            throw settings.wrong(fileSetting, "expected a path of letters, digits, _, ., / and -");
+            throw settings.invalid(fileSetting, "expected a path of letters, digits, _, ., / and -");
         }
         return name.map(text -> new AgentConfig.Backups(tool, text, file));
     }
@@ -96,7 +96,7 @@ final class ServerSettingsReader {
             return Conninfo.parse(text);
         } catch (IllegalArgumentException e) {
             // Do not show the value, which may contain a password.
-            throw new ConfigProblem("pgbouncer: expected a libpq connection string for the admin console");
+            throw new AgentConfigException("pgbouncer: expected a libpq connection string for the admin console");
         }
     }
 
@@ -108,12 +108,12 @@ final class ServerSettingsReader {
         Path file = Path.of(settings.required(
                 "pgbouncer_database_file", "the file with PgBouncer's [databases], which the agent writes"));
         if (!file.isAbsolute()) {
-            throw settings.wrong("pgbouncer_database_file", "expected an absolute path");
+            throw settings.invalid("pgbouncer_database_file", "expected an absolute path");
         }
         List<String> databases = List.of(settings.required("pgbouncer_databases", "the databases that PgBouncer serves")
                 .split("\\s*,\\s*"));
         if (!databases.stream().allMatch(name -> name.matches("[A-Za-z_][A-Za-z0-9_$]*"))) {
-            throw settings.wrong("pgbouncer_databases", "expected a comma-separated list of database names");
+            throw settings.invalid("pgbouncer_databases", "expected a comma-separated list of database names");
         }
         return Optional.of(new AgentConfig.Pooler(console(console.get()), file, databases));
     }

@@ -2,10 +2,10 @@ package io.pgbaton.agent.config;
 
 import io.pgbaton.agent.disk.FileModes;
 import io.pgbaton.contracts.conf.ConfLine;
-import io.pgbaton.credentials.CredentialsFolder;
-import io.pgbaton.credentials.CredentialsProblem;
+import io.pgbaton.credentials.CredentialsDirectory;
+import io.pgbaton.credentials.CredentialsException;
 import io.pgbaton.credentials.LiveCredentials;
-import io.pgbaton.kafka.BusSecurity;
+import io.pgbaton.kafka.KafkaSecurity;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.time.Duration;
@@ -33,7 +33,7 @@ final class SettingsReader {
     private static final Pattern SECRET = Pattern.compile("secret=|password\\s*=|://[^/@]*+:[^/@]*+@");
 
     private final Map<String, ConfFile.Entry> entries = new LinkedHashMap<>();
-    private final Set<String> asked = new HashSet<>();
+    private final Set<String> requested = new HashSet<>();
 
     SettingsReader(List<ConfFile.Entry> read) {
         read.forEach(entry -> entries.put(entry.name(), entry));
@@ -41,11 +41,11 @@ final class SettingsReader {
 
     /// Rejects a setting that appears twice, instead of guessing which value was meant.
     static SettingsReader unambiguous(List<ConfFile.Entry> read) {
-        Map<String, ConfFile.Place> places = new LinkedHashMap<>();
+        Map<String, ConfFile.Location> locations = new LinkedHashMap<>();
         for (ConfFile.Entry entry : read) {
-            ConfFile.Place earlier = places.putIfAbsent(entry.name(), entry.place());
+            ConfFile.Location earlier = locations.putIfAbsent(entry.name(), entry.location());
             if (earlier != null) {
-                throw new ConfigProblem(entry.place() + ": " + entry.name() + " is already set in " + earlier
+                throw new AgentConfigException(entry.location() + ": " + entry.name() + " is already set in " + earlier
                         + ": remove one of them");
             }
         }
@@ -53,20 +53,20 @@ final class SettingsReader {
     }
 
     Optional<String> text(String name) {
-        asked.add(name);
+        requested.add(name);
         return Optional.ofNullable(entries.get(name)).map(ConfFile.Entry::value).filter(value -> !value.isEmpty());
     }
 
-    String text(String name, String otherwise) {
-        return text(name).orElse(otherwise);
+    String text(String name, String defaultValue) {
+        return text(name).orElse(defaultValue);
     }
 
-    String required(String name, String what) {
-        return text(name).orElseThrow(() -> new ConfigProblem(name + " is missing: " + what));
+    String required(String name, String description) {
+        return text(name).orElseThrow(() -> new AgentConfigException(name + " is missing: " + description));
     }
 
-    int number(String name, int from, int otherwise) {
-        return text(name).isEmpty() ? otherwise : requiredNumber(name, from);
+    int number(String name, int from, int defaultValue) {
+        return text(name).isEmpty() ? defaultValue : requiredNumber(name, from);
     }
 
     int requiredNumber(String name, int from) {
@@ -79,60 +79,60 @@ final class SettingsReader {
         } catch (NumberFormatException e) {
             // Reported below, like a number that is too small.
         }
-        throw wrong(name, "expected an integer of at least " + from);
+        throw invalid(name, "expected an integer of at least " + from);
     }
 
     /// Reads a number from 0 to `max`.
-    double fraction(String name, double otherwise, double most) {
+    double fraction(String name, double defaultValue, double max) {
         Optional<String> value = text(name);
         if (value.isEmpty()) {
-            return otherwise;
+            return defaultValue;
         }
         try {
             double number = Double.parseDouble(value.get());
-            if (number >= 0 && number <= most) {
+            if (number >= 0 && number <= max) {
                 return number;
             }
         } catch (NumberFormatException e) {
             // Reported below, like a number that is out of range.
         }
-        throw wrong(name, "expected a number from 0 to " + most + ", such as 0.01");
+        throw invalid(name, "expected a number from 0 to " + max + ", such as 0.01");
     }
 
-    boolean yesNo(String name, boolean otherwise) {
+    boolean bool(String name, boolean defaultValue) {
         Optional<String> value = text(name).map(text -> text.toLowerCase(Locale.ROOT));
         if (value.isEmpty()) {
-            return otherwise;
+            return defaultValue;
         }
         return switch (value.get()) {
             case "true", "on", "yes", "1", "t", "y" -> true;
             case "false", "off", "no", "0", "f", "n" -> false;
-            default -> throw wrong(name, "expected true or false");
+            default -> throw invalid(name, "expected true or false");
         };
     }
 
-    String oneOf(String name, String otherwise, String... allowed) {
-        String value = text(name, otherwise);
+    String oneOf(String name, String defaultValue, String... allowed) {
+        String value = text(name, defaultValue);
         return Arrays.stream(allowed)
                 .filter(value::equalsIgnoreCase)
                 .findFirst()
-                .orElseThrow(() -> wrong(name, "expected one of " + String.join(", ", allowed)));
+                .orElseThrow(() -> invalid(name, "expected one of " + String.join(", ", allowed)));
     }
 
     /// A number without a unit means seconds, as in repmgr's timeouts.
-    Duration duration(String name, Duration otherwise, Duration from, Duration to) {
+    Duration duration(String name, Duration defaultValue, Duration from, Duration to) {
         Optional<String> value = text(name);
         if (value.isEmpty()) {
-            return otherwise;
+            return defaultValue;
         }
-        String range = "expected a duration from " + written(from) + " to " + written(to) + ", such as 500ms, 3s or 2min";
+        String range = "expected a duration from " + format(from) + " to " + format(to) + ", such as 500ms, 3s or 2min";
         Matcher matcher = DURATION.matcher(value.get());
         if (!matcher.matches()) {
-            throw wrong(name, range);
+            throw invalid(name, range);
         }
         Duration duration = of(Long.parseLong(matcher.group(1)), matcher.group(2) == null ? "s" : matcher.group(2));
         if (duration.compareTo(from) < 0 || duration.compareTo(to) > 0) {
-            throw wrong(name, range);
+            throw invalid(name, range);
         }
         return duration;
     }
@@ -147,45 +147,45 @@ final class SettingsReader {
         };
     }
 
-    private static String written(Duration duration) {
+    private static String format(Duration duration) {
         return duration.toMillis() % 1000 == 0 ? duration.toSeconds() + "s" : duration.toMillis() + "ms";
     }
 
     /// Loads the directory that `pgbaton node enrol` created.
     Optional<LiveCredentials> credentials() {
         try {
-            return text("credentials").map(folder -> new LiveCredentials(new CredentialsFolder(Path.of(folder))));
-        } catch (CredentialsProblem e) {
-            throw new ConfigProblem(place("credentials") + "credentials: " + e.getMessage());
+            return text("credentials").map(directory -> new LiveCredentials(new CredentialsDirectory(Path.of(directory))));
+        } catch (CredentialsException e) {
+            throw new AgentConfigException(locationOf("credentials") + "credentials: " + e.getMessage());
         }
     }
 
     /// Returns the security settings from the `kafka.` properties, falling back to the credentials.
-    BusSecurity kafkaSecurity(Optional<LiveCredentials> credentials) {
+    KafkaSecurity kafkaSecurity(Optional<LiveCredentials> credentials) {
         Map<String, String> named = new LinkedHashMap<>();
         entries.values().stream()
                 .filter(entry -> entry.name().startsWith(KAFKA))
                 .forEach(entry -> named.put(entry.name().substring(KAFKA.length()), entry.value()));
         try {
-            return BusSecurity.of(named, KAFKA, credentials);
+            return KafkaSecurity.of(named, KAFKA, credentials);
         } catch (IllegalArgumentException e) {
-            throw new ConfigProblem(String.valueOf(e.getMessage()));
+            throw new AgentConfigException(String.valueOf(e.getMessage()));
         }
     }
 
     /// Returns an error with the setting's location, its value and what was expected.
-    ConfigProblem wrong(String name, String expected) {
+    AgentConfigException invalid(String name, String expected) {
         ConfFile.Entry entry = entries.get(name);
         return entry == null
-                ? new ConfigProblem(name + ": " + expected)
-                : new ConfigProblem(
-                        entry.place() + ": " + name + " = '" + ConfLine.shortened(entry.value()) + "': " + expected);
+                ? new AgentConfigException(name + ": " + expected)
+                : new AgentConfigException(
+                        entry.location() + ": " + name + " = '" + ConfLine.shortened(entry.value()) + "': " + expected);
     }
 
     /// Returns the setting's location as a message prefix, or an empty string if it is not set.
-    String place(String name) {
+    String locationOf(String name) {
         ConfFile.Entry entry = entries.get(name);
-        return entry == null ? "" : entry.place() + ": ";
+        return entry == null ? "" : entry.location() + ": ";
     }
 
     /// Returns a warning for each setting that has not been read and is not in `others`, and for each secret in a
@@ -193,22 +193,22 @@ final class SettingsReader {
     List<String> warnings(Set<String> others) {
         return entries.values().stream()
                 .flatMap(entry -> isKnown(entry.name(), others)
-                        ? exposed(entry).stream()
-                        : Stream.of(entry.place() + ": " + entry.name() + " is not a pgbaton setting and is ignored"))
+                        ? exposedSecretWarning(entry).stream()
+                        : Stream.of(entry.location() + ": " + entry.name() + " is not a pgbaton setting and is ignored"))
                 .toList();
     }
 
     private boolean isKnown(String name, Set<String> others) {
-        return asked.contains(name) || others.contains(name) || name.startsWith(KAFKA);
+        return requested.contains(name) || others.contains(name) || name.startsWith(KAFKA);
     }
 
-    private static Optional<String> exposed(ConfFile.Entry entry) {
+    private static Optional<String> exposedSecretWarning(ConfFile.Entry entry) {
         boolean secret = !entry.value().isEmpty()
                 && SECRET.matcher(entry.name() + "=" + entry.value()).find();
-        return secret && FileModes.isOpenTo(entry.place().file(), Set.of(PosixFilePermission.OTHERS_READ))
-                ? Optional.of(entry.place() + ": " + entry.name()
+        return secret && FileModes.hasAnyPermission(entry.location().file(), Set.of(PosixFilePermission.OTHERS_READ))
+                ? Optional.of(entry.location() + ": " + entry.name()
                         + " contains a secret, but the file is readable by all users: run chmod o-rwx "
-                        + entry.place().file())
+                        + entry.location().file())
                 : Optional.empty();
     }
 }

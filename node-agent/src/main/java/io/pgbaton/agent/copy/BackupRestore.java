@@ -29,17 +29,17 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 /// Clones from a backup, using the tool that created it. The backup must belong to this cluster and be part of its
 /// timeline history.
 record BackupRestore(
-        BackupTool tool, Place place, UpstreamQuery.Identity upstream, Copier.Order order, PostgresPrograms programs)
-        implements CopyMethod {
+        BackupTool tool, Target target, UpstreamQuery.Identity upstream, Cloner.Request order, PostgresPrograms programs)
+        implements CloneMethod {
 
     /// The tools reset the permissions of their target directory. They therefore get a subdirectory of the copy,
     /// which stays sealed.
-    private static final String INSIDE = "restored";
+    private static final String RESTORE_SUBDIRECTORY = "restored";
 
-    private static final Duration ASKING = Duration.ofMinutes(5);
+    private static final Duration QUERY_TIMEOUT = Duration.ofMinutes(5);
 
     /// The backup and its final location.
-    record Place(Backup backup, Path dataDirectory, Map<Path, Path> tablespaces) {}
+    record Target(Backup backup, Path dataDirectory, Map<Path, Path> tablespaces) {}
 
     /// Finds the latest backup. Writes nothing.
     static BackupRestore find(AgentConfig.Backups backups, Path dataDirectory, TargetLayout layout, Sources sources)
@@ -54,7 +54,7 @@ record BackupRestore(
             backup = tool.latest(command -> output(sources.programs(), command));
         } catch (IOException | IllegalArgumentException e) {
             throw new IOException(
-                    tool.program() + " has no backup of " + tool.what() + " to restore: " + e.getMessage()
+                    tool.program() + " has no backup of " + tool.description() + " to restore: " + e.getMessage()
                             + "; take a backup, or clone with --from pg_basebackup",
                     e);
         }
@@ -62,35 +62,35 @@ record BackupRestore(
                 sources.upstreams().identify(sources.order().source().streaming());
         BackupRestore found = new BackupRestore(
                 tool,
-                new Place(backup, dataDirectory, layout.mapping()),
+                new Target(backup, dataDirectory, layout.mapping()),
                 upstream,
                 sources.order(),
                 sources.programs());
-        Optional<String> misfit = misfit(backup, upstream, found.name());
-        if (misfit.isPresent()) {
-            throw new IOException(misfit.get());
+        Optional<String> incompatibility = incompatibility(backup, upstream, found.name());
+        if (incompatibility.isPresent()) {
+            throw new IOException(incompatibility.get());
         }
         return found;
     }
 
     /// What [#find] needs to query the backup tool and the upstream.
-    record Sources(Copier.Order order, UpstreamQuery upstreams, PostgresPrograms programs) {}
+    record Sources(Cloner.Request order, UpstreamQuery upstreams, PostgresPrograms programs) {}
 
     private static String output(PostgresPrograms programs, List<String> command) throws IOException {
         Queue<String> lines = new ConcurrentLinkedQueue<>();
-        PostgresPrograms.Ended ended = programs.run(ProgramLookup.found(command), ASKING, lines::add);
+        PostgresPrograms.Result result = programs.run(ProgramLookup.resolve(command), QUERY_TIMEOUT, lines::add);
         if (lines.isEmpty()) {
-            throw new IOException(ended.lastLine());
+            throw new IOException(result.lastLine());
         }
         return String.join("\n", lines);
     }
 
     /// Returns why the backup cannot become a standby of this upstream, or empty if it can.
-    static Optional<String> misfit(Backup backup, UpstreamQuery.Identity upstream, String name) {
-        Optional<String> stranger =
-                backup.systemId().filter(id -> !id.equals(upstream.systemId())).map(id -> stranger(id, upstream, name));
-        if (stranger.isPresent()) {
-            return stranger;
+    static Optional<String> incompatibility(Backup backup, UpstreamQuery.Identity upstream, String name) {
+        Optional<String> wrongSystem =
+                backup.systemId().filter(id -> !id.equals(upstream.systemId())).map(id -> wrongSystem(id, upstream, name));
+        if (wrongSystem.isPresent()) {
+            return wrongSystem;
         }
         return upstream.history()
                 .divergence(backup.end().timeline(), backup.end().position())
@@ -100,72 +100,72 @@ record BackupRestore(
                         + " --from pg_basebackup");
     }
 
-    private static String stranger(SystemId id, UpstreamQuery.Identity upstream, String name) {
+    private static String wrongSystem(SystemId id, UpstreamQuery.Identity upstream, String name) {
         return name + " has system identifier " + id + ", but the cluster has " + upstream.systemId()
                 + ": point pgbackrest_stanza or barman_server to this cluster's backups, or clone with --from pg_basebackup";
     }
 
     private String name() {
-        return "backup " + place.backup().label() + " of " + tool.program() + "'s " + tool.what();
+        return "backup " + target.backup().label() + " of " + tool.program() + "'s " + tool.description();
     }
 
     @Override
-    public List<Path> beside() {
-        return place.backup().places(place.tablespaces());
+    public List<Path> externalDirectories() {
+        return target.backup().tablespaceLocations(target.tablespaces());
     }
 
     @Override
-    public Outcome into(Path copy, Duration patience) throws IOException {
-        Path inside = copy.resolve(INSIDE);
-        Files.createDirectory(inside);
-        CopySeal.close(inside);
+    public Outcome copyInto(Path copy, Duration timeout) throws IOException {
+        Path restoreDirectory = copy.resolve(RESTORE_SUBDIRECTORY);
+        Files.createDirectory(restoreDirectory);
+        CopySeal.seal(restoreDirectory);
         Optional<List<String>> verification =
-                Boolean.TRUE.equals(order.options().verify()) ? tool.verification(place.backup()) : Optional.empty();
+                Boolean.TRUE.equals(order.options().verify()) ? tool.verifyCommandLine(target.backup()) : Optional.empty();
         if (verification.isPresent()) {
-            PostgresPrograms.Ended verified = programs.run(ProgramLookup.found(verification.get()), patience);
-            if (!verified.well()) {
+            PostgresPrograms.Result verified = programs.run(ProgramLookup.resolve(verification.get()), timeout);
+            if (!verified.succeeded()) {
                 return Outcome.failed(name() + " failed verification: " + ToolOutput.reason(verified.output()));
             }
         }
-        PostgresPrograms.Ended ended = restore(inside, patience);
-        if (!ended.well()) {
-            return Outcome.failed("failed to restore " + name() + ": " + ToolOutput.reason(ended.output()));
+        PostgresPrograms.Result result = restore(restoreDirectory, timeout);
+        if (!result.succeeded()) {
+            return Outcome.failed("failed to restore " + name() + ": " + ToolOutput.reason(result.output()));
         }
-        CopySeal.close(inside);
-        tool.settle(inside);
-        Optional<SystemId> found = new DataDirectory(inside).control().map(ControlFile::systemId);
+        CopySeal.seal(restoreDirectory);
+        tool.revertSettings(restoreDirectory);
+        Optional<SystemId> found = new DataDirectory(restoreDirectory).control().map(ControlFile::systemId);
         if (!found.equals(Optional.of(upstream.systemId()))) {
-            return Outcome.failed(found.map(id -> stranger(id, upstream, name()))
+            return Outcome.failed(found.map(id -> wrongSystem(id, upstream, name()))
                     .orElse(name() + " contains no control file, so it is not a data directory"));
         }
-        raise(inside, copy);
+        moveUp(restoreDirectory, copy);
         return Outcome.done("restored " + name());
     }
 
-    private PostgresPrograms.Ended restore(Path inside, Duration patience) {
-        List<String> command = tool.restoring(place.backup(), inside, place.tablespaces());
-        List<Path> filled = new ArrayList<>(beside());
-        filled.add(inside);
+    private PostgresPrograms.Result restore(Path restoreDirectory, Duration timeout) {
+        List<String> command = tool.restoreCommandLine(target.backup(), restoreDirectory, target.tablespaces());
+        List<Path> filled = new ArrayList<>(externalDirectories());
+        filled.add(restoreDirectory);
         try (CopyProgressMeter _ =
-                CopyProgressMeter.watch(filled, place.backup().bytes(), order.progress())) {
-            return programs.run(ProgramLookup.found(command), patience);
+                CopyProgressMeter.watch(filled, target.backup().bytes(), order.progress())) {
+            return programs.run(ProgramLookup.resolve(command), timeout);
         }
     }
 
     /// Moves the entries one by one while the copy is sealed. `PG_VERSION` goes last, because it marks a data
     /// directory.
-    private static void raise(Path inside, Path copy) throws IOException {
-        for (Path entry : DirectoryTrees.entries(inside)) {
+    private static void moveUp(Path restoreDirectory, Path copy) throws IOException {
+        for (Path entry : DirectoryTrees.entries(restoreDirectory)) {
             if (!entry.endsWith("PG_VERSION")) {
                 DirectoryTrees.move(entry, copy.resolve(entry.getFileName()));
             }
         }
-        DirectoryTrees.move(inside.resolve("PG_VERSION"), copy.resolve("PG_VERSION"));
-        DirectoryTrees.delete(inside);
+        DirectoryTrees.move(restoreDirectory.resolve("PG_VERSION"), copy.resolve("PG_VERSION"));
+        DirectoryTrees.delete(restoreDirectory);
     }
 
     @Override
-    public Map<String, String> untilItStreams() {
-        return Map.of("restore_command", tool.restoreCommand(place.dataDirectory()));
+    public Map<String, String> catchUpSettings() {
+        return Map.of("restore_command", tool.restoreCommand(target.dataDirectory()));
     }
 }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Builds the `pg_basebackup` command line.
-record BaseBackupCommand(Copier.Order order, List<String> options, TargetLayout layout) {
+record BaseBackupCommand(Cloner.Request order, List<String> options, TargetLayout layout) {
 
     private static final String WALDIR = "--waldir";
 
@@ -19,14 +19,14 @@ record BaseBackupCommand(Copier.Order order, List<String> options, TargetLayout 
                 "--checkpoint=fast",
                 "--no-password",
                 "-d",
-                settings.in(order.source().streaming()).writtenForLibpq(libpq)));
+                settings.applyTo(order.source().streaming()).formatForLibpq(libpq)));
         layout.mapping().forEach((from, to) -> {
             if (!from.equals(to)) {
                 command.addAll(List.of("-T", escaped(from) + "=" + escaped(to)));
             }
         });
         command.addAll(withoutWaldir(options));
-        layout.wal().ifPresent(home -> command.add("--waldir=" + home.filled()));
+        layout.wal().ifPresent(target -> command.add("--waldir=" + target.stagingDirectory()));
         if (Boolean.TRUE.equals(order.options().fastCheckpoint())) {
             command.add("--checkpoint=fast");
         }

@@ -13,47 +13,47 @@ import java.util.Optional;
 
 /// Clones from a running server with `pg_basebackup`.
 record BaseBackupCopy(BaseBackupCommand backup, SessionSettings settings, PostgresPrograms programs)
-        implements CopyMethod {
+        implements CloneMethod {
 
     @Override
-    public List<Path> beside() {
-        return backup.layout().all().stream().map(TargetDirectory::filled).toList();
+    public List<Path> externalDirectories() {
+        return backup.layout().all().stream().map(TargetDirectory::stagingDirectory).toList();
     }
 
     @Override
-    public Outcome into(Path copy, Duration patience) {
-        return run(backup.command(copy, settings, programs.majorVersion()), patience)
-                .or(() -> verify(copy, patience))
+    public Outcome copyInto(Path copy, Duration timeout) {
+        return run(backup.command(copy, settings, programs.majorVersion()), timeout)
+                .or(() -> verify(copy, timeout))
                 .orElse(Outcome.done("base backup taken"));
     }
 
     @Override
-    public Map<String, String> untilItStreams() {
+    public Map<String, String> catchUpSettings() {
         return Map.of();
     }
 
     /// Returns the failure, or empty on success.
-    private Optional<Outcome> run(List<String> command, Duration patience) {
+    private Optional<Outcome> run(List<String> command, Duration timeout) {
         CopyRate rate = new CopyRate();
-        PostgresPrograms.Ended ended = programs.run(command, patience, line -> {
+        PostgresPrograms.Result result = programs.run(command, timeout, line -> {
             Copying now = rate.read(line, System.nanoTime());
             if (now != null) {
                 backup.order().progress().accept(now);
             }
         });
-        return failure(command, ended);
+        return failure(command, result);
     }
 
-    private Optional<Outcome> verify(Path copy, Duration patience) {
+    private Optional<Outcome> verify(Path copy, Duration timeout) {
         List<String> command = List.of("pg_verifybackup", copy.toString());
         return Boolean.TRUE.equals(backup.order().options().verify())
-                ? failure(command, programs.run(command, patience))
+                ? failure(command, programs.run(command, timeout))
                 : Optional.empty();
     }
 
-    private static Optional<Outcome> failure(List<String> command, PostgresPrograms.Ended ended) {
-        return ended.well()
+    private static Optional<Outcome> failure(List<String> command, PostgresPrograms.Result result) {
+        return result.succeeded()
                 ? Optional.empty()
-                : Optional.of(Outcome.failed(command.getFirst() + ": " + ended.lastLine()));
+                : Optional.of(Outcome.failed(command.getFirst() + ": " + result.lastLine()));
     }
 }

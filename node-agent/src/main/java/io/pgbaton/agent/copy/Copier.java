@@ -4,7 +4,7 @@ import io.pgbaton.agent.config.AgentConfig;
 import io.pgbaton.agent.config.Conninfo;
 import io.pgbaton.agent.disk.StateDirectory;
 import io.pgbaton.agent.layout.CopySeal;
-import io.pgbaton.agent.layout.CopySite;
+import io.pgbaton.agent.layout.StagingArea;
 import io.pgbaton.agent.layout.DiskSpace;
 import io.pgbaton.agent.layout.ExistingLayout;
 import io.pgbaton.agent.layout.ExternalDirectories;
@@ -33,7 +33,7 @@ import java.util.function.Consumer;
 
 /// Fills the data directory from another server or from a backup. An incomplete directory is never in a place where
 /// it could be started.
-public final class Copier {
+public final class Cloner {
 
     private final AgentConfig.Cloning cloning;
     private final StateDirectory state;
@@ -43,7 +43,7 @@ public final class Copier {
     private final SourceFiles files;
     private final ExternalDirectories externalDirectories;
 
-    public Copier(AgentConfig config, DataDirectory directory, StateDirectory state, PostgresPrograms programs) {
+    public Cloner(AgentConfig config, DataDirectory directory, StateDirectory state, PostgresPrograms programs) {
         this.cloning = config.server().replication().cloning();
         this.state = state;
         this.directory = directory;
@@ -54,46 +54,46 @@ public final class Copier {
     }
 
     /// The source, the options, the files to preserve from the old directory, and the progress listener.
-    public record Order(Source source, CloneOptions options, PreservedFiles kept, Consumer<Copying> progress) {}
+    public record Request(Source source, CloneOptions options, PreservedFiles preserved, Consumer<Copying> progress) {}
 
     /// The source server's connection strings for queries and for streaming.
     public record Source(Conninfo server, Conninfo streaming) {}
 
     /// Replaces the data directory with a copy. Nothing is replaced until the copy is complete.
-    public Outcome take(Order order, Duration patience) {
+    public Outcome run(Request request, Duration timeout) {
         try {
-            CopySite site = CopySite.of(directory.path());
-            if (!directory.isEmpty() && !directory.hasServer() && !isHalfCopy(directory)) {
+            StagingArea site = StagingArea.of(directory.path());
+            if (!directory.isEmpty() && !directory.hasServer() && !isPartialCopy(directory)) {
                 return Outcome.failed(directory.path() + " is neither empty nor a PostgreSQL data directory: empty it first");
             }
-            OrphanedPrograms.end(site.copy());
-            Optional<String> obstacle = obstacle(order.source().server());
+            OrphanedPrograms.kill(site.copy());
+            Optional<String> obstacle = obstacle(request.source().server());
             if (obstacle.isPresent()) {
                 return Outcome.failed(obstacle.get());
             }
-            Optional<ExternalConfiguration> external = externalFiles(order);
-            state.caughtUp();
-            TargetLayout layout = layout(files.spaces(order.source().server()));
-            CopyMethod method = method(order, layout);
+            Optional<ExternalConfiguration> external = externalFiles(request);
+            state.markCaughtUp();
+            TargetLayout layout = layout(files.tablespaces(request.source().server()));
+            CloneMethod method = method(request, layout);
             layout.prepare();
-            externalDirectories.begin(method.beside());
+            externalDirectories.begin(method.externalDirectories());
             site.prepare();
-            Outcome made;
+            Outcome outcome;
             try {
-                made = method.into(site.copy(), patience);
-                if (!made.done()) {
+                outcome = method.copyInto(site.copy(), timeout);
+                if (!outcome.done()) {
                     discard(site);
-                    return made;
+                    return outcome;
                 }
-                complete(site, order, external, method, layout);
+                complete(site, request, external, method, layout);
             } catch (IOException | UncheckedIOException e) {
                 // Otherwise the next attempt might run out of disk space.
                 discard(site);
                 throw e;
             }
-            CopySeal.open(site.copy());
-            site.putInPlace();
-            return made;
+            CopySeal.unseal(site.copy());
+            site.install();
+            return outcome;
         } catch (SQLException e) {
             return Outcome.failed("cannot query the source server's files and tablespaces: " + e.getMessage());
         } catch (IOException | UncheckedIOException e) {
@@ -101,122 +101,122 @@ public final class Copier {
         }
     }
 
-    private void discard(CopySite site) throws IOException {
+    private void discard(StagingArea site) throws IOException {
         // pg_basebackup's WAL streaming child outlives a killed parent, as does Barman's rsync.
-        OrphanedPrograms.end(site.copy());
+        OrphanedPrograms.kill(site.copy());
         site.clear();
         externalDirectories.clear();
     }
 
     private void complete(
-            CopySite site,
-            Order order,
+            StagingArea site,
+            Request request,
             Optional<ExternalConfiguration> external,
-            CopyMethod method,
+            CloneMethod method,
             TargetLayout layout)
             throws IOException {
         if (external.isPresent()) {
-            external.get().writeBeside(site.copy(), directory.path());
+            external.get().write(site.copy(), directory.path());
         }
-        order.kept().putInto(site.copy());
+        request.preserved().restoreInto(site.copy());
         DataDirectory copy = new DataDirectory(site.copy());
-        copy.keepStandbySignal();
-        lend(copy, method.untilItStreams());
-        settle(layout, site);
+        copy.ensureStandbySignal();
+        setRestoreCommand(copy, method.catchUpSettings());
+        installExternalDirectories(layout, site);
         externalDirectories.done();
     }
 
     /// From this point on, the old server cannot be started.
-    private void settle(TargetLayout layout, CopySite site) throws IOException {
+    private void installExternalDirectories(TargetLayout layout, StagingArea site) throws IOException {
         if (directory.hasServer() && layout.all().stream().anyMatch(TargetDirectory::occupied)) {
-            CopySeal.close(directory.path());
+            CopySeal.seal(directory.path());
         }
-        layout.settle(site.copy());
+        layout.install(site.copy());
     }
 
-    private TargetLayout layout(SourceFiles.Spaces spaces) throws IOException {
+    private TargetLayout layout(SourceFiles.Tablespaces spaces) throws IOException {
         ExistingLayout old = directory.hasServer() ? ExistingLayout.of(directory.path()) : ExistingLayout.NONE;
         Optional<Path> waldir = BaseBackupCommand.waldir(ShellWords.split(cloning.baseBackupOptions()));
-        return TargetLayout.plan(spaces.places(), cloning.tablespaces(), waldir, old);
+        return TargetLayout.plan(spaces.locations(), cloning.tablespaces(), waldir, old);
     }
 
     /// Returns why a copy of `source` does not fit on this host, or empty if it fits or the sizes are unknown.
     public Optional<String> obstacle(Conninfo source) throws SQLException, IOException {
-        SourceFiles.Spaces spaces = files.spaces(source);
+        SourceFiles.Tablespaces spaces = files.tablespaces(source);
         TargetLayout layout = layout(spaces);
         Map<Path, Long> bytes = new LinkedHashMap<>();
         spaces.bytes().forEach((oid, size) -> {
-            Path place = spaces.places().get(oid);
-            TargetDirectory home = place == null ? null : layout.tablespaces().get(place);
-            bytes.merge(home == null ? directory.path() : home.place(), size, Long::sum);
+            Path location = spaces.locations().get(oid);
+            TargetDirectory target = location == null ? null : layout.tablespaces().get(location);
+            bytes.merge(target == null ? directory.path() : target.location(), size, Long::sum);
         });
-        layout.wal().ifPresent(home -> bytes.merge(home.place(), 0L, Long::sum));
-        return DiskSpace.lacking(bytes);
+        layout.wal().ifPresent(target -> bytes.merge(target.location(), 0L, Long::sum));
+        return DiskSpace.shortage(bytes);
     }
 
-    private Optional<ExternalConfiguration> externalFiles(Order order) throws SQLException {
-        CloneOptions.ExternalFiles where = order.options().externalFiles();
+    private Optional<ExternalConfiguration> externalFiles(Request request) throws SQLException {
+        CloneOptions.ExternalFiles where = request.options().externalFiles();
         return where == null
                 ? Optional.empty()
                 : Optional.of(new ExternalConfiguration(
-                        files.configuration(order.source().server()), where));
+                        files.configuration(request.source().server()), where));
     }
 
     /// Returns the requested method, or the configured one by default.
-    private CopyMethod method(Order order, TargetLayout layout) throws IOException, SQLException {
+    private CloneMethod method(Request request, TargetLayout layout) throws IOException, SQLException {
         CloneOptions.Tool configured =
                 cloning.backups().map(AgentConfig.Backups::tool).orElse(CloneOptions.Tool.PG_BASEBACKUP);
-        CloneOptions.Tool wanted = Objects.requireNonNullElse(order.options().tool(), configured);
-        if (wanted == CloneOptions.Tool.PG_BASEBACKUP) {
+        CloneOptions.Tool requested = Objects.requireNonNullElse(request.options().tool(), configured);
+        if (requested == CloneOptions.Tool.PG_BASEBACKUP) {
             BaseBackupCommand backup =
-                    new BaseBackupCommand(order, ShellWords.split(cloning.baseBackupOptions()), layout);
+                    new BaseBackupCommand(request, ShellWords.split(cloning.baseBackupOptions()), layout);
             return new BaseBackupCopy(backup, files.settings(), programs);
         }
-        if (wanted != configured) {
-            throw new IOException("agent.conf has no backup configuration for " + wanted.program() + ": set "
-                    + (wanted == CloneOptions.Tool.BARMAN ? "barman_server" : "pgbackrest_stanza")
+        if (requested != configured) {
+            throw new IOException("agent.conf has no backup configuration for " + requested.program() + ": set "
+                    + (requested == CloneOptions.Tool.BARMAN ? "barman_server" : "pgbackrest_stanza")
                     + ", or clone with --from " + configured.program());
         }
         return BackupRestore.find(
                 cloning.backups().orElseThrow(),
                 directory.path(),
                 layout,
-                new BackupRestore.Sources(order, new UpstreamQuery(sessions), programs));
+                new BackupRestore.Sources(request, new UpstreamQuery(sessions), programs));
     }
 
     /// Keeps an existing `restore_command`, which was set deliberately and reaches the same WAL.
-    private void lend(DataDirectory copy, Map<String, String> settings) throws IOException {
+    private void setRestoreCommand(DataDirectory copy, Map<String, String> settings) throws IOException {
         if (!settings.isEmpty()
                 && copy.autoConf().get("restore_command").orElse("").isEmpty()) {
-            state.catchingUp();
+            state.markCatchingUp();
             copy.autoConf().set(settings);
         }
     }
 
     /// What an agent that stopped during a clone left behind.
-    public enum Found {
+    public enum Leftover {
         NOTHING,
-        HALF,
-        WHOLE
+        PARTIAL,
+        COMPLETE
     }
 
     /// Removes a partial copy, or moves a complete one into place.
-    public Found finish() throws IOException {
-        CopySite site = CopySite.of(directory.path());
-        OrphanedPrograms.end(site.copy());
-        if (site.isWhole()) {
-            site.putInPlace();
-            return Found.WHOLE;
+    public Leftover recoverInterrupted() throws IOException {
+        StagingArea site = StagingArea.of(directory.path());
+        OrphanedPrograms.kill(site.copy());
+        if (site.isComplete()) {
+            site.install();
+            return Leftover.COMPLETE;
         }
-        boolean half = Files.exists(site.copy());
+        boolean partial = Files.exists(site.copy());
         site.clear();
         externalDirectories.clear();
-        return half ? Found.HALF : Found.NOTHING;
+        return partial ? Leftover.PARTIAL : Leftover.NOTHING;
     }
 
     /// Returns whether the directory contains the working directories of an interrupted clone.
-    public static boolean isHalfCopy(DataDirectory directory) {
-        return directory.path().resolve(CopySite.COPY).toFile().isDirectory()
-                || directory.path().resolve(CopySite.REPLACED).toFile().isDirectory();
+    public static boolean isPartialCopy(DataDirectory directory) {
+        return directory.path().resolve(StagingArea.COPY).toFile().isDirectory()
+                || directory.path().resolve(StagingArea.REPLACED).toFile().isDirectory();
     }
 }

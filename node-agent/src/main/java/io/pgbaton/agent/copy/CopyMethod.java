@@ -9,14 +9,14 @@ import java.util.List;
 import java.util.Map;
 
 /// A way of producing a copy of the data directory.
-interface CopyMethod {
+interface CloneMethod {
 
     /// Returns the directories that this method fills outside the copy.
-    List<Path> beside() throws SQLException, IOException;
+    List<Path> externalDirectories() throws SQLException, IOException;
 
     /// Produces the copy. Succeeds only if it is complete.
-    Outcome into(Path copy, Duration patience) throws IOException;
+    Outcome copyInto(Path copy, Duration timeout) throws IOException;
 
     /// Returns the extra settings that the server needs until it streams.
-    Map<String, String> untilItStreams();
+    Map<String, String> catchUpSettings();
 }

@@ -17,39 +17,39 @@ import java.util.stream.Stream;
 /// the target, whose permissions such programs reset.
 final class CopyProgressMeter implements AutoCloseable {
 
-    private static final Duration SHORTEST = Duration.ofMillis(500);
+    private static final Duration MIN_INTERVAL = Duration.ofMillis(500);
 
     /// Walking many files is slow, so it may take at most a tenth of the time.
-    private static final int PAUSE_PER_LOOK = 9;
+    private static final int IDLE_FACTOR = 9;
 
-    private final CountDownLatch over = new CountDownLatch(1);
+    private final CountDownLatch closed = new CountDownLatch(1);
     private final Thread thread;
 
-    private CopyProgressMeter(Runnable look) {
-        this.thread = Thread.ofVirtual().start(() -> repeat(look));
+    private CopyProgressMeter(Runnable measure) {
+        this.thread = Thread.ofVirtual().start(() -> repeat(measure));
     }
 
     /// The last of `directories` is the one to keep sealed.
-    static CopyProgressMeter watch(List<Path> filled, long total, Consumer<Copying> progress) {
+    static CopyProgressMeter watch(List<Path> directories, long total, Consumer<Copying> progress) {
         CopyRate rate = new CopyRate();
         return new CopyProgressMeter(() -> {
             try {
-                CopySeal.close(filled.getLast());
+                CopySeal.seal(directories.getLast());
             } catch (IOException e) {
                 // Measure it anyway.
             }
-            long bytes = filled.stream().mapToLong(CopyProgressMeter::sizeOf).sum();
-            progress.accept(rate.reached(bytes, total, System.nanoTime()));
+            long bytes = directories.stream().mapToLong(CopyProgressMeter::sizeOf).sum();
+            progress.accept(rate.record(bytes, total, System.nanoTime()));
         });
     }
 
-    private void repeat(Runnable look) {
+    private void repeat(Runnable measure) {
         try {
             long pause = 0;
-            while (!over.await(pause, TimeUnit.NANOSECONDS)) {
-                long began = System.nanoTime();
-                look.run();
-                pause = Math.max(SHORTEST.toNanos(), PAUSE_PER_LOOK * (System.nanoTime() - began));
+            while (!closed.await(pause, TimeUnit.NANOSECONDS)) {
+                long startNanos = System.nanoTime();
+                measure.run();
+                pause = Math.max(MIN_INTERVAL.toNanos(), IDLE_FACTOR * (System.nanoTime() - startNanos));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -69,7 +69,7 @@ final class CopyProgressMeter implements AutoCloseable {
 
     @Override
     public void close() {
-        over.countDown();
+        closed.countDown();
         try {
             thread.join();
         } catch (InterruptedException e) {

@@ -15,9 +15,9 @@ final class CopyRate {
 
     private static final Pattern KILOBYTES = Pattern.compile("(\\d+)/(\\d+) kB");
 
-    private final Deque<Reading> readings = new ArrayDeque<>();
+    private final Deque<Sample> samples = new ArrayDeque<>();
 
-    private record Reading(long bytes, long nanos) {}
+    private record Sample(long bytes, long nanos) {}
 
     /// Parses a `pg_basebackup --progress` line such as `24590/2101234 kB (1%), 0/1 tablespace`. Returns null for
     /// any other line.
@@ -25,17 +25,17 @@ final class CopyRate {
     Copying read(String line, long nanos) {
         Matcher matcher = KILOBYTES.matcher(line);
         return matcher.find()
-                ? reached(Long.parseLong(matcher.group(1)) * 1024, Long.parseLong(matcher.group(2)) * 1024, nanos)
+                ? record(Long.parseLong(matcher.group(1)) * 1024, Long.parseLong(matcher.group(2)) * 1024, nanos)
                 : null;
     }
 
     /// `total` is an initial estimate, which `bytes` may exceed.
-    Copying reached(long bytes, long total, long nanos) {
-        readings.addLast(new Reading(bytes, nanos));
-        while (readings.size() > 2 && nanos - readings.getFirst().nanos() > WINDOW_NANOS) {
-            readings.removeFirst();
+    Copying record(long bytes, long total, long nanos) {
+        samples.addLast(new Sample(bytes, nanos));
+        while (samples.size() > 2 && nanos - samples.getFirst().nanos() > WINDOW_NANOS) {
+            samples.removeFirst();
         }
-        Reading from = readings.getFirst();
+        Sample from = samples.getFirst();
         double seconds = (nanos - from.nanos()) / 1e9;
         long rate = seconds > 0 ? Math.round((bytes - from.bytes()) / seconds) : 0;
         return new Copying(bytes, Math.max(total, bytes), rate);

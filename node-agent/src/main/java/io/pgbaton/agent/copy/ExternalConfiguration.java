@@ -11,23 +11,23 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /// Configuration files that a base backup does not include because they are outside the data directory.
-record ExternalConfiguration(SourceFiles.Outside files, ExternalFiles where) {
+record ExternalConfiguration(SourceFiles.ExternalConfigFiles files, ExternalFiles where) {
 
     /// Writes the files into `copy`, or to the same paths as on the source host. `copy` will become
     /// `dataDirectory`.
-    void writeBeside(Path copy, Path dataDirectory) throws IOException {
+    void write(Path copy, Path dataDirectory) throws IOException {
         if (where == ExternalFiles.PGDATA) {
-            lookIn(copy, dataDirectory);
+            redirectSettings(copy, dataDirectory);
         }
         for (Map.Entry<Path, byte[]> file : files.contents().entrySet()) {
             Path target =
                     where == ExternalFiles.PGDATA ? copy.resolve(file.getKey().getFileName()) : file.getKey();
             try {
                 Files.createDirectories(target.getParent());
-                Path beside = target.resolveSibling(target.getFileName() + ".pgbaton");
-                Files.write(beside, file.getValue());
-                Files.setPosixFilePermissions(beside, PosixFilePermissions.fromString("rw-------"));
-                Files.move(beside, target, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
+                Path temporary = target.resolveSibling(target.getFileName() + ".pgbaton");
+                Files.write(temporary, file.getValue());
+                Files.setPosixFilePermissions(temporary, PosixFilePermissions.fromString("rw-------"));
+                Files.move(temporary, target, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
             } catch (IOException e) {
                 throw new IOException(
                         "cannot write " + target + " (" + e.getClass().getSimpleName()
@@ -40,11 +40,11 @@ record ExternalConfiguration(SourceFiles.Outside files, ExternalFiles where) {
 
     /// The copied configuration still refers to the original paths. `config_file` cannot be set in a file, and
     /// defaults to the data directory anyway.
-    private void lookIn(Path copy, Path dataDirectory) throws IOException {
+    private void redirectSettings(Path copy, Path dataDirectory) throws IOException {
         Map<String, String> settings = new LinkedHashMap<>();
-        files.places().forEach((setting, place) -> {
+        files.locations().forEach((setting, path) -> {
             if (!setting.equals("config_file")) {
-                settings.put(setting, dataDirectory.resolve(place.getFileName()).toString());
+                settings.put(setting, dataDirectory.resolve(path.getFileName()).toString());
             }
         });
         if (!settings.isEmpty()) {

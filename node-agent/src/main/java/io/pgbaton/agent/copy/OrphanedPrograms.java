@@ -15,14 +15,14 @@ import java.util.stream.Stream;
 /// Kills copy programs that a previous agent process left running, which would otherwise write into the new copy.
 final class OrphanedPrograms {
 
-    private static final Set<String> COPYING =
+    private static final Set<String> COPY_PROGRAMS =
             Set.of("pg_basebackup", "pg_verifybackup", "pgbackrest", "barman", "rsync");
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration KILL_TIMEOUT = Duration.ofSeconds(20);
 
     private OrphanedPrograms() {}
 
     /// Kills every copy program that writes into `copy`, and waits for it to exit.
-    static void end(Path copy) throws IOException {
+    static void kill(Path copy) throws IOException {
         List<ProcessHandle> found = ProcessHandle.allProcesses()
                 .filter(process -> copiesInto(process.info(), copy))
                 .toList();
@@ -30,7 +30,7 @@ final class OrphanedPrograms {
         CompletableFuture<Void> all = CompletableFuture.allOf(
                 found.stream().map(ProcessHandle::onExit).toArray(CompletableFuture[]::new));
         try {
-            all.get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+            all.get(KILL_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);
@@ -44,16 +44,16 @@ final class OrphanedPrograms {
 
     private static boolean copiesInto(ProcessHandle.Info info, Path copy) {
         List<String> arguments = Arrays.asList(info.arguments().orElse(new String[0]));
-        boolean itsPrograms = Stream.concat(
+        boolean isCopyProgram = Stream.concat(
                         info.command().stream(), arguments.stream().limit(2))
-                .map(word -> word.substring(word.lastIndexOf('/') + 1))
-                .anyMatch(COPYING::contains);
-        return itsPrograms && arguments.stream().anyMatch(word -> leadsInto(word, copy.toString()));
+                .map(argument -> argument.substring(argument.lastIndexOf('/') + 1))
+                .anyMatch(COPY_PROGRAMS::contains);
+        return isCopyProgram && arguments.stream().anyMatch(argument -> pointsInto(argument, copy.toString()));
     }
 
     /// `argument` is a path, or an option with a path as its value.
-    private static boolean leadsInto(String word, String copy) {
-        String path = word.startsWith("/") ? word : word.substring(word.indexOf('=') + 1);
+    private static boolean pointsInto(String argument, String copy) {
+        String path = argument.startsWith("/") ? argument : argument.substring(argument.indexOf('=') + 1);
         return path.equals(copy) || path.startsWith(copy + "/");
     }
 }

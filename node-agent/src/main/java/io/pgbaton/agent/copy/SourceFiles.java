@@ -15,7 +15,7 @@ import java.util.Map;
 /// Queries the source server for files outside its data directory.
 final class SourceFiles {
 
-    private static final Duration DEADLINE = Duration.ofSeconds(10);
+    private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(10);
 
     private final Sessions sessions;
 
@@ -29,14 +29,14 @@ final class SourceFiles {
     }
 
     /// Tablespace locations and sizes by OID. `bytes` is empty if the agent's role may not read the sizes.
-    record Spaces(Map<String, Path> places, Map<String, Long> bytes) {
+    record Tablespaces(Map<String, Path> locations, Map<String, Long> bytes) {
 
         /// The key for all tablespaces that are stored in the data directory.
-        static final String INSIDE = "";
+        static final String IN_DATA_DIRECTORY = "";
     }
 
-    Spaces spaces(Conninfo source) throws SQLException {
-        try (Connection connection = sessions.open(source, DEADLINE);
+    Tablespaces tablespaces(Conninfo source) throws SQLException {
+        try (Connection connection = sessions.open(source, QUERY_TIMEOUT);
                 Statement statement = connection.createStatement();
                 ResultSet rows = statement.executeQuery("""
                         SELECT oid, pg_catalog.pg_tablespace_location(oid),
@@ -44,31 +44,31 @@ final class SourceFiles {
                                     THEN pg_catalog.pg_tablespace_size(oid) END
                           FROM pg_catalog.pg_tablespace ORDER BY oid
                         """)) {
-            Map<String, Path> places = new LinkedHashMap<>();
+            Map<String, Path> locations = new LinkedHashMap<>();
             Map<String, Long> bytes = new LinkedHashMap<>();
             while (rows.next()) {
-                String place = rows.getString(2);
-                String key = place.startsWith("/") ? rows.getString(1) : Spaces.INSIDE;
-                if (place.startsWith("/")) {
-                    places.put(key, Path.of(place));
+                String location = rows.getString(2);
+                String key = location.startsWith("/") ? rows.getString(1) : Tablespaces.IN_DATA_DIRECTORY;
+                if (location.startsWith("/")) {
+                    locations.put(key, Path.of(location));
                 }
                 long size = rows.getLong(3);
                 if (!rows.wasNull()) {
                     bytes.merge(key, size, Long::sum);
                 }
             }
-            return new Spaces(places, bytes);
+            return new Tablespaces(locations, bytes);
         }
     }
 
     /// The paths of the files by setting name, and their contents.
-    record Outside(Map<String, Path> places, Map<Path, byte[]> contents) {}
+    record ExternalConfigFiles(Map<String, Path> locations, Map<Path, byte[]> contents) {}
 
     /// Reads `postgresql.conf`, `pg_hba.conf` and `pg_ident.conf` if they are outside the data directory. Requires
     /// a superuser, or `pg_read_all_settings`, `pg_read_server_files` and permission to execute
     /// `pg_read_binary_file(text)`.
-    Outside configuration(Conninfo source) throws SQLException {
-        try (Connection connection = sessions.open(source, DEADLINE);
+    ExternalConfigFiles configuration(Conninfo source) throws SQLException {
+        try (Connection connection = sessions.open(source, QUERY_TIMEOUT);
                 Statement statement = connection.createStatement();
                 ResultSet rows = statement.executeQuery("""
                         SELECT name, setting, pg_catalog.pg_read_binary_file(setting) FROM pg_catalog.pg_settings
@@ -76,14 +76,14 @@ final class SourceFiles {
                            AND NOT pg_catalog.starts_with(setting, pg_catalog.current_setting('data_directory') || '/')
                          ORDER BY name
                         """)) {
-            Map<String, Path> places = new LinkedHashMap<>();
+            Map<String, Path> locations = new LinkedHashMap<>();
             Map<Path, byte[]> contents = new LinkedHashMap<>();
             while (rows.next()) {
-                Path place = Path.of(rows.getString(2));
-                places.put(rows.getString(1), place);
-                contents.put(place, rows.getBytes(3));
+                Path location = Path.of(rows.getString(2));
+                locations.put(rows.getString(1), location);
+                contents.put(location, rows.getBytes(3));
             }
-            return new Outside(places, contents);
+            return new ExternalConfigFiles(locations, contents);
         }
     }
 }

@@ -26,14 +26,14 @@ public final class DurableFiles {
     /// Keeps the old file's permissions; a new file is private to its owner. When running as root, keeps the owner
     /// of the old file or of the directory, so that the server, guard and agent can still read it.
     public static void replace(Path file, byte[] content) throws IOException {
-        Path beside = file.resolveSibling(file.getFileName() + ".new");
+        Path temporary = file.resolveSibling(file.getFileName() + ".new");
         Set<PosixFilePermission> mode =
-                Files.exists(file) ? Files.getPosixFilePermissions(file) : FileModes.OWNERS_FILE;
+                Files.exists(file) ? Files.getPosixFilePermissions(file) : FileModes.PRIVATE_FILE;
         try (FileChannel channel = FileChannel.open(
-                beside, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING)) {
-            Files.setPosixFilePermissions(beside, mode);
+                temporary, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING)) {
+            Files.setPosixFilePermissions(temporary, mode);
             if (ROOT) {
-                Files.setOwner(beside, Files.getOwner(Files.exists(file) ? file : directoryOf(file)));
+                Files.setOwner(temporary, Files.getOwner(Files.exists(file) ? file : directoryOf(file)));
             }
             ByteBuffer bytes = ByteBuffer.wrap(content);
             while (bytes.hasRemaining()) {
@@ -41,7 +41,7 @@ public final class DurableFiles {
             }
             channel.force(true);
         }
-        Files.move(beside, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         sync(directoryOf(file));
     }
 

@@ -13,15 +13,15 @@ public final class FileModes {
 
     public static final Set<PosixFilePermission> GROUP_AND_OTHERS = PosixFilePermissions.fromString("---rwxrwx");
 
-    static final Set<PosixFilePermission> OWNERS_FILE = PosixFilePermissions.fromString("rw-------");
-    static final Set<PosixFilePermission> OWNERS_DIRECTORY = PosixFilePermissions.fromString("rwx------");
+    static final Set<PosixFilePermission> PRIVATE_FILE = PosixFilePermissions.fromString("rw-------");
+    static final Set<PosixFilePermission> PRIVATE_DIRECTORY = PosixFilePermissions.fromString("rwx------");
 
     private FileModes() {}
 
     /// Returns whether the file has any of these permissions, or false if they cannot be read.
-    public static boolean isOpenTo(Path file, Set<PosixFilePermission> any) {
+    public static boolean hasAnyPermission(Path file, Set<PosixFilePermission> permissions) {
         try {
-            return !Collections.disjoint(Files.getPosixFilePermissions(file), any);
+            return !Collections.disjoint(Files.getPosixFilePermissions(file), permissions);
         } catch (IOException e) {
             return false;
         }

@@ -29,11 +29,11 @@ public final class GuardFence {
         } catch (NoSuchFileException e) {
             return Term.NONE;
         } catch (IOException e) {
-            throw new StateProblem("cannot read " + file + ": " + e.getMessage());
+            throw new StateFileException("cannot read " + file + ": " + e.getMessage());
         }
         Matcher matcher = CONTENT.matcher(text);
         if (!matcher.matches()) {
-            throw new StateProblem(file + " is corrupt (expected term=NUMBER). It records the term that this node has released."
+            throw new StateFileException(file + " is corrupt (expected term=NUMBER). It records the term that this node has released."
                     + " Restore it, or remove it only if no other node of the cluster can be primary.");
         }
         return new Term(Long.parseLong(matcher.group(1)));

@@ -25,9 +25,9 @@ final class InstallationFile {
     /// starting.
     static Start next(Path directory) {
         Path file = directory.resolve(NAME);
-        Start before = read(file);
+        Start previous = read(file);
         long now = ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now());
-        Start next = new Start(before.installation, Math.max(before.number + 1, now));
+        Start next = new Start(previous.installation, Math.max(previous.number + 1, now));
         try {
             write(directory, next);
         } catch (IOException e) {
@@ -36,7 +36,7 @@ final class InstallationFile {
         return next;
     }
 
-    static boolean isIn(Path directory) {
+    static boolean existsIn(Path directory) {
         return Files.exists(directory.resolve(NAME));
     }
 
@@ -46,9 +46,9 @@ final class InstallationFile {
 
     private static Start read(Path file) {
         try {
-            String[] words = Files.exists(file) ? Files.readString(file).strip().split(" ") : new String[0];
-            if (words.length == 2 && words[0].matches("[0-9a-f]{16}") && words[1].matches("[0-9]{1,18}")) {
-                return new Start(words[0], Long.parseLong(words[1]));
+            String[] fields = Files.exists(file) ? Files.readString(file).strip().split(" ") : new String[0];
+            if (fields.length == 2 && fields[0].matches("[0-9a-f]{16}") && fields[1].matches("[0-9]{1,18}")) {
+                return new Start(fields[0], Long.parseLong(fields[1]));
             }
         } catch (IOException e) {
             LOG.error("Failed to read {}: {}", file, e.getMessage());

@@ -48,36 +48,36 @@ public final class LeaseFile implements LeaseStore {
     /// Does not sync: a power failure ends the lease anyway, and a renewal must not wait for a slow disk.
     @Override
     public void write(LeaseRecord record) {
-        replace(lease, record.text());
+        replace(lease, record.format());
     }
 
     private static void replace(Path file, String content) {
-        Path beside = file.resolveSibling(file.getFileName() + ".new");
+        Path temporary = file.resolveSibling(file.getFileName() + ".new");
         try {
-            Files.writeString(beside, content);
-            Files.move(beside, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            Files.writeString(temporary, content);
+            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException e) {
-            throw new StateProblem("cannot write " + file + ": " + e.getMessage());
+            throw new StateFileException("cannot write " + file + ": " + e.getMessage());
         }
     }
 
     @Override
-    public void keepView(ClusterView kept) {
-        store(view, kept);
+    public void storeView(ClusterView value) {
+        store(view, value);
     }
 
     @Override
-    public Optional<ClusterView> keptView() {
+    public Optional<ClusterView> storedView() {
         return load(view, ClusterView.class);
     }
 
     @Override
-    public void keepPosition(PrimaryPosition kept) {
-        store(position, kept);
+    public void storePosition(PrimaryPosition value) {
+        store(position, value);
     }
 
     @Override
-    public Optional<PrimaryPosition> keptPosition() {
+    public Optional<PrimaryPosition> storedPosition() {
         return load(position, PrimaryPosition.class);
     }
 
@@ -85,15 +85,15 @@ public final class LeaseFile implements LeaseStore {
         try {
             DurableFiles.replace(file, JsonCodec.write(value));
         } catch (IOException e) {
-            throw new StateProblem("cannot write " + file + ": " + e.getMessage());
+            throw new StateFileException("cannot write " + file + ": " + e.getMessage());
         }
     }
 
     /// Also returns empty for a corrupt file, because the decision log or the primary supplies the content again.
     private static <T> Optional<T> load(Path file, Class<T> type) {
         try {
-            return JsonCodec.read(Files.readAllBytes(file), type) instanceof JsonCodec.Known<T>(T kept)
-                    ? Optional.of(kept)
+            return JsonCodec.read(Files.readAllBytes(file), type) instanceof JsonCodec.Known<T>(T value)
+                    ? Optional.of(value)
                     : Optional.empty();
         } catch (NoSuchFileException e) {
             return Optional.empty();
@@ -108,7 +108,7 @@ public final class LeaseFile implements LeaseStore {
         try {
             DurableFiles.delete(lease);
         } catch (IOException e) {
-            throw new StateProblem("cannot remove " + lease + ": " + e.getMessage());
+            throw new StateFileException("cannot remove " + lease + ": " + e.getMessage());
         }
     }
 

@@ -31,7 +31,7 @@ public final class LineageFile {
         } catch (NoSuchFileException e) {
             return Lineage.UNKNOWN;
         } catch (IOException | IllegalArgumentException e) {
-            throw new StateProblem("cannot read " + file + ": " + e.getMessage()
+            throw new StateFileException("cannot read " + file + ": " + e.getMessage()
                     + ". The file distinguishes this node's timelines from others with the same number. Remove it, and"
                     + " clone this node again unless it is the primary.");
         }
@@ -41,7 +41,7 @@ public final class LineageFile {
         try {
             DurableFiles.replace(file, text(lineage));
         } catch (IOException e) {
-            throw new StateProblem("cannot write " + file + ": " + e.getMessage());
+            throw new StateFileException("cannot write " + file + ": " + e.getMessage());
         }
     }
 

@@ -22,7 +22,7 @@ public final class ProcUptime implements HostClock {
             this.boot =
                     Files.readString(Path.of("/proc/sys/kernel/random/boot_id")).strip();
         } catch (IOException e) {
-            throw new StateProblem("cannot read the host's monotonic clock: " + e.getMessage()
+            throw new StateFileException("cannot read the host's monotonic clock: " + e.getMessage()
                     + "; leases require /proc/uptime and /proc/sys/kernel/random/boot_id");
         }
     }
@@ -49,7 +49,7 @@ public final class ProcUptime implements HostClock {
             int length = uptime.read(bytes);
             return new String(bytes, 0, Math.max(0, length), StandardCharsets.US_ASCII);
         } catch (IOException e) {
-            throw new StateProblem("cannot read /proc/uptime: " + e.getMessage());
+            throw new StateFileException("cannot read /proc/uptime: " + e.getMessage());
         }
     }
 

@@ -1,7 +1,7 @@
 package io.pgbaton.agent.disk;
 
-import io.pgbaton.agent.lease.Standing;
-import io.pgbaton.agent.lease.StandingStore;
+import io.pgbaton.agent.lease.NodeState;
+import io.pgbaton.agent.lease.NodeStateStore;
 import io.pgbaton.contracts.id.Term;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,39 +11,39 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /// Stores the node's durable state as `name=value` lines. A final `end` line shows that the file is complete.
-public final class StandingFile implements StandingStore {
+public final class NodeStateFile implements NodeStateStore {
 
     private static final String LAST_LINE = "end";
 
     private final Path file;
 
-    public StandingFile(Path directory) {
+    public NodeStateFile(Path directory) {
         this.file = directory.resolve("standing");
     }
 
     @Override
-    public Standing read() {
+    public NodeState read() {
         try {
             return parse(Files.readString(file));
         } catch (NoSuchFileException e) {
-            return Standing.NEW;
+            return NodeState.NEW;
         } catch (IOException | IllegalArgumentException e) {
-            throw new StateProblem("Failed to read " + file + ": " + e.getMessage()
+            throw new StateFileException("Failed to read " + file + ": " + e.getMessage()
              + ". The file records the terms that this node has promised. Restore it, or remove it only when"
              + " no other node of the cluster can be primary.");
         }
     }
 
     @Override
-    public void write(Standing standing) {
+    public void write(NodeState state) {
         try {
-            DurableFiles.replace(file, text(standing));
+            DurableFiles.replace(file, format(state));
         } catch (IOException e) {
-            throw new StateProblem("Failed to write " + file + ": " + e.getMessage());
+            throw new StateFileException("Failed to write " + file + ": " + e.getMessage());
         }
     }
 
-    private static String text(Standing standing) {
+    private static String format(NodeState state) {
         return """
                 promised=%s
                 fenced=%s
@@ -52,18 +52,18 @@ public final class StandingFile implements StandingStore {
                 at_rest=%s
                 end
                 """.formatted(
-                        standing.promised(), standing.fenced(), standing.term(), standing.view(), standing.atRest());
+                        state.promised(), state.fenced(), state.term(), state.view(), state.atRest());
     }
 
-    private static Standing parse(String text) {
-        if (!text.strip().endsWith(LAST_LINE)) {
+    private static NodeState parse(String format) {
+        if (!format.strip().endsWith(LAST_LINE)) {
             throw new IllegalArgumentException("the file is truncated");
         }
-        Map<String, String> values = text.lines()
+        Map<String, String> values = format.lines()
                 .filter(line -> line.contains("="))
                 .map(line -> line.split("=", 2))
                 .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
-        return new Standing(
+        return new NodeState(
                 new Term(number(values, "promised")),
                 new Term(number(values, "fenced")),
                 new Term(number(values, "term")),

@@ -41,27 +41,27 @@ public final class StateDirectory implements AutoCloseable {
         this.start = start;
     }
 
-    public static StateDirectory hold(Path path, String node) {
-        return hold(path, node, () -> false);
+    public static StateDirectory acquire(Path path, String node) {
+        return acquire(path, node, () -> false);
     }
 
     /// Locks the directory. While another agent holds the lock, `keepWaiting` is called repeatedly; it should pause
     /// before it returns.
-    public static StateDirectory hold(Path path, String node, BooleanSupplier waits) {
+    public static StateDirectory acquire(Path path, String node, BooleanSupplier keepWaiting) {
         try {
             Files.createDirectories(path);
-            closeToOthers(path);
+            restrictPermissions(path);
             FileChannel channel = openLock(path);
             while (!locked(channel)) {
-                if (!waits.getAsBoolean()) {
+                if (!keepWaiting.getAsBoolean()) {
                     channel.close();
-                    throw new StateProblem("Another agent is already running for " + node + " (pid " + holder(path)[0] + ")");
+                    throw new StateFileException("Another agent is already running for " + node + " (pid " + holder(path)[0] + ")");
                 }
             }
             write(channel, Long.toString(ProcessHandle.current().pid()));
             return new StateDirectory(path, channel, InstallationFile.next(path));
         } catch (IOException e) {
-            throw new StateProblem("Cannot use state_directory " + path + ": " + e.getMessage());
+            throw new StateFileException("Cannot use state_directory " + path + ": " + e.getMessage());
         }
     }
 
@@ -71,13 +71,13 @@ public final class StateDirectory implements AutoCloseable {
     }
 
     /// Removes group and other permissions, because any user who can open the lock file can take the lock.
-    private static void closeToOthers(Path path) {
+    private static void restrictPermissions(Path path) {
         try {
-            if (FileModes.isOpenTo(path, FileModes.GROUP_AND_OTHERS)) {
-                Files.setPosixFilePermissions(path, FileModes.OWNERS_DIRECTORY);
+            if (FileModes.hasAnyPermission(path, FileModes.GROUP_AND_OTHERS)) {
+                Files.setPosixFilePermissions(path, FileModes.PRIVATE_DIRECTORY);
             }
         } catch (IOException e) {
-            throw new StateProblem("state_directory " + path + " belongs to another user and is accessible to others."
+            throw new StateFileException("state_directory " + path + " belongs to another user and is accessible to others."
              + " Change its owner to the agent's user and its mode to 0700.");
         }
     }
@@ -96,15 +96,15 @@ public final class StateDirectory implements AutoCloseable {
     /// holder must not call this: closing the file after reading it would release the lock.
     public static List<String> portsOfHolder(Path path) {
         try {
-            String[] words = holder(path);
-            return words.length == 2 ? List.of(words[1].split(",", -1)) : List.of();
+            String[] fields = holder(path);
+            return fields.length == 2 ? List.of(fields[1].split(",", -1)) : List.of();
         } catch (IOException e) {
             return List.of();
         }
     }
 
     /// Records this agent's ports in the lock file for the agent that takes over from it.
-    public synchronized void listensOn(Integer... ports) {
+    public synchronized void recordPorts(Integer... ports) {
         holder = ProcessHandle.current().pid() + " "
                 + Stream.of(ports).map(String::valueOf).collect(Collectors.joining(","));
         try {
@@ -134,34 +134,34 @@ public final class StateDirectory implements AutoCloseable {
 
     /// Returns false if the directory was emptied while this agent held it.
     public synchronized boolean isWhole() {
-        return InstallationFile.isIn(path) && Objects.equals(locked, lockFile(path));
+        return InstallationFile.existsIn(path) && Objects.equals(locked, lockFile(path));
     }
 
     /// Locks and restores a directory that was emptied, so that the next agent keeps the installation ID.
     /// `persistState` runs first, because a known installation that has lost its promises could break them.
     ///
     /// @return false if another agent has taken the lock
-    public synchronized boolean reclaim(Runnable standing) throws IOException {
-        if (!Objects.equals(locked, lockFile(path)) && !lockAgain()) {
+    public synchronized boolean reclaim(Runnable persistState) throws IOException {
+        if (!Objects.equals(locked, lockFile(path)) && !relock()) {
             return false;
         }
-        standing.run();
+        persistState.run();
         InstallationFile.write(path, start);
         return true;
     }
 
     /// Locks a new lock file. Never call this for the file that is already locked: closing it would release the
     /// lock.
-    private boolean lockAgain() throws IOException {
-        FileChannel again = openLock(path);
-        if (!locked(again)) {
-            again.close();
+    private boolean relock() throws IOException {
+        FileChannel newChannel = openLock(path);
+        if (!locked(newChannel)) {
+            newChannel.close();
             return false;
         }
         channel.close();
-        channel = again;
+        channel = newChannel;
         locked = lockFile(path);
-        write(again, holder);
+        write(newChannel, holder);
         return true;
     }
 
@@ -185,16 +185,16 @@ public final class StateDirectory implements AutoCloseable {
         return Files.exists(marker());
     }
 
-    public void rebuilding(String how) throws IOException {
-        DurableFiles.replace(marker(), how + "\n");
+    public void markRebuilding(String method) throws IOException {
+        DurableFiles.replace(marker(), method + "\n");
     }
 
     /// Returns the argument of [#rebuilding], or an empty string if no rebuild is incomplete.
-    public String rebuildingHow() throws IOException {
+    public String rebuildMethod() throws IOException {
         return halfRebuilt() ? Files.readString(marker()).strip() : "";
     }
 
-    public void rebuilt() throws IOException {
+    public void markRebuilt() throws IOException {
         DurableFiles.delete(marker());
     }
 
@@ -218,11 +218,11 @@ public final class StateDirectory implements AutoCloseable {
         return Files.exists(path.resolve(CATCHING_UP));
     }
 
-    public void catchingUp() throws IOException {
+    public void markCatchingUp() throws IOException {
         DurableFiles.replace(path.resolve(CATCHING_UP), "");
     }
 
-    public void caughtUp() throws IOException {
+    public void markCaughtUp() throws IOException {
         DurableFiles.delete(path.resolve(CATCHING_UP));
     }
 

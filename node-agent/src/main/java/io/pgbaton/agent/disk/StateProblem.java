@@ -1,9 +1,9 @@
 package io.pgbaton.agent.disk;
 
 /// Thrown when the agent's state files are corrupt or cannot be written. The agent exits and never resets them.
-public final class StateProblem extends RuntimeException {
+public final class StateFileException extends RuntimeException {
 
-    public StateProblem(String message) {
+    public StateFileException(String message) {
         super(message);
     }
 }

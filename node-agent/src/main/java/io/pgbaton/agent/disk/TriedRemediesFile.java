@@ -1,6 +1,6 @@
 package io.pgbaton.agent.disk;
 
-import io.pgbaton.agent.remedy.TriedRemedies;
+import io.pgbaton.agent.remedy.RepairAttempts;
 import io.pgbaton.contracts.id.Term;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,18 +14,18 @@ import java.util.Optional;
 ///
 /// The file has three lines: the number of base backups; the cause of the rewind; and the term, time (epoch
 /// milliseconds) and preceding request of the last base backup.
-public final class TriedRemediesFile {
+public final class RepairAttemptsFile {
 
-    private static final int WORDS = 3;
+    private static final int FIELDS = 3;
 
     private final Path file;
 
-    public TriedRemediesFile(Path stateDirectory) {
+    public RepairAttemptsFile(Path stateDirectory) {
         this.file = stateDirectory.resolve("tried");
     }
 
-    public record Entry(TriedRemedies tried, Optional<LastClone> last) {
-        public static final Entry NOTHING = new Entry(TriedRemedies.NOTHING, Optional.empty());
+    public record Entry(RepairAttempts tried, Optional<LastClone> last) {
+        public static final Entry NOTHING = new Entry(RepairAttempts.NOTHING, Optional.empty());
     }
 
     /// The last clone. `request` is empty if there was no request.
@@ -35,8 +35,8 @@ public final class TriedRemediesFile {
     public Entry read() {
         try {
             List<String> lines = Files.readAllLines(file);
-            TriedRemedies tried =
-                    new TriedRemedies(lines.size() > 1 ? lines.get(1).strip() : "", Integer.parseInt(lines.getFirst()));
+            RepairAttempts tried =
+                    new RepairAttempts(lines.size() > 1 ? lines.get(1).strip() : "", Integer.parseInt(lines.getFirst()));
             return new Entry(tried, lines.size() > 2 ? last(lines.get(2)) : Optional.empty());
         } catch (NoSuchFileException e) {
             return Entry.NOTHING;
@@ -46,10 +46,10 @@ public final class TriedRemediesFile {
     }
 
     private static Optional<LastClone> last(String line) {
-        String[] words = line.split(" ", WORDS);
-        return words.length < WORDS
+        String[] fields = line.split(" ", FIELDS);
+        return fields.length < FIELDS
                 ? Optional.empty()
-                : Optional.of(new LastClone(new Term(Long.parseLong(words[0])), Long.parseLong(words[1]), words[2]));
+                : Optional.of(new LastClone(new Term(Long.parseLong(fields[0])), Long.parseLong(fields[1]), fields[2]));
     }
 
     public void write(Entry entry) throws IOException {

@@ -1,6 +1,6 @@
 package io.pgbaton.agent.guard;
 
-import io.pgbaton.agent.config.ConfigProblem;
+import io.pgbaton.agent.config.AgentConfigException;
 import io.pgbaton.agent.disk.DurableFiles;
 import io.pgbaton.agent.postgres.process.PostgresPrograms;
 import io.pgbaton.agent.postgres.process.ServerStarter;
@@ -24,39 +24,39 @@ public final class Guard implements ServerStarter {
     private static final Path BOOT = Path.of("/proc/sys/kernel/random/boot_id");
     private static final Path UPTIME = Path.of("/proc/uptime");
 
-    private final Path state;
+    private final Path stateDirectory;
     private final PostgresPrograms programs;
     private final AtomicLong ids = new AtomicLong(System.currentTimeMillis());
 
-    private Guard(Path state, PostgresPrograms programs) {
-        this.state = state;
+    private Guard(Path stateDirectory, PostgresPrograms programs) {
+        this.stateDirectory = stateDirectory;
         this.programs = programs;
     }
 
     /// Returns the guard that started this agent, and fails if there is none. Without a guard, an agent that dies
     /// would leave a writable server behind.
-    public static Guard requireBeside(Path state, Path dataDirectory, PostgresPrograms programs) {
-        GuardProcess process = GuardProcess.of(state)
-                .orElseThrow(() -> new ConfigProblem("guard is on, but no guard is running for " + state
+    public static Guard requireRunning(Path stateDirectory, Path dataDirectory, PostgresPrograms programs) {
+        GuardProcess process = GuardProcess.of(stateDirectory)
+                .orElseThrow(() -> new AgentConfigException("guard is on, but no guard is running for " + stateDirectory
                  + ". Start the agent with bin/pgbaton-agent, which starts the guard, or set guard = off."));
         if (!process.dataDirectory().normalize().equals(dataDirectory)) {
-            throw new ConfigProblem("The guard (pid " + process.pid() + ") is watching " + process.dataDirectory()
+            throw new AgentConfigException("The guard (pid " + process.pid() + ") is watching " + process.dataDirectory()
              + ", but data_directory is " + dataDirectory + ". Stop the guard and the agent, then start them again.");
         }
-        return new Guard(state, programs);
+        return new Guard(stateDirectory, programs);
     }
 
     /// Signals the guard to read the lease file. Call this after writing a lease and before `pg_promote`.
     ///
     /// @return false if no guard is running or the signal could not be sent
     public boolean wake() {
-        return GuardProcess.of(state).filter(GuardProcess::wake).isPresent();
+        return GuardProcess.of(stateDirectory).filter(GuardProcess::wake).isPresent();
     }
 
     /// Arms the guard: it then kills a writable server without a lease file within one poll interval. Until the
     /// first call or the first lease, the agent can take over a running primary.
     public void arm() throws IOException {
-        Path armed = state.resolve("armed");
+        Path armed = stateDirectory.resolve("armed");
         if (!Files.exists(armed)) {
             DurableFiles.replace(armed, "");
         }
@@ -65,43 +65,43 @@ public final class Guard implements ServerStarter {
     /// Has the guard run the start command and waits for it to exit. Also arms the guard, because pgbaton always
     /// starts a server as a standby (rule L5).
     @Override
-    public PostgresPrograms.Ended run(List<String> command, Duration patience) {
+    public PostgresPrograms.Result run(List<String> command, Duration timeout) {
         long id = ids.incrementAndGet();
         try {
             arm();
             StartRequest request = new StartRequest(
-                    id, boot(), uptimeMillis() + patience.toMillis(), programs.environment(), programs.found(command));
-            DurableFiles.replace(state.resolve("start.request"), request.written());
+                    id, boot(), uptimeMillis() + timeout.toMillis(), programs.environment(), programs.resolve(command));
+            DurableFiles.replace(stateDirectory.resolve("start.request"), request.format());
             wake();
-            return awaitAnswer(id, patience);
+            return awaitResponse(id, timeout);
         } catch (IOException | IllegalArgumentException e) {
-            return new PostgresPrograms.Ended(-1, "cannot send the start request to the guard: " + e.getMessage());
+            return new PostgresPrograms.Result(-1, "cannot send the start request to the guard: " + e.getMessage());
         }
     }
 
-    private PostgresPrograms.Ended awaitAnswer(long id, Duration patience) throws IOException {
-        long end = System.nanoTime() + patience.plus(GRACE).toNanos();
-        while (System.nanoTime() < end && !Thread.currentThread().isInterrupted()) {
+    private PostgresPrograms.Result awaitResponse(long id, Duration timeout) throws IOException {
+        long deadline = System.nanoTime() + timeout.plus(GRACE).toNanos();
+        while (System.nanoTime() < deadline && !Thread.currentThread().isInterrupted()) {
             Optional<Integer> status = statusOf(id);
             if (status.isPresent()) {
-                return new PostgresPrograms.Ended(status.get(), output());
+                return new PostgresPrograms.Result(status.get(), output());
             }
             LockSupport.parkNanos(POLL.toNanos());
         }
-        Files.deleteIfExists(state.resolve("start.request"));
-        return new PostgresPrograms.Ended(
+        Files.deleteIfExists(stateDirectory.resolve("start.request"));
+        return new PostgresPrograms.Result(
                 -1,
-                GuardProcess.of(state).isEmpty()
-                        ? "no guard is running for " + state + "; the service manager should restart it"
-                        : "the guard did not respond within " + patience.toSeconds() + " s");
+                GuardProcess.of(stateDirectory).isEmpty()
+                        ? "no guard is running for " + stateDirectory + "; the service manager should restart it"
+                        : "the guard did not respond within " + timeout.toSeconds() + " s");
     }
 
     private Optional<Integer> statusOf(long id) throws IOException {
-        Path answer = state.resolve("start.answer");
-        if (!Files.exists(answer)) {
+        Path response = stateDirectory.resolve("start.answer");
+        if (!Files.exists(response)) {
             return Optional.empty();
         }
-        List<String> lines = Files.readAllLines(answer);
+        List<String> lines = Files.readAllLines(response);
         return lines.size() == 2
                         && lines.getFirst().equals("id=" + id)
                         && lines.getLast().startsWith("status=")
@@ -110,7 +110,7 @@ public final class Guard implements ServerStarter {
     }
 
     private String output() throws IOException {
-        Path output = state.resolve("start.output");
+        Path output = stateDirectory.resolve("start.output");
         return Files.exists(output) ? Files.readString(output) : "";
     }
 

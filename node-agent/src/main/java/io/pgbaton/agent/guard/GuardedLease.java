@@ -10,13 +10,13 @@ import java.util.Optional;
 /// A lease store that signals the guard when a lease begins, so that the guard knows the deadline before the server
 /// becomes writable (rule L6). Renewals need no signal, because they only extend the deadline. A failed signal is
 /// retried at the next renewal.
-public final class GuardedLease implements LeaseStore {
+public final class GuardedLeaseStore implements LeaseStore {
 
     private final LeaseStore files;
     private final Guard guard;
-    private boolean known;
+    private boolean guardNotified;
 
-    public GuardedLease(LeaseStore files, Guard guard) {
+    public GuardedLeaseStore(LeaseStore files, Guard guard) {
         this.files = files;
         this.guard = guard;
     }
@@ -29,35 +29,35 @@ public final class GuardedLease implements LeaseStore {
     @Override
     public synchronized void write(LeaseRecord lease) {
         files.write(lease);
-        if (!known) {
-            known = guard.wake();
+        if (!guardNotified) {
+            guardNotified = guard.wake();
         }
     }
 
     @Override
     public synchronized void remove() {
-        known = false;
+        guardNotified = false;
         files.remove();
     }
 
     @Override
-    public void keepView(ClusterView view) {
-        files.keepView(view);
+    public void storeView(ClusterView view) {
+        files.storeView(view);
     }
 
     @Override
-    public Optional<ClusterView> keptView() {
-        return files.keptView();
+    public Optional<ClusterView> storedView() {
+        return files.storedView();
     }
 
     @Override
-    public void keepPosition(PrimaryPosition position) {
-        files.keepPosition(position);
+    public void storePosition(PrimaryPosition position) {
+        files.storePosition(position);
     }
 
     @Override
-    public Optional<PrimaryPosition> keptPosition() {
-        return files.keptPosition();
+    public Optional<PrimaryPosition> storedPosition() {
+        return files.storedPosition();
     }
 
     @Override

@@ -13,13 +13,13 @@ record StartRequest(long id, String boot, long deadline, Map<String, String> env
     }
 
     /// Formats the request for the guard. Values must not contain line breaks.
-    String written() {
+    String format() {
         StringBuilder text = new StringBuilder();
         line(text, "id", Long.toString(id));
         line(text, "boot", boot);
         line(text, "deadline", Long.toString(deadline));
         environment.forEach((name, value) -> line(text, "env", name + "=" + value));
-        command.forEach(word -> line(text, "arg", word));
+        command.forEach(argument -> line(text, "arg", argument));
         return text.append("end\n").toString();
     }
 

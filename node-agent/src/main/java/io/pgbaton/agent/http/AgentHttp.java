@@ -1,14 +1,14 @@
 package io.pgbaton.agent.http;
 
 import io.pgbaton.agent.config.AgentConfig;
-import io.pgbaton.agent.config.ConfigProblem;
-import io.pgbaton.agent.kafka.AgentBus;
+import io.pgbaton.agent.config.AgentConfigException;
+import io.pgbaton.agent.kafka.AgentKafka;
 import io.pgbaton.agent.peer.Reachability;
 import io.pgbaton.agent.postgres.files.DataDirectory;
 import io.pgbaton.agent.state.LeaseState;
 import io.pgbaton.agent.tls.FleetTls;
-import io.pgbaton.agent.web.Listener;
-import io.pgbaton.agent.web.WebSite;
+import io.pgbaton.agent.web.HttpListener;
+import io.pgbaton.agent.web.WebRoutes;
 import io.pgbaton.contracts.id.Term;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -25,14 +25,14 @@ public final class AgentHttp implements AutoCloseable {
 
     private final AgentConfig.Local local;
     private final Optional<FleetTls> tls;
-    private final WebSite front;
-    private final WebSite peers;
-    private final List<Listener> listeners = new ArrayList<>();
+    private final WebRoutes publicRoutes;
+    private final WebRoutes peerRoutes;
+    private final List<HttpListener> listeners = new ArrayList<>();
 
     /// The data sources of the endpoints.
     public record Sources(
-            Supplier<NodePage> page,
-            Supplier<AgentBus.Numbers> numbers,
+            Supplier<AgentNodeStatus> nodeStatus,
+            Supplier<AgentKafka.Statistics> kafkaMetrics,
             DataDirectory directory,
             LeaseState leases,
             Reachability reachability,
@@ -41,29 +41,29 @@ public final class AgentHttp implements AutoCloseable {
     public AgentHttp(AgentConfig config, Optional<FleetTls> tls, Sources sources) {
         this.local = config.local();
         this.tls = tls;
-        this.front = new FrontPages(
+        this.publicRoutes = new PublicRoutes(
                 sources, tls.isEmpty() || local.insecure() || local.http().isLoopback(), local.dialects());
-        this.peers = new PeerPages(config, sources);
+        this.peerRoutes = new PeerRoutes(config, sources);
     }
 
     /// Starts both listeners. Throws a [ConfigProblem] if a port is in use.
     public synchronized void start() {
-        listeners.add(listener("peer_listen", local.peers(), true, peers));
-        listeners.add(listener("http_listen", local.http(), false, front));
+        listeners.add(listener("peer_listen", local.peers(), true, peerRoutes));
+        listeners.add(listener("http_listen", local.http(), false, publicRoutes));
     }
 
-    private Listener listener(String setting, AgentConfig.Listen place, boolean proven, WebSite site) {
+    private HttpListener listener(String setting, AgentConfig.Listen address, boolean requireClientCertificate, WebRoutes routes) {
         try {
-            return Listener.start(
-                    new InetSocketAddress(place.host(), place.port()), new Listener.Access(tls, proven), site);
+            return HttpListener.start(
+                    new InetSocketAddress(address.host(), address.port()), new HttpListener.Access(tls, requireClientCertificate), routes);
         } catch (IOException e) {
-            throw new ConfigProblem("Cannot listen on " + setting + " '" + place + "': " + e.getMessage());
+            throw new AgentConfigException("Cannot listen on " + setting + " '" + address + "': " + e.getMessage());
         }
     }
 
     @Override
     public synchronized void close() {
-        listeners.forEach(Listener::close);
+        listeners.forEach(HttpListener::close);
         listeners.clear();
     }
 }

@@ -1,8 +1,8 @@
 package io.pgbaton.agent.http;
 
-import io.pgbaton.agent.web.WebAnswer;
+import io.pgbaton.agent.web.WebResponse;
 import io.pgbaton.agent.web.WebRequest;
-import io.pgbaton.agent.web.WebSite;
+import io.pgbaton.agent.web.WebRoutes;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.metric.MetricDialect;
 import io.pgbaton.credentials.Identity;
@@ -14,65 +14,65 @@ import java.util.Set;
 
 /// Routes for load balancers, users and Prometheus. Health checks are public. Unless `open` is set, the other
 /// routes require a fleet certificate with access to this cluster.
-final class FrontPages implements WebSite {
+final class PublicRoutes implements WebRoutes {
 
     static final Set<String> METHODS = Set.of("GET", "HEAD", "OPTIONS");
 
     static final String NODE = "/api/v1/node";
     static final String REACH = "/api/v1/reach";
-    static final String ALIVE = "/liveness";
+    static final String LIVENESS = "/liveness";
 
-    static final String FOR_WHOM =
+    static final String CERTIFICATE_REQUIRED =
             "This endpoint requires a client certificate from the fleet CA with access to this cluster";
 
     private final AgentHttp.Sources sources;
-    private final ReachPage reach;
+    private final ReachabilityEndpoint reach;
     private final boolean open;
     private final Set<MetricDialect> dialects;
 
-    FrontPages(AgentHttp.Sources sources, boolean open, Set<MetricDialect> dialects) {
+    PublicRoutes(AgentHttp.Sources sources, boolean open, Set<MetricDialect> dialects) {
         this.sources = sources;
-        this.reach = new ReachPage(sources.reachability());
+        this.reach = new ReachabilityEndpoint(sources.reachability());
         this.open = open;
         this.dialects = dialects;
     }
 
     @Override
-    public boolean waits(WebRequest request) {
+    public boolean mayBlock(WebRequest request) {
         return request.path().equals(REACH);
     }
 
     @Override
-    public WebAnswer answer(WebRequest request) {
+    public WebResponse handle(WebRequest request) {
         if (!METHODS.contains(request.method())) {
-            return WebAnswer.text(405, "");
+            return WebResponse.text(405, "");
         }
-        NodePage now = sources.page().get();
-        boolean all = open
+        AgentNodeStatus status = sources.nodeStatus().get();
+        boolean authorized = open
                 || request.caller()
-                        .filter(who -> sees(who, now.heartbeat().cluster()))
+                        .filter(identity -> canView(identity, status.heartbeat().cluster()))
                         .isPresent();
         return switch (request.path()) {
-            case "/", "/primary", "/master", "/leader", "/read-write" -> health(now, PatroniHealth.isPrimary(now), all);
+            case "/", "/primary", "/master", "/leader", "/read-write" -> health(status, PatroniHealth.isPrimary(status), authorized);
             case "/replica" ->
                 health(
-                        now,
-                        PatroniHealth.isReplica(now, request.parameter("lag").orElse("")),
-                        all);
+                        status,
+                        PatroniHealth.isReplica(status, request.parameter("lag").orElse("")),
+                        authorized);
             case "/read-only", "/readiness" ->
-                health(now, PatroniHealth.isPrimary(now) || PatroniHealth.isReplica(now, ""), all);
-            case "/health" -> health(now, PatroniHealth.isRunning(now), all);
-            case ALIVE -> health(now, true, all);
+                health(status, PatroniHealth.isPrimary(status) || PatroniHealth.isReplica(status, ""), authorized);
+            case "/health" -> health(status, PatroniHealth.isRunning(status), authorized);
+            case LIVENESS -> health(status, true, authorized);
             case "/patroni", "/cluster", "/metrics", NODE, REACH ->
-                all ? details(request, now) : WebAnswer.json(403, Map.of("error", FOR_WHOM));
-            default -> WebAnswer.json(404, Map.of("error", "No such endpoint: " + request.path()));
+                authorized ? details(request, status) : WebResponse.json(403, Map.of("error", CERTIFICATE_REQUIRED));
+            default -> WebResponse.json(404, Map.of("error", "No such endpoint: " + request.path()));
         };
     }
 
     /// Whether `identity` may view `cluster`. A node may view its own cluster, and a user the clusters in their
     /// certificate.
-    static boolean sees(Identity who, ClusterId cluster) {
-        return switch (who) {
+    static boolean canView(Identity identity, ClusterId cluster) {
+        return switch (identity) {
             case Identity.Node node -> node.cluster().equals(cluster);
             case Identity.Person person ->
                 AccessRole.named(person.role()).isPresent()
@@ -81,21 +81,21 @@ final class FrontPages implements WebSite {
         };
     }
 
-    private WebAnswer details(WebRequest request, NodePage now) {
+    private WebResponse details(WebRequest request, AgentNodeStatus status) {
         return switch (request.path()) {
-            case "/patroni" -> WebAnswer.json(200, PatroniPages.patroni(now));
-            case "/cluster" -> WebAnswer.json(200, PatroniPages.cluster(now));
+            case "/patroni" -> WebResponse.json(200, PatroniResponses.patroni(status));
+            case "/cluster" -> WebResponse.json(200, PatroniResponses.cluster(status));
             case "/metrics" ->
-                WebAnswer.of(
+                WebResponse.of(
                         200,
                         Metrics.CONTENT_TYPE,
-                        Buffer.buffer(Metrics.of(now, sources.numbers().get(), dialects)));
-            case REACH -> reach.answer(request);
-            default -> WebAnswer.json(200, now);
+                        Buffer.buffer(Metrics.of(status, sources.kafkaMetrics().get(), dialects)));
+            case REACH -> reach.handle(request);
+            default -> WebResponse.json(200, status);
         };
     }
 
-    private static WebAnswer health(NodePage now, boolean holds, boolean all) {
-        return WebAnswer.json(holds ? 200 : 503, all ? PatroniPages.patroni(now) : PatroniPages.brief(now));
+    private static WebResponse health(AgentNodeStatus status, boolean healthy, boolean authorized) {
+        return WebResponse.json(healthy ? 200 : 503, authorized ? PatroniResponses.patroni(status) : PatroniResponses.brief(status));
     }
 }

@@ -3,9 +3,9 @@ package io.pgbaton.agent.http;
 import io.pgbaton.agent.config.AgentConfig;
 import io.pgbaton.agent.lease.Grants;
 import io.pgbaton.agent.peer.GrantMessage;
-import io.pgbaton.agent.peer.GrantRequests;
+import io.pgbaton.agent.peer.GrantReplayFilter;
 import io.pgbaton.agent.state.LeaseState;
-import io.pgbaton.agent.web.WebAnswer;
+import io.pgbaton.agent.web.WebResponse;
 import io.pgbaton.agent.web.WebRequest;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.json.JsonCodec;
@@ -16,51 +16,51 @@ import java.util.function.Predicate;
 
 /// Grants the peer route of a primary's lease (rule L2). The caller must authenticate as the requesting node (see
 /// [PeerProof]).
-final class GrantPage {
+final class GrantEndpoint {
 
     private final AgentConfig config;
     private final LeaseState leases;
     private final Predicate<Term> votesFor;
-    private final GrantRequests requests = new GrantRequests();
+    private final GrantReplayFilter requests = new GrantReplayFilter();
 
-    GrantPage(AgentConfig config, LeaseState leases, Predicate<Term> votesFor) {
+    GrantEndpoint(AgentConfig config, LeaseState leases, Predicate<Term> votesFor) {
         this.votesFor = votesFor;
         this.config = config;
         this.leases = leases;
     }
 
-    WebAnswer answer(WebRequest request) {
-        PeerProof proof = new PeerProof(config, request.caller(), request.header(GrantMessage.SIGNATURE));
+    WebResponse handle(WebRequest request) {
+        PeerAuthentication proof = new PeerAuthentication(config, request.caller(), request.header(GrantMessage.SIGNATURE));
         Optional<String> problem = proof.problem(GrantMessage.PATH, request.body());
         if (problem.isPresent()) {
             return refuse(403, problem.get());
         }
-        if (!(JsonCodec.read(request.body().getBytes(StandardCharsets.UTF_8), GrantMessage.Asked.class)
-                instanceof JsonCodec.Known<GrantMessage.Asked>(GrantMessage.Asked asked))) {
+        if (!(JsonCodec.read(request.body().getBytes(StandardCharsets.UTF_8), GrantMessage.Request.class)
+                instanceof JsonCodec.Known<GrantMessage.Request>(GrantMessage.Request grantRequest))) {
             return refuse(400, "expected {\"cluster\",\"term\",\"view\",\"from\"}");
         }
-        return proof.isOf(asked.from())
-                ? grant(request.body(), asked)
-                : refuse(403, "the client certificate does not belong to node " + asked.from());
+        return proof.matchesNode(grantRequest.from())
+                ? grant(request.body(), grantRequest)
+                : refuse(403, "the client certificate does not belong to node " + grantRequest.from());
     }
 
-    private WebAnswer grant(String body, GrantMessage.Asked asked) {
-        AgentConfig.Node me = config.node();
-        if (!asked.cluster().equals(me.cluster()) || asked.from().equals(me.id())) {
-            return refuse(409, "this is node " + me.id() + " of cluster " + me.cluster());
+    private WebResponse grant(String body, GrantMessage.Request grantRequest) {
+        AgentConfig.Node self = config.node();
+        if (!grantRequest.cluster().equals(self.cluster()) || grantRequest.from().equals(self.id())) {
+            return refuse(409, "this is node " + self.id() + " of cluster " + self.cluster());
         }
-        if (!requests.isNew(asked)) {
+        if (!requests.isNew(grantRequest)) {
             return refuse(409, "this request is a replay");
         }
-        if (asked.position() != null) {
-            leases.facts().notePosition(asked.position());
+        if (grantRequest.position() != null) {
+            leases.facts().notePosition(grantRequest.position());
         }
-        Grants.Answer answer = leases.grant(new Grants.Request(asked.term(), asked.view(), asked.from()));
-        GrantMessage.Answered answered = new GrantMessage.Answered(
-                answer.granted(), answer.promised(), answer.why(), answer.granted() && votesFor.test(asked.term()));
-        String json = new String(JsonCodec.write(answered), StandardCharsets.UTF_8);
-        return WebAnswer.json(200, answered)
-                .with(
+        Grants.Response handle = leases.grant(new Grants.Request(grantRequest.term(), grantRequest.view(), grantRequest.from()));
+        GrantMessage.Response response = new GrantMessage.Response(
+                handle.granted(), handle.promised(), handle.reason(), handle.granted() && votesFor.test(grantRequest.term()));
+        String json = new String(JsonCodec.write(response), StandardCharsets.UTF_8);
+        return WebResponse.json(200, response)
+                .withHeaders(
                         config.local().secret().isSet()
                                 ? Map.of(
                                         GrantMessage.SIGNATURE,
@@ -68,7 +68,7 @@ final class GrantPage {
                                 : Map.of());
     }
 
-    private static WebAnswer refuse(int status, String why) {
-        return WebAnswer.json(status, Map.of("granted", false, "why", why));
+    private static WebResponse refuse(int status, String reason) {
+        return WebResponse.json(status, Map.of("granted", false, "why", reason));
     }
 }

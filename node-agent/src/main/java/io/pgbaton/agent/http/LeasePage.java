@@ -9,13 +9,13 @@ import io.pgbaton.contracts.id.Term;
 /// @param held whether either route is valid
 /// @param busMillis the time left on the Kafka route, or zero
 /// @param peerMillis the time left on the peer route, or zero
-public record LeasePage(Term term, boolean held, long busMillis, long peerMillis) {
+public record AgentLeaseStatus(Term term, boolean held, long busMillis, long peerMillis) {
 
-    public static LeasePage of(LeaseClock lease, long now) {
-        return new LeasePage(
+    public static AgentLeaseStatus of(LeaseClock lease, long now) {
+        return new AgentLeaseStatus(
                 lease.term(),
-                lease.holds(now),
-                lease.busHolds(now) ? lease.busUntil() - now : 0,
-                lease.peerHolds(now) ? lease.peerUntil() - now : 0);
+                lease.isValid(now),
+                lease.kafkaRouteValid(now) ? lease.kafkaUntil() - now : 0,
+                lease.peerRouteValid(now) ? lease.peerUntil() - now : 0);
     }
 }

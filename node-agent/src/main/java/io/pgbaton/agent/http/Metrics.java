@@ -1,6 +1,6 @@
 package io.pgbaton.agent.http;
 
-import io.pgbaton.agent.kafka.AgentBus;
+import io.pgbaton.agent.kafka.AgentKafka;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.metric.FamiliarMetric;
 import io.pgbaton.contracts.metric.MeasuredNode;
@@ -9,7 +9,7 @@ import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ServerState;
 import io.pgbaton.contracts.text.Labels;
-import io.pgbaton.kafka.RefusedRecords;
+import io.pgbaton.kafka.SignatureViolations;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -31,27 +31,27 @@ final class Metrics {
     }
 
     /// Renders all metrics. `dialects` selects the tools whose metric names are also exported.
-    static String of(NodePage page, AgentBus.Numbers bus, Set<MetricDialect> dialects) {
-        Heartbeat heartbeat = page.heartbeat();
+    static String of(AgentNodeStatus status, AgentKafka.Statistics kafka, Set<MetricDialect> dialects) {
+        Heartbeat heartbeat = status.heartbeat();
         Metrics metrics = new Metrics(heartbeat);
-        metrics.labels(labelsOf(page));
-        metrics.server(page);
-        metrics.standing(heartbeat.standing());
-        metrics.lease(page.lease());
-        metrics.slots(page.slots());
-        metrics.bus(bus);
+        metrics.labels(labelsOf(status));
+        metrics.server(status);
+        metrics.terms(heartbeat.standing());
+        metrics.lease(status.lease());
+        metrics.slots(status.slots());
+        metrics.kafka(kafka);
         Runtime runtime = Runtime.getRuntime();
         metrics.gauge("heap_used_bytes", "Heap memory used by the agent", runtime.totalMemory() - runtime.freeMemory());
-        metrics.familiar(page, dialects);
+        metrics.compatibilityMetrics(status, dialects);
         return metrics.text.toString();
     }
 
     /// Returns the node's labels, merged with the cluster's labels once a view is known.
-    private static Map<String, String> labelsOf(NodePage page) {
-        Map<String, String> own = page.described().profile().labels();
-        return page.view() == null
-                ? own
-                : Labels.merged(List.of(own, page.view().labels()));
+    private static Map<String, String> labelsOf(AgentNodeStatus status) {
+        Map<String, String> nodeLabels = status.described().profile().labels();
+        return status.view() == null
+                ? nodeLabels
+                : Labels.merged(List.of(nodeLabels, status.view().labels()));
     }
 
     /// Counts only cluster members, because backups and subscribers also use WAL senders.
@@ -77,8 +77,8 @@ final class Metrics {
         }
     }
 
-    private void server(NodePage page) {
-        Heartbeat heartbeat = page.heartbeat();
+    private void server(AgentNodeStatus status) {
+        Heartbeat heartbeat = status.heartbeat();
         Heartbeat.Server server = heartbeat.server();
         gauge("up", "1 if PostgreSQL is running", server.state() == ServerState.RUNNING ? 1 : 0);
         gauge("primary", "1 if PostgreSQL accepts writes", heartbeat.servesAs(Role.PRIMARY) ? 1 : 0);
@@ -90,7 +90,7 @@ final class Metrics {
             gauge(
                     "attached_standbys",
                     "Standbys of this cluster that stream from this node",
-                    standbys(page.view(), replication.attached()));
+                    standbys(status.view(), replication.attached()));
             if (replication.lagBytes() != null) {
                 gauge("lag_bytes", "WAL not yet replayed", replication.lagBytes());
             }
@@ -100,37 +100,37 @@ final class Metrics {
         }
     }
 
-    private void standing(Heartbeat.Standing standing) {
-        gauge("term", "Current term of this node", standing.term().value());
-        gauge("promised_term", "Highest term promised", standing.promised().value());
-        gauge("fenced_term", "Highest term fenced", standing.fenced().value());
-        gauge("view_version", "Version of the adopted view", standing.view());
+    private void terms(Heartbeat.Standing terms) {
+        gauge("term", "Current term of this node", terms.term().value());
+        gauge("promised_term", "Highest term promised", terms.promised().value());
+        gauge("fenced_term", "Highest term fenced", terms.fenced().value());
+        gauge("view_version", "Version of the adopted view", terms.view());
     }
 
     private void slots(Map<String, Long> slots) {
         gauge("replication_slots", "Physical replication slots on this server", slots.size());
-        long most = slots.values().stream().mapToLong(Long::longValue).max().orElse(0);
-        gauge("slot_retained_max_bytes", "Largest amount of WAL retained by one replication slot", most);
+        long max = slots.values().stream().mapToLong(Long::longValue).max().orElse(0);
+        gauge("slot_retained_max_bytes", "Largest amount of WAL retained by one replication slot", max);
     }
 
-    private void lease(LeasePage lease) {
+    private void lease(AgentLeaseStatus lease) {
         gauge("lease_held", "1 if this node holds a lease and may accept writes", lease.held() ? 1 : 0);
         seconds("lease_bus_seconds", "Time left on the Kafka route of the lease", lease.busMillis());
         seconds("lease_peer_seconds", "Time left on the peer route of the lease", lease.peerMillis());
     }
 
-    private void bus(AgentBus.Numbers bus) {
-        seconds("bus_ack_age_seconds", "Age of the last acknowledged heartbeat", bus.ackAgeMillis());
-        counter("heartbeats_acknowledged_total", "Heartbeats acknowledged by Kafka", bus.acknowledged());
-        counter("heartbeats_failed_total", "Heartbeats that Kafka did not acknowledge in time", bus.failed());
-        gauge("events_waiting", "Events queued for Kafka", bus.eventsWaiting());
-        counter("events_dropped_total", "Events dropped because the queue was full", bus.eventsDropped());
-        counter("decisions_unreadable_total", "Malformed or unknown decision records skipped", bus.malformed());
-        refused(bus.refused());
+    private void kafka(AgentKafka.Statistics kafka) {
+        seconds("bus_ack_age_seconds", "Age of the last acknowledged heartbeat", kafka.ackAgeMillis());
+        counter("heartbeats_acknowledged_total", "Heartbeats acknowledged by Kafka", kafka.acknowledged());
+        counter("heartbeats_failed_total", "Heartbeats that Kafka did not acknowledge in time", kafka.failed());
+        gauge("events_waiting", "Events queued for Kafka", kafka.eventsWaiting());
+        counter("events_dropped_total", "Events dropped because the queue was full", kafka.eventsDropped());
+        counter("decisions_unreadable_total", "Malformed or unknown decision records skipped", kafka.malformed());
+        refused(kafka.refused());
     }
 
     /// Uses the same metric name as the services.
-    private void refused(Map<RefusedRecords.Kind, Long> refused) {
+    private void refused(Map<SignatureViolations.Kind, Long> refused) {
         String name = "pgbaton_signatures_refused_total";
         text.append(String.format(
                 Locale.ROOT,
@@ -147,13 +147,13 @@ final class Metrics {
     }
 
     /// Exports metrics under other tools' names, for existing dashboards.
-    private void familiar(NodePage page, Set<MetricDialect> dialects) {
-        Heartbeat heartbeat = page.heartbeat();
+    private void compatibilityMetrics(AgentNodeStatus status, Set<MetricDialect> dialects) {
+        Heartbeat heartbeat = status.heartbeat();
         MeasuredNode node = new MeasuredNode(
-                page.described().profile(),
+                status.described().profile(),
                 heartbeat,
-                page.view() == null ? ClusterView.empty(heartbeat.cluster()) : page.view(),
-                Instant.now().minusMillis(page.busAckAgeMillis()));
+                status.view() == null ? ClusterView.empty(heartbeat.cluster()) : status.view(),
+                Instant.now().minusMillis(status.busAckAgeMillis()));
         for (FamiliarMetric metric : FamiliarMetric.of(dialects)) {
             text.append(String.format(
                     Locale.ROOT,

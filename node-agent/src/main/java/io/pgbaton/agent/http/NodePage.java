@@ -15,10 +15,10 @@ import org.jspecify.annotations.Nullable;
 /// @param unusedSlots on a standby, the WAL retained by unmanaged slots, including logical slots
 /// @param archiveReady the number of segments waiting to be archived, or null without a data directory
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
-public record NodePage(
+public record AgentNodeStatus(
         NodeDescribed described,
         Heartbeat heartbeat,
-        LeasePage lease,
+        AgentLeaseStatus lease,
         @Nullable ClusterView view,
         long busAckAgeMillis,
         Map<String, Long> slots,

@@ -15,21 +15,21 @@ final class PatroniHealth {
 
     private PatroniHealth() {}
 
-    static boolean isPrimary(NodePage page) {
-        Heartbeat heartbeat = page.heartbeat();
+    static boolean isPrimary(AgentNodeStatus status) {
+        Heartbeat heartbeat = status.heartbeat();
         boolean writable = heartbeat.servesAs(Role.PRIMARY);
-        boolean chosen = page.view() == null
-                || page.view().primary().isEmpty()
-                || page.view().isPrimary(heartbeat.node());
+        boolean chosen = status.view() == null
+                || status.view().primary().isEmpty()
+                || status.view().isPrimary(heartbeat.node());
         boolean fenced = heartbeat.standing().term().isAbove(Term.NONE)
                 && heartbeat.releases(heartbeat.standing().term());
         // No node holds a lease until a primary is registered.
-        boolean unregistered = page.view() == null || page.view().primary().isEmpty();
-        return writable && chosen && !fenced && (unregistered || page.lease().held());
+        boolean unregistered = status.view() == null || status.view().primary().isEmpty();
+        return writable && chosen && !fenced && (unregistered || status.lease().held());
     }
 
-    static boolean isReplica(NodePage page, String maximumLag) {
-        Heartbeat heartbeat = page.heartbeat();
+    static boolean isReplica(AgentNodeStatus status, String maximumLag) {
+        Heartbeat heartbeat = status.heartbeat();
         if (!heartbeat.servesAs(Role.STANDBY)) {
             return false;
         }
@@ -41,8 +41,8 @@ final class PatroniHealth {
         return lag != null && lag <= bytes(maximumLag);
     }
 
-    static boolean isRunning(NodePage page) {
-        return page.heartbeat().server().state() == ServerState.RUNNING;
+    static boolean isRunning(AgentNodeStatus status) {
+        return status.heartbeat().server().state() == ServerState.RUNNING;
     }
 
     /// Parses a size such as `1048576`, `16MB` or `100kB`. An invalid size yields zero, which allows no lag.

@@ -11,13 +11,13 @@ import java.util.Locale;
 import java.util.Map;
 
 /// Builds `/patroni` and `/cluster` responses in Patroni's JSON format.
-final class PatroniPages {
+final class PatroniResponses {
 
-    private PatroniPages() {}
+    private PatroniResponses() {}
 
-    static Map<String, Object> patroni(NodePage page) {
-        Heartbeat.Server server = page.heartbeat().server();
-        NodeProfile profile = page.described().profile();
+    static Map<String, Object> patroni(AgentNodeStatus status) {
+        Heartbeat.Server server = status.heartbeat().server();
+        NodeProfile profile = status.described().profile();
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("state", state(server));
         json.put("role", role(server));
@@ -32,7 +32,7 @@ final class PatroniPages {
             json.put(
                     "replication",
                     server.replication().attached().stream()
-                            .map(PatroniPages::attached)
+                            .map(PatroniResponses::attached)
                             .toList());
         }
         if (server.systemId() != null) {
@@ -42,14 +42,14 @@ final class PatroniPages {
                 "patroni",
                 Map.of(
                         "version", profile.software().agent(),
-                        "scope", page.heartbeat().cluster(),
+                        "scope", status.heartbeat().cluster(),
                         "name", profile.name()));
         return json;
     }
 
     /// Returns the fields that unauthenticated callers may see.
-    static Map<String, Object> brief(NodePage page) {
-        Heartbeat.Server server = page.heartbeat().server();
+    static Map<String, Object> brief(AgentNodeStatus status) {
+        Heartbeat.Server server = status.heartbeat().server();
         return Map.of("state", state(server), "role", role(server));
     }
 
@@ -80,12 +80,12 @@ final class PatroniPages {
         return Map.of("application_name", nameAndState.substring(0, colon), "state", nameAndState.substring(colon + 1));
     }
 
-    static Map<String, Object> cluster(NodePage page) {
-        ClusterView view = page.view();
+    static Map<String, Object> cluster(AgentNodeStatus status) {
+        ClusterView view = status.view();
         List<Map<String, Object>> members = view == null
                 ? List.of()
                 : view.members().stream().map(member -> member(view, member)).toList();
-        return Map.of("scope", page.heartbeat().cluster(), "members", members);
+        return Map.of("scope", status.heartbeat().cluster(), "members", members);
     }
 
     private static Map<String, Object> member(ClusterView view, ClusterView.Member member) {

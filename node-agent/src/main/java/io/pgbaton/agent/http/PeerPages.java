@@ -3,64 +3,64 @@ package io.pgbaton.agent.http;
 import io.pgbaton.agent.config.AgentConfig;
 import io.pgbaton.agent.peer.GrantMessage;
 import io.pgbaton.agent.peer.WalTailRequest;
-import io.pgbaton.agent.web.WebAnswer;
+import io.pgbaton.agent.web.WebResponse;
 import io.pgbaton.agent.web.WebRequest;
-import io.pgbaton.agent.web.WebSite;
+import io.pgbaton.agent.web.WebRoutes;
 import java.io.IOException;
 import java.util.Map;
 
 /// Routes for the other agents of the cluster. If credentials are configured, every request needs a client
 /// certificate.
-final class PeerPages implements WebSite {
+final class PeerRoutes implements WebRoutes {
 
     private final AgentConfig config;
     private final AgentHttp.Sources sources;
-    private final GrantPage grants;
-    private final WalTailPage tail;
-    private final ReachPage reach;
+    private final GrantEndpoint grants;
+    private final WalTailEndpoint tail;
+    private final ReachabilityEndpoint reach;
 
-    PeerPages(AgentConfig config, AgentHttp.Sources sources) {
+    PeerRoutes(AgentConfig config, AgentHttp.Sources sources) {
         this.config = config;
         this.sources = sources;
-        this.grants = new GrantPage(config, sources.leases(), sources.votesFor());
-        this.tail = new WalTailPage(config, sources.directory());
-        this.reach = new ReachPage(sources.reachability());
+        this.grants = new GrantEndpoint(config, sources.leases(), sources.votesFor());
+        this.tail = new WalTailEndpoint(config, sources.directory());
+        this.reach = new ReachabilityEndpoint(sources.reachability());
     }
 
     /// A grant can block while a promise is written to disk.
     @Override
-    public boolean waits(WebRequest request) {
+    public boolean mayBlock(WebRequest request) {
         return switch (request.path()) {
-            case GrantMessage.PATH, WalTailRequest.PATH, FrontPages.REACH -> true;
+            case GrantMessage.PATH, WalTailRequest.PATH, PublicRoutes.REACH -> true;
             default -> false;
         };
     }
 
     @Override
-    public WebAnswer answer(WebRequest request) throws IOException {
+    public WebResponse handle(WebRequest request) throws IOException {
         // The certificate was revoked while the connection was open.
         if (config.local().credentials().isPresent() && request.caller().isEmpty()) {
-            return WebAnswer.json(403, Map.of("error", "The client certificate is no longer valid"));
+            return WebResponse.json(403, Map.of("error", "The client certificate is no longer valid"));
         }
         if (request.method().equals("POST") && request.path().equals(GrantMessage.PATH)) {
-            return grants.answer(request);
+            return grants.handle(request);
         }
-        if (!FrontPages.METHODS.contains(request.method())) {
-            return WebAnswer.text(405, "");
+        if (!PublicRoutes.METHODS.contains(request.method())) {
+            return WebResponse.text(405, "");
         }
-        boolean isStranger = request.caller()
-                .filter(who -> !FrontPages.sees(who, config.node().cluster()))
+        boolean unauthorized = request.caller()
+                .filter(identity -> !PublicRoutes.canView(identity, config.node().cluster()))
                 .isPresent();
-        if (isStranger && !request.path().equals(FrontPages.ALIVE)) {
-            return WebAnswer.json(403, Map.of("error", FrontPages.FOR_WHOM));
+        if (unauthorized && !request.path().equals(PublicRoutes.LIVENESS)) {
+            return WebResponse.json(403, Map.of("error", PublicRoutes.CERTIFICATE_REQUIRED));
         }
-        NodePage now = sources.page().get();
+        AgentNodeStatus status = sources.nodeStatus().get();
         return switch (request.path()) {
-            case FrontPages.ALIVE -> WebAnswer.json(200, PatroniPages.brief(now));
-            case FrontPages.NODE -> WebAnswer.json(200, now);
-            case FrontPages.REACH -> reach.answer(request);
-            case WalTailRequest.PATH -> tail.answer(request, now.heartbeat());
-            default -> WebAnswer.json(404, Map.of("error", "No such endpoint: " + request.path()));
+            case PublicRoutes.LIVENESS -> WebResponse.json(200, PatroniResponses.brief(status));
+            case PublicRoutes.NODE -> WebResponse.json(200, status);
+            case PublicRoutes.REACH -> reach.handle(request);
+            case WalTailRequest.PATH -> tail.handle(request, status.heartbeat());
+            default -> WebResponse.json(404, Map.of("error", "No such endpoint: " + request.path()));
         };
     }
 }

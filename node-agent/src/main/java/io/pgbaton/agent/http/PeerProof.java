@@ -11,13 +11,13 @@ import java.util.Optional;
 ///
 /// @param caller the identity in the client certificate, if any
 /// @param signature the signature sent with the request
-record PeerProof(AgentConfig config, Optional<Identity> caller, Optional<String> signature) {
+record PeerAuthentication(AgentConfig config, Optional<Identity> caller, Optional<String> signature) {
 
     /// Returns why authentication failed, if it did. `signed` is the content that the signature must cover.
     Optional<String> problem(String... signed) {
         AgentConfig.Local local = config.local();
-        boolean certified = local.credentials().isPresent();
-        if (certified && node().isEmpty()) {
+        boolean hasCredentials = local.credentials().isPresent();
+        if (hasCredentials && node().isEmpty()) {
             return Optional.of("a node certificate of cluster " + config.node().cluster() + " is required");
         }
         if (local.secret().isSet()) {
@@ -27,7 +27,7 @@ record PeerProof(AgentConfig config, Optional<Identity> caller, Optional<String>
                     ? Optional.empty()
                     : Optional.of("the signature does not match this cluster's cluster_secret");
         }
-        return certified || local.peers().isLoopback()
+        return hasCredentials || local.peers().isLoopback()
                 ? Optional.empty()
                 : Optional.of(
                         "this node rejects remote requests because neither credentials nor cluster_secret is set;"
@@ -35,15 +35,15 @@ record PeerProof(AgentConfig config, Optional<Identity> caller, Optional<String>
     }
 
     /// Whether the certificate belongs to `node`. Always true without credentials.
-    boolean isOf(NodeId node) {
+    boolean matchesNode(NodeId node) {
         return config.local().credentials().isEmpty()
                 || node().filter(node::equals).isPresent();
     }
 
     private Optional<NodeId> node() {
-        return caller.flatMap(identity -> identity instanceof Identity.Node proven
-                        && proven.cluster().equals(config.node().cluster())
-                ? Optional.of(proven.node())
+        return caller.flatMap(identity -> identity instanceof Identity.Node peer
+                        && peer.cluster().equals(config.node().cluster())
+                ? Optional.of(peer.node())
                 : Optional.empty());
     }
 }

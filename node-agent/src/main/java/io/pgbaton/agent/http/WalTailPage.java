@@ -6,7 +6,7 @@ import io.pgbaton.agent.peer.WalTailRequest;
 import io.pgbaton.agent.postgres.files.DataDirectory;
 import io.pgbaton.agent.postgres.wal.WalFiles;
 import io.pgbaton.agent.tls.ClusterSecret;
-import io.pgbaton.agent.web.WebAnswer;
+import io.pgbaton.agent.web.WebResponse;
 import io.pgbaton.agent.web.WebRequest;
 import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.Term;
@@ -26,58 +26,58 @@ import java.util.function.Function;
 ///
 /// Only a fenced node serves its WAL, and only for its latest timeline; otherwise the data would not be the final
 /// tail. WAL contains table data, so the caller must authenticate as a member of the cluster.
-final class WalTailPage {
+final class WalTailEndpoint {
 
     private final AgentConfig config;
     private final DataDirectory directory;
 
-    WalTailPage(AgentConfig config, DataDirectory directory) {
+    WalTailEndpoint(AgentConfig config, DataDirectory directory) {
         this.config = config;
         this.directory = directory;
     }
 
-    WebAnswer answer(WebRequest request, Heartbeat heartbeat) throws IOException {
-        Optional<String> problem = new PeerProof(config, request.caller(), request.header(GrantMessage.SIGNATURE))
+    WebResponse handle(WebRequest request, Heartbeat heartbeat) throws IOException {
+        Optional<String> problem = new PeerAuthentication(config, request.caller(), request.header(GrantMessage.SIGNATURE))
                 .problem(WalTailRequest.PATH, request.query());
         if (problem.isPresent()) {
-            return WebAnswer.text(403, problem.get() + "\n");
+            return WebResponse.text(403, problem.get() + "\n");
         }
         Heartbeat.Standing standing = heartbeat.standing();
         boolean fenced = standing.term().isAbove(Term.NONE) && heartbeat.releases(standing.term());
         if (!fenced || heartbeat.servesAs(Role.PRIMARY)) {
-            return WebAnswer.text(409, "this node is not fenced\n");
+            return WebResponse.text(409, "this node is not fenced\n");
         }
         try {
             Lsn from = Lsn.parse(request.parameter("from").orElse(""));
             Timeline last = directory.highestTimeline().orElseThrow(() -> new IOException("no control file"));
-            Timeline asked = request.parameter("timeline")
+            Timeline requested = request.parameter("timeline")
                     .map(number -> new Timeline(Long.parseLong(number)))
                     .orElse(last);
-            return asked.equals(last)
-                    ? end(WalFiles.of(directory, last), from, digest -> signature(request.query(), digest))
-                    : WebAnswer.text(409, "this node's WAL ends on timeline " + last + ", not " + asked + "\n");
+            return requested.equals(last)
+                    ? streamTail(WalFiles.of(directory, last), from, digest -> signature(request.query(), digest))
+                    : WebResponse.text(409, "this node's WAL ends on timeline " + last + ", not " + requested + "\n");
         } catch (IllegalArgumentException e) {
-            return WebAnswer.text(400, "expected the parameters from=LSN and timeline=NUMBER\n");
+            return WebResponse.text(400, "expected the parameters from=LSN and timeline=NUMBER\n");
         }
     }
 
     /// Reads the WAL once before responding, so that a read error cannot be mistaken for the end of the WAL and
     /// lead to a promotion. `signatureHeaders` builds the headers from the SHA-256 of the content.
-    static WebAnswer end(WalFiles files, Lsn from, Function<String, Map<String, String>> signed) {
+    static WebResponse streamTail(WalFiles files, Lsn from, Function<String, Map<String, String>> signatureHeaders) {
         MessageDigest digest = WalTailRequest.digest();
         try {
             long length = files.copyTo(new DigestOutputStream(OutputStream.nullOutputStream(), digest), from);
-            return WebAnswer.streamed(length, out -> files.copyTo(out, from))
-                    .with(signed.apply(HexFormat.of().formatHex(digest.digest())));
+            return WebResponse.streamed(length, out -> files.copyTo(out, from))
+                    .withHeaders(signatureHeaders.apply(HexFormat.of().formatHex(digest.digest())));
         } catch (IOException e) {
-            return WebAnswer.text(500, "cannot read this node's WAL: " + e.getMessage() + "\n");
+            return WebResponse.text(500, "cannot read this node's WAL: " + e.getMessage() + "\n");
         }
     }
 
     private Map<String, String> signature(String query, String digest) {
         ClusterSecret secret = config.local().secret();
         return secret.isSet()
-                ? Map.of(GrantMessage.SIGNATURE, WalTailRequest.signAnswer(secret, query, digest))
+                ? Map.of(GrantMessage.SIGNATURE, WalTailRequest.signResponse(secret, query, digest))
                 : Map.of();
     }
 }

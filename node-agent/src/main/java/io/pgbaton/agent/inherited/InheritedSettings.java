@@ -24,15 +24,15 @@ import java.util.Optional;
 /// one.
 public final class InheritedSettings {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
-    private static final int ASSUMED = 13;
-    private static final List<String> MESSAGES = List.of("LOG:  ", "WARNING:  ", "HINT:  ", "DETAIL:  ");
-    private static final String RUNNING = "SELECT name, setting FROM pg_catalog.pg_settings WHERE name = ANY (?)";
+    private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(10);
+    private static final int DEFAULT_MAJOR_VERSION = 13;
+    private static final List<String> LOG_PREFIXES = List.of("LOG:  ", "WARNING:  ", "HINT:  ", "DETAIL:  ");
+    private static final String SETTINGS_QUERY = "SELECT name, setting FROM pg_catalog.pg_settings WHERE name = ANY (?)";
 
     private final AgentConfig config;
     private final DataDirectory directory;
     private final PostgresPrograms programs;
-    private boolean placeKnown;
+    private boolean dataDirectoryVerified;
 
     public InheritedSettings(AgentConfig config, DataDirectory directory, PostgresPrograms programs) {
         this.config = config;
@@ -41,16 +41,16 @@ public final class InheritedSettings {
     }
 
     /// Returns an error if PostgreSQL's `data_directory` differs from the one in agent.conf. A match is cached.
-    public Optional<String> anotherPlace() {
-        if (placeKnown) {
+    public Optional<String> dataDirectoryMismatch() {
+        if (dataDirectoryVerified) {
             return Optional.empty();
         }
-        String place = configured("data_directory");
-        if (place.isEmpty() || isSame(Path.of(place), directory.path())) {
-            placeKnown = true;
+        String configuredDirectory = configured("data_directory");
+        if (configuredDirectory.isEmpty() || isSame(Path.of(configuredDirectory), directory.path())) {
+            dataDirectoryVerified = true;
             return Optional.empty();
         }
-        return Optional.of("data_directory is '" + place + "' in the PostgreSQL configuration but '"
+        return Optional.of("data_directory is '" + configuredDirectory + "' in the PostgreSQL configuration but '"
          + directory.path() + "' in agent.conf; correct one of them");
     }
 
@@ -63,23 +63,23 @@ public final class InheritedSettings {
     }
 
     /// Overrides leftover settings in the files of a stopped server and returns the overrides.
-    public List<OverruledSetting> beforeStart() throws IOException {
+    public List<SettingOverride> beforeStart() throws IOException {
         AutoConf file = directory.autoConf();
-        List<OverruledSetting> overruled =
-                OverruleRules.of(heir(), name -> file.get(name).orElseGet(() -> configured(name)));
-        Map<String, String> settings = lacking();
-        overruled.forEach(one -> settings.put(one.name(), one.set()));
+        List<SettingOverride> overrides =
+                SettingOverrideRules.of(context(), name -> file.get(name).orElseGet(() -> configured(name)));
+        Map<String, String> settings = missingSettings();
+        overrides.forEach(one -> settings.put(one.name(), one.set()));
         if (!settings.isEmpty()) {
             file.set(settings);
         }
-        return overruled;
+        return overrides;
     }
 
     /// Returns the mandatory settings that are missing from `postgresql.auto.conf`.
-    public Map<String, String> lacking() {
+    public Map<String, String> missingSettings() {
         AutoConf file = directory.autoConf();
         Map<String, String> settings = new LinkedHashMap<>();
-        OverruleRules.alwaysEmpty()
+        SettingOverrideRules.alwaysEmpty()
                 .filter(name -> file.get(name).filter(String::isEmpty).isEmpty())
                 .forEach(name -> settings.put(name, ""));
         return settings;
@@ -87,30 +87,30 @@ public final class InheritedSettings {
 
     /// Returns the overrides that a running server needs. A value in `postgresql.auto.conf` takes precedence over
     /// the active value, because it applies at the next start.
-    public List<OverruledSetting> whileRunning(Connection connection) throws SQLException {
-        OverruleRules.Heir heir = heir();
-        Map<String, String> now = new HashMap<>();
-        try (PreparedStatement statement = connection.prepareStatement(RUNNING)) {
+    public List<SettingOverride> whileRunning(Connection connection) throws SQLException {
+        SettingOverrideRules.Context context = context();
+        Map<String, String> current = new HashMap<>();
+        try (PreparedStatement statement = connection.prepareStatement(SETTINGS_QUERY)) {
             statement.setArray(
-                    1, connection.createArrayOf("text", new ArrayList<>(OverruleRules.names(heir)).toArray()));
+                    1, connection.createArrayOf("text", new ArrayList<>(SettingOverrideRules.names(context)).toArray()));
             try (ResultSet row = statement.executeQuery()) {
                 while (row.next()) {
-                    now.put(row.getString(1), String.valueOf(row.getString(2)));
+                    current.put(row.getString(1), String.valueOf(row.getString(2)));
                 }
             }
         }
         AutoConf file = directory.autoConf();
-        return OverruleRules.of(heir, name -> file.get(name).orElseGet(() -> now.getOrDefault(name, "")));
+        return SettingOverrideRules.of(context, name -> file.get(name).orElseGet(() -> current.getOrDefault(name, "")));
     }
 
-    private OverruleRules.Heir heir() {
+    private SettingOverrideRules.Context context() {
         AgentConfig.Election election = config.node().election();
         boolean undelayed = election.automatic()
                 && election.priority() > 0
                 && config.server().replication().applyDelay().isEmpty();
         boolean archive = Files.exists(config.local().stateDirectory().resolve("catching-up"))
                 || Files.exists(directory.path().resolve("backup_label"));
-        return new OverruleRules.Heir(major(), undelayed, archive);
+        return new SettingOverrideRules.Context(major(), undelayed, archive);
     }
 
     private int major() {
@@ -118,7 +118,7 @@ public final class InheritedSettings {
             return Integer.parseInt(
                     Files.readString(directory.path().resolve("PG_VERSION")).strip());
         } catch (IOException | NumberFormatException e) {
-            return ASSUMED;
+            return DEFAULT_MAJOR_VERSION;
         }
     }
 
@@ -129,10 +129,10 @@ public final class InheritedSettings {
                 new ArrayList<>(List.of("postgres", "-D", directory.path().toString()));
         command.addAll(ShellWords.serverOptions(config.server().ctlOptions()));
         command.addAll(List.of("-C", name));
-        PostgresPrograms.Ended ended = programs.run(command, PATIENCE);
-        String line = ended.output().isBlank() ? "" : ended.lastLine();
+        PostgresPrograms.Result result = programs.run(command, COMMAND_TIMEOUT);
+        String line = result.output().isBlank() ? "" : result.lastLine();
         // An empty value prints an empty line, so the last line may be a log message instead.
-        boolean message = MESSAGES.stream().anyMatch(line::contains);
-        return ended.well() && !message ? line : "";
+        boolean message = LOG_PREFIXES.stream().anyMatch(line::contains);
+        return result.succeeded() && !message ? line : "";
     }
 }

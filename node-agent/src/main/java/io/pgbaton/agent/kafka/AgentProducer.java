@@ -2,7 +2,7 @@ package io.pgbaton.agent.kafka;
 
 import io.pgbaton.agent.config.AgentConfig;
 import io.pgbaton.contracts.Topic;
-import io.pgbaton.kafka.BusAddress;
+import io.pgbaton.kafka.KafkaEndpoint;
 import io.pgbaton.kafka.Producers;
 import io.pgbaton.kafka.SignedSend;
 import java.util.List;
@@ -20,18 +20,18 @@ public final class AgentProducer implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(AgentProducer.class);
 
-    private final BusAddress kafka;
+    private final KafkaEndpoint kafka;
     private final String client;
     private volatile Producers.@Nullable Refreshable producer;
     private boolean closed;
 
-    AgentProducer(BusAddress kafka, String client) {
+    AgentProducer(KafkaEndpoint kafka, String client) {
         this.kafka = kafka;
         this.client = client;
     }
 
     public static AgentProducer of(AgentConfig config) {
-        return new AgentProducer(config.bus().kafka(), clientOf(config.node()));
+        return new AgentProducer(config.network().kafka(), clientOf(config.node()));
     }
 
     static String clientOf(AgentConfig.Node node) {
@@ -83,26 +83,26 @@ public final class AgentProducer implements AutoCloseable {
         if (current != null) {
             return current;
         }
-        BusSettings.requireBroker(kafka);
-        return make();
+        AgentKafkaSettings.requireBroker(kafka);
+        return create();
     }
 
-    private synchronized Producers.Refreshable make() {
+    private synchronized Producers.Refreshable create() {
         if (closed) {
             throw new IllegalStateException("the agent is shutting down");
         }
         Producers.Refreshable current = producer;
         if (current == null) {
-            current = Producers.refreshable(BusSettings.producer(kafka, client));
+            current = Producers.refreshable(AgentKafkaSettings.producer(kafka, client));
             producer = current;
         }
         return current;
     }
 
-    private synchronized void discardWhenBroken(Producers.Refreshable which, Exception failure) {
-        if (!(failure instanceof RetriableException) && which == producer) {
+    private synchronized void discardWhenBroken(Producers.Refreshable failed, Exception failure) {
+        if (!(failure instanceof RetriableException) && failed == producer) {
             producer = null;
-            Thread.ofVirtual().start(() -> which.producer().close(java.time.Duration.ZERO));
+            Thread.ofVirtual().start(() -> failed.producer().close(java.time.Duration.ZERO));
         }
     }
 

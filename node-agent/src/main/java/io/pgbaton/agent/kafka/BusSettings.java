@@ -1,8 +1,8 @@
 package io.pgbaton.agent.kafka;
 
-import io.pgbaton.kafka.BusAddress;
+import io.pgbaton.kafka.KafkaEndpoint;
 import io.pgbaton.kafka.ClientSettings;
-import io.pgbaton.kafka.check.PlainPortCheck;
+import io.pgbaton.kafka.check.PlaintextPortCheck;
 import java.time.Duration;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
@@ -10,29 +10,29 @@ import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.KafkaException;
 
 /// The agent's overrides of the common Kafka client settings: small buffers and short timeouts.
-final class BusSettings {
+final class AgentKafkaSettings {
 
     private static final int METADATA_MILLIS = 60_000;
     /// The longest pause between metadata requests while a client looks for a new partition leader.
     private static final int METADATA_RETRY_MILLIS = 500;
     /// Ten years, in milliseconds.
-    private static final long FOR_EVER = Duration.ofDays(3650).toMillis();
+    private static final long FOREVER_MILLIS = Duration.ofDays(3650).toMillis();
 
-    private BusSettings() {}
+    private AgentKafkaSettings() {}
 
-    static Map<String, Object> producer(BusAddress kafka, String client) {
+    static Map<String, Object> producer(KafkaEndpoint kafka, String client) {
         Map<String, Object> settings = ClientSettings.producer(kafka, client);
         settings.put(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, 1_500);
         settings.put(ProducerConfig.METADATA_MAX_AGE_CONFIG, METADATA_MILLIS);
         settings.put(ProducerConfig.RETRY_BACKOFF_MAX_MS_CONFIG, METADATA_RETRY_MILLIS);
         // A claim may be the first in months, and database clients are waiting for it.
-        settings.put(ProducerConfig.METADATA_MAX_IDLE_CONFIG, FOR_EVER);
+        settings.put(ProducerConfig.METADATA_MAX_IDLE_CONFIG, FOREVER_MILLIS);
         settings.put(ProducerConfig.BUFFER_MEMORY_CONFIG, 1024 * 1024);
         settings.put(ProducerConfig.BATCH_SIZE_CONFIG, 4 * 1024);
         return settings;
     }
 
-    static Map<String, Object> consumer(BusAddress kafka, String client) {
+    static Map<String, Object> consumer(KafkaEndpoint kafka, String client) {
         Map<String, Object> settings = ClientSettings.consumer(kafka, client);
         settings.put(ConsumerConfig.METADATA_MAX_AGE_CONFIG, METADATA_MILLIS);
         settings.put(ConsumerConfig.RETRY_BACKOFF_MAX_MS_CONFIG, METADATA_RETRY_MILLIS);
@@ -46,9 +46,9 @@ final class BusSettings {
 
     /// Throws a [KafkaException] if the configured port does not suit this client. The agent keeps running without
     /// Kafka, because standbys can renew its lease.
-    static void requireBroker(BusAddress kafka) {
-        PlainPortCheck.problem(kafka, "kafka.").ifPresent(why -> {
-            throw new KafkaException(why);
+    static void requireBroker(KafkaEndpoint kafka) {
+        PlaintextPortCheck.problem(kafka, "kafka.").ifPresent(reason -> {
+            throw new KafkaException(reason);
         });
     }
 }

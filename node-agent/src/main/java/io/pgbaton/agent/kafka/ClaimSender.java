@@ -21,16 +21,16 @@ final class ClaimSender implements Runnable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ClaimSender.class);
 
-    private static final long LOOK_AGAIN_MILLIS = 100;
+    private static final long POLL_MILLIS = 100;
 
     private final AgentProducer producer;
     private final LeaseState leases;
-    private final DecisionReader.Reading log;
+    private final DecisionReader.Listener log;
     private final AgentConfig.Node node;
     private @Nullable PrimaryPosition published;
     private long publishedAt;
 
-    ClaimSender(AgentProducer producer, LeaseState leases, DecisionReader.Reading log, AgentConfig.Node node) {
+    ClaimSender(AgentProducer producer, LeaseState leases, DecisionReader.Listener log, AgentConfig.Node node) {
         this.producer = producer;
         this.leases = leases;
         this.log = log;
@@ -49,7 +49,7 @@ final class ClaimSender implements Runnable {
                     claim(lease);
                 }
                 // Wake up on a new term, so that the first claim of a promotion is sent immediately.
-                leases.awaitTerm(LOOK_AGAIN_MILLIS);
+                leases.awaitTerm(POLL_MILLIS);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -63,14 +63,14 @@ final class ClaimSender implements Runnable {
         return position != null
                 && position.supersedes(published)
                 && lease.lacksPeerContact(now)
-                && now - publishedAt >= leases.rules().claimPatience();
+                && now - publishedAt >= leases.rules().claimRetryInterval();
     }
 
     private void claim(LeaseClock lease) {
         String nonce = UUID.randomUUID().toString();
         PrimaryPosition position = lease.begun() ? leases.facts().position() : null;
         Decision.Claim claim =
-                new Decision.Claim(node.cluster(), lease.reign().view(), lease.term(), node.id(), nonce, position);
+                new Decision.Claim(node.cluster(), lease.leadership().view(), lease.term(), node.id(), nonce, position);
         if (!log.upholds(claim)) {
             return; // The claim would be void.
         }

@@ -7,9 +7,9 @@ import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.contracts.json.Placement;
-import io.pgbaton.kafka.BusAddress;
-import io.pgbaton.kafka.BusProblem;
-import io.pgbaton.kafka.LogStart;
+import io.pgbaton.kafka.KafkaEndpoint;
+import io.pgbaton.kafka.KafkaErrors;
+import io.pgbaton.kafka.StartOffsets;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
@@ -42,7 +42,7 @@ public final class DecisionReader implements Runnable {
     /// Short, because the partition may end in a transaction marker, which advances the position without ending the
     /// poll.
     private static final Duration POLL_CATCHING_UP = Duration.ofMillis(20);
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration EXPIRY_CHECK = Duration.ofSeconds(20);
 
     /// Short, because no decision is read meanwhile.
@@ -51,18 +51,18 @@ public final class DecisionReader implements Runnable {
     /// The failover service writes each view daily, and reads no further back than this (rule O5).
     private static final Duration OLDEST_VIEW = Duration.ofDays(2);
 
-    private static final long SAY_EVERY_NANOS = Duration.ofSeconds(10).toNanos();
+    private static final long WARNING_INTERVAL_NANOS = Duration.ofSeconds(10).toNanos();
 
-    private final BusAddress kafka;
+    private final KafkaEndpoint kafka;
     private final byte[] key;
     private final String client;
-    private final Reading reading;
+    private final Listener listener;
     private final Clock clock;
     private final AtomicLong malformed = new AtomicLong();
     private final AtomicLong unknown = new AtomicLong();
     private final AtomicLong restarts = new AtomicLong();
-    private long lastSaid = System.nanoTime() - SAY_EVERY_NANOS;
-    private long lastIgnored = lastSaid;
+    private long lastWaitWarning = System.nanoTime() - WARNING_INTERVAL_NANOS;
+    private long lastIgnoreWarning = lastWaitWarning;
     private boolean caughtUp;
     private volatile boolean replaced;
 
@@ -72,7 +72,7 @@ public final class DecisionReader implements Runnable {
     private record ViewRecord(long offset, Instant written) {}
 
     /// Receives each decision, and one notification when the reader has caught up.
-    public interface Reading {
+    public interface Listener {
         void read(Decision decision);
 
         /// Whether `claim` would be valid as the next record in the decision log.
@@ -94,11 +94,11 @@ public final class DecisionReader implements Runnable {
         void logLost();
     }
 
-    DecisionReader(BusAddress kafka, ClusterId cluster, String client, Reading reading, Clock clock) {
+    DecisionReader(KafkaEndpoint kafka, ClusterId cluster, String client, Listener listener, Clock clock) {
         this.kafka = kafka;
         this.key = cluster.name().getBytes(StandardCharsets.UTF_8);
         this.client = client;
-        this.reading = reading;
+        this.listener = listener;
         this.clock = clock;
     }
 
@@ -111,9 +111,9 @@ public final class DecisionReader implements Runnable {
                 Thread.currentThread().interrupt();
             } catch (OffsetOutOfRangeException e) {
                 restarts.incrementAndGet();
-                lost("offset " + e.offsetOutOfRangePartitions().values() + " no longer exists");
+                onLogLost("offset " + e.offsetOutOfRangePartitions().values() + " no longer exists");
             } catch (KafkaException e) {
-                waiting(BusProblem.of(e));
+                logWaiting(KafkaErrors.describe(e));
                 Pause.millis(500);
             }
         }
@@ -129,15 +129,15 @@ public final class DecisionReader implements Runnable {
         return restarts.get();
     }
 
-    private void lost(String why) {
-        LOG.warn("The decision log was lost or has expired: {}.", why);
+    private void onLogLost(String reason) {
+        LOG.warn("The decision log was lost or has expired: {}.", reason);
         lastView = null;
-        reading.logLost();
+        listener.logLost();
     }
 
     private KafkaConsumer<byte[], byte[]> open() {
-        BusSettings.requireBroker(kafka);
-        Map<String, Object> settings = BusSettings.consumer(kafka, client);
+        AgentKafkaSettings.requireBroker(kafka);
+        Map<String, Object> settings = AgentKafkaSettings.consumer(kafka, client);
         settings.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "none");
         return new KafkaConsumer<>(settings);
     }
@@ -151,12 +151,12 @@ public final class DecisionReader implements Runnable {
         consumer.assign(List.of(partition));
         Map<TopicPartition, Long> ends = consumer.endOffsets(List.of(partition));
         long end = Objects.requireNonNull(ends.get(partition), "no end of " + partition);
-        LogStart.ofDecisions(consumer, ends, clock.instant(), PATIENCE).forEach(consumer::seek);
+        StartOffsets.ofDecisions(consumer, ends, clock.instant(), REQUEST_TIMEOUT).forEach(consumer::seek);
         long checkedAt = System.nanoTime();
         while (!Thread.currentThread().isInterrupted()) {
             if (replaced) {
                 replaced = false;
-                lost("its topic was recreated");
+                onLogLost("its topic was recreated");
                 return;
             }
             if (System.nanoTime() - checkedAt >= EXPIRY_CHECK.toNanos()) {
@@ -170,14 +170,14 @@ public final class DecisionReader implements Runnable {
             if (!caughtUp && consumer.position(partition) >= end) {
                 caughtUp = true;
                 LOG.info("Caught up with the decision log (offset {})", end);
-                reading.caughtUp();
+                listener.caughtUp();
             }
-            for (ConsumerRecord<byte[], byte[]> found : consumer.poll(caughtUp ? POLL : POLL_CATCHING_UP)) {
-                if (Arrays.equals(key, found.key())) {
-                    take(placement, found);
+            for (ConsumerRecord<byte[], byte[]> consumed : consumer.poll(caughtUp ? POLL : POLL_CATCHING_UP)) {
+                if (Arrays.equals(key, consumed.key())) {
+                    decode(placement, consumed);
                 }
             }
-            reading.batchEnded();
+            listener.batchEnded();
         }
     }
 
@@ -190,70 +190,70 @@ public final class DecisionReader implements Runnable {
             long first = consumer.beginningOffsets(List.of(partition), EXPIRY_TIMEOUT)
                     .getOrDefault(partition, 0L);
             if (first > view.offset() || view.written().plus(OLDEST_VIEW).isBefore(clock.instant())) {
-                lost("the last view of this cluster, at offset " + view.offset() + ", has expired");
+                onLogLost("the last view of this cluster, at offset " + view.offset() + ", has expired");
             }
         } catch (TimeoutException e) {
-            LOG.debug("Failed to read the first offset of {}: {}", partition, BusProblem.of(e));
+            LOG.debug("Failed to read the first offset of {}: {}", partition, KafkaErrors.describe(e));
         }
     }
 
     private @Nullable Placement placement(KafkaConsumer<byte[], byte[]> consumer) {
         List<PartitionInfo> partitions = consumer.partitionsFor(Topic.DECISIONS.topicName());
         if (partitions == null || partitions.isEmpty()) {
-            waiting("topic " + Topic.DECISIONS.topicName() + " does not exist yet");
+            logWaiting("topic " + Topic.DECISIONS.topicName() + " does not exist yet");
             Pause.millis(500);
             return null;
         }
         return new Placement(partitions.size());
     }
 
-    private void take(Placement placement, ConsumerRecord<byte[], byte[]> found) {
-        switch (placement.read(found.key(), found.partition(), found.value(), Decision.class)) {
-            case JsonCodec.Known<Decision>(Decision decision) -> heed(decision, found);
+    private void decode(Placement placement, ConsumerRecord<byte[], byte[]> consumed) {
+        switch (placement.read(consumed.key(), consumed.partition(), consumed.value(), Decision.class)) {
+            case JsonCodec.Known<Decision>(Decision decision) -> dispatch(decision, consumed);
             case JsonCodec.Unknown<Decision>(String type) -> {
                 if (unknown.incrementAndGet() == 1) {
                     LOG.info("Ignoring decisions of unknown type \"{}\", which come from a newer version", type);
                 }
             }
-            case JsonCodec.Malformed<Decision>(String why) -> ignore("a malformed", found, why);
-            case JsonCodec.Misplaced<Decision>(String why) -> ignore("a misplaced", found, why);
+            case JsonCodec.Malformed<Decision>(String reason) -> ignore("a malformed", consumed, reason);
+            case JsonCodec.Misplaced<Decision>(String reason) -> ignore("a misplaced", consumed, reason);
         }
     }
 
     /// Delivers a decision. A failure must not stop the reader, or no later decision would be processed.
-    private void heed(Decision decision, ConsumerRecord<byte[], byte[]> found) {
+    private void dispatch(Decision decision, ConsumerRecord<byte[], byte[]> consumed) {
         try {
-            reading.read(decision);
+            listener.read(decision);
             if (decision instanceof Decision.ViewChanged changed
-                    && changed.view().equals(reading.view())) {
-                lastView = new ViewRecord(found.offset(), Instant.ofEpochMilli(found.timestamp()));
+                    && changed.view().equals(listener.view())) {
+                lastView = new ViewRecord(consumed.offset(), Instant.ofEpochMilli(consumed.timestamp()));
             }
         } catch (RuntimeException e) {
-            ignore("an invalid", found, e.toString());
+            ignore("an invalid", consumed, e.toString());
         }
     }
 
     /// Counts an ignored record and logs a rate-limited warning.
-    private void ignore(String kind, ConsumerRecord<byte[], byte[]> found, String why) {
+    private void ignore(String kind, ConsumerRecord<byte[], byte[]> consumed, String reason) {
         malformed.incrementAndGet();
         long now = System.nanoTime();
-        if (now - lastIgnored >= SAY_EVERY_NANOS) {
-            lastIgnored = now;
+        if (now - lastIgnoreWarning >= WARNING_INTERVAL_NANOS) {
+            lastIgnoreWarning = now;
             LOG.warn(
                     "Ignored {} record at {}-{} offset {}: {}",
                     kind,
-                    found.topic(),
-                    found.partition(),
-                    found.offset(),
-                    why);
+                    consumed.topic(),
+                    consumed.partition(),
+                    consumed.offset(),
+                    reason);
         }
     }
 
-    private void waiting(String why) {
+    private void logWaiting(String reason) {
         long now = System.nanoTime();
-        if (now - lastSaid >= SAY_EVERY_NANOS) {
-            lastSaid = now;
-            LOG.warn("Waiting for Kafka at {}: {}", kafka.bootstrapServers(), why);
+        if (now - lastWaitWarning >= WARNING_INTERVAL_NANOS) {
+            lastWaitWarning = now;
+            LOG.warn("Waiting for Kafka at {}: {}", kafka.bootstrapServers(), reason);
         }
     }
 

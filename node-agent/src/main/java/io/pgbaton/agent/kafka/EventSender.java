@@ -3,7 +3,7 @@ package io.pgbaton.agent.kafka;
 import io.pgbaton.agent.concurrent.Pause;
 import io.pgbaton.agent.config.AgentConfig;
 import io.pgbaton.agent.report.Events;
-import io.pgbaton.agent.state.DurableStanding;
+import io.pgbaton.agent.state.DurableNodeState;
 import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Topic;
@@ -36,11 +36,11 @@ final class EventSender implements Events, Runnable {
 
     private static final Logger LOG = LoggerFactory.getLogger(EventSender.class);
     private static final int BACKLOG = 1_000;
-    private static final long ANSWER_MILLIS = 3_000;
-    private static final long LONGEST_PAUSE_MILLIS = 5_000;
+    private static final long ACK_TIMEOUT_MILLIS = 3_000;
+    private static final long MAX_BACKOFF_MILLIS = 5_000;
 
     /// Events that are steps of a primary change and belong to its trace.
-    private static final Set<EventKind> STEPS = EnumSet.of(
+    private static final Set<EventKind> TRACED_KINDS = EnumSet.of(
             EventKind.NODE_FENCED,
             EventKind.STANDBY_PROMOTE,
             EventKind.PROMOTE_ERROR,
@@ -50,19 +50,19 @@ final class EventSender implements Events, Runnable {
 
     private final AgentProducer producer;
     private final AgentConfig.Node node;
-    private final DurableStanding durable;
+    private final DurableNodeState durable;
     private final Supplier<ClusterView> view;
     private final Clock clock;
     private final BlockingDeque<ClusterEvent> backlog = new LinkedBlockingDeque<>(BACKLOG);
     private final List<Runnable> afterDelivery = new ArrayList<>();
     private int unacknowledged;
     private volatile long dropped;
-    private volatile int underWay;
+    private volatile int inFlight;
 
     EventSender(
             AgentProducer producer,
             AgentConfig.Node node,
-            DurableStanding durable,
+            DurableNodeState durable,
             Supplier<ClusterView> view,
             Clock clock) {
         this.producer = producer;
@@ -73,27 +73,27 @@ final class EventSender implements Events, Runnable {
     }
 
     @Override
-    public void announce(EventKind kind, Said said) {
-        announce(UUID.randomUUID(), kind, said);
+    public void emit(EventKind kind, Content content) {
+        announce(UUID.randomUUID(), kind, content);
     }
 
     @Override
-    public void announce(EventKind kind, String occurrence, Said said) {
+    public void emit(EventKind kind, String occurrence, Content content) {
         String fact = String.join("/", node.cluster().name(), node.id().toString(), kind.wireName(), occurrence);
-        announce(UUID.nameUUIDFromBytes(fact.getBytes(StandardCharsets.UTF_8)), kind, said);
+        announce(UUID.nameUUIDFromBytes(fact.getBytes(StandardCharsets.UTF_8)), kind, content);
     }
 
-    private synchronized void announce(UUID id, EventKind kind, Said said) {
-        ClusterView known = view.get();
+    private synchronized void announce(UUID id, EventKind kind, Content content) {
+        ClusterView currentView = view.get();
         ClusterEvent event = new ClusterEvent(
                         id.toString(),
                         clock.instant(),
                         node.cluster(),
                         new ClusterEvent.Subject(
-                                kind.wireName(), node.id(), durable.standing().term(), null),
+                                kind.wireName(), node.id(), durable.current().term(), null),
                         new ClusterEvent.Outcome(
-                                said.successful(), said.severity(kind), said.details(), traced(kind, said, known)))
-                .labelled(Labels.merged(List.of(node.labels(), known.labels())));
+                                content.successful(), content.severity(kind), content.details(), dataWithTrace(kind, content, currentView)))
+                .labelled(Labels.merged(List.of(node.labels(), currentView.labels())));
         if (backlog.offerLast(event)) {
             unacknowledged++;
         } else {
@@ -124,12 +124,12 @@ final class EventSender implements Events, Runnable {
     }
 
     /// Returns the event data, with the view's trace context added if the event is a step of a primary change.
-    static Map<String, String> traced(EventKind kind, Said said, ClusterView known) {
-        String trace = known.traceparent();
-        if (trace == null || !STEPS.contains(kind)) {
-            return said.data();
+    static Map<String, String> dataWithTrace(EventKind kind, Content content, ClusterView currentView) {
+        String trace = currentView.traceparent();
+        if (trace == null || !TRACED_KINDS.contains(kind)) {
+            return content.data();
         }
-        Map<String, String> data = new HashMap<>(said.data());
+        Map<String, String> data = new HashMap<>(content.data());
         data.put(Traceparent.NAME, trace);
         return data;
     }
@@ -139,10 +139,10 @@ final class EventSender implements Events, Runnable {
         try {
             while (!Thread.currentThread().isInterrupted()) {
                 ClusterEvent event = backlog.takeFirst();
-                underWay = 1;
+                inFlight = 1;
                 sendUntilAcknowledged(event);
                 acknowledged().forEach(Runnable::run);
-                underWay = 0;
+                inFlight = 0;
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -151,24 +151,24 @@ final class EventSender implements Events, Runnable {
 
     private void sendUntilAcknowledged(ClusterEvent event) throws InterruptedException {
         long pause = 100;
-        while (!sent(event)) {
+        while (!trySend(event)) {
             Pause.millis(pause);
             if (Thread.currentThread().isInterrupted()) {
                 backlog.offerFirst(event);
                 throw new InterruptedException();
             }
-            pause = Math.min(LONGEST_PAUSE_MILLIS, pause * 2);
+            pause = Math.min(MAX_BACKOFF_MILLIS, pause * 2);
         }
     }
 
-    private boolean sent(ClusterEvent event) throws InterruptedException {
+    private boolean trySend(ClusterEvent event) throws InterruptedException {
         byte[] key = event.cluster().name().getBytes(StandardCharsets.UTF_8);
         ProducerRecord<byte[], byte[]> message =
                 new ProducerRecord<>(Topic.EVENTS.topicName(), key, JsonCodec.write(event));
         CloudEvents.kafkaHeaders(event)
                 .forEach((name, value) -> message.headers().add(name, value.getBytes(StandardCharsets.UTF_8)));
         try {
-            producer.send(message).get(ANSWER_MILLIS, TimeUnit.MILLISECONDS);
+            producer.send(message).get(ACK_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
             return true;
         } catch (ExecutionException | TimeoutException e) {
             return false;
@@ -176,8 +176,8 @@ final class EventSender implements Events, Runnable {
     }
 
     /// Returns the number of events that Kafka has not acknowledged.
-    int waiting() {
-        return backlog.size() + underWay;
+    int pendingCount() {
+        return backlog.size() + inFlight;
     }
 
     long droppedCount() {

@@ -9,7 +9,7 @@ import io.pgbaton.contracts.report.FreezeAnswer;
 import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.PrimaryPosition;
 import io.pgbaton.contracts.report.Report;
-import io.pgbaton.kafka.BusProblem;
+import io.pgbaton.kafka.KafkaErrors;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
@@ -24,16 +24,16 @@ import org.slf4j.LoggerFactory;
 final class ReportSender implements Reports, Runnable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReportSender.class);
-    private static final int WAITING = 64;
+    private static final int QUEUE_CAPACITY = 64;
 
     private final AgentProducer producer;
     private final String bootstrap;
     private final LeaseState leases;
-    private final BlockingQueue<Report> waiting = new ArrayBlockingQueue<>(WAITING);
+    private final BlockingQueue<Report> queue = new ArrayBlockingQueue<>(QUEUE_CAPACITY);
     private final AtomicLong acknowledged = new AtomicLong();
     private final AtomicLong failed = new AtomicLong();
     private volatile long lastAcknowledged = System.nanoTime();
-    private volatile boolean heard = true;
+    private volatile boolean acknowledging = true;
 
     ReportSender(AgentProducer producer, String bootstrap, LeaseState leases) {
         this.producer = producer;
@@ -46,8 +46,8 @@ final class ReportSender implements Reports, Runnable {
         if (report instanceof Heartbeat heartbeat && leases.lease().begun()) {
             PrimaryPosition.of(heartbeat).ifPresent(leases.facts()::notePosition);
         }
-        while (!waiting.offer(report)) {
-            waiting.poll();
+        while (!queue.offer(report)) {
+            queue.poll();
         }
     }
 
@@ -57,7 +57,7 @@ final class ReportSender implements Reports, Runnable {
         producer.prepare(Topic.HEARTBEATS);
         try {
             while (!Thread.currentThread().isInterrupted()) {
-                send(waiting.take());
+                send(queue.take());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -80,7 +80,7 @@ final class ReportSender implements Reports, Runnable {
                 renew(report, leasedFrom);
                 acknowledged(report, sentAt);
             } else {
-                unacknowledged(failure);
+                onFailure(failure);
             }
         });
     }
@@ -88,7 +88,7 @@ final class ReportSender implements Reports, Runnable {
     /// Renews the lease for every acknowledged heartbeat of the current term, in any order (rule L1).
     private void renew(Report report, long sentAt) {
         if (report instanceof Heartbeat heartbeat) {
-            leases.acknowledged(new LeaseClock.Beat(heartbeat.standing().term(), sentAt));
+            leases.acknowledged(new LeaseClock.SentHeartbeat(heartbeat.standing().term(), sentAt));
         }
     }
 
@@ -97,23 +97,23 @@ final class ReportSender implements Reports, Runnable {
         if (report instanceof Heartbeat && sentAt - lastAcknowledged > 0) {
             lastAcknowledged = sentAt;
         }
-        if (!heard) {
-            heard = true;
+        if (!acknowledging) {
+            acknowledging = true;
             producer.refreshLeaders();
             LOG.info("Kafka at {} is acknowledging heartbeats again", bootstrap);
         }
     }
 
-    private void unacknowledged(Throwable failure) {
+    private void onFailure(Throwable failure) {
         failed.incrementAndGet();
-        if (heard) {
-            heard = false;
-            LOG.warn("Failed to send heartbeats to Kafka at {}: {}", bootstrap, BusProblem.of(failure));
+        if (acknowledging) {
+            acknowledging = false;
+            LOG.warn("Failed to send heartbeats to Kafka at {}: {}", bootstrap, KafkaErrors.describe(failure));
         }
     }
 
     boolean isIdle() {
-        return waiting.isEmpty();
+        return queue.isEmpty();
     }
 
     /// Returns the time since the last acknowledged heartbeat was sent.

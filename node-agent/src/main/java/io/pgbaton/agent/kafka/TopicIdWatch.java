@@ -1,8 +1,8 @@
 package io.pgbaton.agent.kafka;
 
 import io.pgbaton.contracts.Topic;
-import io.pgbaton.kafka.BusAddress;
-import io.pgbaton.kafka.BusProblem;
+import io.pgbaton.kafka.KafkaEndpoint;
+import io.pgbaton.kafka.KafkaErrors;
 import io.pgbaton.kafka.ClientSettings;
 import java.util.List;
 import java.util.Objects;
@@ -24,7 +24,7 @@ final class TopicIdWatch implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(TopicIdWatch.class);
     private static final long CHECK_EVERY_MILLIS = 5_000;
 
-    private final BusAddress kafka;
+    private final KafkaEndpoint kafka;
     private final String client;
     private final ReportSender reports;
     private final DecisionReader reader;
@@ -32,7 +32,7 @@ final class TopicIdWatch implements Runnable {
     private long checkedAtFailures;
     private long checkedAtRestarts;
 
-    TopicIdWatch(BusAddress kafka, String client, ReportSender reports, DecisionReader reader) {
+    TopicIdWatch(KafkaEndpoint kafka, String client, ReportSender reports, DecisionReader reader) {
         this.kafka = kafka;
         this.client = client;
         this.reports = reports;
@@ -80,7 +80,7 @@ final class TopicIdWatch implements Runnable {
             known = id;
             return true;
         } catch (ExecutionException | KafkaException e) {
-            LOG.debug("Failed to read the ID of topic {}: {}", topic, BusProblem.of(e));
+            LOG.debug("Failed to read the ID of topic {}: {}", topic, KafkaErrors.describe(e));
             return false;
         }
     }

@@ -15,19 +15,19 @@ import org.slf4j.LoggerFactory;
 
 /// Requests the current view from the failover service while the decision log has none although this node has
 /// joined a term (rule O5). The node remains fenced until the view arrives.
-final class ViewAsker implements Runnable {
+final class ViewRequester implements Runnable {
 
-    private static final Logger LOG = LoggerFactory.getLogger(ViewAsker.class);
-    private static final Duration ASK_AGAIN = Duration.ofSeconds(30);
-    private static final long LOOK_AGAIN_MILLIS = 1_000;
+    private static final Logger LOG = LoggerFactory.getLogger(ViewRequester.class);
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(30);
+    private static final long POLL_MILLIS = 1_000;
 
     private final AgentConfig.Node node;
     private final BooleanSupplier isMissing;
     private final Consumer<Request> requests;
     private final Clock clock;
-    private Instant next = Instant.MIN;
+    private Instant nextRequest = Instant.MIN;
 
-    ViewAsker(AgentConfig.Node node, BooleanSupplier isMissing, Consumer<Request> requests, Clock clock) {
+    ViewRequester(AgentConfig.Node node, BooleanSupplier isMissing, Consumer<Request> requests, Clock clock) {
         this.node = node;
         this.isMissing = isMissing;
         this.requests = requests;
@@ -37,17 +37,17 @@ final class ViewAsker implements Runnable {
     @Override
     public void run() {
         while (!Thread.currentThread().isInterrupted()) {
-            look();
-            Pause.millis(LOOK_AGAIN_MILLIS);
+            requestIfMissing();
+            Pause.millis(POLL_MILLIS);
         }
     }
 
-    void look() {
+    void requestIfMissing() {
         Instant now = clock.instant();
-        if (now.isBefore(next) || !isMissing.getAsBoolean()) {
+        if (now.isBefore(nextRequest) || !isMissing.getAsBoolean()) {
             return;
         }
-        next = now.plus(ASK_AGAIN);
+        nextRequest = now.plus(RETRY_INTERVAL);
         LOG.warn("The decision log has no view of this cluster; requesting one from the failover service");
         requests.accept(new Request(
                 new RequestId(UUID.randomUUID().toString()),

@@ -17,18 +17,18 @@ public final class CopySeal {
 
     private CopySeal() {}
 
-    public static void close(Path directory) throws IOException {
+    public static void seal(Path directory) throws IOException {
         Files.setPosixFilePermissions(directory, SEALED);
         DurableFiles.sync(directory);
     }
 
     /// Removes the seal by copying the permissions of `base`, which are those of the source server.
-    public static void open(Path directory) throws IOException {
+    public static void unseal(Path directory) throws IOException {
         Files.setPosixFilePermissions(directory, Files.getPosixFilePermissions(directory.resolve("base")));
         DurableFiles.sync(directory);
     }
 
-    static boolean isClosed(Path directory) throws IOException {
+    static boolean isSealed(Path directory) throws IOException {
         return Files.getPosixFilePermissions(directory).contains(PosixFilePermission.OTHERS_EXECUTE);
     }
 }

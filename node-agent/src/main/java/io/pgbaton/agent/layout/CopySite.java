@@ -7,7 +7,7 @@ import java.nio.file.Path;
 
 /// The directory in which a clone is staged before it replaces the data directory. The old data is kept until the
 /// clone is complete.
-public sealed interface CopySite {
+public sealed interface StagingArea {
 
     /// Files with these names are created and removed by the agent.
     String COPY = "pgbaton-clone";
@@ -21,21 +21,21 @@ public sealed interface CopySite {
     void prepare() throws IOException;
 
     /// Replaces the data directory. The copy must be complete, synced and unsealed.
-    void putInPlace() throws IOException;
+    void install() throws IOException;
 
     /// Whether a complete copy is waiting to be installed, because the previous agent exited just before doing so.
-    boolean isWhole();
+    boolean isComplete();
 
     /// Removes the remains of an incomplete copy.
     void clear() throws IOException;
 
     /// Stages next to the data directory, or inside it if the data directory cannot be renamed.
-    static CopySite of(Path dataDirectory) throws IOException {
+    static StagingArea of(Path dataDirectory) throws IOException {
         Path real = resolved(dataDirectory);
         Path parent = real.getParent();
         return parent != null && Files.isWritable(parent) && !MountPoints.contain(real)
-                ? new Beside(real, parent)
-                : new Inside(real);
+                ? new Sibling(real, parent)
+                : new Nested(real);
     }
 
     /// Resolves symbolic links, so that the target is replaced and not the link.
@@ -49,7 +49,7 @@ public sealed interface CopySite {
     }
 
     /// Installs the copy with two renames.
-    record Beside(Path directory, Path parent) implements CopySite {
+    record Sibling(Path directory, Path parent) implements StagingArea {
         @Override
         public Path copy() {
             return sibling(COPY);
@@ -59,11 +59,11 @@ public sealed interface CopySite {
         public void prepare() throws IOException {
             clear();
             Files.createDirectory(copy());
-            CopySeal.close(copy());
+            CopySeal.seal(copy());
         }
 
         @Override
-        public void putInPlace() throws IOException {
+        public void install() throws IOException {
             Path replaced = sibling(REPLACED);
             if (Files.exists(directory)) {
                 DirectoryTrees.delete(replaced);
@@ -75,9 +75,9 @@ public sealed interface CopySite {
         }
 
         @Override
-        public boolean isWhole() {
+        public boolean isComplete() {
             try {
-                return Files.isRegularFile(copy().resolve("PG_VERSION")) && !CopySeal.isClosed(copy());
+                return Files.isRegularFile(copy().resolve("PG_VERSION")) && !CopySeal.isSealed(copy());
             } catch (IOException e) {
                 return false;
             }
@@ -96,7 +96,7 @@ public sealed interface CopySite {
 
     /// Installs the copy entry by entry while the data directory is sealed. `PG_VERSION`, which marks a data
     /// directory, is removed first and installed last.
-    record Inside(Path directory) implements CopySite {
+    record Nested(Path directory) implements StagingArea {
         private static final String VERSION = "PG_VERSION";
 
         @Override
@@ -110,18 +110,18 @@ public sealed interface CopySite {
                 clear();
             }
             Files.createDirectories(copy());
-            CopySeal.close(copy());
+            CopySeal.seal(copy());
         }
 
         @Override
-        public void putInPlace() throws IOException {
+        public void install() throws IOException {
             Path replaced = directory.resolve(REPLACED);
-            if (!isWhole()) {
-                CopySeal.close(directory);
+            if (!isComplete()) {
+                CopySeal.seal(directory);
                 moveOut(replaced);
                 moveIn();
             }
-            CopySeal.open(directory);
+            CopySeal.unseal(directory);
             DirectoryTrees.delete(copy());
             removeReplaced(replaced);
         }
@@ -131,7 +131,7 @@ public sealed interface CopySite {
             if (Files.exists(directory.resolve(VERSION))) {
                 DirectoryTrees.move(directory.resolve(VERSION), replaced.resolve(VERSION));
             }
-            for (Path old : others()) {
+            for (Path old : dataEntries()) {
                 DirectoryTrees.move(old, replaced.resolve(old.getFileName()));
             }
         }
@@ -148,12 +148,12 @@ public sealed interface CopySite {
         /// Whether only unsealing remains. At any earlier point, old and new entries cannot be distinguished, so
         /// the clone is repeated.
         @Override
-        public boolean isWhole() {
+        public boolean isComplete() {
             try {
                 return Files.exists(directory.resolve(VERSION))
                         && Files.isDirectory(copy())
                         && !Files.exists(copy().resolve(VERSION))
-                        && CopySeal.isClosed(directory);
+                        && CopySeal.isSealed(directory);
             } catch (IOException e) {
                 return false;
             }
@@ -162,9 +162,9 @@ public sealed interface CopySite {
         @Override
         public void clear() throws IOException {
             Path replaced = directory.resolve(REPLACED);
-            boolean cutShort = Files.exists(replaced) && !Files.exists(directory.resolve(VERSION));
-            if (cutShort) {
-                for (Path entry : others()) {
+            boolean interrupted = Files.exists(replaced) && !Files.exists(directory.resolve(VERSION));
+            if (interrupted) {
+                for (Path entry : dataEntries()) {
                     DirectoryTrees.delete(entry);
                 }
             }
@@ -172,10 +172,10 @@ public sealed interface CopySite {
             removeReplaced(replaced);
         }
 
-        private Iterable<Path> others() throws IOException {
+        private Iterable<Path> dataEntries() throws IOException {
             return DirectoryTrees.entries(directory).stream()
                     .filter(entry ->
-                            !entry.endsWith(COPY) && !entry.endsWith(REPLACED) && !entry.endsWith(TargetLayout.LOST))
+                            !entry.endsWith(COPY) && !entry.endsWith(REPLACED) && !entry.endsWith(TargetLayout.LOST_AND_FOUND))
                     .toList();
         }
     }
@@ -183,7 +183,7 @@ public sealed interface CopySite {
     /// Seals the old directory first, so that PostgreSQL cannot start on it while it is partly deleted.
     private static void removeReplaced(Path replaced) throws IOException {
         if (Files.exists(replaced)) {
-            CopySeal.close(replaced);
+            CopySeal.seal(replaced);
             DirectoryTrees.delete(replaced);
         }
     }

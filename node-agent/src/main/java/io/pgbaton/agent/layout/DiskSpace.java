@@ -19,19 +19,19 @@ public final class DiskSpace {
 
     /// Returns an error for the first file system with too little free space, if any. `bytes` is the size needed at
     /// each path.
-    public static Optional<String> lacking(Map<Path, Long> bytes) throws IOException {
+    public static Optional<String> shortage(Map<Path, Long> bytes) throws IOException {
         Map<FileStore, Long> needed = new LinkedHashMap<>();
-        Map<FileStore, Path> where = new LinkedHashMap<>();
+        Map<FileStore, Path> paths = new LinkedHashMap<>();
         for (Map.Entry<Path, Long> one : bytes.entrySet()) {
-            Path place = existing(one.getKey());
-            FileStore disk = Files.getFileStore(place);
+            Path path = existing(one.getKey());
+            FileStore disk = Files.getFileStore(path);
             needed.merge(disk, one.getValue() + RESERVE, Long::sum);
-            where.putIfAbsent(disk, place);
+            paths.putIfAbsent(disk, path);
         }
         for (Map.Entry<FileStore, Long> disk : needed.entrySet()) {
             long free = disk.getKey().getUsableSpace();
             if (free < disk.getValue()) {
-                return Optional.of("the clone needs " + megabytes(disk.getValue()) + " at " + where.get(disk.getKey())
+                return Optional.of("the clone needs " + megabytes(disk.getValue()) + " at " + paths.get(disk.getKey())
                  + " in addition to the existing data, but only " + megabytes(free)
                  + " are free; free up disk space, or remove the old data and run `pgbaton standby clone`");
             }
@@ -39,12 +39,12 @@ public final class DiskSpace {
         return Optional.empty();
     }
 
-    private static Path existing(Path place) {
-        Path at = place.toAbsolutePath();
-        while (!Files.exists(at) && at.getParent() != null) {
-            at = at.getParent();
+    private static Path existing(Path path) {
+        Path current = path.toAbsolutePath();
+        while (!Files.exists(current) && current.getParent() != null) {
+            current = current.getParent();
         }
-        return at;
+        return current;
     }
 
     private static String megabytes(long bytes) {

@@ -31,8 +31,8 @@ public record ExistingLayout(Map<String, Path> tablespaces, Optional<Path> wal) 
         return new ExistingLayout(tablespaces, Files.isSymbolicLink(wal) ? Optional.of(target(wal)) : Optional.empty());
     }
 
-    boolean own(Path place) {
-        return tablespaces.containsValue(place) || wal.filter(place::equals).isPresent();
+    boolean contains(Path location) {
+        return tablespaces.containsValue(location) || wal.filter(location::equals).isPresent();
     }
 
     static List<Path> entries(Path directory) throws IOException {

@@ -22,10 +22,10 @@ import java.util.stream.Stream;
 public record TargetLayout(Map<Path, TargetDirectory> tablespaces, Optional<TargetDirectory> wal) {
 
     /// Belongs to the file system and is owned by root.
-    static final String LOST = "lost+found";
+    static final String LOST_AND_FOUND = "lost+found";
 
     /// The entries that PostgreSQL creates in `pg_wal`.
-    private static final Pattern OF_LOG = Pattern.compile("[0-9A-F]{24}(\\.partial|\\.[0-9A-F]{8}\\.backup)?"
+    private static final Pattern WAL_ENTRY = Pattern.compile("[0-9A-F]{24}(\\.partial|\\.[0-9A-F]{8}\\.backup)?"
             + "|[0-9A-F]{8}\\.history|archive_status|summaries|xlogtemp\\.[0-9]+|RECOVERYXLOG|RECOVERYHISTORY");
 
     public TargetLayout {
@@ -34,20 +34,20 @@ public record TargetLayout(Map<Path, TargetDirectory> tablespaces, Optional<Targ
 
     /// Chooses the locations. `mapping` and `waldir` come from the configuration.
     public static TargetLayout plan(
-            Map<String, Path> spaces, Map<Path, Path> mapping, Optional<Path> waldir, ExistingLayout old) {
-        Map<Path, TargetDirectory> homes = new LinkedHashMap<>();
-        spaces.forEach((oid, place) -> {
-            Path home =
-                    Optional.ofNullable(old.tablespaces().get(oid)).orElseGet(() -> mapping.getOrDefault(place, place));
-            homes.put(place, new TargetDirectory(home, old.own(home)));
+            Map<String, Path> sourceTablespaces, Map<Path, Path> mapping, Optional<Path> waldir, ExistingLayout old) {
+        Map<Path, TargetDirectory> targets = new LinkedHashMap<>();
+        sourceTablespaces.forEach((oid, location) -> {
+            Path target =
+                    Optional.ofNullable(old.tablespaces().get(oid)).orElseGet(() -> mapping.getOrDefault(location, location));
+            targets.put(location, new TargetDirectory(target, old.contains(target)));
         });
-        return new TargetLayout(homes, waldir.or(old::wal).map(place -> new TargetDirectory(place, old.own(place))));
+        return new TargetLayout(targets, waldir.or(old::wal).map(location -> new TargetDirectory(location, old.contains(location))));
     }
 
     /// Maps each source tablespace location to the directory to copy it into.
     public Map<Path, Path> mapping() {
         Map<Path, Path> mapping = new LinkedHashMap<>();
-        tablespaces.forEach((place, home) -> mapping.put(place, home.filled()));
+        tablespaces.forEach((location, target) -> mapping.put(location, target.stagingDirectory()));
         return mapping;
     }
 
@@ -58,72 +58,72 @@ public record TargetLayout(Map<Path, TargetDirectory> tablespaces, Optional<Targ
 
     /// Removes the staging directories left by an earlier clone.
     public void prepare() throws IOException {
-        for (TargetDirectory home : all()) {
-            if (home.occupied()) {
-                DirectoryTrees.delete(home.filled());
+        for (TargetDirectory target : all()) {
+            if (target.occupied()) {
+                DirectoryTrees.delete(target.stagingDirectory());
             }
         }
     }
 
     /// Moves the staged files into place and updates the links of the completed clone. The old server cannot be
     /// started afterwards.
-    public void settle(Path copy) throws IOException {
-        for (TargetDirectory home : tablespaces.values()) {
-            if (home.occupied()) {
-                settle(home, _ -> false);
-                relink(copy.resolve("pg_tblspc"), home);
+    public void install(Path copy) throws IOException {
+        for (TargetDirectory target : tablespaces.values()) {
+            if (target.occupied()) {
+                install(target, _ -> false);
+                relink(copy.resolve("pg_tblspc"), target);
             }
         }
         if (wal.isPresent()) {
-            settleWal(copy.resolve("pg_wal"), wal.get());
+            installWal(copy.resolve("pg_wal"), wal.get());
         }
     }
 
     /// Deletes only entries that collide with new ones or match `replaced`. Other entries may belong to something
     /// else, such as the rollback data of `pg_upgrade` or another server's WAL.
-    private static void settle(TargetDirectory home, Predicate<String> replaced) throws IOException {
-        if (!Files.isDirectory(home.filled())) {
+    private static void install(TargetDirectory target, Predicate<String> replaced) throws IOException {
+        if (!Files.isDirectory(target.stagingDirectory())) {
             return;
         }
-        List<Path> brought = ExistingLayout.entries(home.filled());
+        List<Path> newEntries = ExistingLayout.entries(target.stagingDirectory());
         Set<String> names =
-                brought.stream().map(entry -> entry.getFileName().toString()).collect(Collectors.toSet());
-        for (Path old : ExistingLayout.entries(home.place())) {
+                newEntries.stream().map(entry -> entry.getFileName().toString()).collect(Collectors.toSet());
+        for (Path old : ExistingLayout.entries(target.location())) {
             String name = old.getFileName().toString();
             if ((names.contains(name) || replaced.test(name))
                     && !name.equals(TargetDirectory.COPY)
-                    && !name.equals(LOST)) {
+                    && !name.equals(LOST_AND_FOUND)) {
                 DirectoryTrees.delete(old);
             }
         }
-        for (Path entry : brought) {
-            move(entry, home.place().resolve(entry.getFileName()));
+        for (Path entry : newEntries) {
+            move(entry, target.location().resolve(entry.getFileName()));
         }
-        Files.delete(home.filled());
+        Files.delete(target.stagingDirectory());
     }
 
-    private static void relink(Path links, TargetDirectory home) throws IOException {
+    private static void relink(Path links, TargetDirectory target) throws IOException {
         for (Path link : ExistingLayout.entries(links)) {
-            if (Files.isSymbolicLink(link) && Files.readSymbolicLink(link).equals(home.filled())) {
+            if (Files.isSymbolicLink(link) && Files.readSymbolicLink(link).equals(target.stagingDirectory())) {
                 Files.delete(link);
-                Files.createSymbolicLink(link, home.place());
+                Files.createSymbolicLink(link, target.location());
             }
         }
     }
 
     /// Installs the WAL directory. A restore tool may have put the WAL inside the copy.
-    private static void settleWal(Path inCopy, TargetDirectory home) throws IOException {
+    private static void installWal(Path inCopy, TargetDirectory target) throws IOException {
         if (Files.isDirectory(inCopy, LinkOption.NOFOLLOW_LINKS)) {
-            Files.createDirectories(home.filled());
+            Files.createDirectories(target.stagingDirectory());
             for (Path entry : ExistingLayout.entries(inCopy)) {
-                move(entry, home.filled().resolve(entry.getFileName()));
+                move(entry, target.stagingDirectory().resolve(entry.getFileName()));
             }
         }
-        if (home.occupied()) {
-            settle(home, OF_LOG.asMatchPredicate());
+        if (target.occupied()) {
+            install(target, WAL_ENTRY.asMatchPredicate());
         }
         DirectoryTrees.delete(inCopy);
-        Files.createSymbolicLink(inCopy, home.place());
+        Files.createSymbolicLink(inCopy, target.location());
     }
 
     private static void move(Path from, Path to) throws IOException {

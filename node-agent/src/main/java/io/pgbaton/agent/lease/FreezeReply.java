@@ -9,7 +9,7 @@ public sealed interface FreezeReply {
 
     /// The primary was in contact recently, so nothing is promised. The freeze is repeated while the election is
     /// open.
-    record Alive(long heardMillisAgo) implements FreezeReply {}
+    record Alive(long lastContactMillisAgo) implements FreezeReply {}
 
     /// Record the promise on disk, then stop the WAL receiver.
     record Promise() implements FreezeReply {}
@@ -20,24 +20,24 @@ public sealed interface FreezeReply {
     /// Decides the response. `receivedMillisAgo` is the time since the WAL receiver last received data, as reported
     /// by PostgreSQL. It is null if there is no receiver or its upstream is not the view's primary.
     static FreezeReply to(
-            Decision.Freeze freeze, Standing standing, Hearing hearing, @Nullable Long receivedMillisAgo, long now) {
-        if (!standing.mayPromise(freeze.term()) || hearing.own().begun()) {
+            Decision.Freeze freeze, NodeState standing, LeaseContext leases, @Nullable Long receivedMillisAgo, long now) {
+        if (!standing.mayPromise(freeze.term()) || leases.ownLease().begun()) {
             return new Ignore();
         }
         if (freeze.released() || standing.promised().equals(freeze.term())) {
             return new Promise();
         }
-        Optional<Long> granted = hearing.grants().heardMillisAgo(now);
+        Optional<Long> granted = leases.grants().lastGrantMillisAgo(now);
         if (granted.isPresent()) {
             return new Alive(granted.get());
         }
         if (receivedMillisAgo != null
-                && receivedMillisAgo < hearing.own().rules().receiverSilence()) {
+                && receivedMillisAgo < leases.ownLease().rules().receiverSilence()) {
             return new Alive(receivedMillisAgo);
         }
         return new Promise();
     }
 
     /// The grants that this node has given, and its own lease.
-    record Hearing(Grants grants, LeaseClock own) {}
+    record LeaseContext(Grants grants, LeaseClock ownLease) {}
 }

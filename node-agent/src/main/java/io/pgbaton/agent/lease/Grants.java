@@ -13,7 +13,7 @@ public record Grants(long receivedAt, long until) {
 
     /// Assumes a grant at startup, because grants given before a restart are unknown (rule L7).
     public static Grants atStart(LeaseRules rules, long now) {
-        return new Grants(now, now + rules.grantLasts());
+        return new Grants(now, now + rules.grantDuration());
     }
 
     /// A request by the primary `from` for a grant of `term`, under view version `view`.
@@ -21,36 +21,36 @@ public record Grants(long receivedAt, long until) {
 
     /// The response. `updated` must be stored *before* the response is sent. `promised` is the follower's promised
     /// term.
-    public record Answer(
-            Grants remembered,
+    public record Response(
+            Grants updated,
             boolean granted,
             Term promised,
-            @Nullable String why) {}
+            @Nullable String reason) {}
 
     /// Decides a request. `leads` is whether this node is, or is about to be, primary ([LeaseClock#leads]).
     /// Refusing is always safe.
-    public Answer asked(Request request, Standing standing, boolean leads, LeaseRules rules, long now) {
-        if (!request.term().isAbove(Term.NONE) || !request.term().isAtLeast(standing.promised())) {
-            return refused(standing, "this node has promised a higher term");
+    public Response evaluate(Request request, NodeState state, boolean leads, LeaseRules rules, long now) {
+        if (!request.term().isAbove(Term.NONE) || !request.term().isAtLeast(state.promised())) {
+            return refused(state, "this node has promised a higher term");
         }
         if (leads) {
-            return refused(standing, "this node is itself the primary in term " + standing.term());
+            return refused(state, "this node is itself the primary in term " + state.term());
         }
-        Grants next = new Grants(now, Math.max(until, now + rules.grantLasts()));
-        return new Answer(next, true, standing.promised(), null);
+        Grants next = new Grants(now, Math.max(until, now + rules.grantDuration()));
+        return new Response(next, true, state.promised(), null);
     }
 
-    private Answer refused(Standing standing, String why) {
-        return new Answer(this, false, standing.promised(), why);
+    private Response refused(NodeState state, String reason) {
+        return new Response(this, false, state.promised(), reason);
     }
 
     /// Whether the last grant has not expired.
-    public boolean runs(long now) {
+    public boolean isActive(long now) {
         return now < until;
     }
 
     /// Returns the age of the last grant, unless it has expired.
-    public Optional<Long> heardMillisAgo(long now) {
-        return runs(now) ? Optional.of(Math.max(0, now - receivedAt)) : Optional.empty();
+    public Optional<Long> lastGrantMillisAgo(long now) {
+        return isActive(now) ? Optional.of(Math.max(0, now - receivedAt)) : Optional.empty();
     }
 }

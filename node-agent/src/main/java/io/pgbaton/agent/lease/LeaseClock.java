@@ -28,61 +28,61 @@ public final class LeaseClock {
     public static final long NEVER = 0;
 
     private final LeaseRules rules;
-    private final Reign reign;
+    private final Leadership leadership;
     private final boolean begun;
-    private final long bus;
+    private final long kafka;
     private final long peer;
     private final long extended;
     private final Map<String, Long> claims;
     private final ReceivedGrants granted;
 
     /// The term in which the node is primary, the view version that it has adopted, and the voters of that view.
-    public record Reign(Term term, long view, Voters voters) {
+    public record Leadership(Term term, long view, Voters voters) {
 
         /// Creates an instance without a grace period.
-        public Reign(Term term, long view, Set<NodeId> standbys) {
+        public Leadership(Term term, long view, Set<NodeId> standbys) {
             this(term, view, new Voters(standbys, Set.of(), 0, false));
         }
 
-        public static Reign of(ClusterView view, NodeId me) {
-            return new Reign(view.term(), view.version(), Voters.of(view, me));
+        public static Leadership of(ClusterView view, NodeId self) {
+            return new Leadership(view.term(), view.version(), Voters.of(view, self));
         }
     }
 
     /// The term and send time of a heartbeat in flight.
-    public record Beat(Term term, long sentAt) {}
+    public record SentHeartbeat(Term term, long sentAt) {}
 
     /// A grant request in flight to one follower (rule L2).
-    public record GrantAsked(NodeId from, Term term, long sentAt) {}
+    public record SentGrantRequest(NodeId from, Term term, long sentAt) {}
 
     private LeaseClock(
-            LeaseRules rules, Reign reign, Holding holding, Map<String, Long> claims, ReceivedGrants granted) {
+            LeaseRules rules, Leadership leadership, Deadlines deadlines, Map<String, Long> claims, ReceivedGrants granted) {
         this.rules = rules;
-        this.reign = reign;
-        this.begun = holding.begun();
-        this.bus = holding.bus();
-        this.peer = holding.peer();
-        this.extended = holding.extended();
+        this.leadership = leadership;
+        this.begun = deadlines.begun();
+        this.kafka = deadlines.kafka();
+        this.peer = deadlines.peer();
+        this.extended = deadlines.extended();
         this.claims = Map.copyOf(claims);
         this.granted = granted;
     }
 
-    private record Holding(boolean begun, long bus, long peer, long extended) {
+    private record Deadlines(boolean begun, long kafka, long peer, long extended) {
 
-        static final Holding NOTHING = new Holding(false, NEVER, NEVER, NEVER);
+        static final Deadlines NOTHING = new Deadlines(false, NEVER, NEVER, NEVER);
     }
 
     /// Returns the state of a node that neither holds nor seeks a lease.
     public static LeaseClock none(LeaseRules rules) {
         return new LeaseClock(
-                rules, new Reign(Term.NONE, 0, Voters.NONE), Holding.NOTHING, Map.of(), ReceivedGrants.NONE);
+                rules, new Leadership(Term.NONE, 0, Voters.NONE), Deadlines.NOTHING, Map.of(), ReceivedGrants.NONE);
     }
 
     /// Resumes with the deadlines of `stored` (rule L7). Requests in flight are forgotten, and the view is adopted
     /// again from the decision log.
-    public static LeaseClock resumed(LeaseRules rules, LeaseRecord written) {
-        Holding holding = new Holding(true, written.bus(), written.peer(), written.extended());
-        return new LeaseClock(rules, new Reign(written.term(), 0, Voters.NONE), holding, Map.of(), ReceivedGrants.NONE);
+    public static LeaseClock resumed(LeaseRules rules, LeaseRecord stored) {
+        Deadlines deadlines = new Deadlines(true, stored.bus(), stored.peer(), stored.extended());
+        return new LeaseClock(rules, new Leadership(stored.term(), 0, Voters.NONE), deadlines, Map.of(), ReceivedGrants.NONE);
     }
 
     /// Switches to `next` after a promotion (rule F7), a newer term for the same primary (rule F10) or a newer view
@@ -99,14 +99,14 @@ public final class LeaseClock {
     /// but simple; a claim of the old term would be void anyway, because an election was open.
     ///
     /// *Newer term, no valid lease.* The node becomes a candidate and must claim.
-    public LeaseClock lead(Reign next, long now) {
-        if (next.term().isAbove(reign.term())) {
-            Holding kept = holds(now) ? holding() : Holding.NOTHING;
+    public LeaseClock lead(Leadership next, long now) {
+        if (next.term().isAbove(leadership.term())) {
+            Deadlines kept = isValid(now) ? deadlines() : Deadlines.NOTHING;
             return new LeaseClock(
-                    rules, next, kept, Map.of(), holds(now) ? granted.retaining(next.voters()) : ReceivedGrants.NONE);
+                    rules, next, kept, Map.of(), isValid(now) ? granted.retaining(next.voters()) : ReceivedGrants.NONE);
         }
-        boolean newer = next.term().equals(reign.term()) && next.view() > reign.view();
-        return newer ? new LeaseClock(rules, next, holding(), claims, granted.retaining(next.voters())) : this;
+        boolean newer = next.term().equals(leadership.term()) && next.view() > leadership.view();
+        return newer ? new LeaseClock(rules, next, deadlines(), claims, granted.retaining(next.voters())) : this;
     }
 
     /// Ends the lease after a fence (rules L3, L4). Responses still in flight have no effect.
@@ -115,9 +115,9 @@ public final class LeaseClock {
     }
 
     /// Applies Kafka's acknowledgement of a heartbeat (rule L1).
-    public LeaseClock acknowledged(Beat beat, long now) {
-        boolean counts = beat.term().equals(reign.term()) && busHolds(now);
-        return counts ? holding(new Holding(true, later(bus, beat.sentAt()), peer, extended)) : this;
+    public LeaseClock acknowledged(SentHeartbeat heartbeat, long now) {
+        boolean applies = heartbeat.term().equals(leadership.term()) && kafkaRouteValid(now);
+        return applies ? deadlines(new Deadlines(true, later(kafka, heartbeat.sentAt()), peer, extended)) : this;
     }
 
     /// Records that a claim was sent (rule L1c). `sentAt` is taken before sending.
@@ -126,22 +126,22 @@ public final class LeaseClock {
         // Older claims cannot start a lease.
         all.values().removeIf(sent -> sentAt - sent >= rules.length());
         all.put(nonce, sentAt);
-        return new LeaseClock(rules, reign, holding(), all, granted);
+        return new LeaseClock(rules, leadership, deadlines(), all, granted);
     }
 
     /// Applies this node's claim when it is read back (rule L1c). `valid` means that at that point the decision log
     /// still names this node as primary of this term, with no open election (`DecisionLog.upholds`). A claim has no
     /// effect if this agent process did not send it, if it is read too late, or if the lease has expired.
-    public LeaseClock claimRead(String nonce, boolean good, long now) {
+    public LeaseClock claimRead(String nonce, boolean valid, long now) {
         Long sentAt = claims.get(nonce);
         if (sentAt == null) {
             return this;
         }
         Map<String, Long> others = new HashMap<>(claims);
         others.remove(nonce);
-        boolean begins = good && now < sentAt + rules.length() && (!begun || holds(now));
-        Holding next = begins ? new Holding(true, later(bus, sentAt), peer, extended) : holding();
-        return new LeaseClock(rules, reign, next, begins ? Map.of() : others, granted);
+        boolean begins = valid && now < sentAt + rules.length() && (!begun || isValid(now));
+        Deadlines next = begins ? new Deadlines(true, later(kafka, sentAt), peer, extended) : deadlines();
+        return new LeaseClock(rules, leadership, next, begins ? Map.of() : others, granted);
     }
 
     /// Applies a follower's grant (rule L2). The peer route is valid until L after the earliest of the followers'
@@ -150,26 +150,26 @@ public final class LeaseClock {
     ///
     /// A `vote` also counts toward a majority, which extends the lease in the same way, but by at most the grace
     /// period after the last full renewal has expired (rule L8).
-    public LeaseClock granted(GrantAsked asked, boolean vote, long now) {
-        Voters voters = reign.voters();
-        if (!asked.term().equals(reign.term()) || !voters.all().contains(asked.from()) || !holds(now)) {
+    public LeaseClock granted(SentGrantRequest request, boolean vote, long now) {
+        Voters voters = leadership.voters();
+        if (!request.term().equals(leadership.term()) || !voters.all().contains(request.from()) || !isValid(now)) {
             return this;
         }
-        ReceivedGrants all = granted.with(asked.from(), asked.sentAt(), vote);
+        ReceivedGrants all = granted.with(request.from(), request.sentAt(), vote);
         long full = voters.unanimousSince(all.granted())
                 .map(since -> later(peer, since))
                 .orElse(peer);
-        long limit = Math.max(bus, full) + voters.graceMillis();
+        long limit = Math.max(kafka, full) + voters.graceMillis();
         long majority = voters.majoritySince(all.votes())
                 .map(since -> Math.min(since + rules.length(), limit))
                 .orElse(NEVER);
-        return new LeaseClock(rules, reign, new Holding(begun, bus, full, Math.max(extended, majority)), claims, all);
+        return new LeaseClock(rules, leadership, new Deadlines(begun, kafka, full, Math.max(extended, majority)), claims, all);
     }
 
     /// Extends a standalone primary's lease without grants (rule L9). `from` is the current time, rounded down.
     public LeaseClock extendedAlone(long from, long now) {
-        return reign.voters().standalone() && holds(now)
-                ? holding(new Holding(true, bus, peer, later(extended, from)))
+        return leadership.voters().standalone() && isValid(now)
+                ? deadlines(new Deadlines(true, kafka, peer, later(extended, from)))
                 : this;
     }
 
@@ -177,12 +177,12 @@ public final class LeaseClock {
         return Math.max(deadline, sentAt + rules.length());
     }
 
-    private Holding holding() {
-        return new Holding(begun, bus, peer, extended);
+    private Deadlines deadlines() {
+        return new Deadlines(begun, kafka, peer, extended);
     }
 
-    private LeaseClock holding(Holding next) {
-        return new LeaseClock(rules, reign, next, claims, granted);
+    private LeaseClock deadlines(Deadlines next) {
+        return new LeaseClock(rules, leadership, next, claims, granted);
     }
 
     public LeaseRules rules() {
@@ -191,16 +191,16 @@ public final class LeaseClock {
 
     /// Returns the term, or [Term#NONE] if the node neither holds nor seeks a lease.
     public Term term() {
-        return reign.term();
+        return leadership.term();
     }
 
-    public Reign reign() {
-        return reign;
+    public Leadership leadership() {
+        return leadership;
     }
 
     /// Whether this node is the designated primary of a term, with or without a lease.
     public boolean leads() {
-        return reign.term().isAbove(Term.NONE);
+        return leadership.term().isAbove(Term.NONE);
     }
 
     /// Whether a valid claim has started the lease. Remains true after expiry, until [#ended] is called.
@@ -208,21 +208,21 @@ public final class LeaseClock {
         return begun;
     }
 
-    public boolean busHolds(long now) {
-        return begun && now < bus;
+    public boolean kafkaRouteValid(long now) {
+        return begun && now < kafka;
     }
 
-    public boolean peerHolds(long now) {
+    public boolean peerRouteValid(long now) {
         return begun && now < peer;
     }
 
-    public boolean holds(long now) {
+    public boolean isValid(long now) {
         return now < until() && begun;
     }
 
     /// Returns the deadline of the Kafka route, or [#NEVER].
-    public long busUntil() {
-        return bus;
+    public long kafkaUntil() {
+        return kafka;
     }
 
     public long peerUntil() {
@@ -231,7 +231,7 @@ public final class LeaseClock {
 
     /// Returns the deadline of the lease, which is the latest of the three.
     public long until() {
-        return Math.max(Math.max(bus, peer), extended);
+        return Math.max(Math.max(kafka, peer), extended);
     }
 
     /// Returns when the agent fences the node unless the lease is renewed: `until - a` (rule L3).
@@ -247,28 +247,28 @@ public final class LeaseClock {
     /// Returns how long a fast shutdown may take before the server is killed (rule L3): a tenth of the lease, but
     /// not past the time at which the guard would kill it. An agent that stalled past the deadline kills
     /// immediately.
-    public long fastAttempt(long now) {
-        return Math.clamp(until() - rules.killBefore() - now, 0, rules.fastAttempt());
+    public long fastShutdownMillis(long now) {
+        return Math.clamp(until() - rules.killBefore() - now, 0, rules.fastShutdownTimeout());
     }
 
     /// Whether to send a claim (rule L1c), either to start the lease or to restore an expired Kafka route while the
     /// lease is valid. False while the previous claim may still be read back.
     public boolean claimDue(long now) {
-        boolean wanted = leads() && (begun ? holds(now) && !busHolds(now) : true);
-        return wanted && claims.values().stream().allMatch(sent -> now - sent >= rules.claimPatience());
+        boolean wanted = leads() && (begun ? isValid(now) && !kafkaRouteValid(now) : true);
+        return wanted && claims.values().stream().allMatch(sent -> now - sent >= rules.claimRetryInterval());
     }
 
     /// Whether a standby has missed two grant requests, so that the primary's position must go to the decision log
     /// (rule F5b).
     public boolean lacksPeerContact(long now) {
-        return holds(now)
-                && !reign.voters().standbys().isEmpty()
+        return isValid(now)
+                && !leadership.voters().standbys().isEmpty()
                 && peer - rules.length() < now - 2 * rules.heartbeat();
     }
 
     /// Returns the nodes to request grants from, one request at a time each. Empty without a valid lease.
     public Set<NodeId> grantsWanted(long now) {
-        return holds(now) ? reign.voters().all() : Set.of();
+        return isValid(now) ? leadership.voters().all() : Set.of();
     }
 
     /// Returns the content of the lease file (rules L6, L7). The lease must have begun.
@@ -277,11 +277,11 @@ public final class LeaseClock {
             throw new IllegalStateException("a lease that has not begun has no record");
         }
         return new LeaseRecord(
-                boot, reign.term(), bus, peer, rules.killBefore(), dataDirectory, extended, reign.view());
+                boot, leadership.term(), kafka, peer, rules.killBefore(), dataDirectory, extended, leadership.view());
     }
 
     @Override
     public String toString() {
-        return begun ? "term " + reign.term() + ", Kafka route until " + bus + ", peer route until " + peer : "none";
+        return begun ? "term " + leadership.term() + ", Kafka route until " + kafka + ", peer route until " + peer : "none";
     }
 }

@@ -40,35 +40,35 @@ public record LeaseRecord(
     }
 
     /// Formats the record as `name=value` lines.
-    public String text() {
+    public String format() {
         return "boot=" + boot + "\nterm=" + term + "\nbus=" + bus + "\npeer=" + Math.max(peer, extended)
                 + "\nkill_before=" + killBefore + "\ndata_directory=" + dataDirectory + "\n"
                 + (extended > peer ? "full_peer=" + peer + "\n" : "") + (view > 0 ? "view=" + view + "\n" : "");
     }
 
     /// Parses a lease file. Returns empty for incomplete content, which proves no lease.
-    public static Optional<LeaseRecord> parse(String text) {
+    public static Optional<LeaseRecord> parse(String format) {
         Map<String, String> values = new HashMap<>();
-        text.lines()
+        format.lines()
                 .map(line -> line.split("=", 2))
                 .filter(pair -> pair.length == 2)
                 .forEach(pair -> values.put(pair[0], pair[1]));
         try {
             return Optional.of(new LeaseRecord(
-                    said(values, "boot"),
-                    new Term(Long.parseLong(said(values, "term"))),
-                    Long.parseLong(said(values, "bus")),
-                    Long.parseLong(values.getOrDefault("full_peer", said(values, "peer"))),
-                    Long.parseLong(said(values, "kill_before")),
-                    said(values, "data_directory"),
-                    Long.parseLong(said(values, "peer")),
+                    required(values, "boot"),
+                    new Term(Long.parseLong(required(values, "term"))),
+                    Long.parseLong(required(values, "bus")),
+                    Long.parseLong(values.getOrDefault("full_peer", required(values, "peer"))),
+                    Long.parseLong(required(values, "kill_before")),
+                    required(values, "data_directory"),
+                    Long.parseLong(required(values, "peer")),
                     Long.parseLong(values.getOrDefault("view", "0"))));
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }
     }
 
-    private static String said(Map<String, String> values, String name) {
+    private static String required(Map<String, String> values, String name) {
         String value = values.get(name);
         if (value == null || value.isEmpty()) {
             throw new IllegalArgumentException(name + " is missing");

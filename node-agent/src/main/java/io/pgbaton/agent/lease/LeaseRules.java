@@ -10,10 +10,10 @@ import java.time.Duration;
 public record LeaseRules(long length, long heartbeat, double drift, long actBefore, long killBefore) {
 
     /// With a shorter lease, the guard's margin is too small for one poll and a kill.
-    public static final Duration SHORTEST = Duration.ofSeconds(1);
+    public static final Duration MIN_LENGTH = Duration.ofSeconds(1);
 
     public static final double DRIFT = 0.01;
-    private static final long SMALLEST_KILL_BEFORE = 100;
+    private static final long MIN_KILL_BEFORE = 100;
 
     public LeaseRules {
         if (heartbeat <= 0 || drift < 0 || killBefore <= 0 || killBefore >= actBefore || actBefore >= length) {
@@ -30,12 +30,12 @@ public record LeaseRules(long length, long heartbeat, double drift, long actBefo
 
     public static LeaseRules of(Duration lease, Duration heartbeat, double drift) {
         long length = lease.toMillis();
-        long kill = Math.max(SMALLEST_KILL_BEFORE, length / 10);
+        long kill = Math.max(MIN_KILL_BEFORE, length / 10);
         return new LeaseRules(length, heartbeat.toMillis(), drift, Math.max(2 * kill, length / 5), kill);
     }
 
     /// Returns how long a grant binds the follower (rule L2): `L(1 + ρ)`, rounded up.
-    public long grantLasts() {
+    public long grantDuration() {
         return (long) Math.ceil(length * (1 + drift));
     }
 
@@ -47,18 +47,18 @@ public record LeaseRules(long length, long heartbeat, double drift, long actBefo
     }
 
     /// Returns the time allowed for a fast shutdown when the lease expires (rule L3).
-    public long fastAttempt() {
+    public long fastShutdownTimeout() {
         return length / 10;
     }
 
     /// Returns the time after which an unread claim is sent again with a new nonce. Two or three attempts fit into
     /// one lease, however far the decision log lags (rule L1c).
-    public long claimPatience() {
+    public long claimRetryInterval() {
         return Math.max(Math.min(2 * heartbeat, length / 2), length / 4);
     }
 
     /// Returns how long a promotion waits for its claim to be read back before it fails and is retried.
-    public long claimWait() {
+    public long claimTimeout() {
         return length - actBefore;
     }
 }

@@ -19,14 +19,14 @@ public interface LeaseStore {
 
     /// Stores a view durably. A restarted primary takes its voters from it while the decision log is unavailable
     /// (rules V1, V2), and a lost decision log is restored from it (rule O6).
-    void keepView(ClusterView view);
+    void storeView(ClusterView view);
 
-    Optional<ClusterView> keptView();
+    Optional<ClusterView> storedView();
 
     /// Stores the primary's last known position durably (rule F5b).
-    void keepPosition(PrimaryPosition position);
+    void storePosition(PrimaryPosition position);
 
-    Optional<PrimaryPosition> keptPosition();
+    Optional<PrimaryPosition> storedPosition();
 
     /// Returns the highest term that the guard has fenced, or [Term#NONE].
     Term fencedByGuard();

@@ -10,50 +10,50 @@ import io.pgbaton.contracts.id.Term;
 /// @param term its current term
 /// @param view the version of the view that it has adopted
 /// @param atRest set when an operator stops the server, and cleared by a start
-public record Standing(Term promised, Term fenced, Term term, long view, boolean atRest) {
+public record NodeState(Term promised, Term fenced, Term term, long view, boolean atRest) {
 
-    public static final Standing NEW = new Standing(Term.NONE, Term.NONE, Term.NONE, 0, false);
+    public static final NodeState NEW = new NodeState(Term.NONE, Term.NONE, Term.NONE, 0, false);
 
     /// Whether the node may be promoted in this term, which must be neither below the promised term nor fenced
     /// (rules F7, S2).
-    public boolean mayPromote(Term asked) {
-        return asked.isAtLeast(promised) && asked.isAbove(fenced);
+    public boolean mayPromote(Term requested) {
+        return requested.isAtLeast(promised) && requested.isAbove(fenced);
     }
 
     /// Whether the node may promise this term (rule F4). Repeating a promise has no effect.
-    public boolean mayPromise(Term asked) {
-        return asked.isAtLeast(promised);
+    public boolean mayPromise(Term requested) {
+        return requested.isAtLeast(promised);
     }
 
     /// Whether the server may be writable in this term.
-    public boolean mayWrite(Term asked) {
-        return asked.isAbove(Term.NONE) && asked.isAbove(fenced);
+    public boolean mayWrite(Term requested) {
+        return requested.isAbove(Term.NONE) && requested.isAbove(fenced);
     }
 
     /// Whether the node's term is fenced and `now` is newer. The node may have been primary, so it must check for
     /// diverged WAL before it follows.
-    public boolean gaveUpBefore(Term now) {
+    public boolean wasFencedBefore(Term now) {
         return term.isAbove(Term.NONE) && !mayWrite(term) && now.isAbove(term);
     }
 
-    public Standing promise(Term asked) {
-        return new Standing(Term.highest(promised, asked), fenced, term, view, atRest);
+    public NodeState promise(Term requested) {
+        return new NodeState(Term.highest(promised, requested), fenced, term, view, atRest);
     }
 
     /// Fences every term up to `upTo` (rules L3, L4). Only a promotion in a higher term makes the node writable
     /// again.
-    public Standing fence(Term given) {
-        return new Standing(promised, Term.highest(fenced, given), term, view, atRest);
+    public NodeState fence(Term upTo) {
+        return new NodeState(promised, Term.highest(fenced, upTo), term, view, atRest);
     }
 
     /// Adopts a term and a view version. The version decreases only if an older view was restored (rule O6).
-    public Standing adopt(Term adopted, long version) {
-        Term acting = Term.highest(term, adopted);
-        return new Standing(
-                Term.highest(promised, acting), fenced, acting, adopted.isAtLeast(term) ? version : view, atRest);
+    public NodeState adopt(Term adopted, long version) {
+        Term newTerm = Term.highest(term, adopted);
+        return new NodeState(
+                Term.highest(promised, newTerm), fenced, newTerm, adopted.isAtLeast(term) ? version : view, atRest);
     }
 
-    public Standing rest(boolean stopped) {
-        return new Standing(promised, fenced, term, view, stopped);
+    public NodeState withStopped(boolean stopped) {
+        return new NodeState(promised, fenced, term, view, stopped);
     }
 }

@@ -1,10 +1,10 @@
 package io.pgbaton.agent.lease;
 
 /// Durable storage for a [Standing]. [#write] returns only when the state would survive a power failure.
-public interface StandingStore {
+public interface NodeStateStore {
 
     /// Returns the last state written, or [Standing#NEW] if there is none.
-    Standing read();
+    NodeState read();
 
-    void write(Standing standing);
+    void write(NodeState state);
 }

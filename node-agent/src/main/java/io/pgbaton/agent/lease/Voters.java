@@ -28,11 +28,11 @@ public record Voters(Set<NodeId> standbys, Set<NodeId> witnesses, long graceMill
         witnesses = Collections.unmodifiableSet(new TreeSet<>(witnesses));
     }
 
-    public static Voters of(ClusterView view, NodeId me) {
+    public static Voters of(ClusterView view, NodeId self) {
         Set<NodeId> standbys = view.members().stream()
                 .filter(member -> member.electable() && member.profile().kind() == NodeProfile.Kind.SERVER)
                 .map(ClusterView.Member::node)
-                .filter(node -> !node.equals(me))
+                .filter(node -> !node.equals(self))
                 .collect(Collectors.toSet());
         ClusterPolicy.Lease terms = view.policy().leaseTerms();
         if (terms.graceMillis() == 0 || standbys.isEmpty()) {

@@ -17,14 +17,14 @@ import java.util.Optional;
 ///
 /// `lost` is true from when the decision log is found to be new or expired until it has a view again (rule O6).
 /// Meanwhile the node keeps its previous view, but no claim is valid.
-public record DecisionLog(NodeId me, ClusterView view, Orders orders, long ignored, boolean lost) {
+public record DecisionLog(NodeId self, ClusterView view, PendingCommands orders, long ignored, boolean lost) {
 
-    public static DecisionLog unread(ClusterId cluster, NodeId me) {
-        return new DecisionLog(me, ClusterView.empty(cluster), Orders.NONE, 0, false);
+    public static DecisionLog unread(ClusterId cluster, NodeId self) {
+        return new DecisionLog(self, ClusterView.empty(cluster), PendingCommands.NONE, 0, false);
     }
 
     public DecisionLog markedLost() {
-        return new DecisionLog(me, view, orders, ignored, true);
+        return new DecisionLog(self, view, orders, ignored, true);
     }
 
     public DecisionLog read(Decision decision) {
@@ -32,18 +32,18 @@ public record DecisionLog(NodeId me, ClusterView view, Orders orders, long ignor
             return this;
         }
         return switch (decision) {
-            case Decision.ViewChanged changed -> comesNext(changed) ? enter(changed.view()) : ignore();
-            case Decision.Freeze freeze -> isOpen(freeze) ? with(orders.order(freeze)) : ignore();
+            case Decision.ViewChanged changed -> isSuccessor(changed) ? withView(changed.view()) : ignore();
+            case Decision.Freeze freeze -> isOpen(freeze) ? with(orders.with(freeze)) : ignore();
             // A claim changes no state. [#upholds] decides whether it is valid at this position.
             case Decision.Claim _ -> this;
-            case Decision.NodeCommand command -> inForce(command) ? order(command) : ignore();
+            case Decision.NodeCommand command -> isCurrent(command) ? withCommand(command) : ignore();
         };
     }
 
     /// Whether a view change applies. A reader that starts in the middle of the decision log accepts the first view
     /// it reads (rule O5). Later views must be based on the current one, so the daily rewrite of the current view
     /// has no effect.
-    private boolean comesNext(Decision.ViewChanged changed) {
+    private boolean isSuccessor(Decision.ViewChanged changed) {
         long version = changed.view().version();
         // In a new decision log, only a restore takes this node back to an older view.
         boolean replaces = lost && (version >= view.version() || changed.reason() == Reason.VIEW_RESTORED);
@@ -56,11 +56,11 @@ public record DecisionLog(NodeId me, ClusterView view, Orders orders, long ignor
     /// Whether `claim` is valid as the next record (rule L1c): its node is the view's primary, its term is the
     /// view's term, and no election is open. The failover service and all agents apply the same rule.
     public boolean upholds(Decision.Claim claim) {
-        boolean named = !lost
+        boolean isPrimaryOfTerm = !lost
                 && claim.cluster().equals(view.cluster())
                 && view.isPrimary(claim.node())
                 && claim.term().equals(view.term());
-        return named
+        return isPrimaryOfTerm
                 && switch (view.phase()) {
                     case Phase.Steady _, Phase.Stopping _, Phase.Promoting _ -> true;
                     case Phase.Unregistered _, Phase.Freezing _, Phase.Halted _ -> false;
@@ -90,18 +90,18 @@ public record DecisionLog(NodeId me, ClusterView view, Orders orders, long ignor
         return known.filter(copy -> copy.cluster().equals(view.cluster()))
                 .map(copy -> new ViewOffer(
                         view.cluster(),
-                        me,
+                        self,
                         boot,
                         new String(JsonCodec.write(copy), StandardCharsets.UTF_8),
                         leaseHeld));
     }
 
     /// Whether the decision log has superseded a promotion of this node in `term` (rules S2, F9).
-    public boolean overtakes(Term term) {
-        return newestTerm().isAbove(term) || !iAmPrimary();
+    public boolean supersedes(Term term) {
+        return newestTerm().isAbove(term) || !isSelfPrimary();
     }
 
-    private boolean inForce(Decision command) {
+    private boolean isCurrent(Decision command) {
         return view.version() > 0 && command.basedOn() == view.version();
     }
 
@@ -109,17 +109,17 @@ public record DecisionLog(NodeId me, ClusterView view, Orders orders, long ignor
     /// a competing view that lost (rule O4). Two views can have the same version, and a promise for the losing term
     /// could never be withdrawn.
     private boolean isOpen(Decision.Freeze freeze) {
-        return inForce(freeze)
+        return isCurrent(freeze)
                 && view.phase() instanceof Phase.Freezing freezing
                 && freezing.next().equals(freeze.term());
     }
 
-    private DecisionLog enter(ClusterView next) {
-        return new DecisionLog(me, next, orders.under(next), ignored, false);
+    private DecisionLog withView(ClusterView next) {
+        return new DecisionLog(self, next, orders.withView(next), ignored, false);
     }
 
-    private DecisionLog order(Decision.NodeCommand command) {
-        return command.node().equals(me) ? with(orders.order(command)) : this;
+    private DecisionLog withCommand(Decision.NodeCommand command) {
+        return command.node().equals(self) ? with(orders.with(command)) : this;
     }
 
     /// Marks a one-time service action as done.
@@ -127,30 +127,30 @@ public record DecisionLog(NodeId me, ClusterView view, Orders orders, long ignor
         return with(orders.served(done));
     }
 
-    private DecisionLog with(Orders changed) {
-        return new DecisionLog(me, view, changed, ignored, lost);
+    private DecisionLog with(PendingCommands changed) {
+        return new DecisionLog(self, view, changed, ignored, lost);
     }
 
     private DecisionLog ignore() {
-        return new DecisionLog(me, view, orders, ignored + 1, lost);
+        return new DecisionLog(self, view, orders, ignored + 1, lost);
     }
 
-    public boolean iAmPrimary() {
-        return view.isPrimary(me);
+    public boolean isSelfPrimary() {
+        return view.isPrimary(self);
     }
 
     /// Returns the view's primary, unless it is this node.
     public Optional<NodeId> otherPrimary() {
-        return view.primary().filter(node -> !node.equals(me));
+        return view.primary().filter(node -> !node.equals(self));
     }
 
     /// Returns the node to stream from: the upstream in the view, else the one in the last command (for a node that
     /// is not in the view yet), else the primary.
     public Optional<NodeId> upstream() {
-        Optional<NodeId> said = view.member(me)
+        Optional<NodeId> assigned = view.member(self)
                 .flatMap(member -> Optional.ofNullable(member.upstream()))
-                .or(orders::upstreamNamed)
-                .filter(node -> !node.equals(me) && view.member(node).isPresent());
-        return said.or(this::otherPrimary);
+                .or(orders::commandedUpstream)
+                .filter(node -> !node.equals(self) && view.member(node).isPresent());
+        return assigned.or(this::otherPrimary);
     }
 }

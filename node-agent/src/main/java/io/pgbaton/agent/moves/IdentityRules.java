@@ -12,65 +12,65 @@ import java.util.Optional;
 /// Used by the [Reconciler].
 final class IdentityRules {
 
-    private final MoveSituation now;
+    private final MoveSituation situation;
     private final DecisionLog log;
     private final ClusterView view;
 
-    IdentityRules(MoveSituation now) {
-        this.now = now;
-        this.log = now.log();
+    IdentityRules(MoveSituation situation) {
+        this.situation = situation;
+        this.log = situation.log();
         this.view = log.view();
     }
 
     /// Returns the move for a mismatch, or empty if both match.
     Optional<Move> refuse() {
-        return secondAgent().or(this::anotherSystem);
+        return duplicateAgent().or(this::wrongSystem);
     }
 
-    private Optional<Move> anotherSystem() {
-        SystemId own = now.server().systemId();
-        SystemId ofCluster = view.reign().systemId();
-        return own == null || ofCluster == null || own.equals(ofCluster)
+    private Optional<Move> wrongSystem() {
+        SystemId local = situation.server().systemId();
+        SystemId clusterSystemId = view.reign().systemId();
+        return local == null || clusterSystemId == null || local.equals(clusterSystemId)
                 ? Optional.empty()
-                : Optional.of(new Move.Refuse("the data directory has system identifier " + own + ", but cluster "
-                 + view.cluster() + " has " + ofCluster + "; the data is left unchanged. Clone the node into an empty"
+                : Optional.of(new Move.Refuse("the data directory has system identifier " + local + ", but cluster "
+                 + view.cluster() + " has " + clusterSystemId + "; the data is left unchanged. Clone the node into an empty"
                  + " data directory."));
     }
 
     /// Refuses to act if the view registers another agent for this node (rule D2). The failover service reports
     /// that. A writable server is left running only while it may be the one that the other agent manages.
-    private Optional<Move> secondAgent() {
-        String own = now.past().installation();
-        String inForce = view.member(log.me())
+    private Optional<Move> duplicateAgent() {
+        String local = situation.history().installation();
+        String registered = view.member(log.self())
                 .map(ClusterView.Member::profile)
                 .map(NodeProfile::installation)
-                .orElse(own);
-        boolean second = own != null && !own.equals(inForce);
-        LeaseClock lease = now.lease().clock();
-        if (second && lease.begun()) {
+                .orElse(local);
+        boolean isDuplicate = local != null && !local.equals(registered);
+        LeaseClock lease = situation.lease().clock();
+        if (isDuplicate && lease.begun()) {
             // The `installation` file was lost but `lease` was not. This agent's renewals would be ignored.
             return Optional.of(new Move.Fence(
                     lease.term(),
-                    Move.How.AT_ONCE,
+                    Move.ShutdownMode.AT_ONCE,
                     "another agent is registered for this node, so this agent's lease cannot be renewed"));
         }
-        if (second
-                && log.iAmPrimary()
+        if (isDuplicate
+                && log.isSelfPrimary()
                 && log.orders().openElection().isPresent()
-                && now.server().state() == ServerState.RUNNING) {
+                && situation.server().state() == ServerState.RUNNING) {
             // Standbys that still stream from this server consider the primary alive and do not promise (rule F3).
             return Optional.of(new Move.Fence(
-                    view.term(), Move.How.AT_ONCE, "an election is open to replace this node's previous agent"));
+                    view.term(), Move.ShutdownMode.AT_ONCE, "an election is open to replace this node's previous agent"));
         }
         boolean writable =
-                now.server().state() == ServerState.RUNNING && now.server().is(Role.PRIMARY);
-        boolean perhapsItsServer = log.iAmPrimary()
+                situation.server().state() == ServerState.RUNNING && situation.server().is(Role.PRIMARY);
+        boolean mayBeManagedByOther = log.isSelfPrimary()
                 && log.orders().openElection().isEmpty()
-                && !now.lease().holds();
-        return second && (!writable || perhapsItsServer)
+                && !situation.lease().isValid();
+        return isDuplicate && (!writable || mayBeManagedByOther)
                 ? Optional.of(new Move.Refuse(
-                        "another agent is registered for node " + log.me() + " of cluster " + view.cluster() + " at "
-                                + view.member(log.me())
+                        "another agent is registered for node " + log.self() + " of cluster " + view.cluster() + " at "
+                                + view.member(log.self())
                                         .map(member ->
                                                 member.profile().address().url())
                                         .orElse("?")

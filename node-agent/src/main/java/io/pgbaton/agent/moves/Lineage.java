@@ -31,86 +31,86 @@ public record Lineage(
     public record Attempt(Term term, Timeline from) {}
 
     public Lineage attempting(Term term, Timeline from) {
-        Lineage before = settled(from);
+        Lineage before = resolveAttempt(from);
         return new Lineage(before.opened(), new Attempt(term, from), before.reached());
     }
 
     /// Resolves the pending attempt. The server has not followed any upstream since, so a higher timeline was
     /// created here.
-    public Lineage settled(Timeline now) {
+    public Lineage resolveAttempt(Timeline current) {
         if (attempt == null) {
             return this;
         }
-        return now.compareTo(attempt.from()) > 0 ? opened(now, attempt.term()) : new Lineage(opened, null, reached);
+        return current.compareTo(attempt.from()) > 0 ? opened(current, attempt.term()) : new Lineage(opened, null, reached);
     }
 
     /// Records that the server is writable on a timeline that this agent did not create.
-    public Lineage writableOn(Timeline now) {
-        return attempt == null && exceedsWhatIsKnown(now) ? opened(now, Term.NONE) : this;
+    public Lineage writableOn(Timeline current) {
+        return attempt == null && exceedsWhatIsKnown(current) ? opened(current, Term.NONE) : this;
     }
 
     /// Whether it is unknown how the server reached this timeline. It may also have found it in an archive.
-    private boolean exceedsWhatIsKnown(Timeline now) {
-        return reached != null && now.compareTo(reached) > 0;
+    private boolean exceedsWhatIsKnown(Timeline current) {
+        return reached != null && current.compareTo(reached) > 0;
     }
 
-    private Lineage opened(Timeline now, Term under) {
-        List<ClusterView.Opened> longer = new ArrayList<>(opened);
-        longer.removeIf(entry -> entry.timeline().compareTo(now) >= 0);
-        longer.add(new ClusterView.Opened(now, under));
-        return new Lineage(longer, null, now);
+    private Lineage opened(Timeline current, Term term) {
+        List<ClusterView.Opened> updated = new ArrayList<>(opened);
+        updated.removeIf(entry -> entry.timeline().compareTo(current) >= 0);
+        updated.add(new ClusterView.Opened(current, term));
+        return new Lineage(updated, null, current);
     }
 
     /// Takes over the primary's history for a server that is the primary or an attached standby, if it is on the
     /// primary's timeline.
-    public Lineage attachedUnder(ClusterView view, Timeline own) {
+    public Lineage attachedUnder(ClusterView view, Timeline local) {
         ClusterView.Reign reign = view.reign();
-        return view.phase() instanceof Phase.Steady && own.equals(reign.timeline())
-                ? new Lineage(reign.opened(), null, own)
+        return view.phase() instanceof Phase.Steady && local.equals(reign.timeline())
+                ? new Lineage(reign.opened(), null, local)
                 : this;
     }
 
     /// The result of comparing the local timelines with those of the intended upstream.
-    public sealed interface Kinship {
+    public sealed interface Comparison {
 
         /// No timeline ID refers to different timelines on the two servers.
-        record Same() implements Kinship {}
+        record Same() implements Comparison {}
 
         /// The upstream has a different timeline with the same ID as `local`.
-        record Other(ClusterView.Opened own) implements Kinship {}
+        record Different(ClusterView.Opened local) implements Comparison {}
 
         /// Both servers have this timeline ID, and only the WAL contents can show whether they match. `unexplained`
         /// means that the agent should have observed how the server reached the timeline but did not; if the WAL
         /// cannot be compared, the timelines are then treated as different.
-        record Untold(ClusterView.Opened own, boolean strange) implements Kinship {
+        record Undetermined(ClusterView.Opened local, boolean unexplained) implements Comparison {
 
-            public Kinship told(boolean same) {
-                return same ? new Same() : new Other(own);
+            public Comparison resolve(boolean same) {
+                return same ? new Same() : new Different(local);
             }
         }
     }
 
     /// Compares the timelines. `known` is the cluster's history according to the view. With `trusting`, timelines
     /// that are accounted for need no comparison; the caller clears it once that assumption has failed.
-    public Kinship kinship(
+    public Comparison compare(
             List<ClusterView.Opened> known, TimelineHistory ours, TimelineHistory theirs, boolean trusting) {
-        Optional<ClusterView.Opened> taken = taken(known, theirs::has);
-        if (taken.isPresent()) {
-            return new Kinship.Other(taken.get());
+        Optional<ClusterView.Opened> conflict = conflict(known, theirs::has);
+        if (conflict.isPresent()) {
+            return new Comparison.Different(conflict.get());
         }
-        Timeline now = ours.current();
-        if (!theirs.has(now) || (trusting && isAccounted(now))) {
-            return new Kinship.Same();
+        Timeline current = ours.current();
+        if (!theirs.has(current) || (trusting && isAccounted(current))) {
+            return new Comparison.Same();
         }
-        Kinship.Untold untold = new Kinship.Untold(openingOf(now), exceedsWhatIsKnown(now));
-        Optional<Lsn> begin = ours.beginOf(now);
-        boolean apart = begin.isPresent() && theirs.beginOf(now).isPresent() && !begin.equals(theirs.beginOf(now));
-        return apart ? untold.told(false) : untold;
+        Comparison.Undetermined undetermined = new Comparison.Undetermined(openingOf(current), exceedsWhatIsKnown(current));
+        Optional<Lsn> begin = ours.beginOf(current);
+        boolean differs = begin.isPresent() && theirs.beginOf(current).isPresent() && !begin.equals(theirs.beginOf(current));
+        return differs ? undetermined.resolve(false) : undetermined;
     }
 
     private ClusterView.Opened openingOf(Timeline timeline) {
         return opened.stream()
-                .filter(own -> own.timeline().equals(timeline))
+                .filter(local -> local.timeline().equals(timeline))
                 .findFirst()
                 .orElse(new ClusterView.Opened(timeline, Term.NONE));
     }
@@ -122,17 +122,17 @@ public record Lineage(
     /// Whether the primary may have a different timeline with the ID of a local one, so that it must be queried
     /// before following. `onDisk` is the highest timeline found on disk.
     public boolean isInDoubt(List<ClusterView.Opened> known, Optional<Timeline> onDisk) {
-        boolean untold = onDisk.filter(timeline -> !isAccounted(timeline)).isPresent() && !known.isEmpty();
-        return attempt != null || untold || taken(known, _ -> true).isPresent();
+        boolean undetermined = onDisk.filter(timeline -> !isAccounted(timeline)).isPresent() && !known.isEmpty();
+        return attempt != null || undetermined || conflict(known, _ -> true).isPresent();
     }
 
     /// Returns a local timeline whose ID the other server also has (`has`) but whose creation is not in the
     /// cluster's history `known`. There is no conflict if `known` has no entry for that ID or a higher one.
-    private Optional<ClusterView.Opened> taken(List<ClusterView.Opened> known, Predicate<Timeline> has) {
+    private Optional<ClusterView.Opened> conflict(List<ClusterView.Opened> known, Predicate<Timeline> has) {
         return opened.stream()
-                .filter(own -> has.test(own.timeline()))
-                .filter(own -> !known.contains(own))
-                .filter(own -> known.stream().anyMatch(entry -> entry.timeline().compareTo(own.timeline()) >= 0))
+                .filter(local -> has.test(local.timeline()))
+                .filter(local -> !known.contains(local))
+                .filter(local -> known.stream().anyMatch(entry -> entry.timeline().compareTo(local.timeline()) >= 0))
                 .findFirst();
     }
 }

@@ -18,24 +18,24 @@ public sealed interface Move {
     /// Takes no action, because the data directory belongs to another database system or the node to another agent.
     /// `shouldReport` is true if no other component reports the problem.
     record Refuse(String why, boolean isNews) implements Move {
-        Refuse(String why) {
-            this(why, true);
+        Refuse(String reason) {
+            this(reason, true);
         }
     }
 
     /// Fences every term up to `term`: stops the server, records the fence on disk, and then reports it (rules L3,
     /// L4).
-    record Fence(Term term, How how, String why) implements Move {
+    record Fence(Term term, ShutdownMode how, String why) implements Move {
 
         /// Returns the fence for an expiring lease (rule L3), with a fast shutdown if there is time for one.
-        public static Fence lapsed(LeaseClock lease, long now) {
-            How how = lease.fastAttempt(now) > 0 ? How.FAST : How.AT_ONCE;
-            return new Fence(lease.term(), how, "the lease of term " + lease.term() + " expired");
+        public static Fence leaseExpired(LeaseClock lease, long now) {
+            ShutdownMode mode = lease.fastShutdownMillis(now) > 0 ? ShutdownMode.FAST : ShutdownMode.AT_ONCE;
+            return new Fence(lease.term(), mode, "the lease of term " + lease.term() + " expired");
         }
     }
 
     /// How the server is stopped for a fence.
-    enum How {
+    enum ShutdownMode {
         /// A shutdown whose checkpoint reaches the standbys, as a switchover requires.
         CLEAN,
         /// A fast shutdown for at most a tenth of the lease, then an immediate stop (rule L3).
@@ -52,7 +52,7 @@ public sealed interface Move {
 
     record AsConfigured() implements Source {}
 
-    record Nobody() implements Source {}
+    record NoUpstream() implements Source {}
 
     record From(NodeId upstream) implements Source {}
 

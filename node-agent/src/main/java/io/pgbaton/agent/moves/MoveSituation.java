@@ -1,7 +1,7 @@
 package io.pgbaton.agent.moves;
 
 import io.pgbaton.agent.lease.LeaseClock;
-import io.pgbaton.agent.lease.Standing;
+import io.pgbaton.agent.lease.NodeState;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.RequestId;
 import io.pgbaton.contracts.id.SystemId;
@@ -10,7 +10,7 @@ import io.pgbaton.contracts.report.ServerState;
 import org.jspecify.annotations.Nullable;
 
 /// A snapshot of all inputs that decide the next move.
-public record MoveSituation(DecisionLog log, Standing standing, Lease lease, Server server, Past past) {
+public record MoveSituation(DecisionLog log, NodeState state, Lease lease, Server server, AgentHistory history) {
 
     /// The lease, and the time of the snapshot on the lease's clock. `granted` is whether a grant that this node
     /// gave is still active.
@@ -20,8 +20,8 @@ public record MoveSituation(DecisionLog log, Standing standing, Lease lease, Ser
             this(clock, now, false);
         }
 
-        boolean holds() {
-            return clock.holds(now);
+        boolean isValid() {
+            return clock.isValid(now);
         }
 
         boolean fenceDue() {
@@ -42,14 +42,14 @@ public record MoveSituation(DecisionLog log, Standing standing, Lease lease, Ser
             @Nullable Role role,
             @Nullable SystemId systemId,
             Upstream upstream,
-            boolean answers) {
+            boolean responsive) {
 
         public Server(ServerState state, @Nullable Role role, @Nullable SystemId systemId, Upstream upstream) {
             this(state, role, systemId, upstream, true);
         }
 
-        boolean is(Role asked) {
-            return role == asked;
+        boolean is(Role expected) {
+            return role == expected;
         }
     }
 
@@ -66,27 +66,27 @@ public record MoveSituation(DecisionLog log, Standing standing, Lease lease, Ser
     /// @param gaveUpMillisAgo the time since it last fenced a term, or `Long.MAX_VALUE` if it never has
     /// @param cloned the last clone request that it completed
     /// @param installation its installation ID (rule D2)
-    public record Past(
+    public record AgentHistory(
             boolean caughtUp,
-            boolean halfRebuilt,
-            long answered,
+            boolean rebuildIncomplete,
+            long answeredFreezes,
             boolean cloneAllowed,
-            long gaveUpMillisAgo,
+            long fencedMillisAgo,
             @Nullable RequestId cloned,
             @Nullable String installation) {
 
-        public Past(boolean caughtUp, boolean halfRebuilt, long answered, boolean cloneAllowed, long gaveUpMillisAgo) {
-            this(caughtUp, halfRebuilt, answered, cloneAllowed, gaveUpMillisAgo, null);
+        public AgentHistory(boolean caughtUp, boolean rebuildIncomplete, long answeredFreezes, boolean cloneAllowed, long fencedMillisAgo) {
+            this(caughtUp, rebuildIncomplete, answeredFreezes, cloneAllowed, fencedMillisAgo, null);
         }
 
-        public Past(
+        public AgentHistory(
                 boolean caughtUp,
-                boolean halfRebuilt,
-                long answered,
+                boolean rebuildIncomplete,
+                long answeredFreezes,
                 boolean cloneAllowed,
-                long gaveUpMillisAgo,
+                long fencedMillisAgo,
                 @Nullable RequestId cloned) {
-            this(caughtUp, halfRebuilt, answered, cloneAllowed, gaveUpMillisAgo, cloned, null);
+            this(caughtUp, rebuildIncomplete, answeredFreezes, cloneAllowed, fencedMillisAgo, cloned, null);
         }
     }
 }

@@ -12,34 +12,34 @@ import org.jspecify.annotations.Nullable;
 ///
 /// `freezeCount` counts the freezes read so far. A repeated freeze needs another response, because the first may
 /// have been lost. `serve` runs once and is removed with [#served].
-public record Orders(
+public record PendingCommands(
         Decision.@Nullable Freeze freeze,
-        long asked,
+        long freezeCount,
         Decision.@Nullable NodeCommand command,
-        Rest rest,
+        DesiredState desiredState,
         Decision.@Nullable Serve serve) {
 
     /// Whether an operator last requested the server to run or to stop. `UNSAID` keeps the state that is on disk.
-    public enum Rest {
+    public enum DesiredState {
         UNSAID,
         STOPPED,
         RUNNING
     }
 
-    static final Orders NONE = new Orders(null, 0, null, Rest.UNSAID, null);
+    static final PendingCommands NONE = new PendingCommands(null, 0, null, DesiredState.UNSAID, null);
 
-    Orders order(Decision.Freeze opened) {
-        return new Orders(opened, asked + 1, command, rest, serve);
+    PendingCommands with(Decision.Freeze opened) {
+        return new PendingCommands(opened, freezeCount + 1, command, desiredState, serve);
     }
 
-    Orders order(Decision.NodeCommand given) {
-        return switch (given) {
-            case Decision.Stop _ -> new Orders(freeze, asked, null, Rest.STOPPED, null);
-            case Decision.Start _ -> new Orders(freeze, asked, null, Rest.RUNNING, serve);
-            case Decision.Promote promote -> new Orders(freeze, asked, withTail(promote), Rest.RUNNING, serve);
-            case Decision.Rejoin _, Decision.Clone _ -> new Orders(freeze, asked, given, Rest.RUNNING, serve);
-            case Decision.Follow _, Decision.Fence _ -> new Orders(freeze, asked, given, rest, serve);
-            case Decision.Serve once -> new Orders(freeze, asked, command, rest, once);
+    PendingCommands with(Decision.NodeCommand received) {
+        return switch (received) {
+            case Decision.Stop _ -> new PendingCommands(freeze, freezeCount, null, DesiredState.STOPPED, null);
+            case Decision.Start _ -> new PendingCommands(freeze, freezeCount, null, DesiredState.RUNNING, serve);
+            case Decision.Promote promote -> new PendingCommands(freeze, freezeCount, withTail(promote), DesiredState.RUNNING, serve);
+            case Decision.Rejoin _, Decision.Clone _ -> new PendingCommands(freeze, freezeCount, received, DesiredState.RUNNING, serve);
+            case Decision.Follow _, Decision.Fence _ -> new PendingCommands(freeze, freezeCount, received, desiredState, serve);
+            case Decision.Serve once -> new PendingCommands(freeze, freezeCount, command, desiredState, once);
         };
     }
 
@@ -54,19 +54,19 @@ public record Orders(
     }
 
     /// Removes `done`, unless another action has replaced it.
-    Orders served(Decision.Serve done) {
-        return done.equals(serve) ? new Orders(freeze, asked, command, rest, null) : this;
+    PendingCommands served(Decision.Serve done) {
+        return done.equals(serve) ? new PendingCommands(freeze, freezeCount, command, desiredState, null) : this;
     }
 
     /// Drops what the new view supersedes: a finished election, a command of an older term, and the fence of an
     /// aborted switchover.
-    Orders under(ClusterView view) {
+    PendingCommands withView(ClusterView view) {
         boolean open = freeze != null
                 && view.phase() instanceof Phase.Freezing freezing
                 && freezing.next().equals(freeze.term());
-        boolean givenUp = command instanceof Decision.Fence && view.phase() instanceof Phase.Steady;
-        boolean current = command != null && command.term().equals(view.term()) && !givenUp;
-        return new Orders(open ? freeze : null, asked, current ? command : null, rest, serve);
+        boolean aborted = command instanceof Decision.Fence && view.phase() instanceof Phase.Steady;
+        boolean current = command != null && command.term().equals(view.term()) && !aborted;
+        return new PendingCommands(open ? freeze : null, freezeCount, current ? command : null, desiredState, serve);
     }
 
     public Optional<Decision.Freeze> openElection() {
@@ -78,7 +78,7 @@ public record Orders(
     }
 
     /// Returns the upstream of the pending follow, rejoin or clone, if any.
-    public Optional<NodeId> upstreamNamed() {
+    public Optional<NodeId> commandedUpstream() {
         return switch (command) {
             case Decision.Follow follow -> Optional.of(follow.upstream());
             case Decision.Rejoin rejoin -> Optional.of(rejoin.how().upstream());

@@ -1,7 +1,7 @@
 package io.pgbaton.agent.moves;
 
 import io.pgbaton.agent.lease.LeaseClock;
-import io.pgbaton.agent.lease.Standing;
+import io.pgbaton.agent.lease.NodeState;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.id.Term;
 
@@ -10,10 +10,10 @@ import io.pgbaton.contracts.id.Term;
 public sealed interface PromotionStep {
 
     /// Does nothing, because a higher term is promised or this term is fenced (rule S2).
-    record Refuse(String why) implements PromotionStep {}
+    record Refuse(String reason) implements PromotionStep {}
 
     /// Stops, because a newer decision arrived before the lease began.
-    record GiveWay() implements PromotionStep {}
+    record Yield() implements PromotionStep {}
 
     /// Fetches the remaining WAL from the old primary's disk (rule F5a).
     record FetchTail(Decision.Tail tail) implements PromotionStep {}
@@ -38,70 +38,70 @@ public sealed interface PromotionStep {
 
     /// Stops the server and fences the term, because the promotion could otherwise still complete (rules F9, L3).
     /// Also used when a required WAL tail could not be fetched (rule F5a).
-    record Abandon(String why) implements PromotionStep {}
+    record Abandon(String reason) implements PromotionStep {}
 
     /// The claim was not read back in time. The lease has not begun, and the promotion is retried while the command
     /// is pending.
-    record Fail(String why) implements PromotionStep {}
+    record Fail(String reason) implements PromotionStep {}
 
     /// The state of fetching the WAL tail.
-    enum Fetched {
+    enum TailFetch {
         NOT_YET,
         WHOLE,
         MISSED
     }
 
     /// The progress of one promote command. `armed` is the term in the lease file.
-    record Progress(Fetched tail, Term armed, boolean called, boolean writable, boolean outOfTime) {
-        public static final Progress NONE = new Progress(Fetched.NOT_YET, Term.NONE, false, false, false);
+    record Progress(TailFetch tail, Term armed, boolean called, boolean writable, boolean timedOut) {
+        public static final Progress NONE = new Progress(TailFetch.NOT_YET, Term.NONE, false, false, false);
 
-        public Progress withTail(boolean whole) {
-            return new Progress(whole ? Fetched.WHOLE : Fetched.MISSED, armed, called, writable, outOfTime);
+        public Progress withTail(boolean complete) {
+            return new Progress(complete ? TailFetch.WHOLE : TailFetch.MISSED, armed, called, writable, timedOut);
         }
 
         public Progress armedFor(Term term) {
-            return new Progress(tail, term, called, writable, outOfTime);
+            return new Progress(tail, term, called, writable, timedOut);
         }
 
         public Progress withCall() {
-            return new Progress(tail, armed, true, writable, outOfTime);
+            return new Progress(tail, armed, true, writable, timedOut);
         }
 
         /// Records the server's state and whether the current timeout has passed: the claim timeout before
         /// `pg_promote` is called, `promote_check_timeout` after it.
-        public Progress seen(boolean nowWritable, boolean late) {
-            return new Progress(tail, armed, called, nowWritable, late);
+        public Progress withObservation(boolean nowWritable, boolean deadlinePassed) {
+            return new Progress(tail, armed, called, nowWritable, deadlinePassed);
         }
     }
 
     /// The inputs of one step. `now` is on the lease's clock.
-    record Look(DecisionLog log, Standing standing, LeaseClock lease, long now) {}
+    record Snapshot(DecisionLog log, NodeState state, LeaseClock lease, long now) {}
 
-    static PromotionStep next(Decision.Promote command, Look look, Progress progress) {
-        return progress.called() ? afterCall(command, look, progress) : beforeCall(command, look, progress);
+    static PromotionStep next(Decision.Promote command, Snapshot snapshot, Progress progress) {
+        return progress.called() ? afterCall(command, snapshot, progress) : beforeCall(command, snapshot, progress);
     }
 
-    private static PromotionStep beforeCall(Decision.Promote command, Look look, Progress progress) {
+    private static PromotionStep beforeCall(Decision.Promote command, Snapshot snapshot, Progress progress) {
         Term term = command.term();
-        LeaseClock lease = look.lease();
+        LeaseClock lease = snapshot.lease();
         boolean leads = lease.term().equals(term);
-        if (!leads && !look.standing().mayPromote(term)) {
-            return new Refuse("this node has promised term " + look.standing().promised() + " and is fenced up to term "
-             + look.standing().fenced());
+        if (!leads && !snapshot.state().mayPromote(term)) {
+            return new Refuse("this node has promised term " + snapshot.state().promised() + " and is fenced up to term "
+             + snapshot.state().fenced());
         }
         boolean begun = leads && lease.begun();
-        if (begun && lease.fenceDue(look.now())) {
+        if (begun && lease.fenceDue(snapshot.now())) {
             return new Abandon("the lease expired before pg_promote was called");
         }
-        if (look.log().overtakes(term)) {
-            return begun ? new Abandon("a newer election superseded the promotion") : new GiveWay();
+        if (snapshot.log().supersedes(term)) {
+            return begun ? new Abandon("a newer election superseded the promotion") : new Yield();
         }
         Decision.Tail tail = command.tail();
         if (tail != null && !progress.writable()) {
-            if (progress.tail() == Fetched.NOT_YET) {
+            if (progress.tail() == TailFetch.NOT_YET) {
                 return new FetchTail(tail);
             }
-            if (progress.tail() == Fetched.MISSED && tail.required()) {
+            if (progress.tail() == TailFetch.MISSED && tail.required()) {
                 return new Abandon("the WAL tail of node " + tail.from()
                         + " could not be fetched, and on-server-crash is restart");
             }
@@ -109,11 +109,11 @@ public sealed interface PromotionStep {
         if (!leads) {
             return new Accept();
         }
-        return begun ? withLease(term, progress) : toLease(lease, look.now(), progress);
+        return begun ? withLease(term, progress) : acquireLease(lease, snapshot.now(), progress);
     }
 
-    private static PromotionStep toLease(LeaseClock lease, long now, Progress progress) {
-        if (progress.outOfTime()) {
+    private static PromotionStep acquireLease(LeaseClock lease, long now, Progress progress) {
+        if (progress.timedOut()) {
             return new Fail("the claim was not read back from the decision log in time");
         }
         return lease.claimDue(now) ? new Claim() : new Await();
@@ -126,17 +126,17 @@ public sealed interface PromotionStep {
         return progress.writable() ? new Done() : new Call();
     }
 
-    private static PromotionStep afterCall(Decision.Promote command, Look look, Progress progress) {
-        LeaseClock lease = look.lease();
-        if (!lease.term().equals(command.term()) || !lease.begun() || lease.fenceDue(look.now())) {
+    private static PromotionStep afterCall(Decision.Promote command, Snapshot snapshot, Progress progress) {
+        LeaseClock lease = snapshot.lease();
+        if (!lease.term().equals(command.term()) || !lease.begun() || lease.fenceDue(snapshot.now())) {
             return new Abandon("the lease expired before the promotion completed");
         }
         if (progress.writable()) {
             return new Done();
         }
-        if (look.log().overtakes(command.term())) {
+        if (snapshot.log().supersedes(command.term())) {
             return new Abandon("a newer election superseded the promotion");
         }
-        return progress.outOfTime() ? new Abandon("the promotion did not complete within promote_check_timeout") : new Await();
+        return progress.timedOut() ? new Abandon("the promotion did not complete within promote_check_timeout") : new Await();
     }
 }

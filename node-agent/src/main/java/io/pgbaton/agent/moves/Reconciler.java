@@ -1,7 +1,7 @@
 package io.pgbaton.agent.moves;
 
 import io.pgbaton.agent.lease.LeaseClock;
-import io.pgbaton.agent.lease.Standing;
+import io.pgbaton.agent.lease.NodeState;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.decision.Phase;
@@ -18,50 +18,50 @@ import java.util.Optional;
 public final class Reconciler {
 
     /// How long a standby may be detached before the agent tries to rejoin it.
-    private static final long DETACHED_TOO_LONG_MILLIS = 5_000;
+    private static final long DETACHED_TIMEOUT_MILLIS = 5_000;
 
     /// How long recovery may wait for a WAL segment before the agent checks whether the upstream has it.
-    private static final long LACKS_LOG_MILLIS = 15_000;
+    private static final long MISSING_WAL_TIMEOUT_MILLIS = 15_000;
 
-    private final MoveSituation now;
+    private final MoveSituation situation;
     private final DecisionLog log;
     private final ClusterView view;
-    private final Standing standing;
+    private final NodeState standing;
     private final FenceRules fences;
 
-    private Reconciler(MoveSituation now) {
-        this.now = now;
-        this.log = now.log();
+    private Reconciler(MoveSituation situation) {
+        this.situation = situation;
+        this.log = situation.log();
         this.view = log.view();
-        this.standing = now.standing();
-        this.fences = new FenceRules(now);
+        this.standing = situation.state();
+        this.fences = new FenceRules(situation);
     }
 
-    public static Move next(MoveSituation now) {
-        return new Reconciler(now).next();
+    public static Move next(MoveSituation situation) {
+        return new Reconciler(situation).next();
     }
 
     private Move next() {
         // Lease expiry comes first and does not depend on the decision log.
-        Optional<Move> lapsed = fences.lapsed();
-        if (lapsed.isPresent()) {
-            return lapsed.get();
+        Optional<Move> expired = fences.leaseExpired();
+        if (expired.isPresent()) {
+            return expired.get();
         }
-        if (!now.past().caughtUp()) {
+        if (!situation.history().caughtUp()) {
             return new Move.Stay("waiting to catch up with the decision log");
         }
-        Optional<Move> first = new IdentityRules(now).refuse().or(this::promiseWithoutServer);
+        Optional<Move> first = new IdentityRules(situation).refuse().or(this::promiseWithoutServer);
         if (first.isPresent()) {
             return first.get();
         }
-        return switch (now.server().state()) {
+        return switch (situation.server().state()) {
             case NO_DATA -> fences.withoutData().orElseGet(this::withoutData);
             case REBUILDING -> new Move.Stay("the data directory is being rebuilt");
             case STOPPED, CRASHED -> whileDown();
             case STARTING -> whileStarting();
             case STOPPING -> new Move.Stay("PostgreSQL is starting or stopping");
             case HUNG -> whileHung();
-            case RUNNING -> now.server().is(Role.PRIMARY) ? whileWritable() : whileStandby();
+            case RUNNING -> situation.server().is(Role.PRIMARY) ? whileWritable() : whileStandby();
         };
     }
 
@@ -69,20 +69,20 @@ public final class Reconciler {
     /// stops granting the old primary's lease (rule L2), and its heartbeat reports that. It waits until its last
     /// grant has expired (rule F3).
     private Optional<Move> promiseWithoutServer() {
-        boolean bound = log.iAmPrimary() || now.lease().clock().begun();
+        boolean bound = log.isSelfPrimary() || situation.lease().clock().begun();
         return log.orders()
                 .openElection()
-                .filter(_ -> !bound && now.server().state() != ServerState.RUNNING)
+                .filter(_ -> !bound && situation.server().state() != ServerState.RUNNING)
                 .filter(election -> election.term().isAbove(standing.promised()))
-                .filter(election -> election.released() || !now.lease().granted())
-                .map(election -> new Move.Freeze(election, log.orders().asked()));
+                .filter(election -> election.released() || !situation.lease().granted())
+                .map(election -> new Move.Freeze(election, log.orders().freezeCount()));
     }
 
     private Move withoutData() {
         return log.orders()
                 .pending(Decision.Clone.class)
                 .filter(clone -> clone.request() == null
-                        || !clone.request().equals(now.past().cloned()))
+                        || !clone.request().equals(situation.history().cloned()))
                 .<Move>map(clone -> new Move.Clone(
                         clone.upstream(),
                         Objects.requireNonNullElse(clone.options(), CloneOptions.NONE),
@@ -93,7 +93,7 @@ public final class Reconciler {
 
     /// Resumes an interrupted clone. This is always allowed, because it was requested and no data is left to lose.
     private Optional<Move> unfinishedClone() {
-        return now.past().halfRebuilt()
+        return situation.history().rebuildIncomplete()
                 ? log.otherPrimary().map(primary -> new Move.Rejoin(primary, true))
                 : Optional.empty();
     }
@@ -103,18 +103,18 @@ public final class Reconciler {
         if (fence.isPresent()) {
             return fence.get();
         }
-        Optional<Move> rest = rest();
-        if (rest.isPresent()) {
-            return rest.get();
+        Optional<Move> stopOrResume = stopOrResume();
+        if (stopOrResume.isPresent()) {
+            return stopOrResume.get();
         }
         Optional<NodeId> upstream = mayFollow() ? log.upstream() : Optional.empty();
-        if (upstream.isPresent() && (now.past().halfRebuilt() || standing.gaveUpBefore(view.term()))) {
+        if (upstream.isPresent() && (situation.history().rebuildIncomplete() || standing.wasFencedBefore(view.term()))) {
             return new Move.Rejoin(upstream.get(), cloneAllowed());
         }
-        if (now.past().halfRebuilt()) {
+        if (situation.history().rebuildIncomplete()) {
             return new Move.Stay("the data directory is partly rebuilt; waiting for a primary to rejoin");
         }
-        if (!mayFollow() && new StartDelay(now).othersElectFirst()) {
+        if (!mayFollow() && new StartDelay(situation).shouldWait()) {
             return new Move.Stay("this node is fenced; delaying the start so that the other nodes can elect a primary");
         }
         return new Move.Start(upstream.<Move.Source>map(Move.From::new).orElseGet(this::sourceWithoutUpstream));
@@ -123,59 +123,59 @@ public final class Reconciler {
     /// Until a primary is registered, a standby keeps its configured upstream. After that, it follows only an
     /// assigned upstream.
     private Move.Source sourceWithoutUpstream() {
-        return view.primary().isEmpty() ? new Move.AsConfigured() : new Move.Nobody();
+        return view.primary().isEmpty() ? new Move.AsConfigured() : new Move.NoUpstream();
     }
 
     /// Rejoins a server whose recovery is waiting for missing WAL, like a running standby that does not stream.
     private Move whileStarting() {
         Optional<NodeId> upstream = mayFollow() ? log.upstream() : Optional.empty();
-        return upstream.isPresent() && now.server().upstream().detachedMillis() > LACKS_LOG_MILLIS
+        return upstream.isPresent() && situation.server().upstream().detachedMillis() > MISSING_WAL_TIMEOUT_MILLIS
                 ? new Move.Rejoin(upstream.get(), cloneAllowed())
                 : new Move.Stay("PostgreSQL is starting or stopping");
     }
 
     private Move whileHung() {
-        if (!now.server().is(Role.PRIMARY)) {
+        if (!situation.server().is(Role.PRIMARY)) {
             // Nothing depends on a hung standby, so an operator's stop or restart is forced.
-            return rest().or(this::restartAsked).orElse(new Move.Stay("the standby is not responding"));
+            return stopOrResume().or(this::requestedRestart).orElse(new Move.Stay("the standby is not responding"));
         }
         if (log.otherPrimary().isPresent()) {
-            return fences.forOther();
+            return fences.fenceForOtherPrimary();
         }
         // A hung server releases the term only once it is killed and fenced (rules F1, L4).
-        return log.iAmPrimary() && standing.mayWrite(view.term())
-                ? new Move.Fence(view.term(), Move.How.AT_ONCE, "PostgreSQL stopped responding and was killed")
+        return log.isSelfPrimary() && standing.mayWrite(view.term())
+                ? new Move.Fence(view.term(), Move.ShutdownMode.AT_ONCE, "PostgreSQL stopped responding and was killed")
                 : new Move.Stay("PostgreSQL is not responding");
     }
 
     private Move whileWritable() {
-        Optional<Move> asked = fences.asked();
-        if (asked.isPresent()) {
-            return asked.get();
+        Optional<Move> requested = fences.requested();
+        if (requested.isPresent()) {
+            return requested.get();
         }
         if (view.primary().isEmpty()) {
             return new Move.Stay("the server is writable, but the cluster has no registered primary");
         }
-        if (!log.iAmPrimary()) {
-            return fences.forOther();
+        if (!log.isSelfPrimary()) {
+            return fences.fenceForOtherPrimary();
         }
         if (!standing.mayWrite(view.term())) {
             return new Move.Fence(
-                    view.term(), Move.How.AT_ONCE, "the server became writable in a fenced term");
+                    view.term(), Move.ShutdownMode.AT_ONCE, "the server became writable in a fenced term");
         }
-        Optional<Move> overtaken = fences.firstOvertaken();
-        if (overtaken.isPresent()) {
-            return overtaken.get();
+        Optional<Move> superseded = fences.electionBeforeFirstLease();
+        if (superseded.isPresent()) {
+            return superseded.get();
         }
         Optional<Decision.Promote> promote = log.orders().pending(Decision.Promote.class);
         if (promote.isPresent() && view.term().isAbove(standing.term())) {
             return new Move.Promote(promote.get());
         }
-        return adopted().or(this::serving).orElse(new Move.Stay("primary in term " + view.term()));
+        return adoptIfBehind().or(this::pendingServiceAction).orElse(new Move.Stay("primary in term " + view.term()));
     }
 
     private Move whileStandby() {
-        Optional<Move> first = fences.whileStandby().or(this::rest);
+        Optional<Move> first = fences.whileStandby().or(this::stopOrResume);
         if (first.isPresent()) {
             return first.get();
         }
@@ -184,8 +184,8 @@ public final class Reconciler {
             return whileElecting(election.get());
         }
         Optional<Decision.Promote> promote = log.orders().pending(Decision.Promote.class);
-        if (log.iAmPrimary()) {
-            if (promote.filter(this::isBoundToAnother).isPresent()) {
+        if (log.isSelfPrimary()) {
+            if (promote.filter(this::hasActiveGrant).isPresent()) {
                 return new Move.Stay("waiting for this node's grant to the previous primary to expire");
             }
             return promote.filter(command -> standing.mayPromote(command.term()))
@@ -198,83 +198,83 @@ public final class Reconciler {
     /// Whether a grant to another primary may still be active (rule F7). An elected node has normally promised the
     /// term, so its grant has expired (rule F3). If the state directory was lost or restored since, the promise is
     /// forgotten and the node may have granted again.
-    private boolean isBoundToAnother(Decision.Promote command) {
+    private boolean hasActiveGrant(Decision.Promote command) {
         boolean first = view.phase() instanceof Phase.Promoting promoting && promoting.former() == null;
-        return now.lease().granted() && !first && command.term().isAbove(standing.promised());
+        return situation.lease().granted() && !first && command.term().isAbove(standing.promised());
     }
 
     /// Handles a standby that rejects the agent's connections. Nothing can be changed over SQL, so a service action
     /// either uses a signal or fails with an error.
-    private Move turnedAway() {
-        return serving().orElse(new Move.Stay("the standby rejects the agent's connections"));
+    private Move whileRejected() {
+        return pendingServiceAction().orElse(new Move.Stay("the standby rejects the agent's connections"));
     }
 
     /// Responds to every freeze, because a repeated freeze means that the response may have been lost.
     private Move whileElecting(Decision.Freeze election) {
-        long asked = log.orders().asked();
-        return standing.mayPromise(election.term()) && now.past().answered() < asked
-                ? new Move.Freeze(election, asked)
+        long requested = log.orders().freezeCount();
+        return standing.mayPromise(election.term()) && situation.history().answeredFreezes() < requested
+                ? new Move.Freeze(election, requested)
                 : new Move.Stay("frozen for the election of term " + election.term());
     }
 
     private Move following() {
         Optional<NodeId> upstream = log.upstream();
-        MoveSituation.Upstream current = now.server().upstream();
-        if (!now.server().answers()) {
+        MoveSituation.Upstream current = situation.server().upstream();
+        if (!situation.server().responsive()) {
             return upstream.isEmpty() || upstream.get().equals(current.node())
-                    ? turnedAway()
+                    ? whileRejected()
                     : new Move.Follow(upstream.get());
         }
         if (upstream.isEmpty()) {
             return new Move.Stay("no upstream to follow");
         }
-        if (standing.gaveUpBefore(view.term())) {
+        if (standing.wasFencedBefore(view.term())) {
             return new Move.Rejoin(upstream.get(), cloneAllowed());
         }
         if (!upstream.get().equals(current.node())) {
             return new Move.Follow(upstream.get());
         }
         if (current.attached()) {
-            return adopted().or(this::serving).orElse(new Move.Stay("following " + view.nameOf(upstream.get())));
+            return adoptIfBehind().or(this::pendingServiceAction).orElse(new Move.Stay("following " + view.nameOf(upstream.get())));
         }
         // A node that has adopted the command's view has streamed since, so this is a new loss of its upstream.
-        boolean asked = log.orders()
+        boolean requested = log.orders()
                 .pending(Decision.Rejoin.class)
                 .filter(rejoin -> rejoin.basedOn() > standing.view())
                 .isPresent();
-        return asked || current.detachedMillis() > DETACHED_TOO_LONG_MILLIS
+        return requested || current.detachedMillis() > DETACHED_TIMEOUT_MILLIS
                 ? new Move.Rejoin(upstream.get(), cloneAllowed())
                 : new Move.Stay("waiting to start streaming from " + view.nameOf(upstream.get()));
     }
 
-    private Optional<Move> adopted() {
-        LeaseClock lease = now.lease().clock();
+    private Optional<Move> adoptIfBehind() {
+        LeaseClock lease = situation.lease().clock();
         // A lease that was resumed after a restart (rule L7) has no view yet.
-        boolean leadsOlder = lease.leads() && view.version() > lease.reign().view();
+        boolean leadsOlder = lease.leads() && view.version() > lease.leadership().view();
         boolean behind = view.term().isAbove(standing.term()) || view.version() != standing.view() || leadsOlder;
         return behind ? Optional.of(new Move.Adopt(view.term(), view.version())) : Optional.empty();
     }
 
-    private Optional<Move> serving() {
+    private Optional<Move> pendingServiceAction() {
         return Optional.ofNullable(log.orders().serve()).map(Move.Serve::new);
     }
 
-    private Optional<Move> restartAsked() {
-        return serving()
+    private Optional<Move> requestedRestart() {
+        return pendingServiceAction()
                 .filter(move -> move instanceof Move.Serve(Decision.Serve order)
                         && order.service().action() == ServiceAction.RESTART);
     }
 
-    private Optional<Move> rest() {
-        return switch (log.orders().rest()) {
-            case UNSAID -> standing.atRest() ? resting() : Optional.empty();
-            case STOPPED -> resting();
+    private Optional<Move> stopOrResume() {
+        return switch (log.orders().desiredState()) {
+            case UNSAID -> standing.atRest() ? keepStopped() : Optional.empty();
+            case STOPPED -> keepStopped();
             case RUNNING -> standing.atRest() ? Optional.of(new Move.Resume()) : Optional.empty();
         };
     }
 
-    private Optional<Move> resting() {
-        ServerState state = now.server().state();
+    private Optional<Move> keepStopped() {
+        ServerState state = situation.server().state();
         boolean done = standing.atRest() && state != ServerState.RUNNING && state != ServerState.HUNG;
         return Optional.of(done ? new Move.Stay("stopped by an operator") : new Move.Stop());
     }
@@ -288,7 +288,7 @@ public final class Reconciler {
     }
 
     private boolean cloneAllowed() {
-        return now.past().cloneAllowed()
+        return situation.history().cloneAllowed()
                 && log.orders()
                         .pending(Decision.Rejoin.class)
                         .map(rejoin -> rejoin.how().cloneAllowed())

@@ -15,34 +15,34 @@ import java.util.regex.Pattern;
 ///   node)
 /// - `%t`: the number of registered nodes
 /// - `%%`: a percent sign
-public record ValidationCommand(String template, NodeId me, String name) {
+public record ValidationCommand(String template, NodeId self, String name) {
 
     private static final Pattern PLACEHOLDER = Pattern.compile("%([navut%])");
 
-    public String text(ClusterView view, int visible) {
+    public String expand(ClusterView view, int visible) {
         return PLACEHOLDER
                 .matcher(template)
                 .replaceAll(found -> Matcher.quoteReplacement(
                         switch (found.group(1)) {
-                            case "n" -> me.toString();
+                            case "n" -> self.toString();
                             case "a" -> name;
                             case "v" -> Integer.toString(visible);
-                            case "u" -> Integer.toString(sharing(view, me).size());
+                            case "u" -> Integer.toString(siblings(view, self).size());
                             case "t" -> Integer.toString(view.members().size());
                             default -> "%";
                         }));
     }
 
     /// Returns the servers that take part in an election: this node and all others except the old primary.
-    public static List<ClusterView.Member> sharing(ClusterView view, NodeId me) {
+    public static List<ClusterView.Member> siblings(ClusterView view, NodeId self) {
         return view.members().stream()
                 .filter(member -> member.profile().kind() == NodeProfile.Kind.SERVER)
-                .filter(member -> member.node().equals(me) || !view.isPrimary(member.node()))
+                .filter(member -> member.node().equals(self) || !view.isPrimary(member.node()))
                 .toList();
     }
 
     /// Whether an operator requested this election, in which case the command is not run.
-    public static boolean isAskedFor(Phase phase) {
+    public static boolean isOperatorRequested(Phase phase) {
         return phase instanceof Phase.Freezing freezing
                 && freezing.switchover() != null
                 && switch (freezing.cause()) {

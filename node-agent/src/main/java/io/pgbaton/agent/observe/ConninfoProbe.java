@@ -17,12 +17,12 @@ import org.jspecify.annotations.Nullable;
 /// because name resolution can be slow.
 public final class ConninfoProbe implements Runnable {
 
-    private static final Duration DEADLINE = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
     /// A busy server times out occasionally.
-    private static final int SLOW = 6;
+    private static final int MAX_TIMEOUTS = 6;
 
-    private static final long EVERY_MILLIS = 10_000;
-    private static final long SOON_MILLIS = 3_000;
+    private static final long INTERVAL_MILLIS = 10_000;
+    private static final long RETRY_MILLIS = 3_000;
 
     /// Checks only the server-wide setting. A role or database may be read-only on purpose.
     private static final String READ_ONLY = """
@@ -33,7 +33,7 @@ public final class ConninfoProbe implements Runnable {
 
     private final Postgres postgres;
     private final Observer observer;
-    private volatile StatusProbe.@Nullable TurnedAway shut;
+    private volatile StatusProbe.@Nullable Rejected rejection;
     private volatile boolean readOnly;
     private int failures;
 
@@ -43,8 +43,8 @@ public final class ConninfoProbe implements Runnable {
     }
 
     /// Returns why connections through `conninfo` fail, if they do.
-    public Optional<StatusProbe.TurnedAway> shut() {
-        return Optional.ofNullable(shut);
+    public Optional<StatusProbe.Rejected> rejection() {
+        return Optional.ofNullable(rejection);
     }
 
     /// Whether transactions are read-only by default.
@@ -55,35 +55,35 @@ public final class ConninfoProbe implements Runnable {
     @Override
     public void run() {
         while (!Thread.currentThread().isInterrupted()) {
-            round();
-            Pause.millis(failures == 0 ? EVERY_MILLIS : SOON_MILLIS);
+            probe();
+            Pause.millis(failures == 0 ? INTERVAL_MILLIS : RETRY_MILLIS);
         }
     }
 
     /// Ignores single failures, and a server that is down, full or not ready, which is reported elsewhere.
-    private void round() {
+    private void probe() {
         if (observer.last().state() != ServerState.RUNNING) {
-            opened();
+            clearFailure();
             return;
         }
-        try (Connection inside = postgres.connectAsOthers(DEADLINE);
-                Statement statement = inside.createStatement();
+        try (Connection connection = postgres.connectAsClient(TIMEOUT);
+                Statement statement = connection.createStatement();
                 ResultSet row = statement.executeQuery(READ_ONLY)) {
             row.next();
             readOnly = row.getBoolean(1);
-            opened();
+            clearFailure();
         } catch (SQLException e) {
             String state = SessionFailure.sqlState(e);
             if (state.startsWith("53") || state.startsWith("57")) {
-                opened();
-            } else if (++failures >= (SessionFailure.of(e) == SessionFailure.TIMED_OUT ? SLOW : 2)) {
-                shut = new StatusProbe.TurnedAway(state, SessionFailure.words(e));
+                clearFailure();
+            } else if (++failures >= (SessionFailure.of(e) == SessionFailure.TIMED_OUT ? MAX_TIMEOUTS : 2)) {
+                rejection = new StatusProbe.Rejected(state, SessionFailure.describe(e));
             }
         }
     }
 
-    private void opened() {
+    private void clearFailure() {
         failures = 0;
-        shut = null;
+        rejection = null;
     }
 }

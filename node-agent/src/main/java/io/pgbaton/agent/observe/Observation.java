@@ -24,8 +24,8 @@ public record Observation(
 
     static final Observation NOTHING = new Observation(ServerState.NO_DATA, null, null, null, null);
 
-    public boolean runsAs(Role asked) {
-        return state == ServerState.RUNNING && role == asked;
+    public boolean runsAs(Role expected) {
+        return state == ServerState.RUNNING && role == expected;
     }
 
     public boolean streams() {

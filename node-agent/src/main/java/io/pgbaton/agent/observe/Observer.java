@@ -23,21 +23,21 @@ public final class Observer {
     private final DataDirectory directory;
     private final ServerProcesses processes;
     private final StatusProbe probe;
-    private final Duration hang;
+    private final Duration hangTimeout;
     private volatile Observation last = Observation.NOTHING;
     private volatile boolean rebuilding;
     private volatile @Nullable Copying copying;
-    private @Nullable Long silentSince;
+    private @Nullable Long unresponsiveSince;
     /// The start time of the oldest probe that has not received a response.
-    private volatile @Nullable Long askedSince;
+    private volatile @Nullable Long pendingSince;
     private volatile @Nullable WriteProbe writes;
-    private volatile StatusProbe.@Nullable TurnedAway refusal;
+    private volatile StatusProbe.@Nullable Rejected refusal;
 
-    public Observer(DataDirectory directory, ServerProcesses processes, Postgres postgres, Duration hang) {
+    public Observer(DataDirectory directory, ServerProcesses processes, Postgres postgres, Duration hangTimeout) {
         this.directory = directory;
         this.processes = processes;
-        this.probe = new StatusProbe(postgres, hang);
-        this.hang = hang;
+        this.probe = new StatusProbe(postgres, hangTimeout);
+        this.hangTimeout = hangTimeout;
     }
 
     public Observation last() {
@@ -50,7 +50,7 @@ public final class Observer {
     }
 
     /// Returns why the server rejected the agent's last connection attempt, if it did.
-    public Optional<StatusProbe.TurnedAway> refusal() {
+    public Optional<StatusProbe.Rejected> refusal() {
         return Optional.ofNullable(refusal);
     }
 
@@ -59,41 +59,41 @@ public final class Observer {
         return copying;
     }
 
-    public void copying(Copying now) {
-        copying = now;
+    public void copying(Copying current) {
+        copying = current;
     }
 
     /// Suspends or resumes inspection of the data directory while it is being replaced.
-    public void rebuilding(boolean now) {
-        rebuilding = now;
+    public void rebuilding(boolean current) {
+        rebuilding = current;
         copying = null;
-        look();
+        observe();
     }
 
     /// Takes a full observation. Blocks for at most the hang timeout.
-    public synchronized Observation look() {
-        if (askedSince == null) {
-            askedSince = System.nanoTime();
+    public synchronized Observation observe() {
+        if (pendingSince == null) {
+            pendingSince = System.nanoTime();
         }
-        Observation seen = seen();
-        last = seen;
+        Observation inspect = inspect();
+        last = inspect;
         // A rejection or a successful commit also counts as a response.
-        if (silentSince == null || refusal != null) {
-            askedSince = null;
+        if (unresponsiveSince == null || refusal != null) {
+            pendingSince = null;
         }
-        return seen;
+        return inspect;
     }
 
     /// Returns how long the server has not responded. Until it is considered hung, [#last] reports its previous
     /// state.
-    public Duration unanswered() {
-        Long since = askedSince;
+    public Duration unresponsive() {
+        Long since = pendingSince;
         return since == null ? Duration.ZERO : Duration.ofNanos(System.nanoTime() - since);
     }
 
     /// Takes a first observation from files and processes alone, when the lease leaves no time for SQL (rule V2).
     /// Returns false if the server is not ready, in which case a full observation is needed.
-    public synchronized boolean glance() {
+    public synchronized boolean observeWithoutSql() {
         boolean ready = processes
                 .postmaster()
                 .filter(found -> found.status().equals("ready") && !processes.isSuspended(found.pid()))
@@ -105,7 +105,7 @@ public final class Observer {
     }
 
     /// Checks, without SQL, whether the postmaster has exited. Called after a connection breaks.
-    public void lookForDeath() {
+    public void checkPostmaster() {
         Observation before = last;
         if (before.state() == ServerState.RUNNING || before.state() == ServerState.HUNG) {
             if (processes.postmaster().isEmpty() && !rebuilding) {
@@ -114,7 +114,7 @@ public final class Observer {
         }
     }
 
-    private Observation seen() {
+    private Observation inspect() {
         if (rebuilding) {
             return new Observation(ServerState.REBUILDING, null, last.systemId(), null, null);
         }
@@ -123,58 +123,58 @@ public final class Observer {
             return directory.hasServer() ? down() : withoutData();
         }
         if (processes.isSuspended(postmaster.get().pid())) {
-            return unanswered("the postmaster is suspended by a signal");
+            return unresponsive("the postmaster is suspended by a signal");
         }
-        Observation asked = asked(postmaster.get());
+        Observation query = query(postmaster.get());
         // The postmaster may have exited during the query.
-        return processes.postmaster().isEmpty() ? down() : asked;
+        return processes.postmaster().isEmpty() ? down() : query;
     }
 
     /// Keeps the primary role when the data directory disappears, so that the term is still released (rule L4).
     private Observation withoutData() {
-        silentSince = null;
+        unresponsiveSince = null;
         refusal = null;
         return last.role() == Role.PRIMARY
                 ? new Observation(ServerState.NO_DATA, Role.PRIMARY, null, null, null)
                 : Observation.NOTHING;
     }
 
-    private Observation asked(DataDirectory.Postmaster postmaster) {
-        return switch (probe.ask()) {
-            case StatusProbe.Answered(ServerStatus status) -> running(status);
-            case StatusProbe.TurnedAway away
-            when away.notReady() || beginsToListen(postmaster, away) -> {
-                silentSince = null;
+    private Observation query(DataDirectory.Postmaster postmaster) {
+        return switch (probe.probe()) {
+            case StatusProbe.Success(ServerStatus status) -> running(status);
+            case StatusProbe.Rejected rejection
+            when rejection.notReady() || justStartedListening(postmaster, rejection) -> {
+                unresponsiveSince = null;
                 refusal = null;
                 ServerState state =
                         postmaster.status().equals("stopping") ? ServerState.STOPPING : ServerState.STARTING;
                 yield new Observation(state, roleOnDisk(), systemId(), null, null);
             }
-            case StatusProbe.TurnedAway away when !away.said() && silentSince != null -> silent(away.why());
-            case StatusProbe.TurnedAway away -> turnedAway(away);
-            case StatusProbe.Silent(String why) -> silent(why);
+            case StatusProbe.Rejected rejection when !rejection.fromServer() && unresponsiveSince != null -> noResponse(rejection.reason());
+            case StatusProbe.Rejected rejection -> rejected(rejection);
+            case StatusProbe.NoResponse(String reason) -> noResponse(reason);
         };
     }
 
     /// Whether the server began listening between the failed connection and the ping, which is not a rejection. A
     /// server that was already running may only have lost the status line of its pid file.
-    private boolean beginsToListen(DataDirectory.Postmaster before, StatusProbe.TurnedAway away) {
-        return !away.said() && before.status().equals("starting") && last.state() != ServerState.RUNNING;
+    private boolean justStartedListening(DataDirectory.Postmaster before, StatusProbe.Rejected rejection) {
+        return !rejection.fromServer() && before.status().equals("starting") && last.state() != ServerState.RUNNING;
     }
 
     /// Handles a server that does not respond to new connections. Existing sessions may still work, so a primary
     /// that commits is not treated as hung.
-    private Observation silent(String why) {
-        WriteProbe commits = writes;
-        Long since = silentSince;
-        boolean lasts = since != null && System.nanoTime() - since >= hang.toNanos();
-        return lasts && last.role() == Role.PRIMARY && commits != null && commits.hasWrittenWithin(hang)
-                ? served(new StatusProbe.TurnedAway("", "commits succeed, but new connections get no response: " + why, false))
-                : unanswered(why);
+    private Observation noResponse(String reason) {
+        WriteProbe writeProbe = writes;
+        Long since = unresponsiveSince;
+        boolean timedOut = since != null && System.nanoTime() - since >= hangTimeout.toNanos();
+        return timedOut && last.role() == Role.PRIMARY && writeProbe != null && writeProbe.hasWrittenWithin(hangTimeout)
+                ? aliveButRejecting(new StatusProbe.Rejected("", "commits succeed, but new connections get no response: " + reason, false))
+                : unresponsive(reason);
     }
 
     private Observation running(ServerStatus status) {
-        silentSince = null;
+        unresponsiveSince = null;
         refusal = null;
         Long before = last.detachedSince();
         Long detached = status.receiver().streams() ? null : before == null ? Long.valueOf(System.nanoTime()) : before;
@@ -187,33 +187,33 @@ public final class Observer {
     }
 
     private boolean isStalled(@Nullable Role role) {
-        WriteProbe commits = writes;
-        return role == Role.PRIMARY && commits != null && commits.isStalled();
+        WriteProbe writeProbe = writes;
+        return role == Role.PRIMARY && writeProbe != null && writeProbe.isStalled();
     }
 
-    private Observation turnedAway(StatusProbe.TurnedAway away) {
-        silentSince = null;
-        return served(away);
+    private Observation rejected(StatusProbe.Rejected rejection) {
+        unresponsiveSince = null;
+        return aliveButRejecting(rejection);
     }
 
     /// The server is alive, so there is no reason to fail over. Its role comes from the control file or, if that is
     /// unreadable, from the last observation.
-    private Observation served(StatusProbe.TurnedAway away) {
-        refusal = away;
+    private Observation aliveButRejecting(StatusProbe.Rejected rejection) {
+        refusal = rejection;
         Role onDisk = roleOnDisk();
         Role role = onDisk == null ? last.role() : onDisk;
         ServerState state = isStalled(role) ? ServerState.HUNG : ServerState.RUNNING;
         return new Observation(state, role, systemId(), null, last.detachedSince());
     }
 
-    private Observation unanswered(String why) {
+    private Observation unresponsive(String reason) {
         refusal = null;
-        long now = System.nanoTime();
-        Long since = silentSince == null ? Long.valueOf(now) : silentSince;
-        silentSince = since;
-        boolean hung = now - since >= hang.toNanos() || last.state() == ServerState.HUNG;
+        long current = System.nanoTime();
+        Long since = unresponsiveSince == null ? Long.valueOf(current) : unresponsiveSince;
+        unresponsiveSince = since;
+        boolean hung = current - since >= hangTimeout.toNanos() || last.state() == ServerState.HUNG;
         if (hung && last.state() != ServerState.HUNG) {
-            LOG.error("PostgreSQL is hung: the postmaster is running but did not respond within the hang timeout: {}", why);
+            LOG.error("PostgreSQL is hung: the postmaster is running but did not respond within the hang timeout: {}", reason);
         }
         ServerState state = hung ? ServerState.HUNG : last.state();
         boolean fresh = state == ServerState.NO_DATA || state == ServerState.STOPPED || state == ServerState.CRASHED;
@@ -227,7 +227,7 @@ public final class Observer {
     }
 
     private Observation down() {
-        silentSince = null;
+        unresponsiveSince = null;
         refusal = null;
         Optional<ControlFile> control = directory.control();
         boolean clean = control.map(file -> file.state().cleanlyShutDown()).orElse(false) && !processes.anyAlive();

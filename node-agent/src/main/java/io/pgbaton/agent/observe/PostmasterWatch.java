@@ -14,23 +14,23 @@ public final class PostmasterWatch implements Runnable {
 
     private static final int LISTEN_MILLIS = 30_000;
     /// The connections of a killed postmaster can break just before its process exits.
-    private static final Duration DYING = Duration.ofMillis(40);
+    private static final Duration EXIT_GRACE = Duration.ofMillis(40);
 
     private static final long RETRY_MILLIS = 10;
     private static final long IDLE_MILLIS = 200;
     /// Longer, because each rejected attempt adds a line to the server log.
-    private static final long TURNED_AWAY_MILLIS = 1_000;
+    private static final long REJECTED_RETRY_MILLIS = 1_000;
 
     private final Postgres postgres;
     private final Observer observer;
-    private final Duration deadline;
-    private final Runnable changed;
+    private final Duration timeout;
+    private final Runnable onChange;
 
-    public PostmasterWatch(Postgres postgres, Observer observer, Duration deadline, Runnable changed) {
+    public PostmasterWatch(Postgres postgres, Observer observer, Duration timeout, Runnable onChange) {
         this.postgres = postgres;
         this.observer = observer;
-        this.deadline = deadline;
-        this.changed = changed;
+        this.timeout = timeout;
+        this.onChange = onChange;
     }
 
     @Override
@@ -38,14 +38,14 @@ public final class PostmasterWatch implements Runnable {
         while (!Thread.currentThread().isInterrupted()) {
             boolean running = observer.last().state() == ServerState.RUNNING;
             boolean watched = running && watchUntilBroken();
-            Pause.millis(watched ? RETRY_MILLIS : running ? TURNED_AWAY_MILLIS : IDLE_MILLIS);
+            Pause.millis(watched ? RETRY_MILLIS : running ? REJECTED_RETRY_MILLIS : IDLE_MILLIS);
         }
     }
 
     /// Blocks until the connection breaks. Returns false if it could not be opened.
     private boolean watchUntilBroken() {
         boolean watched = false;
-        try (Connection connection = postgres.connect(deadline)) {
+        try (Connection connection = postgres.connect(timeout)) {
             watched = true;
             PGConnection socket = connection.unwrap(PGConnection.class);
             while (!Thread.currentThread().isInterrupted()) {
@@ -53,8 +53,8 @@ public final class PostmasterWatch implements Runnable {
             }
         } catch (SQLException e) {
             Observation before = observer.last();
-            if (Pause.until(() -> diedSince(before), DYING, 1)) {
-                changed.run();
+            if (Pause.until(() -> diedSince(before), EXIT_GRACE, 1)) {
+                onChange.run();
             }
             // Otherwise the server is shutting down or rejected the connection, so retry soon.
         }
@@ -62,7 +62,7 @@ public final class PostmasterWatch implements Runnable {
     }
 
     private boolean diedSince(Observation before) {
-        observer.lookForDeath();
+        observer.checkPostmaster();
         return observer.last().differsFrom(before);
     }
 }

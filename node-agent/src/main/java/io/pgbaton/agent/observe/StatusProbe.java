@@ -15,29 +15,29 @@ import org.jspecify.annotations.Nullable;
 /// error, shows that the server is alive.
 public final class StatusProbe implements AutoCloseable {
 
-    private static final Duration PING = Duration.ofMillis(500);
+    private static final Duration PING_TIMEOUT = Duration.ofMillis(500);
 
     private final Postgres postgres;
-    private final Duration deadline;
+    private final Duration timeout;
     private @Nullable Connection connection;
     private @Nullable StatusQuery query;
 
-    StatusProbe(Postgres postgres, Duration deadline) {
+    StatusProbe(Postgres postgres, Duration timeout) {
         this.postgres = postgres;
-        this.deadline = deadline;
+        this.timeout = timeout;
     }
 
-    sealed interface Answer {}
+    sealed interface Result {}
 
-    record Answered(ServerStatus status) implements Answer {}
+    record Success(ServerStatus status) implements Result {}
 
     /// The server is alive but the probe failed: it is full or still starting, the credentials are wrong, or the
     /// configured address is wrong. `fromServer` is true if the server itself returned the error, and false if only
     /// its postmaster responded to a ping.
-    public record TurnedAway(String sqlState, String why, boolean said) implements Answer {
+    public record Rejected(String sqlState, String reason, boolean fromServer) implements Result {
 
-        public TurnedAway(String sqlState, String why) {
-            this(sqlState, why, true);
+        public Rejected(String sqlState, String reason) {
+            this(sqlState, reason, true);
         }
 
         boolean notReady() {
@@ -45,57 +45,57 @@ public final class StatusProbe implements AutoCloseable {
         }
     }
 
-    record Silent(String why) implements Answer {}
+    record NoResponse(String reason) implements Result {}
 
-    Answer ask() {
+    Result probe() {
         StatusQuery open = query;
         if (open == null) {
-            return askAnew();
+            return reconnectAndProbe();
         }
         try {
-            return new Answered(open.ask());
+            return new Success(open.run());
         } catch (SQLException e) {
-            keepIfAnswered(e);
+            closeUnlessUsable(e);
             // An administrator or a timeout setting terminated the session. The server may still be running.
-            return hasEnded(e) ? askAnew() : unanswered(e);
+            return isSessionTerminated(e) ? reconnectAndProbe() : queryFailed(e);
         }
     }
 
-    private Answer askAnew() {
+    private Result reconnectAndProbe() {
         StatusQuery fresh;
         try {
-            fresh = connectedOrListening();
+            fresh = connectWithRetry();
         } catch (SQLException e) {
             close();
-            return notConnected(e);
+            return connectFailed(e);
         }
         try {
-            return new Answered(fresh.ask());
+            return new Success(fresh.run());
         } catch (SQLException e) {
-            keepIfAnswered(e);
-            return unanswered(e);
+            closeUnlessUsable(e);
+            return queryFailed(e);
         }
     }
 
     /// Retries once if the connection failed but a ping succeeds, because the server may just have begun listening.
-    private StatusQuery connectedOrListening() throws SQLException {
+    private StatusQuery connectWithRetry() throws SQLException {
         try {
-            return connected();
+            return connect();
         } catch (SQLException e) {
             close();
-            if (SessionFailure.of(e) == SessionFailure.UNREACHED && postgres.ping(PING) == Ping.Answer.LIVES) {
-                return connected();
+            if (SessionFailure.of(e) == SessionFailure.UNREACHED && postgres.ping(PING_TIMEOUT) == Ping.Result.LIVES) {
+                return connect();
             }
             throw e;
         }
     }
 
-    private void keepIfAnswered(SQLException e) {
+    private void closeUnlessUsable(SQLException e) {
         Connection open = connection;
         try {
-            if (open != null && outlives(open, e)) {
+            if (open != null && survives(open, e)) {
                 // The error may mean that the server has dropped the prepared statement.
-                query = new StatusQuery(open, postgres::tooLow);
+                query = new StatusQuery(open, postgres::settingsBelowPrimary);
                 return;
             }
         } catch (SQLException broken) {
@@ -106,54 +106,54 @@ public final class StatusProbe implements AutoCloseable {
 
     /// Whether the session is still usable after an error. It is kept, because whatever blocks a query may also
     /// block new connections.
-    static boolean outlives(Connection session, SQLException e) throws SQLException {
-        return SessionFailure.of(e) == SessionFailure.ANSWERED && !hasEnded(e) && !session.isClosed();
+    static boolean survives(Connection session, SQLException e) throws SQLException {
+        return SessionFailure.of(e) == SessionFailure.ANSWERED && !isSessionTerminated(e) && !session.isClosed();
     }
 
     /// Sets `statement_timeout`, so that a responsive server reports a blocked query before the client times out. A
     /// query that is not canceled indicates a hung server.
-    static void cancelAfter(long millis, Connection session) throws SQLException {
+    static void setStatementTimeout(long millis, Connection session) throws SQLException {
         try (Statement statement = session.createStatement()) {
             statement.execute("SET statement_timeout = " + Math.max(1, millis));
         }
     }
 
-    private StatusQuery connected() throws SQLException {
-        Connection fresh = postgres.connect(deadline);
+    private StatusQuery connect() throws SQLException {
+        Connection fresh = postgres.connect(timeout);
         connection = fresh;
-        cancelAfter(deadline.toMillis() * 3 / 4, fresh);
-        StatusQuery asking = new StatusQuery(fresh, postgres::tooLow);
-        query = asking;
-        return asking;
+        setStatementTimeout(timeout.toMillis() * 3 / 4, fresh);
+        StatusQuery statusQuery = new StatusQuery(fresh, postgres::settingsBelowPrimary);
+        query = statusQuery;
+        return statusQuery;
     }
 
-    private static Answer unanswered(SQLException e) {
+    private static Result queryFailed(SQLException e) {
         return SessionFailure.of(e) == SessionFailure.ANSWERED
-                ? new TurnedAway(SessionFailure.sqlState(e), SessionFailure.words(e))
-                : new Silent(SessionFailure.words(e));
+                ? new Rejected(SessionFailure.sqlState(e), SessionFailure.describe(e))
+                : new NoResponse(SessionFailure.describe(e));
     }
 
-    private Answer notConnected(SQLException e) {
-        String why = SessionFailure.words(e);
+    private Result connectFailed(SQLException e) {
+        String reason = SessionFailure.describe(e);
         return switch (SessionFailure.of(e)) {
-            case ANSWERED -> new TurnedAway(SessionFailure.sqlState(e), why);
+            case ANSWERED -> new Rejected(SessionFailure.sqlState(e), reason);
             // The connection failed, so ping the address in postmaster.pid.
             case UNREACHED ->
-                switch (postgres.ping(PING)) {
-                    case LIVES, ASKS_OTHERS -> new TurnedAway(SessionFailure.sqlState(e), why, false);
-                    case NOBODY, SILENT -> new Silent(why);
+                switch (postgres.ping(PING_TIMEOUT)) {
+                    case LIVES, ASKS_OTHERS -> new Rejected(SessionFailure.sqlState(e), reason, false);
+                    case NOBODY, SILENT -> new NoResponse(reason);
                 };
             case TIMED_OUT ->
-                postgres.ping(PING) == Ping.Answer.ASKS_OTHERS
-                        ? new TurnedAway(
+                postgres.ping(PING_TIMEOUT) == Ping.Result.ASKS_OTHERS
+                        ? new Rejected(
                                 SessionFailure.sqlState(e),
-                                "authentication is waiting for an external service (see pg_hba.conf): " + why,
+                                "authentication is waiting for an external service (see pg_hba.conf): " + reason,
                                 false)
-                        : new Silent(why);
+                        : new NoResponse(reason);
         };
     }
 
-    private static boolean hasEnded(SQLException e) {
+    private static boolean isSessionTerminated(SQLException e) {
         String state = SessionFailure.sqlState(e);
         return SessionFailure.of(e) == SessionFailure.UNREACHED || state.startsWith("57P") || state.startsWith("25P");
     }

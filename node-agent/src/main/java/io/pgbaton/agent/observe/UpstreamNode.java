@@ -19,7 +19,7 @@ public final class UpstreamNode {
         return view.members().stream()
                 .filter(member -> followed.isPresent()
                         && MemberAddress.of(member)
-                                .filter(own -> own.reaches(followed.get()))
+                                .filter(own -> own.sameServerAs(followed.get()))
                                 .isPresent())
                 .map(ClusterView.Member::node)
                 .findFirst();

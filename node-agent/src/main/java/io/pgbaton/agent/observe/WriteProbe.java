@@ -22,8 +22,8 @@ import org.slf4j.LoggerFactory;
 public final class WriteProbe implements Runnable {
 
     private static final Logger LOG = LoggerFactory.getLogger(WriteProbe.class);
-    private static final long EVERY_MILLIS = 1_000;
-    private static final long LASTS_NANOS = 10_000_000_000L;
+    private static final long INTERVAL_MILLIS = 1_000;
+    private static final long REPORT_AFTER_NANOS = 10_000_000_000L;
 
     /// A transactional message forces a WAL flush at commit; its content is unused. As in all agent sessions, the
     /// commit is local, so that a missing synchronous standby does not look like a stalled disk.
@@ -33,7 +33,7 @@ public final class WriteProbe implements Runnable {
 
     private final Postgres postgres;
     private final Observer observer;
-    private final Duration deadline;
+    private final Duration timeout;
     private @Nullable Connection connection;
     private volatile boolean stalled;
     private volatile @Nullable Long writtenAt;
@@ -41,14 +41,14 @@ public final class WriteProbe implements Runnable {
     private volatile Readiness.@Nullable Unconfirmed unconfirmed;
     private volatile long unconfirmedSince;
 
-    public WriteProbe(Postgres postgres, Observer observer, Duration deadline) {
+    public WriteProbe(Postgres postgres, Observer observer, Duration timeout) {
         this.postgres = postgres;
         this.observer = observer;
-        this.deadline = deadline;
+        this.timeout = timeout;
     }
 
     /// An error that the server returned for the write.
-    public record Refused(String sqlState, String why) {}
+    public record Refused(String sqlState, String reason) {}
 
     /// Whether a write timed out and none has succeeded since.
     public boolean isStalled() {
@@ -56,10 +56,10 @@ public final class WriteProbe implements Runnable {
     }
 
     /// Whether a write succeeded within `period` plus one probe interval.
-    boolean hasWrittenWithin(Duration lately) {
+    boolean hasWrittenWithin(Duration period) {
         Long at = writtenAt;
         return at != null
-                && System.nanoTime() - at < lately.plusMillis(EVERY_MILLIS).toNanos();
+                && System.nanoTime() - at < period.plusMillis(INTERVAL_MILLIS).toNanos();
     }
 
     public Optional<Refused> refused() {
@@ -68,23 +68,23 @@ public final class WriteProbe implements Runnable {
 
     /// Returns the shortfall if commits have been waiting for missing synchronous standbys for some time.
     public Optional<Readiness.Unconfirmed> unconfirmed() {
-        boolean lasts = System.nanoTime() - unconfirmedSince >= LASTS_NANOS;
-        return lasts ? Optional.ofNullable(unconfirmed) : Optional.empty();
+        boolean persistent = System.nanoTime() - unconfirmedSince >= REPORT_AFTER_NANOS;
+        return persistent ? Optional.ofNullable(unconfirmed) : Optional.empty();
     }
 
     @Override
     public void run() {
         while (!Thread.currentThread().isInterrupted()) {
-            round();
-            Pause.millis(EVERY_MILLIS);
+            probe();
+            Pause.millis(INTERVAL_MILLIS);
         }
         close();
     }
 
-    void round() {
-        Observation seen = observer.last();
-        boolean lives = seen.state() == ServerState.RUNNING || seen.state() == ServerState.HUNG;
-        if (lives && seen.role() == Role.PRIMARY) {
+    void probe() {
+        Observation observation = observer.last();
+        boolean alive = observation.state() == ServerState.RUNNING || observation.state() == ServerState.HUNG;
+        if (alive && observation.role() == Role.PRIMARY) {
             write();
         } else {
             close();
@@ -99,9 +99,9 @@ public final class WriteProbe implements Runnable {
         try {
             if (open == null) {
                 // A slow connection attempt does not count as a slow write.
-                open = postgres.connect(deadline);
+                open = postgres.connect(timeout);
                 connection = open;
-                StatusProbe.cancelAfter(EVERY_MILLIS, open);
+                StatusProbe.setStatementTimeout(INTERVAL_MILLIS, open);
             }
             try (Statement statement = open.createStatement()) {
                 statement.execute(WRITE);
@@ -109,21 +109,21 @@ public final class WriteProbe implements Runnable {
             writtenAt = System.nanoTime();
             stalled = false;
             refused = null;
-            heedQuorum(quorumLacking(open));
+            trackUnconfirmed(queryUnconfirmed(open));
         } catch (SQLException e) {
-            closeUnlessAnswered(e);
+            closeUnlessUsable(e);
             // The observer handles broken connections and a server without free connection slots.
             boolean timedOut = open != null && SessionFailure.of(e) == SessionFailure.TIMED_OUT;
             if (timedOut && !stalled) {
                 stalled = true;
-                LOG.error("A test commit did not complete within the write timeout of {} ms", deadline.toMillis());
+                LOG.error("A test commit did not complete within the write timeout of {} ms", timeout.toMillis());
             }
             refused = isRefusal(e) ? refusal(e) : null;
         }
     }
 
     /// Keeps the previous result if the query is canceled, because whatever blocks it does not block writes.
-    private Readiness.@Nullable Unconfirmed quorumLacking(Connection open) throws SQLException {
+    private Readiness.@Nullable Unconfirmed queryUnconfirmed(Connection open) throws SQLException {
         try {
             return SynchronousCommitState.unconfirmed(open).orElse(null);
         } catch (SQLException e) {
@@ -135,7 +135,7 @@ public final class WriteProbe implements Runnable {
     }
 
     /// Tracks the duration of a shortfall. A standby that quickly reconnects or leaves the set is not reported.
-    private void heedQuorum(Readiness.@Nullable Unconfirmed found) {
+    private void trackUnconfirmed(Readiness.@Nullable Unconfirmed found) {
         if (found == null || unconfirmed == null) {
             unconfirmedSince = System.nanoTime();
         }
@@ -154,10 +154,10 @@ public final class WriteProbe implements Runnable {
                 String.valueOf(e.getMessage()).lines().findFirst().orElse("no reason given"));
     }
 
-    private void closeUnlessAnswered(SQLException e) {
+    private void closeUnlessUsable(SQLException e) {
         Connection open = connection;
         try {
-            if (open != null && StatusProbe.outlives(open, e)) {
+            if (open != null && StatusProbe.survives(open, e)) {
                 return;
             }
         } catch (SQLException broken) {

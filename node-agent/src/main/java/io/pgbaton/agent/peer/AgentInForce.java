@@ -14,70 +14,70 @@ import java.time.Duration;
 /// A primary requests grants at the addresses in its view (rule L2). This agent may therefore take over only after
 /// it has been reachable at its `advertised_peer_url` for longer than a grant lasts. By then no other agent grants
 /// at that address, and all earlier grants have expired.
-public final class AgentInForce implements Runnable {
+public final class ActiveAgentCheck implements Runnable {
 
-    private static final Duration LOOK_AGAIN = Duration.ofMillis(500);
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(2);
 
     private final PeerHttp http;
-    private final DecisionLogState book;
+    private final DecisionLogState decisions;
     private final LeaseState leases;
     private final String boot;
-    private final Runnable changed;
-    private final Duration longEnough;
+    private final Runnable onChange;
+    private final Duration grantDuration;
     private boolean reached;
     private long reachedSince;
-    private volatile boolean proven;
+    private volatile boolean takeoverAllowed;
 
     /// `onChange` runs whenever this agent gains or loses the right to take over.
-    public AgentInForce(PeerHttp http, DecisionLogState book, LeaseState leases, String boot, Runnable changed) {
+    public ActiveAgentCheck(PeerHttp http, DecisionLogState decisions, LeaseState leases, String boot, Runnable onChange) {
         this.http = http;
-        this.book = book;
+        this.decisions = decisions;
         this.leases = leases;
         this.boot = boot;
-        this.changed = changed;
-        this.longEnough = Duration.ofMillis(leases.rules().grantLasts());
+        this.onChange = onChange;
+        this.grantDuration = Duration.ofMillis(leases.rules().grantDuration());
     }
 
     /// Whether the view registers this agent. Uses the stored view until one has been read from the decision log.
-    public boolean isInForce() {
-        ClusterView read = book.log().view();
-        ClusterView view = read.version() > 0 ? read : leases.facts().view().orElse(read);
-        return view.admits(http.me().id(), boot);
+    public boolean isActive() {
+        ClusterView latest = decisions.log().view();
+        ClusterView view = latest.version() > 0 ? latest : leases.facts().view().orElse(latest);
+        return view.admits(http.self().id(), boot);
     }
 
     public boolean mayTakeOver() {
-        return proven || isInForce();
+        return takeoverAllowed || isActive();
     }
 
     @Override
     public void run() {
         while (!Thread.currentThread().isInterrupted()) {
-            boolean before = proven;
-            look(!isInForce() && isReached());
-            if (before != proven) {
-                changed.run();
+            boolean before = takeoverAllowed;
+            update(!isActive() && isReachable());
+            if (before != takeoverAllowed) {
+                onChange.run();
             }
-            Pause.millis(LOOK_AGAIN.toMillis());
+            Pause.millis(POLL_INTERVAL.toMillis());
         }
     }
 
-    private void look(boolean now) {
+    private void update(boolean reachable) {
         long time = System.nanoTime();
-        if (now && !reached) {
+        if (reachable && !reached) {
             reachedSince = time;
         }
-        reached = now;
-        proven = now && time - reachedSince >= longEnough.toNanos();
+        reached = reachable;
+        takeoverAllowed = reachable && time - reachedSince >= grantDuration.toNanos();
     }
 
-    private record Page(NodeDescribed described) {}
+    private record NodeResponse(NodeDescribed described) {}
 
-    private boolean isReached() {
+    private boolean isReachable() {
         try {
-            PeerHttp.Answer answer = http.get(http.own("/api/v1/node"), PATIENCE);
-            return answer.status() == 200
-                    && answer.as(Page.class) instanceof JsonCodec.Known<Page>(Page(NodeDescribed found))
+            PeerHttp.Response response = http.get(http.advertisedEndpoint("/api/v1/node"), REQUEST_TIMEOUT);
+            return response.status() == 200
+                    && response.as(NodeResponse.class) instanceof JsonCodec.Known<NodeResponse>(NodeResponse(NodeDescribed found))
                     && found.boot().equals(boot);
         } catch (IOException | IllegalArgumentException e) {
             return false;

@@ -30,22 +30,22 @@ public final class GrantClient implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(GrantClient.class);
 
     /// The JDK's HTTP client closes a connection that has been idle for five seconds.
-    private static final long GREET_EVERY_NANOS = Duration.ofSeconds(3).toNanos();
+    private static final long KEEP_ALIVE_NANOS = Duration.ofSeconds(3).toNanos();
 
     /// The limit per follower.
-    private static final int MOST_IN_FLIGHT = 5;
+    private static final int MAX_IN_FLIGHT = 5;
 
-    private static final String GREETING = "/liveness";
+    private static final String KEEP_ALIVE_PATH = "/liveness";
 
     private final AgentConfig config;
     private final PeerHttp http;
     private final LeaseState leases;
     private final DecisionLogState decisions;
     private final String boot;
-    private final Duration deadline;
-    private final AtomicLong number = new AtomicLong();
+    private final Duration timeout;
+    private final AtomicLong sequence = new AtomicLong();
     private final Map<NodeId, Integer> inFlight = new ConcurrentHashMap<>();
-    private final Map<NodeId, String> said = new ConcurrentHashMap<>();
+    private final Map<NodeId, String> lastProblems = new ConcurrentHashMap<>();
 
     /// `boot` identifies this agent process.
     public GrantClient(AgentConfig config, PeerHttp http, LeaseState leases, DecisionLogState decisions, String boot) {
@@ -54,26 +54,26 @@ public final class GrantClient implements Runnable {
         this.boot = boot;
         this.leases = leases;
         this.decisions = decisions;
-        this.deadline =
+        this.timeout =
                 Duration.ofMillis(leases.rules().length() - leases.rules().actBefore());
     }
 
     @Override
     public void run() {
-        long greeted = System.nanoTime() - GREET_EVERY_NANOS;
+        long lastKeepAlive = System.nanoTime() - KEEP_ALIVE_NANOS;
         while (!Thread.currentThread().isInterrupted()) {
             LeaseClock lease = leases.lease();
             Set<NodeId> wanted = lease.grantsWanted(leases.now());
-            if (wanted.isEmpty() && System.nanoTime() - greeted >= GREET_EVERY_NANOS) {
-                greeted = System.nanoTime();
-                greetOthers();
+            if (wanted.isEmpty() && System.nanoTime() - lastKeepAlive >= KEEP_ALIVE_NANOS) {
+                lastKeepAlive = System.nanoTime();
+                keepConnectionsOpen();
             }
             leases.extendAlone();
             for (NodeId node : wanted) {
-                if (inFlight.merge(node, 1, Integer::sum) <= MOST_IN_FLIGHT) {
-                    begin(node, lease.reign());
+                if (inFlight.merge(node, 1, Integer::sum) <= MAX_IN_FLIGHT) {
+                    sendAsync(node, lease.leadership());
                 } else {
-                    landed(node);
+                    releaseSlot(node);
                 }
             }
             Pause.millis(leases.rules().heartbeat());
@@ -82,7 +82,7 @@ public final class GrantClient implements Runnable {
 
     /// Keeps TLS connections to the other agents open. After a promotion, a standby immediately needs the old
     /// primary's WAL tail (rule F5a) and grants, and each handshake would add about 100 ms.
-    private void greetOthers() {
+    private void keepConnectionsOpen() {
         if (config.local().credentials().isEmpty()) {
             return;
         }
@@ -92,116 +92,116 @@ public final class GrantClient implements Runnable {
                         || view.isPrimary(member.node())
                         || view.votingWitnesses().contains(member))
                 .filter(member -> !member.node().equals(config.node().id()))
-                .flatMap(member -> PeerHttp.page(member, GREETING).stream())
-                .forEach(page -> Thread.ofVirtual().name("greeting").start(() -> greet(page)));
+                .flatMap(member -> PeerHttp.endpoint(member, KEEP_ALIVE_PATH).stream())
+                .forEach(endpoint -> Thread.ofVirtual().name("greeting").start(() -> keepAlive(endpoint)));
     }
 
-    private void greet(PeerHttp.Page page) {
+    private void keepAlive(PeerHttp.Endpoint endpoint) {
         try {
-            http.ask(page, deadline);
+            http.getPooled(endpoint, timeout);
         } catch (IOException | RuntimeException e) {
-            LOG.debug("Failed to open a connection to the agent of node {}: {}", page.node(), e.toString());
+            LOG.debug("Failed to open a connection to the agent of node {}: {}", endpoint.node(), e.toString());
         }
     }
 
     /// Warms up the client with a request for an unknown path on this agent. A cold first request would cost a new
     /// primary about 200 ms of its lease.
-    public void rehearse() {
-        GrantMessage.Asked asked = new GrantMessage.Asked(
+    public void warmUp() {
+        GrantMessage.Request request = new GrantMessage.Request(
                 config.node().cluster(), Term.NONE, 0, config.node().id(), "rehearsal", boot, 0, null);
-        String body = new String(JsonCodec.write(asked), StandardCharsets.UTF_8);
+        String body = new String(JsonCodec.write(request), StandardCharsets.UTF_8);
         if (config.local().secret().isSet()) {
             config.local().secret().verifies("", GrantMessage.PATH, body);
         }
         JsonCodec.read(
-                "{\"granted\":false,\"promised\":0}".getBytes(StandardCharsets.UTF_8), GrantMessage.Answered.class);
+                "{\"granted\":false,\"promised\":0}".getBytes(StandardCharsets.UTF_8), GrantMessage.Response.class);
         try {
-            http.post(http.here("/rehearsal"), deadline, body, Optional.empty());
+            http.post(http.localEndpoint("/rehearsal"), timeout, body, Optional.empty());
         } catch (IOException | IllegalArgumentException e) {
             // A failed warm-up only makes the first request slower.
         }
     }
 
     /// Sends a request on a virtual thread and always releases its in-flight slot.
-    private void begin(NodeId node, LeaseClock.Reign reign) {
+    private void sendAsync(NodeId node, LeaseClock.Leadership leadership) {
         Thread.ofVirtual().name("grant").start(() -> {
             String problem = "the request was aborted";
             try {
-                problem = ask(node, reign);
+                problem = requestGrant(node, leadership);
             } catch (IOException e) {
-                problem = PeerHttp.why(e);
+                problem = PeerHttp.describe(e);
             } catch (RuntimeException e) {
                 problem = e.toString();
             } finally {
-                answered(node, problem);
+                complete(node, problem);
             }
         });
     }
 
     /// Returns why the grant was not given, or an empty string on success.
-    private String ask(NodeId node, LeaseClock.Reign reign) throws IOException {
-        Optional<PeerHttp.Page> page = pageOf(node);
-        if (page.isEmpty()) {
+    private String requestGrant(NodeId node, LeaseClock.Leadership leadership) throws IOException {
+        Optional<PeerHttp.Endpoint> endpoint = endpointOf(node);
+        if (endpoint.isEmpty()) {
             return "the view has no valid address for its agent";
         }
-        GrantMessage.Asked asked = new GrantMessage.Asked(
+        GrantMessage.Request request = new GrantMessage.Request(
                 config.node().cluster(),
-                reign.term(),
-                reign.view(),
+                leadership.term(),
+                leadership.view(),
                 config.node().id(),
                 UUID.randomUUID().toString(),
                 boot,
-                number.incrementAndGet(),
+                sequence.incrementAndGet(),
                 leases.facts().position());
-        String body = new String(JsonCodec.write(asked), StandardCharsets.UTF_8);
+        String body = new String(JsonCodec.write(request), StandardCharsets.UTF_8);
         ClusterSecret secret = config.local().secret();
         Optional<String> signature =
                 secret.isSet() ? Optional.of(secret.sign(GrantMessage.PATH, body)) : Optional.empty();
         // Take the time before sending (rule L2).
-        LeaseClock.GrantAsked sent = new LeaseClock.GrantAsked(node, reign.term(), leases.sendTime());
-        return taken(sent, body, http.post(page.get(), deadline, body, signature));
+        LeaseClock.SentGrantRequest sent = new LeaseClock.SentGrantRequest(node, leadership.term(), leases.sendTime());
+        return handleResponse(sent, body, http.post(endpoint.get(), timeout, body, signature));
     }
 
-    private String taken(LeaseClock.GrantAsked sent, String body, PeerHttp.Answer answer) {
-        if (answer.status() != 200) {
-            return "HTTP status " + answer.status() + ": " + answer.body();
+    private String handleResponse(LeaseClock.SentGrantRequest sent, String body, PeerHttp.Response response) {
+        if (response.status() != 200) {
+            return "HTTP status " + response.status() + ": " + response.body();
         }
         ClusterSecret secret = config.local().secret();
-        boolean genuine = !secret.isSet()
-                || answer.signature()
-                        .filter(signature -> secret.verifies(signature, GrantMessage.PATH, body, answer.body()))
+        boolean authentic = !secret.isSet()
+                || response.signature()
+                        .filter(signature -> secret.verifies(signature, GrantMessage.PATH, body, response.body()))
                         .isPresent();
-        if (!genuine) {
+        if (!authentic) {
             return "the response is not signed with this cluster's cluster_secret";
         }
-        if (!(answer.as(GrantMessage.Answered.class)
-                instanceof JsonCodec.Known<GrantMessage.Answered>(GrantMessage.Answered said))) {
+        if (!(response.as(GrantMessage.Response.class)
+                instanceof JsonCodec.Known<GrantMessage.Response>(GrantMessage.Response lastProblems))) {
             return "the response is malformed";
         }
-        if (!said.granted()) {
-            return "refused: " + said.why() + " (promised term " + said.promised() + ")";
+        if (!lastProblems.granted()) {
+            return "refused: " + lastProblems.why() + " (promised term " + lastProblems.promised() + ")";
         }
-        leases.change((lease, now) -> lease.granted(sent, Boolean.TRUE.equals(said.vote()), now));
+        leases.change((lease, now) -> lease.granted(sent, Boolean.TRUE.equals(lastProblems.vote()), now));
         return "";
     }
 
-    private Optional<PeerHttp.Page> pageOf(NodeId node) {
-        return view().member(node).flatMap(member -> PeerHttp.page(member, GrantMessage.PATH));
+    private Optional<PeerHttp.Endpoint> endpointOf(NodeId node) {
+        return view().member(node).flatMap(member -> PeerHttp.endpoint(member, GrantMessage.PATH));
     }
 
     private ClusterView view() {
-        ClusterView read = decisions.log().view();
-        return read.version() > 0 ? read : leases.facts().view().orElse(read);
+        ClusterView latest = decisions.log().view();
+        return latest.version() > 0 ? latest : leases.facts().view().orElse(latest);
     }
 
-    private void landed(NodeId node) {
+    private void releaseSlot(NodeId node) {
         inFlight.merge(node, -1, Integer::sum);
     }
 
     /// Logs the first failure and the recovery.
-    private void answered(NodeId node, String problem) {
-        landed(node);
-        String before = problem.isEmpty() ? said.remove(node) : said.put(node, problem);
+    private void complete(NodeId node, String problem) {
+        releaseSlot(node);
+        String before = problem.isEmpty() ? lastProblems.remove(node) : lastProblems.put(node, problem);
         if (problem.isEmpty() && before != null) {
             LOG.info("Node {} is granting the lease again", node);
         } else if (!problem.isEmpty() && before == null) {

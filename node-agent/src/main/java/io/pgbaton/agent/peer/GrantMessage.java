@@ -23,7 +23,7 @@ public final class GrantMessage {
     /// @param number increases with each request, so that a follower can detect replays ([GrantRequests]); omitted
     ///   by older agents
     /// @param position the end of the primary's WAL (rule F5b)
-    public record Asked(
+    public record Request(
             ClusterId cluster,
             Term term,
             long view,
@@ -38,7 +38,7 @@ public final class GrantMessage {
     /// @param promised the follower's highest promised term
     /// @param vote whether the grant also counts toward a majority (rule L8); omitted by older agents
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    public record Answered(
+    public record Response(
             boolean granted,
             Term promised,
             @Nullable String why,

@@ -26,9 +26,9 @@ import javax.net.ssl.HttpsURLConnection;
 /// cheap on virtual threads; `HttpURLConnection` needs the least memory of the JDK's clients.
 public final class PeerHttp {
 
-    private static final Duration TO_CONNECT = Duration.ofSeconds(2);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
     /// About ten times the size of a view with 100 nodes.
-    private static final int MOST_BYTES = 1_000_000;
+    private static final int MAX_RESPONSE_BYTES = 1_000_000;
 
     private static final Set<String> SCHEMES = Set.of("http", "https");
 
@@ -41,111 +41,111 @@ public final class PeerHttp {
     }
 
     /// A URL on one node's agent.
-    public record Page(NodeId node, URI uri) {}
+    public record Endpoint(NodeId node, URI uri) {}
 
-    public record Answer(int status, String body, Optional<String> signature) {
+    public record Response(int status, String body, Optional<String> signature) {
 
         public <T> JsonCodec.Read<T> as(Class<T> type) {
             return JsonCodec.read(body.getBytes(StandardCharsets.UTF_8), type);
         }
     }
 
-    AgentConfig.Node me() {
+    AgentConfig.Node self() {
         return config.node();
     }
 
     /// Returns an endpoint at this agent's advertised address.
-    Page own(String path) {
-        return new Page(config.node().id(), URI.create(config.bus().advertisedPeerUrl() + path));
+    Endpoint advertisedEndpoint(String path) {
+        return new Endpoint(config.node().id(), URI.create(config.network().advertisedPeerUrl() + path));
     }
 
     /// Returns an endpoint at this agent's listen address.
-    public Page here(String path) {
+    public Endpoint localEndpoint(String path) {
         String scheme = tls.isPresent() ? "https" : "http";
-        return new Page(
+        return new Endpoint(
                 config.node().id(), URI.create(scheme + "://" + config.local().peers() + path));
     }
 
     /// Returns an endpoint on a member's agent, or empty if the member advertises an invalid address.
-    static Optional<Page> page(ClusterView.Member member, String path) {
+    static Optional<Endpoint> endpoint(ClusterView.Member member, String path) {
         try {
             return Optional.of(URI.create(member.profile().address().forPeers() + path))
                     .filter(uri -> uri.getHost() != null && SCHEMES.contains(uri.getScheme()))
-                    .map(uri -> new Page(member.node(), uri));
+                    .map(uri -> new Endpoint(member.node(), uri));
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }
     }
 
     /// Sends a GET after testing a new TCP connection, because a pooled connection does not prove reachability.
-    Answer get(Page page, Duration toAnswer) throws IOException {
-        HttpURLConnection http = open(page, TO_CONNECT, toAnswer);
+    Response get(Endpoint endpoint, Duration readTimeout) throws IOException {
+        HttpURLConnection http = open(endpoint, CONNECT_TIMEOUT, readTimeout);
         URL url = http.getURL();
         int port = url.getPort() < 0 ? url.getDefaultPort() : url.getPort();
-        try (Socket way = new Socket()) {
-            way.connect(new InetSocketAddress(url.getHost(), port), Math.toIntExact(TO_CONNECT.toMillis()));
+        try (Socket socket = new Socket()) {
+            socket.connect(new InetSocketAddress(url.getHost(), port), Math.toIntExact(CONNECT_TIMEOUT.toMillis()));
         }
         http.setRequestProperty("Connection", "close");
         try {
-            return answer(http);
+            return readResponse(http);
         } finally {
             http.disconnect();
         }
     }
 
     /// Sends a GET on a pooled connection if one is free, to avoid a handshake per request.
-    Answer ask(Page page, Duration patience) throws IOException {
-        return answer(open(page, patience, patience));
+    Response getPooled(Endpoint endpoint, Duration timeout) throws IOException {
+        return readResponse(open(endpoint, timeout, timeout));
     }
 
     /// Sends a POST like [#ask], without retries.
-    Answer post(Page page, Duration patience, String body, Optional<String> signature) throws IOException {
+    Response post(Endpoint endpoint, Duration timeout, String body, Optional<String> signature) throws IOException {
         byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
-        HttpURLConnection http = open(page, patience, patience);
+        HttpURLConnection http = open(endpoint, timeout, timeout);
         http.setRequestMethod("POST");
         http.setDoOutput(true);
         http.setFixedLengthStreamingMode(bytes.length);
         http.setRequestProperty("Content-Type", "application/json");
-        signature.ifPresent(written -> http.setRequestProperty(GrantMessage.SIGNATURE, written));
+        signature.ifPresent(value -> http.setRequestProperty(GrantMessage.SIGNATURE, value));
         try (OutputStream out = http.getOutputStream()) {
             out.write(bytes);
         }
-        return answer(http);
+        return readResponse(http);
     }
 
     /// Prepares a connection without sending anything. If credentials are configured, plain HTTP is allowed only
     /// with `cluster_secret`, because a forged grant would let a primary continue without its standby's consent.
-    public HttpURLConnection open(Page page, Duration toConnect, Duration toAnswer) throws IOException {
-        HttpURLConnection http = (HttpURLConnection) page.uri().toURL().openConnection();
+    public HttpURLConnection open(Endpoint endpoint, Duration connectTimeout, Duration readTimeout) throws IOException {
+        HttpURLConnection http = (HttpURLConnection) endpoint.uri().toURL().openConnection();
         if (http instanceof HttpsURLConnection secured) {
             secured.setSSLSocketFactory(
                     tls.orElseThrow(() -> new IOException("the peer uses TLS, but this agent has no credentials"))
-                            .wayTo(page.node()));
+                            .socketFactoryFor(endpoint.node()));
             // The handshake verifies the node identity, so the host name is irrelevant.
             secured.setHostnameVerifier((_, _) -> true);
         } else if (tls.isPresent() && !config.local().secret().isSet()) {
             throw new IOException(
                     "the peer does not use TLS and cannot be authenticated; configure credentials on that node");
         }
-        http.setConnectTimeout(Math.toIntExact(toConnect.toMillis()));
-        http.setReadTimeout(Math.toIntExact(toAnswer.toMillis()));
+        http.setConnectTimeout(Math.toIntExact(connectTimeout.toMillis()));
+        http.setReadTimeout(Math.toIntExact(readTimeout.toMillis()));
         http.setInstanceFollowRedirects(false);
         http.setUseCaches(false);
         return http;
     }
 
-    private static Answer answer(HttpURLConnection http) throws IOException {
+    private static Response readResponse(HttpURLConnection http) throws IOException {
         int status = http.getResponseCode();
         try (InputStream body = status < 400 ? http.getInputStream() : http.getErrorStream()) {
-            byte[] read = body == null ? new byte[0] : body.readNBytes(MOST_BYTES);
-            return new Answer(
+            byte[] read = body == null ? new byte[0] : body.readNBytes(MAX_RESPONSE_BYTES);
+            return new Response(
                     status,
                     new String(read, StandardCharsets.UTF_8),
                     Optional.ofNullable(http.getHeaderField(GrantMessage.SIGNATURE)));
         }
     }
 
-    static String why(IOException e) {
+    static String describe(IOException e) {
         return switch (e) {
             case SocketTimeoutException _ -> "timed out";
             case UnknownHostException _ -> "unknown host";

@@ -14,27 +14,27 @@ import org.jspecify.annotations.Nullable;
 public final class PrimaryWatch implements Runnable {
 
     private final DecisionLogState decisions;
-    private final Duration deadline;
+    private final Duration timeout;
     private final PeerHttp http;
-    private volatile @Nullable Answered last;
+    private volatile @Nullable Contact last;
 
-    private record Answered(NodeId primary, long nanos) {}
+    private record Contact(NodeId primary, long nanos) {}
 
     public PrimaryWatch(DecisionLogState decisions, Duration lease, PeerHttp http) {
         this.decisions = decisions;
-        this.deadline = lease.dividedBy(3);
+        this.timeout = lease.dividedBy(3);
         this.http = http;
     }
 
     /// Returns the last contact with the primary, or null if the view has no primary.
     public Heartbeat.@Nullable Sight sight() {
         NodeId primary = decisions.log().view().primary().orElse(null);
-        Answered answered = last;
+        Contact contact = last;
         if (primary == null) {
             return null;
         }
-        return answered != null && answered.primary().equals(primary)
-                ? new Heartbeat.Sight(primary, (System.nanoTime() - answered.nanos()) / 1_000_000)
+        return contact != null && contact.primary().equals(primary)
+                ? new Heartbeat.Sight(primary, (System.nanoTime() - contact.nanos()) / 1_000_000)
                 : new Heartbeat.Sight(primary, null);
     }
 
@@ -42,23 +42,23 @@ public final class PrimaryWatch implements Runnable {
     public void run() {
         while (!Thread.currentThread().isInterrupted()) {
             ClusterView view = decisions.log().view();
-            view.primary().filter(primary -> answers(view, primary)).ifPresent(primary -> {
-                last = new Answered(primary, System.nanoTime());
+            view.primary().filter(primary -> responds(view, primary)).ifPresent(primary -> {
+                last = new Contact(primary, System.nanoTime());
             });
-            Pause.millis(deadline.toMillis() / 2);
+            Pause.millis(timeout.toMillis() / 2);
         }
     }
 
-    private boolean answers(ClusterView view, NodeId primary) {
+    private boolean responds(ClusterView view, NodeId primary) {
         return view.member(primary)
-                .flatMap(member -> PeerHttp.page(member, "/liveness"))
-                .filter(this::isThere)
+                .flatMap(member -> PeerHttp.endpoint(member, "/liveness"))
+                .filter(this::isAlive)
                 .isPresent();
     }
 
-    private boolean isThere(PeerHttp.Page page) {
+    private boolean isAlive(PeerHttp.Endpoint endpoint) {
         try {
-            return http.ask(page, deadline).status() == 200;
+            return http.getPooled(endpoint, timeout).status() == 200;
         } catch (IOException e) {
             return false;
         }

@@ -17,15 +17,15 @@ import java.util.Optional;
 /// Tests connectivity to one member's server and agent.
 final class ReachProbe {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
-    private static final String NODE_PAGE = "/api/v1/node";
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+    private static final String NODE_PATH = "/api/v1/node";
 
-    private final AgentConfig.Node me;
+    private final AgentConfig.Node self;
     private final Sessions sessions;
     private final PeerHttp http;
 
     ReachProbe(AgentConfig config, PeerHttp http) {
-        this.me = config.node();
+        this.self = config.node();
         this.sessions = Sessions.of(config);
         this.http = http;
     }
@@ -33,13 +33,13 @@ final class ReachProbe {
     /// Logs in with this agent's credentials, because an open port does not prove that the server accepts the
     /// connection.
     Reach.Way toServer(ClusterView.Member member) {
-        Optional<Conninfo> server = member.node().equals(me.id())
-                ? Optional.of(me.conninfo())
-                : MemberAddress.of(member).map(me::at);
+        Optional<Conninfo> server = member.node().equals(self.id())
+                ? Optional.of(self.conninfo())
+                : MemberAddress.of(member).map(self::at);
         if (server.isEmpty()) {
             return Reach.Way.blocked("its conninfo has no host and port");
         }
-        try (Connection _ = sessions.open(server.get(), PATIENCE)) {
+        try (Connection _ = sessions.open(server.get(), TIMEOUT)) {
             return Reach.Way.OPEN;
         } catch (SQLException e) {
             return Reach.Way.blocked(ErrorLine.of(e));
@@ -47,31 +47,31 @@ final class ReachProbe {
     }
 
     Reach.Way toAgent(ClusterView.Member member) {
-        Optional<PeerHttp.Page> page = PeerHttp.page(member, NODE_PAGE);
-        if (page.isEmpty()) {
+        Optional<PeerHttp.Endpoint> endpoint = PeerHttp.endpoint(member, NODE_PATH);
+        if (endpoint.isEmpty()) {
             return Reach.Way.blocked(
                     "its advertised_peer_url \"" + member.profile().address().forPeers() + "\" is not a valid URL");
         }
         String base = member.profile().address().forPeers();
         try {
-            return judged(member, base, http.get(page.get(), PATIENCE));
+            return verify(member, base, http.get(endpoint.get(), TIMEOUT));
         } catch (IOException e) {
-            return Reach.Way.blocked(base + ": " + PeerHttp.why(e));
+            return Reach.Way.blocked(base + ": " + PeerHttp.describe(e));
         }
     }
 
-    private record Page(NodeDescribed described) {}
+    private record NodeResponse(NodeDescribed described) {}
 
     /// Checks that the response comes from the intended agent.
-    private Reach.Way judged(ClusterView.Member member, String base, PeerHttp.Answer answer) {
-        if (answer.status() != 200) {
-            return Reach.Way.blocked(base + " returned HTTP status " + answer.status());
+    private Reach.Way verify(ClusterView.Member member, String base, PeerHttp.Response response) {
+        if (response.status() != 200) {
+            return Reach.Way.blocked(base + " returned HTTP status " + response.status());
         }
-        if (!(answer.as(Page.class) instanceof JsonCodec.Known<Page>(Page(NodeDescribed found)))) {
+        if (!(response.as(NodeResponse.class) instanceof JsonCodec.Known<NodeResponse>(NodeResponse(NodeDescribed found)))) {
             return Reach.Way.blocked(base + " is not a pgbaton agent");
         }
-        boolean meant = found.cluster().equals(me.cluster()) && found.node().equals(member.node());
-        return meant
+        boolean matches = found.cluster().equals(self.cluster()) && found.node().equals(member.node());
+        return matches
                 ? Reach.Way.OPEN
                 : Reach.Way.blocked(base + " is the agent of node " + found.node() + " of cluster " + found.cluster());
     }

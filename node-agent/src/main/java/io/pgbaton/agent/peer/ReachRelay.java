@@ -17,50 +17,50 @@ import java.util.concurrent.TimeoutException;
 final class ReachRelay {
 
     private static final String PATH = "/api/v1/reach";
-    private static final Duration TO_ANSWER = Duration.ofMillis(4_500);
-    private static final Duration PATIENCE = Duration.ofSeconds(6);
+    private static final Duration READ_TIMEOUT = Duration.ofMillis(4_500);
+    private static final Duration TIMEOUT = Duration.ofSeconds(6);
 
     private final ClusterId cluster;
     private final PeerHttp http;
-    private final Map<NodeId, SharedResult<Reachability.Answer>> asked = new ConcurrentHashMap<>();
+    private final Map<NodeId, SharedResult<Reachability.Result>> requests = new ConcurrentHashMap<>();
 
     ReachRelay(PeerHttp http) {
-        this.cluster = http.me().cluster();
+        this.cluster = http.self().cluster();
         this.http = http;
     }
 
-    Reachability.Answer ask(ClusterView.Member member) {
+    Reachability.Result fetch(ClusterView.Member member) {
         try {
-            return asked.computeIfAbsent(member.node(), _ -> new SharedResult<>(Reachability.FRESH))
-                    .within(PATIENCE, () -> get(member));
+            return requests.computeIfAbsent(member.node(), _ -> new SharedResult<>(Reachability.CACHE_TIME))
+                    .get(TIMEOUT, () -> get(member));
         } catch (TimeoutException e) {
-            return notRelayed(member, "no response within " + PATIENCE.toSeconds() + " s");
+            return notRelayed(member, "no response within " + TIMEOUT.toSeconds() + " s");
         }
     }
 
-    private Reachability.Answer get(ClusterView.Member member) {
-        Optional<PeerHttp.Page> page = PeerHttp.page(member, PATH);
-        if (page.isEmpty()) {
+    private Reachability.Result get(ClusterView.Member member) {
+        Optional<PeerHttp.Endpoint> endpoint = PeerHttp.endpoint(member, PATH);
+        if (endpoint.isEmpty()) {
             return notRelayed(member, "its advertised_peer_url is not a valid URL");
         }
         try {
-            PeerHttp.Answer answer = http.get(page.get(), TO_ANSWER);
-            if (answer.status() != 200) {
-                return notRelayed(member, "HTTP status " + answer.status());
+            PeerHttp.Response response = http.get(endpoint.get(), READ_TIMEOUT);
+            if (response.status() != 200) {
+                return notRelayed(member, "HTTP status " + response.status());
             }
             // Parse and serialize the response again, so that only a valid record is relayed.
-            return answer.as(Reach.class) instanceof JsonCodec.Known<Reach>(Reach reach)
+            return response.as(Reach.class) instanceof JsonCodec.Known<Reach>(Reach reach)
                             && reach.cluster().equals(cluster)
                             && reach.from().equals(member.node())
-                    ? new Reachability.Looked(reach)
+                    ? new Reachability.Success(reach)
                     : notRelayed(member, "the response is not that node's connectivity report");
         } catch (IOException e) {
-            return notRelayed(member, PeerHttp.why(e));
+            return notRelayed(member, PeerHttp.describe(e));
         }
     }
 
-    private static Reachability.Answer notRelayed(ClusterView.Member member, String why) {
+    private static Reachability.Result notRelayed(ClusterView.Member member, String reason) {
         return new Reachability.NotRelayed("failed to get connectivity from the agent of node " + member.node() + " at "
-                + member.profile().address().forPeers() + ": " + why);
+                + member.profile().address().forPeers() + ": " + reason);
     }
 }

@@ -20,24 +20,24 @@ import org.jspecify.annotations.Nullable;
 /// of three seconds, and the result is cached for two seconds.
 public final class Reachability {
 
-    static final Duration FRESH = Duration.ofSeconds(2);
-    static final Duration WHOLE = Duration.ofSeconds(3);
+    static final Duration CACHE_TIME = Duration.ofSeconds(2);
+    static final Duration PROBE_TIMEOUT = Duration.ofSeconds(3);
     /// The timeout of the slowest probe plus a margin.
-    private static final Duration FOR_A_LOOK = WHOLE.plusSeconds(1);
+    private static final Duration REPORT_TIMEOUT = PROBE_TIMEOUT.plusSeconds(1);
 
-    private final AgentConfig.Node me;
+    private final AgentConfig.Node self;
     private final DecisionLogState decisions;
     private final LeaseState leases;
     private final ReachProbe probe;
     private final ReachRelay relay;
-    private final SharedResult<Reach> looks = new SharedResult<>(FRESH);
-    private final Map<Line, SharedResult<Reach.Way>> lines = new ConcurrentHashMap<>();
+    private final SharedResult<Reach> reports = new SharedResult<>(CACHE_TIME);
+    private final Map<Link, SharedResult<Reach.Way>> links = new ConcurrentHashMap<>();
 
     /// The connection from this host to one member's server or agent.
-    private record Line(NodeId node, boolean server) {}
+    private record Link(NodeId node, boolean server) {}
 
     public Reachability(AgentConfig config, PeerHttp http, DecisionLogState decisions, LeaseState leases) {
-        this.me = config.node();
+        this.self = config.node();
         this.decisions = decisions;
         this.leases = leases;
         this.probe = new ReachProbe(config, http);
@@ -45,72 +45,72 @@ public final class Reachability {
     }
 
     /// The result of a request. Each `message` is one line for operators.
-    public sealed interface Answer {}
+    public sealed interface Result {}
 
-    public record Looked(Reach reach) implements Answer {}
+    public record Success(Reach reach) implements Result {}
 
     /// This agent has no view of its cluster yet, or is too busy.
-    public record NotYet(String why) implements Answer {}
+    public record Unavailable(String message) implements Result {}
 
-    public record NoSuchNode(String why) implements Answer {}
+    public record NoSuchNode(String message) implements Result {}
 
     /// The request to another agent failed.
-    public record NotRelayed(String why) implements Answer {}
+    public record NotRelayed(String message) implements Result {}
 
-    public Answer fromHere() {
+    public Result fromHere() {
         ClusterView view = view();
         if (view.version() == 0) {
-            return new NotYet("the agent of node " + me.id() + " has no view of cluster " + me.cluster()
+            return new Unavailable("the agent of node " + self.id() + " has no view of cluster " + self.cluster()
                     + " yet; try again shortly");
         }
         try {
-            return new Looked(looks.within(FOR_A_LOOK, () -> look(view)));
+            return new Success(reports.get(REPORT_TIMEOUT, () -> probeAll(view)));
         } catch (TimeoutException e) {
-            return new NotYet("the agent of node " + me.id() + " is too busy to test connectivity; try again shortly");
+            return new Unavailable("the agent of node " + self.id() + " is too busy to test connectivity; try again shortly");
         }
     }
 
     /// Returns the report of another node's agent. Only members are queried, at their address in the view.
-    public Answer from(NodeId node) {
-        if (node.equals(me.id())) {
+    public Result from(NodeId node) {
+        if (node.equals(self.id())) {
             return fromHere();
         }
         return view().member(node)
-                .map(relay::ask)
-                .orElseGet(() -> new NoSuchNode("node " + node + " is not a member of cluster " + me.cluster()
-                 + " according to the agent of node " + me.id()));
+                .map(relay::fetch)
+                .orElseGet(() -> new NoSuchNode("node " + node + " is not a member of cluster " + self.cluster()
+                 + " according to the agent of node " + self.id()));
     }
 
     private ClusterView view() {
-        ClusterView read = decisions.log().view();
-        return read.version() > 0 ? read : leases.facts().view().orElse(read);
+        ClusterView latest = decisions.log().view();
+        return latest.version() > 0 ? latest : leases.facts().view().orElse(latest);
     }
 
-    private Reach look(ClusterView view) {
-        long deadline = System.nanoTime() + WHOLE.toNanos();
+    private Reach probeAll(ClusterView view) {
+        long deadline = System.nanoTime() + PROBE_TIMEOUT.toNanos();
         // Start all probes before waiting for the first.
-        List<Begun> begun = view.members().stream().map(this::begin).toList();
+        List<PendingProbe> pending = view.members().stream().map(this::begin).toList();
         List<Reach.Target> targets =
-                begun.stream().map(one -> one.target(deadline)).toList();
-        return new Reach(me.cluster(), me.id(), targets);
+                pending.stream().map(one -> one.target(deadline)).toList();
+        return new Reach(self.cluster(), self.id(), targets);
     }
 
-    private Begun begin(ClusterView.Member member) {
+    private PendingProbe begin(ClusterView.Member member) {
         NodeId node = member.node();
-        return new Begun(
+        return new PendingProbe(
                 node,
                 member.profile().kind() == NodeProfile.Kind.WITNESS
                         ? null
-                        : line(node, true).begun(() -> probe.toServer(member)),
-                line(node, false).begun(() -> probe.toAgent(member)));
+                        : link(node, true).submit(() -> probe.toServer(member)),
+                link(node, false).submit(() -> probe.toAgent(member)));
     }
 
     /// Shares a probe that is still running instead of starting another.
-    private SharedResult<Reach.Way> line(NodeId node, boolean server) {
-        return lines.computeIfAbsent(new Line(node, server), _ -> new SharedResult<>(Duration.ZERO));
+    private SharedResult<Reach.Way> link(NodeId node, boolean server) {
+        return links.computeIfAbsent(new Link(node, server), _ -> new SharedResult<>(Duration.ZERO));
     }
 
-    private record Begun(NodeId node, @Nullable Future<Reach.Way> server, Future<Reach.Way> agent) {
+    private record PendingProbe(NodeId node, @Nullable Future<Reach.Way> server, Future<Reach.Way> agent) {
 
         Reach.Target target(long deadline) {
             return new Reach.Target(node, server == null ? null : outcome(server, deadline), outcome(agent, deadline));
@@ -118,9 +118,9 @@ public final class Reachability {
 
         private static Reach.Way outcome(Future<Reach.Way> attempt, long deadline) {
             try {
-                return SharedResult.awaited(attempt, Duration.ofNanos(Math.max(0, deadline - System.nanoTime())));
+                return SharedResult.await(attempt, Duration.ofNanos(Math.max(0, deadline - System.nanoTime())));
             } catch (TimeoutException e) {
-                return Reach.Way.blocked("no response within " + WHOLE.toSeconds() + " s");
+                return Reach.Way.blocked("no response within " + PROBE_TIMEOUT.toSeconds() + " s");
             } catch (IllegalStateException e) {
                 // A failure of one probe must not hide the results of the others.
                 return Reach.Way.blocked(ErrorLine.of(e));

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 /// Counts the agents of this cluster that currently respond.
 public final class VisibleNodes {
 
-    private static final Duration PATIENCE = Duration.ofMillis(500);
+    private static final Duration TIMEOUT = Duration.ofMillis(500);
 
     private final PeerHttp http;
 
@@ -21,23 +21,23 @@ public final class VisibleNodes {
     }
 
     /// Counts the responding nodes that share this node's upstream, including this node.
-    public int visible(ClusterView view, NodeId me) {
-        List<CompletableFuture<Integer>> asked = ValidationCommand.sharing(view, me).stream()
-                .filter(member -> !member.node().equals(me))
-                .flatMap(member -> PeerHttp.page(member, "/liveness").stream())
-                .map(this::answers)
+    public int visible(ClusterView view, NodeId self) {
+        List<CompletableFuture<Integer>> probes = ValidationCommand.siblings(view, self).stream()
+                .filter(member -> !member.node().equals(self))
+                .flatMap(member -> PeerHttp.endpoint(member, "/liveness").stream())
+                .map(this::probe)
                 .toList();
-        return 1 + asked.stream().mapToInt(CompletableFuture::join).sum();
+        return 1 + probes.stream().mapToInt(CompletableFuture::join).sum();
     }
 
-    private CompletableFuture<Integer> answers(PeerHttp.Page page) {
-        return CompletableFuture.supplyAsync(() -> isThere(page) ? 1 : 0, Thread::startVirtualThread)
-                .completeOnTimeout(0, PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+    private CompletableFuture<Integer> probe(PeerHttp.Endpoint endpoint) {
+        return CompletableFuture.supplyAsync(() -> isAlive(endpoint) ? 1 : 0, Thread::startVirtualThread)
+                .completeOnTimeout(0, TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    private boolean isThere(PeerHttp.Page page) {
+    private boolean isAlive(PeerHttp.Endpoint endpoint) {
         try {
-            return http.ask(page, PATIENCE).status() == 200;
+            return http.getPooled(endpoint, TIMEOUT).status() == 200;
         } catch (IOException e) {
             return false;
         }

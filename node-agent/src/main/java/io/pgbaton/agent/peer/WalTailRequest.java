@@ -17,8 +17,8 @@ public final class WalTailRequest {
     private WalTailRequest() {}
 
     /// Builds the query string.
-    public static String query(FreezeAnswer.Position own) {
-        return "from=" + own.furthest() + "&timeline=" + own.timeline() + "&nonce=" + UUID.randomUUID();
+    public static String query(FreezeAnswer.Position position) {
+        return "from=" + position.furthest() + "&timeline=" + position.timeline() + "&nonce=" + UUID.randomUUID();
     }
 
     public static String sign(ClusterSecret secret, String query) {
@@ -26,11 +26,11 @@ public final class WalTailRequest {
     }
 
     /// Signs a response. `digest` is the hexadecimal SHA-256 of the body.
-    public static String signAnswer(ClusterSecret secret, String query, String digest) {
+    public static String signResponse(ClusterSecret secret, String query, String digest) {
         return secret.sign(PATH, query, digest);
     }
 
-    public static boolean isGenuine(ClusterSecret secret, String query, String digest, @Nullable String signature) {
+    public static boolean isAuthentic(ClusterSecret secret, String query, String digest, @Nullable String signature) {
         return !secret.isSet() || (signature != null && secret.verifies(signature, PATH, query, digest));
     }
 

@@ -12,49 +12,49 @@ import org.jspecify.annotations.Nullable;
 public sealed interface PoolerPlan {
 
     /// Longer than any successful switchover. Beyond this, an error is better for clients than more waiting.
-    long LONGEST_HOLD_MILLIS = 30_000;
+    long MAX_PAUSE_MILLIS = 30_000;
 
     /// Pauses clients for the switchover `request`.
-    record Hold(RequestId request) implements PoolerPlan {}
+    record PauseClients(RequestId request) implements PoolerPlan {}
 
     /// Routes clients to `primary`.
-    record LetThrough(NodeId primary) implements PoolerPlan {}
+    record RouteTo(NodeId primary) implements PoolerPlan {}
 
     /// Changes nothing, because there is no primary at the moment.
-    record Stay() implements PoolerPlan {}
+    record Unchanged() implements PoolerPlan {}
 
     /// The pauses so far.
     ///
     /// @param held the switchover that clients are paused for, or null
     /// @param heldMillis how long they have been paused
     /// @param over the last switchover whose pause has ended
-    record Done(
+    record History(
             @Nullable RequestId held,
             long heldMillis,
-            @Nullable RequestId over) {
+            @Nullable RequestId lastResumed) {
 
-        boolean isTooLong() {
-            return held != null && heldMillis > LONGEST_HOLD_MILLIS;
+        boolean isPauseExpired() {
+            return held != null && heldMillis > MAX_PAUSE_MILLIS;
         }
     }
 
-    static PoolerPlan of(ClusterView view, Done done) {
+    static PoolerPlan of(ClusterView view, History history) {
         Optional<NodeId> primary = view.primary();
         if (primary.isEmpty()) {
-            return new Stay();
+            return new Unchanged();
         }
-        PoolerPlan through = new LetThrough(primary.get());
-        PoolerPlan asItIs = done.held() == null ? new Stay() : new Hold(done.held());
-        return done.isTooLong()
-                ? through
+        PoolerPlan route = new RouteTo(primary.get());
+        PoolerPlan unchanged = history.held() == null ? new Unchanged() : new PauseClients(history.held());
+        return history.isPauseExpired()
+                ? route
                 : switch (view.phase()) {
                     // Clients are never paused twice for the same switchover.
                     case Phase.Stopping(Phase.Switchover switchover) ->
-                        switchover.request().equals(done.over()) ? through : new Hold(switchover.request());
-                    case Phase.Freezing freezing -> freezing.switchover() == null ? through : asItIs;
-                    case Phase.Promoting promoting -> promoting.switchover() == null ? new Stay() : asItIs;
-                    case Phase.Steady _, Phase.Halted _ -> through;
-                    case Phase.Unregistered _ -> new Stay();
+                        switchover.request().equals(history.lastResumed()) ? route : new PauseClients(switchover.request());
+                    case Phase.Freezing freezing -> freezing.switchover() == null ? route : unchanged;
+                    case Phase.Promoting promoting -> promoting.switchover() == null ? new Unchanged() : unchanged;
+                    case Phase.Steady _, Phase.Halted _ -> route;
+                    case Phase.Unregistered _ -> new Unchanged();
                 };
     }
 }

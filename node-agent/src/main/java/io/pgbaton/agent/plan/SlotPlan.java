@@ -22,25 +22,25 @@ public record SlotPlan(List<String> create, List<String> drop) {
         return PREFIX + node;
     }
 
-    public static boolean isOurs(String slot) {
+    public static boolean isManaged(String slot) {
         return slot.startsWith(PREFIX);
     }
 
     /// Plans the changes. Nothing changes during a change of primary, because the view does not have the new
     /// upstreams yet.
-    public static SlotPlan of(ClusterView view, NodeId me, Collection<Slot> there) {
+    public static SlotPlan of(ClusterView view, NodeId self, Collection<Slot> existing) {
         if (!(view.phase() instanceof Phase.Steady) || view.primary().isEmpty()) {
             return NOTHING;
         }
         Set<String> wanted = new TreeSet<>();
         view.members().stream()
                 .filter(member -> member.profile().kind() == NodeProfile.Kind.SERVER)
-                .filter(member -> streamsFrom(view, member, me))
+                .filter(member -> streamsFrom(view, member, self))
                 .forEach(member -> wanted.add(nameFor(member.node())));
-        List<String> names = there.stream().map(Slot::name).toList();
+        List<String> names = existing.stream().map(Slot::name).toList();
         return new SlotPlan(
                 wanted.stream().filter(name -> !names.contains(name)).toList(),
-                there.stream()
+                existing.stream()
                         .filter(slot -> slot.name().startsWith(PREFIX) && !slot.active())
                         .map(Slot::name)
                         .filter(name -> !wanted.contains(name))
@@ -48,8 +48,8 @@ public record SlotPlan(List<String> create, List<String> drop) {
     }
 
     /// A member without an upstream streams from the primary.
-    private static boolean streamsFrom(ClusterView view, ClusterView.Member member, NodeId me) {
+    private static boolean streamsFrom(ClusterView view, ClusterView.Member member, NodeId self) {
         NodeId upstream = member.upstream() == null ? view.primary().orElseThrow() : member.upstream();
-        return !member.node().equals(me) && !view.isPrimary(member.node()) && upstream.equals(me);
+        return !member.node().equals(self) && !view.isPrimary(member.node()) && upstream.equals(self);
     }
 }

@@ -1,6 +1,6 @@
 package io.pgbaton.agent.plan;
 
-import io.pgbaton.agent.lease.Standing;
+import io.pgbaton.agent.lease.NodeState;
 import io.pgbaton.agent.moves.DecisionLog;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Decision;
@@ -16,17 +16,17 @@ public sealed interface WitnessStep {
     record Adopt(Term term, long view) implements WitnessStep {}
 
     /// Promises the election's term once the last grant has expired. `asked` counts the freezes read so far.
-    record Answer(Decision.Freeze election, long asked) implements WitnessStep {}
+    record Respond(Decision.Freeze election, long freezeCount) implements WitnessStep {}
 
     /// Returns the next step. `answered` is the `freezeCount` of the last completed [Answer].
-    static WitnessStep next(DecisionLog log, Standing standing, long answered) {
+    static WitnessStep next(DecisionLog log, NodeState state, long answered) {
         Optional<Decision.Freeze> election = log.orders().openElection();
         if (election.isPresent()) {
-            return answered < log.orders().asked()
-                    ? new Answer(election.get(), log.orders().asked())
+            return answered < log.orders().freezeCount()
+                    ? new Respond(election.get(), log.orders().freezeCount())
                     : new Idle();
         }
         ClusterView view = log.view();
-        return view.term().isAbove(standing.term()) ? new Adopt(view.term(), view.version()) : new Idle();
+        return view.term().isAbove(state.term()) ? new Adopt(view.term(), view.version()) : new Idle();
     }
 }

@@ -28,9 +28,9 @@ import org.slf4j.LoggerFactory;
 public final class LocalPostgres implements Postgres {
 
     private static final Logger LOG = LoggerFactory.getLogger(LocalPostgres.class);
-    private static final Duration REAP_PATIENCE = Duration.ofSeconds(15);
-    private static final Duration KILL_PATIENCE = Duration.ofSeconds(10);
-    private static final Duration SOURCE_RETURNS = Duration.ofSeconds(60);
+    private static final Duration REAP_TIMEOUT = Duration.ofSeconds(15);
+    private static final Duration KILL_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration SOURCE_RETRY_TIMEOUT = Duration.ofSeconds(60);
 
     private final AgentConfig config;
     private final DataDirectory directory;
@@ -38,8 +38,8 @@ public final class LocalPostgres implements Postgres {
     private final PostgresPrograms programs;
     private final ServerStarter starter;
     private final Sessions sessions;
-    private final LocalSessions own;
-    private String raised = "";
+    private final LocalSessions localSessions;
+    private String raisedOptions = "";
 
     public LocalPostgres(
             AgentConfig config,
@@ -53,7 +53,7 @@ public final class LocalPostgres implements Postgres {
         this.programs = programs;
         this.starter = starter;
         this.sessions = Sessions.of(config);
-        this.own = new LocalSessions(config.node().conninfo(), processes, sessions);
+        this.localSessions = new LocalSessions(config.node().conninfo(), processes, sessions);
     }
 
     /// Returns the PostgreSQL programs as configured in `config`.
@@ -68,32 +68,32 @@ public final class LocalPostgres implements Postgres {
     }
 
     @Override
-    public Outcome start(Duration patience) {
+    public Outcome start(Duration timeout) {
         if (processes.postmaster().isPresent()) {
             return Outcome.done("already running");
         }
         // Orphans of a killed postmaster hold its shared memory, which prevents a start.
-        if (!processes.kill(KILL_PATIENCE)) {
+        if (!processes.kill(KILL_TIMEOUT)) {
             return Outcome.failed("failed to kill the processes of the previous server");
         }
-        if (!processes.awaitReaped(REAP_PATIENCE)) {
+        if (!processes.awaitReaped(REAP_TIMEOUT)) {
             return Outcome.failed("the killed postmaster is a zombie: its parent process does not reap it");
         }
         try {
-            directory.keepStandbySignal();
+            directory.ensureStandbySignal();
         } catch (IOException e) {
             return Outcome.failed("cannot write to the data directory: " + e.getMessage());
         }
-        Outcome first = startWith(raised, patience);
+        Outcome first = startWith(raisedOptions, timeout);
         if (first.done()) {
             return first;
         }
-        raised = minimums().options();
-        if (raised.isEmpty()) {
+        raisedOptions = minimums().options();
+        if (raisedOptions.isEmpty()) {
             return first;
         }
-        LOG.warn("Starting PostgreSQL with {}, because these settings must be at least as high as on the primary", raised);
-        return startWith(raised, patience);
+        LOG.warn("Starting PostgreSQL with {}, because these settings must be at least as high as on the primary", raisedOptions);
+        return startWith(raisedOptions, timeout);
     }
 
     private StandbyMinimums minimums() {
@@ -104,81 +104,81 @@ public final class LocalPostgres implements Postgres {
     }
 
     @Override
-    public Optional<String> tooLow(Map<String, Integer> running) {
-        return minimums().above(running);
+    public Optional<String> settingsBelowPrimary(Map<String, Integer> running) {
+        return minimums().describeTooLow(running);
     }
 
     @Override
     public void raiseSettings() {
-        raised = minimums().options();
+        raisedOptions = minimums().options();
     }
 
-    private Outcome startWith(String options, Duration patience) {
+    private Outcome startWith(String options, Duration timeout) {
         ServerLog log = new ServerLog(
                 config.local().stateDirectory().resolve("postgresql.log"),
                 ShellWords.split(config.server().ctlOptions()));
-        String seconds = Long.toString(Math.max(1, patience.toSeconds()));
+        String seconds = Long.toString(Math.max(1, timeout.toSeconds()));
         List<String> command = new ArrayList<>(List.of("pg_ctl", "start", "-w", "-t", seconds));
         command.addAll(
-                List.of("-D", directory.path().toString(), "-l", log.given().toString()));
+                List.of("-D", directory.path().toString(), "-l", log.defaultFile().toString()));
         command.addAll(ShellWords.split(config.server().ctlOptions()));
         if (!options.isEmpty()) {
             command.addAll(List.of("-o", options));
         }
-        PostgresPrograms.Ended ended = starter.run(command, patience.plusSeconds(2));
+        PostgresPrograms.Result result = starter.run(command, timeout.plusSeconds(2));
         // A long recovery makes pg_ctl time out although the server is starting.
         return processes.postmaster().isPresent()
                 ? Outcome.done("started")
                 : Outcome.failed("pg_ctl start: "
-                        + log.lastWords(directory.path()).orElseGet(ended::lastLine)
-                        + " (see " + log.place(directory.path()) + ")");
+                        + log.startupError(directory.path()).orElseGet(result::lastLine)
+                        + " (see " + log.location(directory.path()) + ")");
     }
 
     /// Avoids `pg_ctl stop -w`, which polls only ten times per second while clients wait.
     @Override
-    public Outcome stopCleanly(Duration patience) {
-        boolean stopped = endsItself(patience);
-        Outcome gone = kill(KILL_PATIENCE);
-        return stopped || !gone.done()
-                ? gone
-                : Outcome.failed("PostgreSQL did not stop within " + patience.toSeconds() + " s and was killed");
+    public Outcome stopCleanly(Duration timeout) {
+        boolean stopped = fastShutdown(timeout);
+        Outcome killed = kill(KILL_TIMEOUT);
+        return stopped || !killed.done()
+                ? killed
+                : Outcome.failed("PostgreSQL did not stop within " + timeout.toSeconds() + " s and was killed");
     }
 
     @Override
-    public void stopFast(Duration patience) {
-        boolean _ = endsItself(patience);
+    public void stopFast(Duration timeout) {
+        boolean _ = fastShutdown(timeout);
     }
 
     /// Requests a fast shutdown, which terminates sessions and sends all committed WAL to the standbys. Returns
     /// whether the server stopped in time.
-    private boolean endsItself(Duration patience) {
+    private boolean fastShutdown(Duration timeout) {
         long started = System.nanoTime();
         Optional<DataDirectory.Postmaster> running = processes.postmaster();
         running.ifPresent(
-                found -> programs.run(List.of("pg_ctl", "kill", "INT", Long.toString(found.pid())), patience));
-        return Pause.until(() -> processes.postmaster().isEmpty(), patience.minusNanos(System.nanoTime() - started), 5);
+                found -> programs.run(List.of("pg_ctl", "kill", "INT", Long.toString(found.pid())), timeout));
+        return Pause.until(() -> processes.postmaster().isEmpty(), timeout.minusNanos(System.nanoTime() - started), 5);
     }
 
     @Override
-    public Outcome kill(Duration patience) {
-        return processes.kill(patience)
+    public Outcome kill(Duration timeout) {
+        return processes.kill(timeout)
                 ? Outcome.done("all PostgreSQL processes have exited")
                 : Outcome.failed("some PostgreSQL processes are still running after SIGKILL");
     }
 
     @Override
     public Connection connect(Duration deadline) throws SQLException {
-        return own.connect(deadline);
+        return localSessions.connect(deadline);
     }
 
     @Override
-    public Connection connectAsOthers(Duration deadline) throws SQLException {
-        return own.connectAsOthers(deadline);
+    public Connection connectAsClient(Duration deadline) throws SQLException {
+        return localSessions.connectAsClient(deadline);
     }
 
     @Override
-    public Ping.Answer ping(Duration patience) {
-        return own.ping(patience);
+    public Ping.Result ping(Duration timeout) {
+        return localSessions.ping(timeout);
     }
 
     @Override
@@ -190,10 +190,10 @@ public final class LocalPostgres implements Postgres {
 
     @Override
     public Outcome reload() {
-        PostgresPrograms.Ended ended = programs.run(
+        PostgresPrograms.Result result = programs.run(
                 List.of("pg_ctl", "reload", "-D", directory.path().toString()),
                 config.timing().hang().plusSeconds(2));
-        return ended.well() ? Outcome.done("reloaded") : Outcome.failed("pg_ctl reload: " + ended.lastLine());
+        return result.succeeded() ? Outcome.done("reloaded") : Outcome.failed("pg_ctl reload: " + result.lastLine());
     }
 
     @Override
@@ -224,9 +224,9 @@ public final class LocalPostgres implements Postgres {
     }
 
     @Override
-    public void forget(String setting) throws SQLException, IOException {
+    public void reset(String setting) throws SQLException, IOException {
         if (processes.postmaster().isEmpty()) {
-            directory.autoConf().forget(setting);
+            directory.autoConf().remove(setting);
             return;
         }
         try (Connection connection = connect(config.timing().hang());
@@ -237,28 +237,28 @@ public final class LocalPostgres implements Postgres {
     }
 
     @Override
-    public Outcome rewind(Conninfo source, Duration patience) {
+    public Outcome rewind(Conninfo source, Duration timeout) {
         List<String> command = List.of(
                 "pg_rewind",
                 "-D",
                 directory.path().toString(),
                 "--source-server",
                 sessions.settings()
-                        .in(source)
-                        .writtenForLibpq(directory.majorVersion().orElse(0)));
-        PostgresPrograms.Ended ended = programs.run(command, patience);
-        long deadline = System.nanoTime() + SOURCE_RETURNS.toNanos();
-        while (isSourceAway(ended) && System.nanoTime() < deadline) {
+                        .applyTo(source)
+                        .formatForLibpq(directory.majorVersion().orElse(0)));
+        PostgresPrograms.Result result = programs.run(command, timeout);
+        long deadline = System.nanoTime() + SOURCE_RETRY_TIMEOUT.toNanos();
+        while (isSourceUnavailable(result) && System.nanoTime() < deadline) {
             Pause.millis(500);
-            ended = programs.run(command, patience);
+            result = programs.run(command, timeout);
         }
-        return ended.well() ? Outcome.done(ended.lastLine()) : Outcome.failed("pg_rewind: " + ended.lastLine());
+        return result.succeeded() ? Outcome.done(result.lastLine()) : Outcome.failed("pg_rewind: " + result.lastLine());
     }
 
     /// Whether pg_rewind failed to connect and so changed nothing. A source that is full or restarting does not
     /// justify a new base backup. The two messages are those of PostgreSQL 14 and later, and of older versions.
-    private static boolean isSourceAway(PostgresPrograms.Ended rewind) {
-        return !rewind.well()
+    private static boolean isSourceUnavailable(PostgresPrograms.Result rewind) {
+        return !rewind.succeeded()
                 && (rewind.output().contains("error: connection to server")
                         || rewind.output().contains("error: could not connect to server"));
     }

@@ -13,62 +13,62 @@ import java.util.Optional;
 public interface Postgres {
 
     /// Starts the server as a standby and waits until its postmaster is running.
-    Outcome start(Duration patience);
+    Outcome start(Duration timeout);
 
     /// Shuts down with a checkpoint that standbys receive in full. Kills the server if that takes too long.
-    Outcome stopCleanly(Duration patience);
+    Outcome stopCleanly(Duration timeout);
 
     /// Requests a fast shutdown and waits up to `timeout`, which may be less than a second. Call [#kill]
     /// afterwards.
-    void stopFast(Duration patience);
+    void stopFast(Duration timeout);
 
     /// Kills every process of the data directory.
-    Outcome kill(Duration patience);
+    Outcome kill(Duration timeout);
 
     /// Connects to the server over any route that works. `timeout` applies to each operation.
-    Connection connect(Duration deadline) throws SQLException;
+    Connection connect(Duration timeout) throws SQLException;
 
     /// Connects through `conninfo` only, as other nodes do, and leaves `default_transaction_read_only` as they see
     /// it.
-    Connection connectAsOthers(Duration deadline) throws SQLException;
+    Connection connectAsClient(Duration timeout) throws SQLException;
 
     /// Tests whether the postmaster responds at all. Called before a server is declared hung.
-    Ping.Answer ping(Duration patience);
+    Ping.Result ping(Duration timeout);
 
     /// Describes the settings in `running` that are lower on this standby than on its primary, if any. PostgreSQL
     /// pauses replay in that case.
-    Optional<String> tooLow(Map<String, Integer> running);
+    Optional<String> settingsBelowPrimary(Map<String, Integer> running);
 
     /// Raises those settings to the primary's values at the next start.
     void raiseSettings();
 
     /// Calls `pg_promote` on a connection that is already open (rule L6).
-    void promote(Connection open) throws SQLException;
+    void promote(Connection connection) throws SQLException;
 
     /// Reloads the configuration with a signal, because the current configuration may be rejecting the agent's
     /// connections.
     Outcome reload();
 
     /// Runs a checkpoint, or a restartpoint on a standby.
-    void checkpoint(Duration deadline) throws SQLException;
+    void checkpoint(Duration timeout) throws SQLException;
 
     /// Changes settings with `ALTER SYSTEM` and a reload, or by editing `postgresql.auto.conf` if the server is
     /// down.
     void configure(Map<String, String> settings) throws SQLException, IOException;
 
     /// Reverts a setting made by [#configure].
-    void forget(String setting) throws SQLException, IOException;
+    void reset(String setting) throws SQLException, IOException;
 
-    Outcome rewind(Conninfo source, Duration patience);
+    Outcome rewind(Conninfo source, Duration timeout);
 
     /// Whether an operation succeeded, with a one-line message for operators.
-    record Outcome(boolean done, String words) {
-        public static Outcome done(String words) {
-            return new Outcome(true, words);
+    record Outcome(boolean done, String message) {
+        public static Outcome done(String message) {
+            return new Outcome(true, message);
         }
 
-        public static Outcome failed(String words) {
-            return new Outcome(false, words);
+        public static Outcome failed(String message) {
+            return new Outcome(false, message);
         }
     }
 }

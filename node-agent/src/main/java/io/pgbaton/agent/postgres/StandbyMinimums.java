@@ -15,10 +15,10 @@ import java.util.stream.Collectors;
 /// file. `serverOptions` are the server's command-line options, such as the location of its configuration.
 record StandbyMinimums(PostgresPrograms programs, Path directory, List<String> serverOptions) {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(10);
 
     /// The label of each setting in the output of `pg_controldata`.
-    private static final Map<String, String> IN_CONTROL_FILE = Map.of(
+    private static final Map<String, String> CONTROL_FILE_LABELS = Map.of(
             "max_connections", "max_connections setting",
             "max_worker_processes", "max_worker_processes setting",
             "max_wal_senders", "max_wal_senders setting",
@@ -34,36 +34,36 @@ record StandbyMinimums(PostgresPrograms programs, Path directory, List<String> s
     }
 
     /// Describes the settings in `running` that are too low.
-    Optional<String> above(Map<String, Integer> running) {
-        String words = needed().entrySet().stream()
+    Optional<String> describeTooLow(Map<String, Integer> running) {
+        String text = needed().entrySet().stream()
                 .filter(entry -> running.getOrDefault(entry.getKey(), Integer.MAX_VALUE) < entry.getValue())
                 .map(entry -> entry.getKey() + " is " + running.get(entry.getKey()) + " on this standby but " + entry.getValue()
                         + " on its primary")
                 .collect(Collectors.joining("; "));
-        return words.isEmpty() ? Optional.empty() : Optional.of(words);
+        return text.isEmpty() ? Optional.empty() : Optional.of(text);
     }
 
     private Map<String, Integer> needed() {
-        List<String> control = programs.run(List.of("pg_controldata", "-D", directory.toString()), PATIENCE)
+        List<String> control = programs.run(List.of("pg_controldata", "-D", directory.toString()), COMMAND_TIMEOUT)
                 .output()
                 .lines()
                 .toList();
         Map<String, Integer> needed = new TreeMap<>();
-        IN_CONTROL_FILE.forEach((setting, words) -> control.stream()
-                .filter(line -> line.startsWith(words + ":"))
+        CONTROL_FILE_LABELS.forEach((setting, text) -> control.stream()
+                .filter(line -> line.startsWith(text + ":"))
                 .findFirst()
                 .ifPresent(line -> needed.put(
                         setting,
-                        Integer.valueOf(line.substring(words.length() + 1).strip()))));
+                        Integer.valueOf(line.substring(text.length() + 1).strip()))));
         return needed;
     }
 
     private int configured(String setting) {
         List<String> command = new ArrayList<>(List.of("postgres", "-C", setting, "-D", directory.toString()));
         command.addAll(serverOptions);
-        PostgresPrograms.Ended ended = programs.run(command, PATIENCE);
+        PostgresPrograms.Result result = programs.run(command, COMMAND_TIMEOUT);
         try {
-            return Integer.parseInt(ended.lastLine());
+            return Integer.parseInt(result.lastLine());
         } catch (NumberFormatException e) {
             return Integer.MAX_VALUE; // Leave a setting unchanged if it cannot be read.
         }

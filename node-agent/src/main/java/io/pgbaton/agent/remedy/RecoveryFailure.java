@@ -7,7 +7,7 @@ import java.util.List;
 /// such as a setting, a full disk or an unmounted tablespace, are not included.
 public final class RecoveryFailure {
 
-    private static final List<String> FINAL = List.of(
+    private static final List<String> UNRECOVERABLE = List.of(
             "could not locate a valid checkpoint record",
             "could not locate required checkpoint record",
             "could not find redo location referenced by checkpoint record",
@@ -27,7 +27,7 @@ public final class RecoveryFailure {
     private RecoveryFailure() {}
 
     /// Matches English messages only, so it depends on `lc_messages`.
-    public static boolean isFinal(String words) {
-        return FINAL.stream().anyMatch(words::contains);
+    public static boolean isUnrecoverable(String message) {
+        return UNRECOVERABLE.stream().anyMatch(message::contains);
     }
 }

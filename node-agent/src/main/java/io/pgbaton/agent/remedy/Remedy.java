@@ -3,21 +3,21 @@ package io.pgbaton.agent.remedy;
 import io.pgbaton.contracts.id.NodeId;
 
 /// The action to take for a [StandbyDiagnosis]. Each `reason` is a clause for a message to operators.
-public sealed interface Remedy {
+public sealed interface Repair {
 
     /// Stream from the upstream.
-    record Follow() implements Remedy {}
+    record Follow() implements Repair {}
 
     /// Stream from the primary until the upstream has the WAL that is needed.
-    record FollowFirst(NodeId primary, String why) implements Remedy {}
+    record FollowPrimaryFirst(NodeId primary, String reason) implements Repair {}
 
-    record Rewind() implements Remedy {}
+    record Rewind() implements Repair {}
 
-    record CloneAnew(String why) implements Remedy {}
+    record Reclone(String reason) implements Repair {}
 
     /// Wait, because the next repair has just failed or may turn out to be unnecessary.
-    record Wait(long millis, String why) implements Remedy {}
+    record Wait(long millis, String reason) implements Repair {}
 
     /// No permitted repair can help.
-    record AskPerson(String why) implements Remedy {}
+    record NeedsOperator(String reason) implements Repair {}
 }

@@ -11,7 +11,7 @@ public sealed interface StandbyDiagnosis {
     String cause();
 
     /// The local WAL is part of the upstream's history, so the standby can follow.
-    record Fits() implements StandbyDiagnosis {
+    record Compatible() implements StandbyDiagnosis {
         @Override
         public String cause() {
             return "";
@@ -21,24 +21,24 @@ public sealed interface StandbyDiagnosis {
     /// The local WAL has records that the upstream's history lacks. `controlFileTimeline` is the timeline that
     /// `pg_rewind` would assume. Before PostgreSQL 16, the control file shows a promotion only after the next
     /// checkpoint.
-    record Diverged(TimelineHistory.Divergence divergence, Timeline seen) implements StandbyDiagnosis {
+    record Diverged(TimelineHistory.Divergence divergence, Timeline controlFileTimeline) implements StandbyDiagnosis {
         @Override
         public String cause() {
             return "diverged on timeline " + divergence.timeline()
                     + divergence.fork().map(fork -> " at " + fork).orElse("");
         }
 
-        boolean isSeen() {
-            return seen.equals(divergence.timeline());
+        boolean isVisibleToRewind() {
+            return controlFileTimeline.equals(divergence.timeline());
         }
     }
 
     /// Neither following nor rewinding can help: the upstream has removed the WAL, a timeline ID conflicts, or the
     /// server does not start. `reason` is a clause for a message to operators.
-    record Lost(String cause, String why) implements StandbyDiagnosis {}
+    record Lost(String cause, String reason) implements StandbyDiagnosis {}
 
     /// The upstream has removed the next WAL, but the primary still has it.
-    record AtPrimary(NodeId primary, String why) implements StandbyDiagnosis {
+    record OnlyOnPrimary(NodeId primary, String reason) implements StandbyDiagnosis {
         @Override
         public String cause() {
             return "";
@@ -55,7 +55,7 @@ public sealed interface StandbyDiagnosis {
     }
 
     /// The diagnosis must wait for an operation that is still running.
-    record Unsettled(String why) implements StandbyDiagnosis {
+    record Inconclusive(String reason) implements StandbyDiagnosis {
         @Override
         public String cause() {
             return "";

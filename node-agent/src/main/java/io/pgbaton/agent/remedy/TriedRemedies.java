@@ -2,9 +2,9 @@ package io.pgbaton.agent.remedy;
 
 /// The repairs attempted since this node last streamed. `rewound` is the cause of the last rewind, or empty.
 /// `clones` includes failed base backups, because they also put load on the source.
-public record TriedRemedies(String rewound, int clones) {
+public record RepairAttempts(String rewound, int clones) {
 
-    public static final TriedRemedies NOTHING = new TriedRemedies("", 0);
+    public static final RepairAttempts NOTHING = new RepairAttempts("", 0);
 
     public boolean isNothing() {
         return equals(NOTHING);
@@ -15,17 +15,17 @@ public record TriedRemedies(String rewound, int clones) {
         return !rewound.isEmpty();
     }
 
-    public TriedRemedies rewindOf(StandbyDiagnosis finding) {
-        return new TriedRemedies(finding.cause(), clones);
+    public RepairAttempts withRewind(StandbyDiagnosis diagnosis) {
+        return new RepairAttempts(diagnosis.cause(), clones);
     }
 
     /// Counts a completed clone, which overwrites the result of a rewind.
-    public TriedRemedies anotherClone() {
-        return new TriedRemedies("", clones + 1);
+    public RepairAttempts withClone() {
+        return new RepairAttempts("", clones + 1);
     }
 
     /// Counts a clone that failed before replacing anything.
-    public TriedRemedies brokenClone() {
-        return new TriedRemedies(rewound, clones + 1);
+    public RepairAttempts withFailedClone() {
+        return new RepairAttempts(rewound, clones + 1);
     }
 }

@@ -21,13 +21,13 @@ public final class ChildNodes {
     /// The `application_name` of a base backup's connections.
     public static final String BACKUP = "pgbaton-backup";
 
-    private static final String STREAMS = ":streaming";
+    private static final String STREAMING_SUFFIX = ":streaming";
 
     private final Set<String> everSeen = new HashSet<>();
     private Set<String> attached = Set.of();
     private boolean primary;
 
-    record Change(EventKind kind, Events.Said said) {}
+    record Change(EventKind kind, Events.Content content) {}
 
     /// Returns the cluster's nodes by name.
     public static Map<String, NodeId> members(ClusterView view) {
@@ -38,34 +38,34 @@ public final class ChildNodes {
 
     /// Returns the changes since the last observation. The first observation of a new primary yields none.
     /// `members` is keyed by node name, which WAL receivers use as their `application_name`.
-    List<Change> compare(Observation seen, Map<String, NodeId> members) {
-        if (!seen.runsAs(Role.PRIMARY) || seen.status() == null) {
+    List<Change> compare(Observation observation, Map<String, NodeId> members) {
+        if (!observation.runsAs(Role.PRIMARY) || observation.status() == null) {
             primary = false;
             attached = Set.of();
             return List.of();
         }
-        Set<String> now = new TreeSet<>();
-        for (String child : seen.status().attached()) {
-            String name = child.endsWith(STREAMS) ? child.substring(0, child.length() - STREAMS.length()) : "";
+        Set<String> current = new TreeSet<>();
+        for (String child : observation.status().attached()) {
+            String name = child.endsWith(STREAMING_SUFFIX) ? child.substring(0, child.length() - STREAMING_SUFFIX.length()) : "";
             if (members.containsKey(name)) {
-                now.add(name);
+                current.add(name);
             }
         }
-        List<Change> changes = primary ? changes(now, members) : List.of();
+        List<Change> changes = primary ? changes(current, members) : List.of();
         primary = true;
-        attached = now;
-        everSeen.addAll(now);
+        attached = current;
+        everSeen.addAll(current);
         return changes;
     }
 
     /// A node that was removed from the cluster is not reported as disconnected.
-    private List<Change> changes(Set<String> now, Map<String, NodeId> members) {
+    private List<Change> changes(Set<String> current, Map<String, NodeId> members) {
         List<Change> changes = new ArrayList<>();
         new TreeMap<>(members).forEach((child, node) -> {
             Map<String, String> data = Map.of("standby_node", node.toString());
-            if (attached.contains(child) && !now.contains(child)) {
+            if (attached.contains(child) && !current.contains(child)) {
                 changes.add(change(EventKind.CHILD_NODE_DISCONNECT, child + " disconnected", data));
-            } else if (now.contains(child) && !attached.contains(child)) {
+            } else if (current.contains(child) && !attached.contains(child)) {
                 changes.add(
                         everSeen.contains(child)
                                 ? change(EventKind.CHILD_NODE_RECONNECT, child + " reconnected", data)
@@ -75,7 +75,7 @@ public final class ChildNodes {
         return changes;
     }
 
-    private static Change change(EventKind kind, String what, Map<String, String> data) {
-        return new Change(kind, Events.Said.well("Standby " + what, data));
+    private static Change change(EventKind kind, String description, Map<String, String> data) {
+        return new Change(kind, Events.Content.succeeded("Standby " + description, data));
     }
 }

@@ -1,7 +1,7 @@
 package io.pgbaton.agent.report;
 
 import io.pgbaton.agent.concurrent.Pause;
-import io.pgbaton.agent.disk.StateProblem;
+import io.pgbaton.agent.disk.StateFileException;
 import io.pgbaton.agent.moves.DecisionLog;
 import io.pgbaton.agent.state.DecisionLogState;
 import io.pgbaton.agent.state.LeaseState;
@@ -11,9 +11,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Keeps this node's [StoredFacts] up to date, and offers the stored view while the decision log has none (rule O6).
-public final class ClusterMemory implements Runnable {
+public final class StoredFactsUpdater implements Runnable {
 
-    private static final Logger LOG = LoggerFactory.getLogger(ClusterMemory.class);
+    private static final Logger LOG = LoggerFactory.getLogger(StoredFactsUpdater.class);
     private static final long OFFER_EVERY_MILLIS = 5_000;
 
     private final LeaseState leases;
@@ -24,7 +24,7 @@ public final class ClusterMemory implements Runnable {
     private long offeredAt;
     private String failure = "";
 
-    public ClusterMemory(
+    public StoredFactsUpdater(
             LeaseState leases, DecisionLogState decisions, HeartbeatPublisher heartbeats, Reports reports) {
         this.leases = leases;
         this.decisions = decisions;
@@ -49,11 +49,11 @@ public final class ClusterMemory implements Runnable {
             }
             leases.facts().storePosition(heartbeats.last().server().wal());
             failure = "";
-        } catch (StateProblem e) {
-            String why = String.valueOf(e.getMessage());
-            if (!why.equals(failure) && !Thread.currentThread().isInterrupted()) {
-                failure = why;
-                LOG.error("{}", why);
+        } catch (StateFileException e) {
+            String message = String.valueOf(e.getMessage());
+            if (!message.equals(failure) && !Thread.currentThread().isInterrupted()) {
+                failure = message;
+                LOG.error("{}", message);
             }
         }
     }
@@ -68,7 +68,7 @@ public final class ClusterMemory implements Runnable {
         Optional<ViewOffer> offer = log.offer(
                 leases.facts().view(),
                 heartbeats.last().beat().boot(),
-                leases.lease().holds(now));
+                leases.lease().isValid(now));
         if (offer.isPresent() && !offering) {
             LOG.warn("The decision log has no view of this cluster. Offering the stored view to the failover service.");
         } else if (offer.isEmpty() && offering) {

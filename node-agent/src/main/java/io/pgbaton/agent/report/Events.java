@@ -7,11 +7,11 @@ import java.util.Map;
 /// Publishes events about this node. Events are queued during a Kafka outage.
 public interface Events {
 
-    void announce(EventKind kind, Said said);
+    void emit(EventKind kind, Content content);
 
     /// Emits an event that may be emitted more than once, for example after a restart. The same `occurrence` always
     /// yields the same event ID.
-    void announce(EventKind kind, String occurrence, Said said);
+    void emit(EventKind kind, String occurrence, Content content);
 
     /// Runs `action`, possibly on another thread, once Kafka has acknowledged all events emitted so far.
     default void afterDelivery(Runnable action) {
@@ -25,23 +25,23 @@ public interface Events {
     }
 
     /// The content of an event: a sentence for operators and the same facts as structured data.
-    record Said(boolean successful, String details, Map<String, String> data) {
+    record Content(boolean successful, String details, Map<String, String> data) {
 
-        public static Said well(String details, Map<String, String> data) {
-            return new Said(true, details, data);
+        public static Content succeeded(String details, Map<String, String> data) {
+            return new Content(true, details, data);
         }
 
-        public static Said well(String details) {
-            return well(details, Map.of());
+        public static Content succeeded(String details) {
+            return succeeded(details, Map.of());
         }
 
-        public static Said failed(String details) {
-            return new Said(false, details, Map.of());
+        public static Content failed(String details) {
+            return new Content(false, details, Map.of());
         }
 
         public Severity severity(EventKind kind) {
-            boolean worse = !successful && kind.severity().compareTo(Severity.ERROR) < 0;
-            return worse ? Severity.ERROR : kind.severity();
+            boolean escalate = !successful && kind.severity().compareTo(Severity.ERROR) < 0;
+            return escalate ? Severity.ERROR : kind.severity();
         }
     }
 }

@@ -16,19 +16,19 @@ import org.slf4j.LoggerFactory;
 /// Publishes the guard's actions as events. The guard has no Kafka client, so it appends lines to `facts` in the
 /// state directory. This class renames that file, emits its lines, and deletes it once Kafka has acknowledged them.
 /// After a crash, the lines are emitted again with the same event IDs.
-public final class GuardFacts {
+public final class GuardJournal {
 
-    private static final Logger LOG = LoggerFactory.getLogger(GuardFacts.class);
+    private static final Logger LOG = LoggerFactory.getLogger(GuardJournal.class);
     /// The time (boot ID and milliseconds), the term or 0, and a message.
     private static final Pattern LINE = Pattern.compile("(\\S+) (\\d{1,18}) (.+)");
 
-    private final Path facts;
-    private final Path telling;
+    private final Path journal;
+    private final Path publishing;
     private final BooleanSupplier allSent;
-    private boolean told;
+    private boolean published;
 
     /// An action of the guard. `when` is unique. `term` is the fenced term, or 0 if none.
-    public record Fact(String when, long term, String sentence) {
+    public record Entry(String when, long term, String message) {
 
         /// Returns the host's boot ID.
         public String boot() {
@@ -37,31 +37,31 @@ public final class GuardFacts {
     }
 
     /// `allSent` returns true when no event is waiting for Kafka.
-    public GuardFacts(Path stateDirectory, BooleanSupplier allSent) {
-        this.facts = stateDirectory.resolve("facts");
-        this.telling = stateDirectory.resolve("facts.telling");
+    public GuardJournal(Path stateDirectory, BooleanSupplier allSent) {
+        this.journal = stateDirectory.resolve("facts");
+        this.publishing = stateDirectory.resolve("facts.telling");
         this.allSent = allSent;
     }
 
     /// Publishes new entries. This is cheap enough to call on every observation.
-    public void tell(Consumer<Fact> teller) {
+    public void publish(Consumer<Entry> publisher) {
         try {
-            if (told && allSent.getAsBoolean()) {
-                Files.deleteIfExists(telling);
-                told = false;
+            if (published && allSent.getAsBoolean()) {
+                Files.deleteIfExists(publishing);
+                published = false;
             }
-            if (!told && (Files.exists(telling) || putAside())) {
-                lines().forEach(line -> tell(line, teller));
-                told = true;
+            if (!published && (Files.exists(publishing) || rotate())) {
+                lines().forEach(line -> publish(line, publisher));
+                published = true;
             }
         } catch (IOException e) {
             LOG.debug("Failed to publish the guard's journal, will retry: {}", e.toString());
         }
     }
 
-    private boolean putAside() throws IOException {
+    private boolean rotate() throws IOException {
         try {
-            Files.move(facts, telling, StandardCopyOption.ATOMIC_MOVE);
+            Files.move(journal, publishing, StandardCopyOption.ATOMIC_MOVE);
             return true;
         } catch (NoSuchFileException e) {
             return false;
@@ -69,14 +69,14 @@ public final class GuardFacts {
     }
 
     private List<String> lines() throws IOException {
-        return Files.readAllLines(telling);
+        return Files.readAllLines(publishing);
     }
 
-    private static void tell(String line, Consumer<Fact> teller) {
-        Matcher fact = LINE.matcher(line);
+    private static void publish(String line, Consumer<Entry> publisher) {
+        Matcher matcher = LINE.matcher(line);
         // A line that does not match was truncated by a full disk.
-        if (fact.matches()) {
-            teller.accept(new Fact(fact.group(1), Long.parseLong(fact.group(2)), "The guard " + fact.group(3)));
+        if (matcher.matches()) {
+            publisher.accept(new Entry(matcher.group(1), Long.parseLong(matcher.group(2)), "The guard " + matcher.group(3)));
         }
     }
 }

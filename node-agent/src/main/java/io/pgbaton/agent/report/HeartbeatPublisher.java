@@ -2,13 +2,13 @@ package io.pgbaton.agent.report;
 
 import io.pgbaton.agent.concurrent.Pause;
 import io.pgbaton.agent.config.AgentConfig;
-import io.pgbaton.agent.lease.Standing;
+import io.pgbaton.agent.lease.NodeState;
 import io.pgbaton.agent.observe.Observation;
 import io.pgbaton.agent.observe.Observer;
 import io.pgbaton.agent.observe.UpstreamNode;
 import io.pgbaton.agent.postgres.status.ServerStatus;
 import io.pgbaton.agent.state.DecisionLogState;
-import io.pgbaton.agent.state.DurableStanding;
+import io.pgbaton.agent.state.DurableNodeState;
 import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.NodeDescribed;
 import io.pgbaton.contracts.report.Readiness;
@@ -22,10 +22,10 @@ import org.jspecify.annotations.Nullable;
 /// slow.
 public final class HeartbeatPublisher implements Runnable {
 
-    private static final Duration DESCRIBE_EVERY = Duration.ofSeconds(10);
+    private static final Duration DESCRIBE_INTERVAL = Duration.ofSeconds(10);
 
     /// Shorter response delays are not reported.
-    private static final Duration USUAL_ANSWER = Duration.ofSeconds(1);
+    private static final Duration MIN_REPORTED_DELAY = Duration.ofSeconds(1);
 
     private final AgentConfig config;
     private final Sources sources;
@@ -38,14 +38,14 @@ public final class HeartbeatPublisher implements Runnable {
 
     /// The data sources of heartbeats and node descriptions.
     public record Sources(
-            Supplier<Observation> seen,
-            DurableStanding durable,
+            Supplier<Observation> observation,
+            DurableNodeState durable,
             DecisionLogState decisions,
             String boot,
-            Beside beside) {}
+            Details details) {}
 
     /// Optional details that only some agents have. Each is null if unavailable.
-    public interface Beside {
+    public interface Details {
         /// Returns a witness's last contact with the primary.
         default Heartbeat.@Nullable Sight sight() {
             return null;
@@ -80,9 +80,9 @@ public final class HeartbeatPublisher implements Runnable {
         this.config = config;
         this.sources = sources;
         this.reports = reports;
-        this.description = new NodeDescription(config, sources.boot(), sources.beside());
+        this.description = new NodeDescription(config, sources.boot(), sources.details());
         this.last = compose();
-        this.lastDescribed = System.nanoTime() - DESCRIBE_EVERY.toNanos();
+        this.lastDescribed = System.nanoTime() - DESCRIBE_INTERVAL.toNanos();
         this.lastBeat = System.nanoTime();
     }
 
@@ -91,15 +91,15 @@ public final class HeartbeatPublisher implements Runnable {
     }
 
     public NodeDescribed described() {
-        return description.of(sources.seen().get());
+        return description.of(sources.observation().get());
     }
 
-    public synchronized void beat() {
+    public synchronized void publish() {
         Heartbeat heartbeat = compose();
         last = heartbeat;
         lastBeat = System.nanoTime();
         reports.report(heartbeat);
-        if (lastBeat - lastDescribed >= DESCRIBE_EVERY.toNanos()) {
+        if (lastBeat - lastDescribed >= DESCRIBE_INTERVAL.toNanos()) {
             lastDescribed = lastBeat;
             reports.report(described());
         }
@@ -114,11 +114,11 @@ public final class HeartbeatPublisher implements Runnable {
     /// Publishes heartbeats while observations are blocked, so that a hung server does not silence its agent.
     @Override
     public void run() {
-        long patience = config.timing().heartbeat().toNanos() * 3 / 2;
+        long maxGap = config.timing().heartbeat().toNanos() * 3 / 2;
         while (!Thread.currentThread().isInterrupted()) {
             Pause.millis(config.timing().heartbeat().toMillis() / 2);
-            if (sinceLastBeat() >= patience) {
-                beat();
+            if (sinceLastBeat() >= maxGap) {
+                publish();
             }
         }
     }
@@ -128,24 +128,24 @@ public final class HeartbeatPublisher implements Runnable {
     }
 
     private Heartbeat compose() {
-        Standing standing = sources.durable().standing();
+        NodeState state = sources.durable().current();
         return new Heartbeat(
                 config.node().cluster(),
                 config.node().id(),
                 new Heartbeat.Beat(
                         sources.boot(), ++sequence, config.timing().heartbeat().toMillis()),
-                new Heartbeat.Standing(standing.term(), standing.promised(), standing.fenced(), standing.view()),
+                new Heartbeat.Standing(state.term(), state.promised(), state.fenced(), state.view()),
                 server(),
-                sources.beside().sight());
+                sources.details().sight());
     }
 
     private Heartbeat.Server server() {
         // The order matters: an observation that completes in between must not make the older one look fresh.
-        Long unanswered = unansweredMillis();
-        Observation seen = sources.seen().get();
-        ServerStatus status = seen.status();
+        Long unresponsiveMillis = serverDelayMillis();
+        Observation observation = sources.observation().get();
+        ServerStatus status = observation.status();
         if (status == null) {
-            return withoutAnswer(seen, unanswered);
+            return withoutStatus(observation, unresponsiveMillis);
         }
         lastWal = status.wal();
         ServerStatus.Receiver receiver = status.receiver();
@@ -162,33 +162,33 @@ public final class HeartbeatPublisher implements Runnable {
                         status.attached(),
                         receiver.replayBlockedBy());
         return new Heartbeat.Server(
-                seen.state(), status.role(), seen.systemId(), status.wal(), replication, null, unanswered);
+                observation.state(), status.role(), observation.systemId(), status.wal(), replication, null, unresponsiveMillis);
     }
 
     /// Includes the last known WAL position of a server that is down, because the failover service measures a
     /// candidate's lag against it and may not have received it. It is omitted for a running server and after the
     /// data directory is replaced.
-    private Heartbeat.Server withoutAnswer(Observation seen, @Nullable Long unanswered) {
-        boolean alive = seen.state() == ServerState.RUNNING;
-        boolean others = seen.state() == ServerState.NO_DATA || seen.state() == ServerState.REBUILDING;
-        lastWal = others ? null : lastWal;
+    private Heartbeat.Server withoutStatus(Observation observation, @Nullable Long unresponsiveMillis) {
+        boolean alive = observation.state() == ServerState.RUNNING;
+        boolean dataReplaced = observation.state() == ServerState.NO_DATA || observation.state() == ServerState.REBUILDING;
+        lastWal = dataReplaced ? null : lastWal;
         return new Heartbeat.Server(
-                seen.state(),
-                alive ? seen.role() : null,
-                seen.systemId(),
+                observation.state(),
+                alive ? observation.role() : null,
+                observation.systemId(),
                 alive ? null : lastWal,
                 null,
-                seen.state() == ServerState.REBUILDING
-                        ? sources.beside().observer().map(Observer::copying).orElse(null)
+                observation.state() == ServerState.REBUILDING
+                        ? sources.details().observer().map(Observer::copying).orElse(null)
                         : null,
-                unanswered);
+                unresponsiveMillis);
     }
 
-    private @Nullable Long unansweredMillis() {
-        return sources.beside()
+    private @Nullable Long serverDelayMillis() {
+        return sources.details()
                 .observer()
-                .map(Observer::unanswered)
-                .filter(waited -> waited.compareTo(USUAL_ANSWER) >= 0)
+                .map(Observer::unresponsive)
+                .filter(waited -> waited.compareTo(MIN_REPORTED_DELAY) >= 0)
                 .map(Duration::toMillis)
                 .orElse(null);
     }

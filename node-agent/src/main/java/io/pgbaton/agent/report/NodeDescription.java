@@ -15,18 +15,18 @@ final class NodeDescription {
 
     private final AgentConfig config;
     private final String boot;
-    private final HeartbeatPublisher.Beside beside;
+    private final HeartbeatPublisher.Details details;
 
-    NodeDescription(AgentConfig config, String boot, HeartbeatPublisher.Beside beside) {
+    NodeDescription(AgentConfig config, String boot, HeartbeatPublisher.Details details) {
         this.config = config;
         this.boot = boot;
-        this.beside = beside;
+        this.details = details;
     }
 
-    NodeDescribed of(Observation seen) {
+    NodeDescribed of(Observation observation) {
         AgentConfig.Node node = config.node();
         Integer postgres =
-                seen.status() == null ? null : Integer.valueOf(seen.status().version());
+                observation.status() == null ? null : Integer.valueOf(observation.status().version());
         NodeProfile profile = new NodeProfile(
                 node.name(),
                 node.witness() ? NodeProfile.Kind.WITNESS : NodeProfile.Kind.SERVER,
@@ -35,15 +35,15 @@ final class NodeDescription {
                         node.election().location(),
                         node.election().automatic()),
                 new NodeProfile.Address(
-                        node.conninfo().without("password").written(),
-                        config.bus().advertisedUrl(),
-                        config.bus().advertisedPeerUrl()),
+                        node.conninfo().without("password").format(),
+                        config.network().advertisedUrl(),
+                        config.network().advertisedPeerUrl()),
                 new NodeProfile.Software(
                         VERSION,
                         postgres,
                         Boot.of(boot)
                                 .map(Boot::installation)
-                                .filter(_ -> beside.mayTakeOver())
+                                .filter(_ -> details.mayTakeOver())
                                 .orElse(null)),
                 node.upstream().orElse(null),
                 node.labels());
@@ -52,9 +52,9 @@ final class NodeDescription {
                 node.id(),
                 boot,
                 profile,
-                beside.readiness(),
-                beside.pooler(),
-                beside.condition(),
+                details.readiness(),
+                details.pooler(),
+                details.condition(),
                 Instant.now().truncatedTo(ChronoUnit.MILLIS));
     }
 

@@ -16,40 +16,40 @@ public final class ObservationLoop implements Runnable {
     private final HeartbeatPublisher heartbeats;
     private final ServerEvents serverEvents;
     private final Duration interval;
-    private final Runnable changed;
+    private final Runnable onChange;
 
     public ObservationLoop(
             Observer observer,
             HeartbeatPublisher heartbeats,
             ServerEvents serverEvents,
             Duration interval,
-            Runnable changed) {
+            Runnable onChange) {
         this.observer = observer;
         this.heartbeats = heartbeats;
         this.serverEvents = serverEvents;
         this.interval = interval;
-        this.changed = changed;
+        this.onChange = onChange;
     }
 
     @Override
     public void run() {
         long next = System.nanoTime();
         while (!Thread.currentThread().isInterrupted()) {
-            round();
+            observe();
             next = Math.max(next + interval.toNanos(), System.nanoTime());
             Pause.millis(Math.max(1, (next - System.nanoTime()) / 1_000_000));
         }
     }
 
-    private void round() {
+    private void observe() {
         try {
             Observation before = observer.last();
-            Observation seen = observer.look();
-            heartbeats.beat();
-            if (seen.differsFrom(before)) {
-                changed.run();
+            Observation observation = observer.observe();
+            heartbeats.publish();
+            if (observation.differsFrom(before)) {
+                onChange.run();
             }
-            serverEvents.tell(seen, System.nanoTime() / 1_000_000);
+            serverEvents.publish(observation, System.nanoTime() / 1_000_000);
         } catch (RuntimeException e) {
             LOG.error("Failed to check the state of PostgreSQL: {}", e.toString());
         }

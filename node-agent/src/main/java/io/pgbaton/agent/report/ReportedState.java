@@ -28,43 +28,43 @@ public record ReportedState(ServerState state, Set<Reason> troubles, Set<String>
         slots = Set.copyOf(slots);
     }
 
-    public ReportedState with(ServerState now) {
-        return new ReportedState(now, troubles, slots);
+    public ReportedState with(ServerState updated) {
+        return new ReportedState(updated, troubles, slots);
     }
 
-    public ReportedState withTroubles(Set<Reason> now) {
-        return new ReportedState(state, now, slots);
+    public ReportedState withTroubles(Set<Reason> updated) {
+        return new ReportedState(state, updated, slots);
     }
 
-    public ReportedState withSlots(Set<String> now) {
-        return new ReportedState(state, troubles, now);
+    public ReportedState withSlots(Set<String> updated) {
+        return new ReportedState(state, troubles, updated);
     }
 
     /// Storage for the state. An unreadable or incompatible file is treated as if nothing had been reported.
-    public interface Memory {
-        ReportedState recall();
+    public interface Store {
+        ReportedState load();
 
-        void keep(ReportedState told);
+        void save(ReportedState reported);
 
         /// Returns the time of the last successful save in epoch milliseconds, or 0 if there was none.
-        long lastKept();
+        long lastSavedMillis();
     }
 
-    public static Memory in(Path stateDirectory) {
+    public static Store storeIn(Path stateDirectory) {
         Path file = stateDirectory.resolve("told");
-        return new Memory() {
+        return new Store() {
             @Override
-            public ReportedState recall() {
+            public ReportedState load() {
                 return Files.exists(file) ? read(file) : NOTHING;
             }
 
             @Override
-            public void keep(ReportedState told) {
-                write(file, told);
+            public void save(ReportedState reported) {
+                write(file, reported);
             }
 
             @Override
-            public long lastKept() {
+            public long lastSavedMillis() {
                 return file.toFile().lastModified();
             }
         };
@@ -91,15 +91,15 @@ public record ReportedState(ServerState state, Set<Reason> troubles, Set<String>
 
     /// Writes without syncing, because this happens during a failover and a lost write only repeats an event. An
     /// unwritable state directory is reported separately.
-    private static void write(Path file, ReportedState told) {
+    private static void write(Path file, ReportedState reported) {
         try {
-            Path beside = file.resolveSibling("told.new");
+            Path temporary = file.resolveSibling("told.new");
             Files.writeString(
-                    beside,
-                    "state=" + told.state() + "\ntroubles="
-                            + joined(told.troubles().stream().map(Reason::name)) + "\nslots="
-                            + joined(told.slots().stream()) + "\n");
-            Files.move(beside, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+                    temporary,
+                    "state=" + reported.state() + "\ntroubles="
+                            + joined(reported.troubles().stream().map(Reason::name)) + "\nslots="
+                            + joined(reported.slots().stream()) + "\n");
+            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException e) {
             LOG.debug("Failed to write {}: {}", file, e.toString());
         }

@@ -2,8 +2,8 @@ package io.pgbaton.agent.report;
 
 import io.pgbaton.agent.observe.Observation;
 import io.pgbaton.agent.trouble.StateDirectoryCheck;
-import io.pgbaton.agent.trouble.Trouble;
-import io.pgbaton.agent.trouble.TroubleDetector;
+import io.pgbaton.agent.trouble.ServerProblem;
+import io.pgbaton.agent.trouble.ServerProblemDetector;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.id.NodeId;
@@ -26,16 +26,16 @@ import org.slf4j.LoggerFactory;
 public final class ServerEvents {
 
     /// A problem is resolved only if it does not recur for this long.
-    static final long OVER_MILLIS = 10_000;
+    static final long RESOLVE_AFTER_MILLIS = 10_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(ServerEvents.class);
 
     private final Events events;
-    private final TroubleDetector troubles;
+    private final ServerProblemDetector detector;
     private final Sources sources;
     private final ChildNodes children = new ChildNodes();
     private final UnusedSlots slots;
-    private ReportedState told;
+    private ReportedState reported;
     private long quietSince = -1;
     private volatile NodeDescribed.@Nullable Condition condition;
 
@@ -47,18 +47,18 @@ public final class ServerEvents {
     /// @param unusedSlots the WAL retained by each unused slot
     /// @param changed runs when the condition changes
     public record Sources(
-            BooleanSupplier heeded,
-            ReportedState.Memory memory,
-            GuardFacts guard,
+            BooleanSupplier enabled,
+            ReportedState.Store store,
+            GuardJournal guard,
             Supplier<Map<String, NodeId>> members,
             Supplier<Map<String, Long>> unusedSlots,
-            Runnable changed) {}
+            Runnable onChange) {}
 
-    public ServerEvents(Events events, TroubleDetector troubles, Sources sources) {
+    public ServerEvents(Events events, ServerProblemDetector detector, Sources sources) {
         this.events = events;
-        this.troubles = troubles;
+        this.detector = detector;
         this.sources = sources;
-        this.told = sources.memory().recall();
+        this.reported = sources.store().load();
         this.slots = new UnusedSlots(events);
     }
 
@@ -67,147 +67,147 @@ public final class ServerEvents {
         return condition;
     }
 
-    void tell(Observation seen, long nowMillis) {
-        ServerState state = seen.state();
+    void publish(Observation observation, long nowMillis) {
+        ServerState state = observation.state();
         boolean degrades = state == ServerState.RUNNING || state == ServerState.STARTING;
-        Optional<Trouble> found = troubles.behind(seen, nowMillis);
-        Trouble trouble = degrades ? found.orElse(null) : null;
+        Optional<ServerProblem> found = detector.detect(observation, nowMillis);
+        ServerProblem problem = degrades ? found.orElse(null) : null;
         Map<String, Long> unused = sources.unusedSlots().get();
-        if (sources.heeded().getAsBoolean()) {
-            sources.guard().tell(this::tellGuards);
-            tellState(seen, found);
-            ReportedState next = told.with(settled(state)).withTroubles(tellTrouble(trouble, degrades, nowMillis));
-            keep(next.withSlots(slots.tell(unused, told.slots())));
-            children.compare(seen, sources.members().get())
-                    .forEach(child -> events.announce(child.kind(), child.said()));
+        if (sources.enabled().getAsBoolean()) {
+            sources.guard().publish(this::publishGuardAction);
+            publishState(observation, found);
+            ReportedState next = reported.with(stableState(state)).withTroubles(publishProblems(problem, degrades, nowMillis));
+            save(next.withSlots(slots.publish(unused, reported.slots())));
+            children.compare(observation, sources.members().get())
+                    .forEach(child -> events.emit(child.kind(), child.content()));
         }
-        describe(trouble, unused);
+        updateCondition(problem, unused);
     }
 
-    private void tellState(Observation seen, Optional<Trouble> found) {
-        ServerState state = seen.state();
-        boolean wasUp = told.state() == ServerState.RUNNING;
+    private void publishState(Observation observation, Optional<ServerProblem> found) {
+        ServerState state = observation.state();
+        boolean wasUp = reported.state() == ServerState.RUNNING;
         if (state == ServerState.RUNNING && !wasUp) {
-            events.announce(EventKind.SERVER_UP, Events.Said.well("PostgreSQL is running as " + seen.role()));
+            events.emit(EventKind.SERVER_UP, Events.Content.succeeded("PostgreSQL is running as " + observation.role()));
         } else if (wasUp && (state == ServerState.CRASHED || state == ServerState.HUNG)) {
-            tellDown(state, found);
+            publishDown(state, found);
         }
     }
 
     /// Keeps the previous state while the server is starting or stopping. A restart between two observations
     /// therefore emits neither a down nor an up event.
-    private ServerState settled(ServerState seen) {
-        return seen == ServerState.STARTING || seen == ServerState.STOPPING ? told.state() : seen;
+    private ServerState stableState(ServerState observation) {
+        return observation == ServerState.STARTING || observation == ServerState.STOPPING ? reported.state() : observation;
     }
 
-    private void keep(ReportedState next) {
-        if (!next.equals(told)) {
-            told = next;
-            sources.memory().keep(next);
+    private void save(ReportedState next) {
+        if (!next.equals(reported)) {
+            reported = next;
+            sources.store().save(next);
         }
     }
 
-    private void describe(@Nullable Trouble trouble, Map<String, Long> unused) {
+    private void updateCondition(@Nullable ServerProblem problem, Map<String, Long> unused) {
         NodeDescribed.Condition before = condition;
-        condition = trouble == null && unused.isEmpty()
+        condition = problem == null && unused.isEmpty()
                 ? null
                 : new NodeDescribed.Condition(
-                        trouble == null ? null : trouble.reason(), trouble == null ? null : trouble.details(), unused);
+                        problem == null ? null : problem.reason(), problem == null ? null : problem.details(), unused);
         Reason reasonBefore = before == null ? null : before.trouble();
         Set<String> slotsBefore =
                 before == null ? Set.of() : before.unusedSlots().keySet();
         // Changes in retained bytes wait for the next periodic description.
-        if (reasonBefore != (trouble == null ? null : trouble.reason()) || !slotsBefore.equals(unused.keySet())) {
-            sources.changed().run();
+        if (reasonBefore != (problem == null ? null : problem.reason()) || !slotsBefore.equals(unused.keySet())) {
+            sources.onChange().run();
         }
     }
 
-    private void tellDegraded(Trouble trouble) {
-        if (trouble.reason() == Reason.STATE_NOT_WRITABLE) {
-            tellStateNotWritable(events, sources.memory(), trouble.details());
+    private void publishDegraded(ServerProblem problem) {
+        if (problem.reason() == Reason.STATE_NOT_WRITABLE) {
+            publishStateNotWritable(events, sources.store(), problem.details());
         } else {
-            boolean away = trouble.reason() == Reason.AGENT_TURNED_AWAY;
-            events.announce(
-                    away ? EventKind.AGENT_TURNED_AWAY : EventKind.SERVER_DEGRADED,
-                    degraded(trouble.reason(), trouble.details()));
+            boolean rejected = problem.reason() == Reason.AGENT_TURNED_AWAY;
+            events.emit(
+                    rejected ? EventKind.AGENT_TURNED_AWAY : EventKind.SERVER_DEGRADED,
+                    degraded(problem.reason(), problem.details()));
         }
     }
 
     /// Reports why the agent must exit. An agent that restarts and fails again emits the same event ID.
-    public static void tellLast(Events events, Path state, String why) {
-        ReportedState.Memory memory = ReportedState.in(state);
-        if (new StateDirectoryCheck(state).look(0).isPresent()) {
-            tellStateNotWritable(events, memory, why);
+    public static void publishFatalError(Events events, Path state, String cause) {
+        ReportedState.Store store = ReportedState.storeIn(state);
+        if (new StateDirectoryCheck(state).check(0).isPresent()) {
+            publishStateNotWritable(events, store, cause);
         } else {
-            events.announce(
+            events.emit(
                     EventKind.AGENT_REFUSED,
-                    why + " since " + memory.lastKept(),
-                    Events.Said.failed("The agent cannot continue: " + why));
+                    cause + " since " + store.lastSavedMillis(),
+                    Events.Content.failed("The agent cannot continue: " + cause));
         }
     }
 
     /// Uses a stable event ID, because successive agents cannot record that they have reported the problem.
-    private static void tellStateNotWritable(Events events, ReportedState.Memory memory, String details) {
-        events.announce(
+    private static void publishStateNotWritable(Events events, ReportedState.Store store, String details) {
+        events.emit(
                 EventKind.SERVER_DEGRADED,
-                Reason.STATE_NOT_WRITABLE + " since " + memory.lastKept(),
+                Reason.STATE_NOT_WRITABLE + " since " + store.lastSavedMillis(),
                 degraded(Reason.STATE_NOT_WRITABLE, details));
     }
 
-    private static Events.Said degraded(Reason reason, String details) {
-        return Events.Said.well(details, Map.of("reason", reason.name()));
+    private static Events.Content degraded(Reason reason, String details) {
+        return Events.Content.succeeded(details, Map.of("reason", reason.name()));
     }
 
-    private void tellGuards(GuardFacts.Fact fact) {
-        boolean gaveUp = fact.term() > 0;
+    private void publishGuardAction(GuardJournal.Entry fact) {
+        boolean fencedTerm = fact.term() > 0;
         String term = Long.toString(fact.term());
-        events.announce(
+        events.emit(
                 EventKind.NODE_FENCED,
-                gaveUp ? Events.fenced(term, fact.boot()) : fact.when(),
-                Events.Said.well(
-                        fact.sentence(), gaveUp ? Map.of("by", "guard", "fenced", term) : Map.of("by", "guard")));
+                fencedTerm ? Events.fenced(term, fact.boot()) : fact.when(),
+                Events.Content.succeeded(
+                        fact.message(), fencedTerm ? Map.of("by", "guard", "fenced", term) : Map.of("by", "guard")));
     }
 
-    private void tellDown(ServerState state, Optional<Trouble> found) {
-        String words = state == ServerState.HUNG ? "is hung" : "crashed";
-        events.announce(
+    private void publishDown(ServerState state, Optional<ServerProblem> found) {
+        String stateName = state == ServerState.HUNG ? "is hung" : "crashed";
+        events.emit(
                 EventKind.SERVER_DOWN,
-                new Events.Said(
+                new Events.Content(
                         false,
-                        "PostgreSQL " + words
-                                + found.map(why -> ": " + why.details()).orElse(""),
-                        found.map(why -> Map.of(
+                        "PostgreSQL " + stateName
+                                + found.map(cause -> ": " + cause.details()).orElse(""),
+                        found.map(cause -> Map.of(
                                         "state",
                                         state.name(),
                                         "reason",
-                                        why.reason().name()))
+                                        cause.reason().name()))
                                 .orElse(Map.of("state", state.name()))));
     }
 
     /// Reports each degradation once when it starts, and reports recovery once all have been absent for a while. A
     /// server that is down has its own event. Returns the unresolved reasons.
-    private Set<Reason> tellTrouble(@Nullable Trouble now, boolean degrades, long nowMillis) {
-        if (now == null && !degrades) {
+    private Set<Reason> publishProblems(@Nullable ServerProblem current, boolean degrades, long nowMillis) {
+        if (current == null && !degrades) {
             quietSince = -1;
-            return told.troubles(); // The problem may still exist when the server is back.
+            return reported.troubles(); // The problem may still exist when the server is back.
         }
         Set<Reason> open = EnumSet.noneOf(Reason.class);
-        open.addAll(told.troubles());
-        if (now != null) {
+        open.addAll(reported.troubles());
+        if (current != null) {
             quietSince = -1;
-            if (open.add(now.reason())) {
-                LOG.warn("{}: {}", now.reason(), now.details());
-                tellDegraded(now);
+            if (open.add(current.reason())) {
+                LOG.warn("{}: {}", current.reason(), current.details());
+                publishDegraded(current);
             }
             return open;
         }
         quietSince = quietSince < 0 ? nowMillis : quietSince;
-        if (open.isEmpty() || nowMillis - quietSince < OVER_MILLIS) {
+        if (open.isEmpty() || nowMillis - quietSince < RESOLVE_AFTER_MILLIS) {
             return open;
         }
-        open.forEach(reason -> events.announce(
+        open.forEach(reason -> events.emit(
                 EventKind.SERVER_RESTORED,
-                Events.Said.well("Resolved: " + reason.meaning(), Map.of("reason", reason.name()))));
+                Events.Content.succeeded("Resolved: " + reason.meaning(), Map.of("reason", reason.name()))));
         return Set.of();
     }
 }

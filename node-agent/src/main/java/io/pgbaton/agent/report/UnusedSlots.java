@@ -17,28 +17,28 @@ final class UnusedSlots {
     }
 
     /// Emits events for changes and returns the reported slots. `bytes` is the WAL that each slot retains.
-    Set<String> tell(Map<String, Long> bytes, Set<String> told) {
+    Set<String> publish(Map<String, Long> bytes, Set<String> reported) {
         for (String slot : new TreeSet<>(bytes.keySet())) {
-            if (!told.contains(slot)) {
-                long held = bytes.getOrDefault(slot, 0L);
-                events.announce(
+            if (!reported.contains(slot)) {
+                long retained = bytes.getOrDefault(slot, 0L);
+                events.emit(
                         EventKind.SERVER_DEGRADED,
-                        Events.Said.well(
-                                sentence(slot, held),
+                        Events.Content.succeeded(
+                                message(slot, retained),
                                 Map.of(
                                         "reason",
                                         Reason.SLOT_UNUSED.name(),
                                         "slot",
                                         slot,
                                         "bytes",
-                                        Long.toString(held))));
+                                        Long.toString(retained))));
             }
         }
-        for (String slot : new TreeSet<>(told)) {
+        for (String slot : new TreeSet<>(reported)) {
             if (!bytes.containsKey(slot)) {
-                events.announce(
+                events.emit(
                         EventKind.SERVER_RESTORED,
-                        Events.Said.well(
+                        Events.Content.succeeded(
                                 "Resolved: unused replication slot " + slot + " was retaining WAL",
                                 Map.of("reason", Reason.SLOT_UNUSED.name(), "slot", slot)));
             }
@@ -46,7 +46,7 @@ final class UnusedSlots {
         return Set.copyOf(bytes.keySet());
     }
 
-    private static String sentence(String slot, long bytes) {
+    private static String message(String slot, long bytes) {
         return "Unused replication slot " + slot + " retains " + bytes
          + " bytes of WAL on this standby."
          + " Connect its consumer to a new slot on the primary, then run this on the standby: SELECT"

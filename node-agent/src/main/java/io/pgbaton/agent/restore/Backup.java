@@ -18,9 +18,9 @@ public record Backup(String label, Optional<SystemId> systemId, End end, long by
     public record Tablespace(String name, Path location) {}
 
     /// Returns the locations of the tablespaces after applying `mapping`.
-    public List<Path> places(Map<Path, Path> mapping) {
+    public List<Path> tablespaceLocations(Map<Path, Path> mapping) {
         return tablespaces.stream()
-                .map(space -> mapping.getOrDefault(space.location(), space.location()))
+                .map(tablespace -> mapping.getOrDefault(tablespace.location(), tablespace.location()))
                 .toList();
     }
 }

@@ -14,26 +14,26 @@ public sealed interface BackupTool permits PgBackRest, Barman {
     String program();
 
     /// Describes the backup set for messages, such as `stanza orders`.
-    String what();
+    String description();
 
     /// Returns the latest backup. An exception carries the tool's error message.
-    Backup latest(Asking asking) throws IOException;
+    Backup latest(CommandRunner runner) throws IOException;
 
     /// Returns the command that verifies a backup before a restore, or empty if the restore verifies it.
-    Optional<List<String>> verification(Backup backup);
+    Optional<List<String>> verifyCommandLine(Backup backup);
 
     /// Returns the command that restores a backup into an empty directory as a standby.
-    List<String> restoring(Backup backup, Path into, Map<Path, Path> tablespaces);
+    List<String> restoreCommandLine(Backup backup, Path into, Map<Path, Path> tablespaces);
 
     /// Reverts the tool's changes to the server's settings.
-    void settle(Path restored) throws IOException;
+    void revertSettings(Path restored) throws IOException;
 
     /// Returns the `restore_command` for a server in `dataDirectory`. It does not switch to another user.
     String restoreCommand(Path dataDirectory);
 
     /// Runs a command and returns its output, regardless of the exit status.
-    interface Asking {
-        String ask(List<String> command) throws IOException;
+    interface CommandRunner {
+        String run(List<String> command) throws IOException;
     }
 
     static BackupTool of(AgentConfig.Backups backups) {

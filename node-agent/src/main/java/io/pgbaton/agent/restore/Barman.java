@@ -16,7 +16,7 @@ import java.util.Optional;
 record Barman(String server, Optional<Path> file) implements BackupTool {
 
     /// The suffix of the copies that Barman keeps of the files it changes.
-    private static final String UNCHANGED = ".origin";
+    private static final String ORIGINAL_SUFFIX = ".origin";
 
     @Override
     public String program() {
@@ -24,16 +24,16 @@ record Barman(String server, Optional<Path> file) implements BackupTool {
     }
 
     @Override
-    public String what() {
+    public String description() {
         return "server " + server;
     }
 
     @Override
-    public Backup latest(Asking asking) throws IOException {
-        JsonNode answer = ToolOutput.json(asking.ask(command("-f", "json", "show-backup", server, "latest")));
-        JsonNode backup = answer.path(server);
+    public Backup latest(CommandRunner runner) throws IOException {
+        JsonNode output = ToolOutput.json(runner.run(command("-f", "json", "show-backup", server, "latest")));
+        JsonNode backup = output.path(server);
         if (!backup.has("backup_id")) {
-            throw new IOException(answer.path("_ERROR").path(0).asText("Barman returned no backup information"));
+            throw new IOException(output.path("_ERROR").path(0).asText("Barman returned no backup information"));
         }
         if (!backup.path("status").asText().equals("DONE")) {
             throw new IOException("backup " + backup.path("backup_id").asText() + " is "
@@ -50,18 +50,18 @@ record Barman(String server, Optional<Path> file) implements BackupTool {
     }
 
     @Override
-    public Optional<List<String>> verification(Backup backup) {
+    public Optional<List<String>> verifyCommandLine(Backup backup) {
         return Optional.of(command("verify-backup", server, backup.label()));
     }
 
     /// Restores no WAL. The server fetches what it needs.
     @Override
-    public List<String> restoring(Backup backup, Path into, Map<Path, Path> tablespaces) {
+    public List<String> restoreCommandLine(Backup backup, Path into, Map<Path, Path> tablespaces) {
         List<String> command = command("recover", "--standby-mode", "--get-wal");
-        for (Backup.Tablespace space : backup.tablespaces()) {
-            Path mapped = tablespaces.get(space.location());
+        for (Backup.Tablespace tablespace : backup.tablespaces()) {
+            Path mapped = tablespaces.get(tablespace.location());
             if (mapped != null) {
-                command.addAll(List.of("--tablespace", space.name() + ":" + mapped));
+                command.addAll(List.of("--tablespace", tablespace.name() + ":" + mapped));
             }
         }
         command.addAll(List.of(server, backup.label(), into.toString()));
@@ -71,11 +71,11 @@ record Barman(String server, Optional<Path> file) implements BackupTool {
     /// Restores the original configuration. Barman disables `archive_command` and fetches WAL through sudo, but a
     /// standby must archive like the primary once it is promoted.
     @Override
-    public void settle(Path restored) throws IOException {
+    public void revertSettings(Path restored) throws IOException {
         for (String name : List.of("postgresql.conf", "postgresql.auto.conf")) {
-            Path unchanged = restored.resolve(name + UNCHANGED);
-            if (Files.exists(unchanged)) {
-                Files.move(unchanged, restored.resolve(name), StandardCopyOption.REPLACE_EXISTING);
+            Path original = restored.resolve(name + ORIGINAL_SUFFIX);
+            if (Files.exists(original)) {
+                Files.move(original, restored.resolve(name), StandardCopyOption.REPLACE_EXISTING);
             }
         }
         Files.deleteIfExists(restored.resolve(".barman-recover.info"));
@@ -86,10 +86,10 @@ record Barman(String server, Optional<Path> file) implements BackupTool {
         return String.join(" ", command("get-wal", server)) + " %f > \"%p\"";
     }
 
-    private List<String> command(String... words) {
+    private List<String> command(String... arguments) {
         List<String> command = new ArrayList<>(List.of(program()));
         file.ifPresent(path -> command.addAll(List.of("-c", path.toString())));
-        command.addAll(List.of(words));
+        command.addAll(List.of(arguments));
         return command;
     }
 }

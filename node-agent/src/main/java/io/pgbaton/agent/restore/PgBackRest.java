@@ -24,16 +24,16 @@ record PgBackRest(String stanza, Optional<Path> file) implements BackupTool {
     }
 
     @Override
-    public String what() {
+    public String description() {
         return "stanza " + stanza;
     }
 
     @Override
-    public Backup latest(Asking asking) throws IOException {
-        JsonNode all = described(asking, List.of());
+    public Backup latest(CommandRunner runner) throws IOException {
+        JsonNode all = info(runner, List.of());
         String label = last(all.path("backup"), "no backup").path("label").asText();
         // pgBackRest lists tablespaces only when a backup is selected by label.
-        JsonNode one = described(asking, List.of("--set=" + label));
+        JsonNode one = info(runner, List.of("--set=" + label));
         JsonNode backup = last(one.path("backup"), "no backup " + label);
         Backup.End end = new Backup.End(
                 new Timeline(Long.parseLong(
@@ -58,38 +58,38 @@ record PgBackRest(String stanza, Optional<Path> file) implements BackupTool {
         return Optional.empty();
     }
 
-    private JsonNode described(Asking asking, List<String> options) throws IOException {
+    private JsonNode info(CommandRunner runner, List<String> options) throws IOException {
         List<String> command = command("info", "--output=json");
         command.addAll(options);
-        JsonNode described = ToolOutput.json(asking.ask(command)).path(0);
-        JsonNode status = described.path("status");
+        JsonNode info = ToolOutput.json(runner.run(command)).path(0);
+        JsonNode status = info.path("status");
         if (status.path("code").asInt(-1) != 0) {
             throw new IOException(status.path("message").asText("pgBackRest returned no stanza information"));
         }
-        return described;
+        return info;
     }
 
-    private static JsonNode last(JsonNode backups, String otherwise) throws IOException {
+    private static JsonNode last(JsonNode backups, String errorMessage) throws IOException {
         if (backups.isEmpty()) {
-            throw new IOException(otherwise);
+            throw new IOException(errorMessage);
         }
         return backups.get(backups.size() - 1);
     }
 
     @Override
-    public Optional<List<String>> verification(Backup backup) {
+    public Optional<List<String>> verifyCommandLine(Backup backup) {
         // pgBackRest verifies each file's checksum during the restore.
         return Optional.empty();
     }
 
     @Override
-    public List<String> restoring(Backup backup, Path into, Map<Path, Path> tablespaces) {
+    public List<String> restoreCommandLine(Backup backup, Path into, Map<Path, Path> tablespaces) {
         List<String> options =
                 new ArrayList<>(List.of("--set=" + backup.label(), "--pg1-path=" + into, "--type=standby"));
-        for (Backup.Tablespace space : backup.tablespaces()) {
-            Path mapped = tablespaces.get(space.location());
+        for (Backup.Tablespace tablespace : backup.tablespaces()) {
+            Path mapped = tablespaces.get(tablespace.location());
             if (mapped != null) {
-                options.add("--tablespace-map=" + space.name() + "=" + mapped);
+                options.add("--tablespace-map=" + tablespace.name() + "=" + mapped);
             }
         }
         return command("restore", options.toArray(String[]::new));
@@ -97,17 +97,17 @@ record PgBackRest(String stanza, Optional<Path> file) implements BackupTool {
 
     /// Removes pgBackRest's `restore_command`, which names the staging directory instead of the data directory.
     @Override
-    public void settle(Path restored) throws IOException {
-        new DataDirectory(restored).autoConf().forget("restore_command");
+    public void revertSettings(Path restored) throws IOException {
+        new DataDirectory(restored).autoConf().remove("restore_command");
     }
 
     @Override
     public String restoreCommand(Path dataDirectory) {
-        return String.join(" ", command("archive-get", "--pg1-path=" + inRestoreCommand(dataDirectory))) + " %f \"%p\"";
+        return String.join(" ", command("archive-get", "--pg1-path=" + escapeForRestoreCommand(dataDirectory))) + " %f \"%p\"";
     }
 
     /// Quotes a path for the shell and escapes percent signs, which PostgreSQL would expand.
-    private static String inRestoreCommand(Path path) {
+    private static String escapeForRestoreCommand(Path path) {
         return ShellWords.quoted(path.toString()).replace("%", "%%");
     }
 

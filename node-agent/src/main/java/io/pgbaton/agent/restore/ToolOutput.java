@@ -51,11 +51,11 @@ public final class ToolOutput {
     }
 
     static List<Backup.Tablespace> tablespaces(JsonNode entries, String location) {
-        List<Backup.Tablespace> spaces = new ArrayList<>();
+        List<Backup.Tablespace> tablespaces = new ArrayList<>();
         for (JsonNode entry : entries) {
-            spaces.add(new Backup.Tablespace(
+            tablespaces.add(new Backup.Tablespace(
                     entry.path("name").asText(), Path.of(entry.path(location).asText())));
         }
-        return spaces;
+        return tablespaces;
     }
 }

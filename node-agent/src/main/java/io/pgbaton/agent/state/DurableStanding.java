@@ -1,34 +1,34 @@
 package io.pgbaton.agent.state;
 
-import io.pgbaton.agent.lease.Standing;
-import io.pgbaton.agent.lease.StandingStore;
+import io.pgbaton.agent.lease.NodeState;
+import io.pgbaton.agent.lease.NodeStateStore;
 import java.util.function.UnaryOperator;
 
 /// Holds the node's current [Standing]. A change is written to disk before it becomes visible.
-public final class DurableStanding {
+public final class DurableNodeState {
 
-    private final StandingStore store;
-    private volatile Standing standing;
+    private final NodeStateStore store;
+    private volatile NodeState current;
 
-    public DurableStanding(StandingStore store) {
+    public DurableNodeState(NodeStateStore store) {
         this.store = store;
-        this.standing = store.read();
+        this.current = store.read();
     }
 
-    public Standing standing() {
-        return standing;
+    public NodeState current() {
+        return current;
     }
 
     /// Writes the state again after its file was deleted.
-    public synchronized void writeAgain() {
-        store.write(standing);
+    public synchronized void rewrite() {
+        store.write(current);
     }
 
-    public synchronized Standing change(UnaryOperator<Standing> change) {
-        Standing changed = change.apply(standing);
-        if (!changed.equals(standing)) {
+    public synchronized NodeState change(UnaryOperator<NodeState> change) {
+        NodeState changed = change.apply(current);
+        if (!changed.equals(current)) {
             store.write(changed);
-            standing = changed;
+            current = changed;
         }
         return changed;
     }

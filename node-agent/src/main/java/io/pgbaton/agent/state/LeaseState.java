@@ -22,35 +22,35 @@ public final class LeaseState {
 
     private final LeaseRules rules;
     private final Host host;
-    private final DurableStanding durable;
-    private final WakeUp led = new WakeUp();
-    private final Object promising = new Object();
-    private final Object writing = new Object();
+    private final DurableNodeState durable;
+    private final WakeUp newTerm = new WakeUp();
+    private final Object promiseLock = new Object();
+    private final Object writeLock = new Object();
     private volatile LeaseClock lease;
     private volatile Grants grants;
     private @Nullable LeaseRecord written;
     private final StoredFacts facts;
-    private volatile BooleanSupplier heeded = () -> true;
+    private volatile BooleanSupplier active = () -> true;
 
     /// The host's clock, the lease files, and the data directory of the server that the guard kills.
     public record Host(HostClock clock, LeaseStore store, String dataDirectory) {}
 
-    public LeaseState(LeaseRules rules, Host host, DurableStanding durable) {
+    public LeaseState(LeaseRules rules, Host host, DurableNodeState durable) {
         this.rules = rules;
         this.host = host;
         this.durable = durable;
         this.facts = new StoredFacts(host.store());
         this.lease = LeaseClock.none(rules);
         this.grants = Grants.atStart(rules, host.clock().ceiling());
-        heedGuard();
+        applyGuardFence();
     }
 
     /// Resumes the lease from the lease file, or returns the fence that must happen first (rule L7).
     public LeaseAfterRestart restart() {
         LeaseAfterRestart restart = LeaseAfterRestart.from(
-                host.store().read(), durable.standing(), rules, host.clock().boot(), now());
-        if (restart instanceof LeaseAfterRestart.GoesOn goesOn) {
-            change(_ -> facts.view().map(view -> goesOn.under(view, now())).orElse(goesOn.lease()));
+                host.store().read(), durable.current(), rules, host.clock().boot(), now());
+        if (restart instanceof LeaseAfterRestart.Resumed resumed) {
+            change(_ -> facts.view().map(view -> resumed.withView(view, now())).orElse(resumed.lease()));
         }
         return restart;
     }
@@ -59,7 +59,7 @@ public final class LeaseState {
         return facts;
     }
 
-    public DurableStanding durable() {
+    public DurableNodeState durable() {
         return durable;
     }
 
@@ -89,7 +89,7 @@ public final class LeaseState {
         LeaseClock before = lease;
         lease = change.apply(before);
         if (lease.leads() && !lease.term().equals(before.term())) {
-            led.signal();
+            newTerm.signal();
         }
         return lease;
     }
@@ -101,61 +101,61 @@ public final class LeaseState {
 
     /// Sets the check for whether this agent is registered for its node. While it is not, heartbeats renew nothing
     /// and no grants are given (rule D2).
-    public void heededWhile(BooleanSupplier inForce) {
-        heeded = inForce;
+    public void setActiveCheck(BooleanSupplier isActive) {
+        active = isActive;
     }
 
     /// Applies Kafka's acknowledgement of a heartbeat (rule L1).
-    public void acknowledged(LeaseClock.Beat beat) {
-        if (heeded.getAsBoolean()) {
-            change((clock, now) -> clock.acknowledged(beat, now));
+    public void acknowledged(LeaseClock.SentHeartbeat heartbeat) {
+        if (active.getAsBoolean()) {
+            change((clock, now) -> clock.acknowledged(heartbeat, now));
         }
     }
 
     /// Extends the lease if the view lets this primary run standalone (rule L9).
     public void extendAlone() {
-        if (heeded.getAsBoolean()) {
+        if (active.getAsBoolean()) {
             long from = sendTime();
             change((clock, now) -> clock.extendedAlone(from, now));
         }
     }
 
     /// Whether a grant that this node gave is still active.
-    public boolean grantRuns() {
-        return grants.runs(now());
+    public boolean hasActiveGrant() {
+        return grants.isActive(now());
     }
 
     /// Waits up to `millis` for this node to become the designated primary of a new term.
     public void awaitTerm(long millis) throws InterruptedException {
-        led.await(millis);
+        newTerm.await(millis);
     }
 
     /// Withdraws from a promotion whose lease has not begun.
-    public void standBack() {
+    public void withdraw() {
         change(clock -> clock.begun() ? clock : clock.ended());
     }
 
     /// Responds to a grant request (rule L2). Promises and grants are mutually exclusive.
-    public Grants.Answer grant(Grants.Request request) {
-        synchronized (promising) {
-            if (!heeded.getAsBoolean()) {
-                return new Grants.Answer(
-                        grants, false, durable.standing().promised(), "another agent is registered for this node");
+    public Grants.Response grant(Grants.Request request) {
+        synchronized (promiseLock) {
+            if (!active.getAsBoolean()) {
+                return new Grants.Response(
+                        grants, false, durable.current().promised(), "another agent is registered for this node");
             }
-            Grants.Answer answer = grants.asked(request, durable.standing(), lease.leads(), rules, now());
-            grants = answer.remembered();
-            return answer;
+            Grants.Response response = grants.evaluate(request, durable.current(), lease.leads(), rules, now());
+            grants = response.updated();
+            return response;
         }
     }
 
     /// Responds to a freeze (rules F3, F4). A promise is on disk when this returns.
     public FreezeReply reply(Decision.Freeze freeze, @Nullable Long receivedMillisAgo) {
-        synchronized (promising) {
-            FreezeReply.Hearing hearing = new FreezeReply.Hearing(grants, lease);
-            FreezeReply reply = FreezeReply.to(freeze, durable.standing(), hearing, receivedMillisAgo, now());
+        synchronized (promiseLock) {
+            FreezeReply.LeaseContext context = new FreezeReply.LeaseContext(grants, lease);
+            FreezeReply reply = FreezeReply.to(freeze, durable.current(), context, receivedMillisAgo, now());
             if (reply instanceof FreezeReply.Promise) {
-                durable.change(standing -> standing.promise(freeze.term()));
-                standBack();
+                durable.change(state -> state.promise(freeze.term()));
+                withdraw();
             }
             return reply;
         }
@@ -163,7 +163,7 @@ public final class LeaseState {
 
     /// Updates the lease file if it is stale. This must be called before `pg_promote` (rule L6).
     public void write() {
-        synchronized (writing) {
+        synchronized (writeLock) {
             LeaseClock now = lease;
             if (!now.begun()) {
                 return;
@@ -179,9 +179,9 @@ public final class LeaseState {
 
     /// Ends the lease and removes its file once the terms up to `upTo` are fenced on disk. A lease of a newer term
     /// is kept, because the caller may have been delayed.
-    public void end(Term given) {
-        change(clock -> clock.term().isAbove(given) ? clock : clock.ended());
-        synchronized (writing) {
+    public void end(Term upTo) {
+        change(clock -> clock.term().isAbove(upTo) ? clock : clock.ended());
+        synchronized (writeLock) {
             if (!lease.begun()) {
                 host.store().remove();
                 written = null;
@@ -190,10 +190,10 @@ public final class LeaseState {
     }
 
     /// Records a fence that the guard has performed (rule L3).
-    public void heedGuard() {
-        Term given = host.store().fencedByGuard();
-        if (given.isAbove(durable.standing().fenced())) {
-            durable.change(standing -> standing.fence(given));
+    public void applyGuardFence() {
+        Term upTo = host.store().fencedByGuard();
+        if (upTo.isAbove(durable.current().fenced())) {
+            durable.change(state -> state.fence(upTo));
         }
     }
 }

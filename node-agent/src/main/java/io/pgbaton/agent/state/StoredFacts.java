@@ -19,8 +19,8 @@ public final class StoredFacts {
 
     StoredFacts(LeaseStore store) {
         this.store = store;
-        this.view = store.keptView();
-        this.storedPosition = store.keptPosition().orElse(null);
+        this.view = store.storedView();
+        this.storedPosition = store.storedPosition().orElse(null);
         this.position = new AtomicReference<>(storedPosition);
     }
 
@@ -33,7 +33,7 @@ public final class StoredFacts {
     public synchronized void storeView(DecisionLogState log) {
         ClusterView current = log.log().view();
         if (current.version() > 0 && !view.equals(Optional.of(current))) {
-            store.keepView(current);
+            store.storeView(current);
             view = Optional.of(current);
         }
     }
@@ -48,10 +48,10 @@ public final class StoredFacts {
     }
 
     /// Stores the position, unless the local WAL already shows that the primary reached it.
-    public synchronized void storePosition(Heartbeat.@Nullable Wal own) {
+    public synchronized void storePosition(Heartbeat.@Nullable Wal localWal) {
         PrimaryPosition known = position.get();
-        if (known != null && known.needsStoring(storedPosition, own)) {
-            store.keepPosition(known);
+        if (known != null && known.needsStoring(storedPosition, localWal)) {
+            store.storePosition(known);
             storedPosition = known;
         }
     }

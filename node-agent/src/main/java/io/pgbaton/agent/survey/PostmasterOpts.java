@@ -15,13 +15,13 @@ final class PostmasterOpts {
 
     private PostmasterOpts() {}
 
-    static AdoptionFacts.Launch read(RepmgrFile conf) {
+    static AdoptionFacts.StartCommand read(RepmgrFile conf) {
         Path file = Path.of(conf.get("data_directory").orElseThrow()).resolve("postmaster.opts");
         try {
             List<String> words = ShellWords.split(Files.readString(file));
             return words.isEmpty()
                     ? unknown(file + " is empty")
-                    : new AdoptionFacts.Launch(words.getFirst(), words.subList(1, words.size()), null);
+                    : new AdoptionFacts.StartCommand(words.getFirst(), words.subList(1, words.size()), null);
         } catch (NoSuchFileException e) {
             return unknown(file + " does not exist");
         } catch (AccessDeniedException e) {
@@ -31,7 +31,7 @@ final class PostmasterOpts {
         }
     }
 
-    private static AdoptionFacts.Launch unknown(String problem) {
-        return new AdoptionFacts.Launch("", List.of(), problem);
+    private static AdoptionFacts.StartCommand unknown(String problem) {
+        return new AdoptionFacts.StartCommand("", List.of(), problem);
     }
 }

@@ -32,37 +32,37 @@ final class PrivilegeQuery {
 
     private PrivilegeQuery() {}
 
-    record Rights(String role, boolean superuser, Set<RequiredPrivilege> lacking) {}
+    record Privileges(String role, boolean superuser, Set<RequiredPrivilege> missing) {}
 
     /// `replicationUser` is the role that standbys connect as, if one is configured.
-    static Rights ask(Connection connection, Optional<String> streaming) throws SQLException {
+    static Privileges run(Connection connection, Optional<String> replicationUser) throws SQLException {
         try (Statement statement = connection.createStatement();
                 ResultSet row = statement.executeQuery(ROLE)) {
             row.next();
             String role = row.getString(1);
-            Set<RequiredPrivilege> lacking = EnumSet.noneOf(RequiredPrivilege.class);
-            boolean streams = streaming.filter(user -> !user.equals(role)).isEmpty();
-            unless(row.getBoolean(3) || !streams, RequiredPrivilege.REPLICATION, lacking);
-            unless(row.getBoolean(4), RequiredPrivilege.MONITOR, lacking);
-            unless(row.getBoolean(5), RequiredPrivilege.PROMOTE, lacking);
-            unless(row.getBoolean(6), RequiredPrivilege.RELOAD, lacking);
-            unless(row.getBoolean(7), RequiredPrivilege.CHECKPOINT, lacking);
-            unless(row.getBoolean(8), RequiredPrivilege.REWIND, lacking);
-            unless(row.getBoolean(9) && mayAlter(connection), RequiredPrivilege.ALTER_SYSTEM, lacking);
-            unless(row.getBoolean(10), RequiredPrivilege.SIGNAL, lacking);
+            Set<RequiredPrivilege> missing = EnumSet.noneOf(RequiredPrivilege.class);
+            boolean streams = replicationUser.filter(user -> !user.equals(role)).isEmpty();
+            addIfMissing(row.getBoolean(3) || !streams, RequiredPrivilege.REPLICATION, missing);
+            addIfMissing(row.getBoolean(4), RequiredPrivilege.MONITOR, missing);
+            addIfMissing(row.getBoolean(5), RequiredPrivilege.PROMOTE, missing);
+            addIfMissing(row.getBoolean(6), RequiredPrivilege.RELOAD, missing);
+            addIfMissing(row.getBoolean(7), RequiredPrivilege.CHECKPOINT, missing);
+            addIfMissing(row.getBoolean(8), RequiredPrivilege.REWIND, missing);
+            addIfMissing(row.getBoolean(9) && mayAlter(connection), RequiredPrivilege.ALTER_SYSTEM, missing);
+            addIfMissing(row.getBoolean(10), RequiredPrivilege.SIGNAL, missing);
             boolean superuser = row.getBoolean(2);
-            return new Rights(role, superuser, superuser ? Set.of() : lacking);
+            return new Privileges(role, superuser, superuser ? Set.of() : missing);
         }
     }
 
-    private static void unless(boolean allowed, RequiredPrivilege right, Set<RequiredPrivilege> lacking) {
+    private static void addIfMissing(boolean allowed, RequiredPrivilege privilege, Set<RequiredPrivilege> missing) {
         if (!allowed) {
-            lacking.add(right);
+            missing.add(privilege);
         }
     }
 
     private static boolean mayAlter(Connection connection) throws SQLException {
-        String all = RequiredPrivilege.Altered.PARAMETERS.stream()
+        String all = RequiredPrivilege.AlteredParameters.PARAMETERS.stream()
                 .map(name -> "pg_catalog.has_parameter_privilege('" + name + "', 'ALTER SYSTEM')")
                 .collect(Collectors.joining(" AND "));
         try (Statement statement = connection.createStatement();

@@ -23,7 +23,7 @@ public final class RepmgrQuery {
             """;
 
     /// repmgr's functions return NULL if its shared library is not loaded.
-    private static final String FOUND = """
+    private static final String STATUS = """
             SELECT pg_catalog.pg_is_in_recovery(), pg_catalog.pg_postmaster_start_time()::text,
                    coalesce(repmgr.repmgrd_is_running(), false),
                    repmgr.get_repmgrd_pid(),
@@ -32,21 +32,21 @@ public final class RepmgrQuery {
 
     private RepmgrQuery() {}
 
-    record Row(NodeId id, String name, Survey.Kind type, Place place, Conninfo conninfo) {
+    record Row(NodeId id, String name, Survey.Kind type, Registration registration, Conninfo conninfo) {
 
-        AdoptionFacts.Node node(Survey.@Nullable Found found, @Nullable String problem) {
+        AdoptionFacts.Node node(Survey.@Nullable Found status, @Nullable String problem) {
             Survey.Registered registered =
-                    new Survey.Registered(id, name, type, place.active(), place.upstream(), conninfo.host(), found);
+                    new Survey.Registered(id, name, type, registration.active(), registration.upstream(), conninfo.host(), status);
             return new AdoptionFacts.Node(
                     registered,
-                    place.location(),
-                    place.priority(),
-                    conninfo.without("password").written(),
+                    registration.location(),
+                    registration.priority(),
+                    conninfo.without("password").format(),
                     problem);
         }
     }
 
-    record Place(boolean active, @Nullable NodeId upstream, String location, int priority) {}
+    record Registration(boolean active, @Nullable NodeId upstream, String location, int priority) {}
 
     public static boolean isInstalled(Connection connection) throws SQLException {
         try (Statement statement = connection.createStatement();
@@ -62,21 +62,21 @@ public final class RepmgrQuery {
                 ResultSet row = statement.executeQuery(NODES)) {
             while (row.next()) {
                 int upstream = row.getInt(5);
-                Place place = new Place(
+                Registration registration = new Registration(
                         row.getBoolean(4),
                         upstream == 0 ? null : new NodeId(upstream),
                         row.getString(6),
                         row.getInt(7));
                 nodes.add(new Row(
-                        new NodeId(row.getInt(1)), row.getString(2), kind(row.getString(3)), place, parsed(row)));
+                        new NodeId(row.getInt(1)), row.getString(2), kind(row.getString(3)), registration, parsed(row)));
             }
         }
         return nodes;
     }
 
-    static Survey.Found found(Connection connection) throws SQLException {
+    static Survey.Found status(Connection connection) throws SQLException {
         try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(FOUND)) {
+                ResultSet row = statement.executeQuery(STATUS)) {
             row.next();
             Integer pid = row.getBoolean(3) ? Integer.valueOf(row.getInt(4)) : null;
             return new Survey.Found(
@@ -88,7 +88,7 @@ public final class RepmgrQuery {
 
     /// Returns the state of the server's repmgrd.
     public static Survey.Daemon daemon(Connection connection) throws SQLException {
-        return found(connection).repmgrd();
+        return status(connection).repmgrd();
     }
 
     private static Survey.Kind kind(String type) {

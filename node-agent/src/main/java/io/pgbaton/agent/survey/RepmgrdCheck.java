@@ -1,9 +1,9 @@
 package io.pgbaton.agent.survey;
 
 import io.pgbaton.agent.config.AgentConfig;
-import io.pgbaton.agent.config.ConfigProblem;
-import io.pgbaton.agent.disk.StandingFile;
-import io.pgbaton.agent.lease.Standing;
+import io.pgbaton.agent.config.AgentConfigException;
+import io.pgbaton.agent.disk.NodeStateFile;
+import io.pgbaton.agent.lease.NodeState;
 import io.pgbaton.agent.postgres.files.DataDirectory;
 import io.pgbaton.agent.postgres.process.ServerProcesses;
 import io.pgbaton.agent.postgres.session.Sessions;
@@ -25,11 +25,11 @@ public final class RepmgrdCheck {
 
     /// Fails if repmgrd is running and not paused. Passes if the server cannot be queried, because it may be down
     /// and need the agent to start it.
-    public static void refuse(AgentConfig config) {
-        found(config).filter(Survey.Daemon::runs).ifPresent(daemon -> {
+    public static void requireNotRunning(AgentConfig config) {
+        findDaemon(config).filter(Survey.Daemon::runs).ifPresent(daemon -> {
             String node = "node " + config.node().id() + " (" + config.node().name() + ")";
             if (daemon.acts()) {
-                throw new ConfigProblem("repmgrd (pid " + daemon.pid() + ") is managing the server of " + node
+                throw new AgentConfigException("repmgrd (pid " + daemon.pid() + ") is managing the server of " + node
                  + ". Stop repmgrd on every node first (kill " + daemon.pid()
                  + ", or use your service manager). Nothing was changed.");
             }
@@ -37,10 +37,10 @@ public final class RepmgrdCheck {
         });
     }
 
-    private static Optional<Survey.Daemon> found(AgentConfig config) {
+    private static Optional<Survey.Daemon> findDaemon(AgentConfig config) {
         DataDirectory directory = new DataDirectory(config.server().dataDirectory());
         boolean managed =
-                !new StandingFile(config.local().stateDirectory()).read().equals(Standing.NEW);
+                !new NodeStateFile(config.local().stateDirectory()).read().equals(NodeState.NEW);
         if (config.node().witness()
                 || managed
                 || new ServerProcesses(directory).postmaster().isEmpty()) {

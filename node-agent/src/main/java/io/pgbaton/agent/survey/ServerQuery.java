@@ -32,7 +32,7 @@ final class ServerQuery {
 
     private ServerQuery() {}
 
-    static AdoptionFacts.Server ask(Connection connection, AdoptionFacts.Launch launch) throws SQLException {
+    static AdoptionFacts.Server run(Connection connection, AdoptionFacts.StartCommand launch) throws SQLException {
         Map<String, String> settings = new HashMap<>();
         try (Statement statement = connection.createStatement()) {
             try (ResultSet row = statement.executeQuery(SETTINGS)) {
@@ -46,7 +46,7 @@ final class ServerQuery {
                         row.getInt(1),
                         row.getBoolean(2),
                         settings,
-                        new AdoptionFacts.Streams(row.getBoolean(3), row.getLong(4)),
+                        new AdoptionFacts.Streaming(row.getBoolean(3), row.getLong(4)),
                         launch);
             }
         }

@@ -1,9 +1,9 @@
 package io.pgbaton.agent.survey;
 
 import io.pgbaton.agent.adopt.AdoptionFacts;
-import io.pgbaton.agent.adopt.Assessment;
+import io.pgbaton.agent.adopt.AdoptionAssessment;
 import io.pgbaton.agent.adopt.SettingsTranslator;
-import io.pgbaton.agent.config.ConfigProblem;
+import io.pgbaton.agent.config.AgentConfigException;
 import io.pgbaton.agent.config.Conninfo;
 import io.pgbaton.agent.config.RepmgrFile;
 import io.pgbaton.agent.postgres.session.Sessions;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// Inspects the server named by a repmgr.conf and the servers of the other nodes. Every connection has a timeout.
 public final class Surveyor {
 
-    private static final Duration DEADLINE = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private final RepmgrFile conf;
     private final Sessions sessions;
@@ -35,36 +35,36 @@ public final class Surveyor {
         AdoptionFacts facts = new Surveyor(conf).facts();
         List<Survey.Registered> nodes =
                 facts.nodes().stream().map(AdoptionFacts.Node::registered).toList();
-        return new Survey(new NodeId(conf.nodeId()), nodes, Assessment.of(facts), SettingsTranslator.of(facts));
+        return new Survey(new NodeId(conf.nodeId()), nodes, AdoptionAssessment.of(facts), SettingsTranslator.of(facts));
     }
 
     private AdoptionFacts facts() throws SQLException {
-        try (Connection own = sessions.openReader(conf.conninfo(), DEADLINE)) {
-            if (!RepmgrQuery.isInstalled(own)) {
-                throw new ConfigProblem("The repmgr extension is not installed in database " + conf.conninfo().database() + " on "
+        try (Connection local = sessions.openReader(conf.conninfo(), TIMEOUT)) {
+            if (!RepmgrQuery.isInstalled(local)) {
+                throw new AgentConfigException("The repmgr extension is not installed in database " + conf.conninfo().database() + " on "
                  + conf.conninfo().host() + ". Check that " + conf.file()
                  + " is this node's repmgr.conf.");
             }
             List<AdoptionFacts.Node> nodes =
-                    RepmgrQuery.nodes(own).stream().map(this::visited).toList();
-            return new AdoptionFacts(conf, nodes, ServerQuery.ask(own, PostmasterOpts.read(conf)), access(own));
+                    RepmgrQuery.nodes(local).stream().map(this::inspect).toList();
+            return new AdoptionFacts(conf, nodes, ServerQuery.run(local, PostmasterOpts.read(conf)), access(local));
         }
     }
 
-    private AdoptionFacts.Access access(Connection own) throws SQLException {
-        PrivilegeQuery.Rights rights = PrivilegeQuery.ask(own, conf.get("replication_user"));
+    private AdoptionFacts.Access access(Connection local) throws SQLException {
+        PrivilegeQuery.Privileges privileges = PrivilegeQuery.run(local, conf.get("replication_user"));
         return new AdoptionFacts.Access(
-                rights.role(),
-                rights.superuser(),
-                rights.lacking(),
+                privileges.role(),
+                privileges.superuser(),
+                privileges.missing(),
                 conf.conninfo().get("password").isPresent(),
                 replicationProblem(),
                 passfileProblem());
     }
 
-    private AdoptionFacts.Node visited(RepmgrQuery.Row row) {
-        try (Connection there = sessions.open(row.conninfo(), DEADLINE)) {
-            return row.node(RepmgrQuery.found(there), null);
+    private AdoptionFacts.Node inspect(RepmgrQuery.Row row) {
+        try (Connection remote = sessions.open(row.conninfo(), TIMEOUT)) {
+            return row.node(RepmgrQuery.status(remote), null);
         } catch (SQLException e) {
             return row.node(null, oneLine(e));
         }
@@ -74,7 +74,7 @@ public final class Surveyor {
         Conninfo streaming = conf.get("replication_user")
                 .map(user -> conf.conninfo().with("user", user))
                 .orElse(conf.conninfo());
-        try (Connection _ = sessions.openReplication(streaming, DEADLINE)) {
+        try (Connection _ = sessions.openReplication(streaming, TIMEOUT)) {
             return null;
         } catch (SQLException e) {
             return oneLine(e);
@@ -82,7 +82,7 @@ public final class Surveyor {
     }
 
     private @Nullable String passfileProblem() {
-        try (Connection _ = sessions.open(conf.conninfo().without("password"), DEADLINE)) {
+        try (Connection _ = sessions.open(conf.conninfo().without("password"), TIMEOUT)) {
             return null;
         } catch (SQLException e) {
             return oneLine(e);

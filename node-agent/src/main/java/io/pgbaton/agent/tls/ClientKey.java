@@ -34,11 +34,11 @@ public record ClientKey(Path file) {
         return pem().filter(found -> found.group(1).equals(PKCS_8))
                 .map(found -> Base64.getMimeDecoder().decode(found.group(2)))
                 .flatMap(key -> Stream.of("RSA", "EC", "EdDSA")
-                        .filter(algorithm -> isOf(algorithm, key))
+                        .filter(algorithm -> isKeyOf(algorithm, key))
                         .findFirst());
     }
 
-    private static boolean isOf(String algorithm, byte[] key) {
+    private static boolean isKeyOf(String algorithm, byte[] key) {
         try {
             KeyFactory.getInstance(algorithm).generatePrivate(new PKCS8EncodedKeySpec(key));
             return true;

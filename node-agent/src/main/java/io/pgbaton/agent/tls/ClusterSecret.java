@@ -10,7 +10,7 @@ import javax.crypto.spec.SecretKeySpec;
 /// The shared secret with which the agents of a cluster sign their messages. It is never printed.
 public final class ClusterSecret {
 
-    public static final int SHORTEST = 16;
+    public static final int MIN_LENGTH = 16;
     private static final String ALGORITHM = "HmacSHA256";
 
     private final byte[] key;

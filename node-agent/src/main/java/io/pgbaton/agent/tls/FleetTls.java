@@ -25,41 +25,41 @@ import org.jspecify.annotations.Nullable;
 /// no connection waits for the disk.
 public final class FleetTls {
 
-    private static final long LOOK_MILLIS = 1_000;
+    private static final long RELOAD_MILLIS = 1_000;
 
     private final LiveCredentials live;
-    private volatile Trusted trusted;
+    private volatile TrustState trusted;
 
     public FleetTls(LiveCredentials live) {
         this.live = live;
-        this.trusted = Trusted.by(live.current());
+        this.trusted = TrustState.by(live.current());
     }
 
     /// State derived from one version of the credentials. Socket factories are replaced with it, so that pooled
     /// connections from before a revocation are not reused.
-    private record Trusted(
-            Credentials credentials, Map<X509Certificate, Identity> known, Map<NodeId, SSLSocketFactory> ways) {
+    private record TrustState(
+            Credentials credentials, Map<X509Certificate, Identity> known, Map<NodeId, SSLSocketFactory> socketFactories) {
 
-        static Trusted by(Credentials credentials) {
-            return new Trusted(credentials, new ConcurrentHashMap<>(), new ConcurrentHashMap<>());
+        static TrustState by(Credentials credentials) {
+            return new TrustState(credentials, new ConcurrentHashMap<>(), new ConcurrentHashMap<>());
         }
 
         /// Validates a certificate on every request, because a connection or TLS session may predate its
         /// revocation. Node certificates have a grace period after expiry, so that leases survive it and clock
         /// errors.
-        Optional<Identity> identity(X509Certificate shown) {
-            Optional<Identity> found = Optional.ofNullable(known.get(shown)).or(() -> judged(shown));
-            found.ifPresent(identity -> known.put(shown, identity));
-            Instant end = shown.getNotAfter().toInstant();
+        Optional<Identity> identity(X509Certificate certificate) {
+            Optional<Identity> found = Optional.ofNullable(known.get(certificate)).or(() -> verify(certificate));
+            found.ifPresent(identity -> known.put(certificate, identity));
+            Instant notAfter = certificate.getNotAfter().toInstant();
             Instant now = Instant.now();
             return found.filter(identity ->
-                    now.isBefore(identity instanceof Identity.Node ? end.plus(TrustedAuthorities.OUTLIVED) : end));
+                    now.isBefore(identity instanceof Identity.Node ? notAfter.plus(TrustedAuthorities.EXPIRY_GRACE) : notAfter));
         }
 
-        private Optional<Identity> judged(X509Certificate shown) {
+        private Optional<Identity> verify(X509Certificate certificate) {
             TrustedAuthorities trusted = credentials.trusted();
-            return trusted.haveIssued(shown) && !trusted.isRevoked(shown)
-                    ? Identity.of(shown)
+            return trusted.isIssuerOf(certificate) && !trusted.isRevoked(certificate)
+                    ? Identity.of(certificate)
                             .filter(identity -> identity.fleet()
                                     .equals(credentials.identity().fleet()))
                     : Optional.empty();
@@ -71,9 +71,9 @@ public final class FleetTls {
         while (!Thread.currentThread().isInterrupted()) {
             Credentials now = live.current();
             if (!now.equals(trusted.credentials())) {
-                trusted = Trusted.by(now);
+                trusted = TrustState.by(now);
             }
-            Pause.millis(LOOK_MILLIS);
+            Pause.millis(RELOAD_MILLIS);
         }
     }
 
@@ -93,8 +93,8 @@ public final class FleetTls {
             return Optional.empty();
         }
         try {
-            return session.getPeerCertificates()[0] instanceof X509Certificate shown
-                    ? trusted.identity(shown)
+            return session.getPeerCertificates()[0] instanceof X509Certificate certificate
+                    ? trusted.identity(certificate)
                     : Optional.empty();
         } catch (SSLPeerUnverifiedException e) {
             return Optional.empty();
@@ -103,20 +103,20 @@ public final class FleetTls {
 
     /// Returns a socket factory whose handshakes succeed only with the agent of `node` in this cluster, at any
     /// address.
-    public SSLSocketFactory wayTo(NodeId node) {
-        return trusted.ways().computeIfAbsent(node, this::newWay);
+    public SSLSocketFactory socketFactoryFor(NodeId node) {
+        return trusted.socketFactories().computeIfAbsent(node, this::newSocketFactory);
     }
 
-    private SSLSocketFactory newWay(NodeId node) {
-        if (!(live.current().identity() instanceof Identity.Node own)) {
+    private SSLSocketFactory newSocketFactory(NodeId node) {
+        if (!(live.current().identity() instanceof Identity.Node self)) {
             throw new IllegalStateException("the agent's credentials are not node credentials");
         }
-        Identity meant = new Identity.Node(own.fleet(), own.cluster(), node);
+        Identity expected = new Identity.Node(self.fleet(), self.cluster(), node);
         try {
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(
                     new KeyManager[] {live.keyManager()},
-                    new TrustManager[] {new SoleIdentityTrust(live.trustManager(), meant)},
+                    new TrustManager[] {new PinnedIdentityTrustManager(live.trustManager(), expected)},
                     null);
             return context.getSocketFactory();
         } catch (GeneralSecurityException e) {

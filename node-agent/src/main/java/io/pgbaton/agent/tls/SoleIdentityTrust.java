@@ -11,21 +11,21 @@ import org.jspecify.annotations.Nullable;
 
 /// Trusts exactly one component of the fleet. It compares identities instead of host names, because addresses can
 /// change or be reused by another node.
-final class SoleIdentityTrust extends X509ExtendedTrustManager {
+final class PinnedIdentityTrustManager extends X509ExtendedTrustManager {
 
     private final X509ExtendedTrustManager fleet;
-    private final Identity meant;
+    private final Identity expected;
 
-    SoleIdentityTrust(X509ExtendedTrustManager fleet, Identity meant) {
+    PinnedIdentityTrustManager(X509ExtendedTrustManager fleet, Identity expected) {
         this.fleet = fleet;
-        this.meant = meant;
+        this.expected = expected;
     }
 
-    private void requireMeant(X509Certificate[] chain) throws CertificateException {
-        Optional<Identity> shown = Identity.of(chain[0]);
-        if (shown.filter(meant::equals).isEmpty()) {
+    private void requireExpected(X509Certificate[] chain) throws CertificateException {
+        Optional<Identity> actual = Identity.of(chain[0]);
+        if (actual.filter(expected::equals).isEmpty()) {
             throw new CertificateException("the peer's certificate belongs to "
-             + shown.map(Identity::uri).orElse("no fleet component") + ", expected " + meant.uri());
+             + actual.map(Identity::uri).orElse("no fleet component") + ", expected " + expected.uri());
         }
     }
 
@@ -33,20 +33,20 @@ final class SoleIdentityTrust extends X509ExtendedTrustManager {
     public void checkServerTrusted(X509Certificate[] chain, String type, @Nullable Socket socket)
             throws CertificateException {
         fleet.checkServerTrusted(chain, type, socket);
-        requireMeant(chain);
+        requireExpected(chain);
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type, @Nullable SSLEngine engine)
             throws CertificateException {
         fleet.checkServerTrusted(chain, type, engine);
-        requireMeant(chain);
+        requireExpected(chain);
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
         fleet.checkServerTrusted(chain, type);
-        requireMeant(chain);
+        requireExpected(chain);
     }
 
     @Override

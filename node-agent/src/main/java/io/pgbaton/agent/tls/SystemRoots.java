@@ -12,7 +12,7 @@ public final class SystemRoots {
     /// The `sslrootcert` value that selects the bundle in libpq.
     public static final String KEYWORD = "system";
 
-    private static final List<String> USUAL = List.of(
+    private static final List<String> STANDARD_LOCATIONS = List.of(
             "/etc/ssl/certs/ca-certificates.crt",
             "/etc/pki/tls/certs/ca-bundle.crt",
             "/etc/ssl/ca-bundle.pem",
@@ -21,7 +21,7 @@ public final class SystemRoots {
     private SystemRoots() {}
 
     public static Optional<Path> file() {
-        return Stream.concat(Stream.ofNullable(System.getenv("SSL_CERT_FILE")), USUAL.stream())
+        return Stream.concat(Stream.ofNullable(System.getenv("SSL_CERT_FILE")), STANDARD_LOCATIONS.stream())
                 .map(Path::of)
                 .filter(Files::isReadable)
                 .findFirst();

@@ -7,18 +7,18 @@ final class AccessAdvice {
 
     private AccessAdvice() {}
 
-    static String of(String sqlState, String why) {
-        String said = why.toLowerCase(Locale.ROOT);
-        if (said.contains("a different server")) {
+    static String of(String sqlState, String error) {
+        String message = error.toLowerCase(Locale.ROOT);
+        if (message.contains("a different server")) {
             return "correct the host and port in conninfo, then reload the agent";
         }
-        if (said.contains("does not resolve")) {
+        if (message.contains("does not resolve")) {
             return "correct the host name in conninfo or in DNS";
         }
-        if (said.contains("does not support tls")) {
+        if (message.contains("does not support tls")) {
             return "give the server a certificate: pgbaton node enrol --postgres";
         }
-        if (said.contains("certificat") || said.contains("ssl") || said.contains("pkix")) {
+        if (message.contains("certificat") || message.contains("ssl") || message.contains("pkix")) {
             return "renew the certificate, or correct sslrootcert and sslmode in conninfo";
         }
         if (sqlState.startsWith("28") || sqlState.startsWith("08")) {

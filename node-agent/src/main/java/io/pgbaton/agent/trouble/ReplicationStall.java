@@ -10,13 +10,13 @@ import org.jspecify.annotations.Nullable;
 record ReplicationStall(Heartbeat.@Nullable Wal wal, long since) {
 
     /// Longer than a healthy disk needs to replay a checkpoint and reach the next commit.
-    static final long PATIENCE_MILLIS = 30_000;
+    static final long TIMEOUT_MILLIS = 30_000;
 
     static final ReplicationStall NONE = new ReplicationStall(null, 0);
 
-    ReplicationStall look(Observation seen, long nowMillis) {
-        ServerStatus status = seen.status();
-        if (status == null || !seen.streams()) {
+    ReplicationStall update(Observation observation, long nowMillis) {
+        ServerStatus status = observation.status();
+        if (status == null || !observation.streams()) {
             return NONE;
         }
         Long lag = status.receiver().lagBytes();
@@ -26,7 +26,7 @@ record ReplicationStall(Heartbeat.@Nullable Wal wal, long since) {
         return status.wal().equals(wal) ? this : new ReplicationStall(status.wal(), nowMillis);
     }
 
-    boolean isLong(long nowMillis) {
-        return wal != null && nowMillis - since >= PATIENCE_MILLIS;
+    boolean isStalled(long nowMillis) {
+        return wal != null && nowMillis - since >= TIMEOUT_MILLIS;
     }
 }

@@ -9,10 +9,10 @@ import java.util.Optional;
 /// Checks that the state directory is writable before a lease, promise or fence depends on it.
 public final class StateDirectoryCheck {
 
-    private static final long EVERY_MILLIS = 5_000;
+    private static final long INTERVAL_MILLIS = 5_000;
 
     private final Path directory;
-    private long lookedAt = Long.MIN_VALUE;
+    private long checkedAt = Long.MIN_VALUE;
     private Optional<String> problem = Optional.empty();
 
     public StateDirectoryCheck(Path directory) {
@@ -20,15 +20,15 @@ public final class StateDirectoryCheck {
     }
 
     /// Returns the problem and its remedy, if any. The result is cached briefly. `nowMillis` is monotonic.
-    public Optional<String> look(long nowMillis) {
-        if (lookedAt == Long.MIN_VALUE || nowMillis - lookedAt >= EVERY_MILLIS) {
-            lookedAt = nowMillis;
-            problem = tried();
+    public Optional<String> check(long nowMillis) {
+        if (checkedAt == Long.MIN_VALUE || nowMillis - checkedAt >= INTERVAL_MILLIS) {
+            checkedAt = nowMillis;
+            problem = tryWrite();
         }
         return problem;
     }
 
-    private Optional<String> tried() {
+    private Optional<String> tryWrite() {
         try {
             // Create a new file each time, because an existing file can be overwritten even on a full disk.
             Path probe = directory.resolve("probe");
@@ -36,12 +36,12 @@ public final class StateDirectoryCheck {
             Files.delete(probe);
             return Optional.empty();
         } catch (IOException e) {
-            return Optional.of("Cannot write to the agent's state_directory " + directory + " (" + why(e)
+            return Optional.of("Cannot write to the agent's state_directory " + directory + " (" + describe(e)
              + "), so this node cannot hold a lease or promise a term. Free up disk space, or correct the directory's owner and mode.");
         }
     }
 
-    private static String why(IOException e) {
+    private static String describe(IOException e) {
         return e instanceof FileSystemException file && file.getReason() != null
                 ? file.getReason()
                 : e.getClass().getSimpleName().equals("AccessDeniedException")

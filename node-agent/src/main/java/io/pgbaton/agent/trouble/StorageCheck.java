@@ -11,7 +11,7 @@ import java.util.Optional;
 public final class StorageCheck {
 
     /// PostgreSQL stops with a PANIC if there is no space for another 16 MiB WAL segment.
-    private static final long SEGMENT = 16L << 20;
+    private static final long SEGMENT_BYTES = 16L << 20;
 
     private final Path dataDirectory;
 
@@ -19,25 +19,25 @@ public final class StorageCheck {
         this.dataDirectory = dataDirectory;
     }
 
-    Optional<Trouble> look() {
+    Optional<ServerProblem> check() {
         try {
             FileStore data = Files.getFileStore(dataDirectory);
             FileStore wal = Files.getFileStore(dataDirectory.resolve("pg_wal"));
             if (data.isReadOnly() || wal.isReadOnly()) {
-                return Optional.of(new Trouble(
+                return Optional.of(new ServerProblem(
                         Reason.READ_ONLY_FILE_SYSTEM,
                         "The file system of " + dataDirectory + " is mounted read-only. Check the kernel log, and"
                                 + " remount it once the disk is healthy."));
             }
-            return room(wal.getUsableSpace());
+            return checkFreeSpace(wal.getUsableSpace());
         } catch (IOException e) {
             return Optional.empty(); // There is no data directory, which the server's state already reports.
         }
     }
 
-    private Optional<Trouble> room(long usable) {
-        return usable < SEGMENT
-                ? Optional.of(new Trouble(
+    private Optional<ServerProblem> checkFreeSpace(long usable) {
+        return usable < SEGMENT_BYTES
+                ? Optional.of(new ServerProblem(
                         Reason.WAL_DISK_FULL,
                         "pg_wal in " + dataDirectory + " has " + (usable >> 10) + " KiB free, less than one 16 MiB"
                          + " segment. Free up disk space, or check whether a replication slot or a failing archive_command"

@@ -3,4 +3,4 @@ package io.pgbaton.agent.trouble;
 import io.pgbaton.contracts.Reason;
 
 /// A problem with the server: its reason code, and a message with the details and the remedy.
-public record Trouble(Reason reason, String details) {}
+public record ServerProblem(Reason reason, String details) {}

@@ -3,14 +3,14 @@ package io.pgbaton.agent.warmup;
 import io.pgbaton.agent.act.promote.ElectionResponder;
 import io.pgbaton.agent.lease.LeaseClock;
 import io.pgbaton.agent.lease.LeaseRules;
-import io.pgbaton.agent.lease.Standing;
+import io.pgbaton.agent.lease.NodeState;
 import io.pgbaton.agent.moves.DecisionLog;
 import io.pgbaton.agent.moves.Lineage;
 import io.pgbaton.agent.moves.Move;
 import io.pgbaton.agent.moves.MoveSituation;
 import io.pgbaton.agent.moves.PromotionStep;
 import io.pgbaton.agent.moves.Reconciler;
-import io.pgbaton.agent.state.DurableStanding;
+import io.pgbaton.agent.state.DurableNodeState;
 import io.pgbaton.agent.state.LeaseState;
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.ClusterPolicy;
@@ -42,7 +42,7 @@ import java.util.stream.IntStream;
 public final class FailoverWarmUp {
 
     private static final ClusterId CLUSTER = new ClusterId("rehearsal");
-    private static final NodeId ME = new NodeId(2);
+    private static final NodeId SELF = new NodeId(2);
     private static final NodeId OTHER = new NodeId(3);
     private static final SystemId SYSTEM = new SystemId("1");
     private static final String NONCE = "rehearsal";
@@ -52,108 +52,108 @@ public final class FailoverWarmUp {
             ClusterPolicy.NONE.with(new ClusterPolicy.LastFailover(Instant.EPOCH, new Term(1), false));
 
     private final LeaseRules rules;
-    private final List<String> done = new ArrayList<>();
-    private final MadeUpHost host = new MadeUpHost();
+    private final List<String> trace = new ArrayList<>();
+    private final WarmUpHost host = new WarmUpHost();
     private final LeaseState leases;
-    private DecisionLog log = DecisionLog.unread(CLUSTER, ME);
+    private DecisionLog log = DecisionLog.unread(CLUSTER, SELF);
     private Lineage lineage = Lineage.UNKNOWN;
-    private long gaveUpMillisAgo = LONG_AGO;
+    private long fencedMillisAgo = LONG_AGO;
 
     private FailoverWarmUp(LeaseRules rules) {
         this.rules = rules;
         this.leases = new LeaseState(
-                rules, new LeaseState.Host(host, host, "/rehearsal"), new DurableStanding(host.standing()));
+                rules, new LeaseState.Host(host, host, "/rehearsal"), new DurableNodeState(host.stateStore()));
     }
 
     /// Runs the simulation and returns the names of the moves and steps, in order.
-    public static List<String> play(LeaseRules rules) {
-        return new FailoverWarmUp(rules).play();
+    public static List<String> run(LeaseRules rules) {
+        return new FailoverWarmUp(rules).run();
     }
 
-    private List<String> play() {
+    private List<String> run() {
         lead();
-        loseTheServer();
-        answer();
+        crash();
+        respond();
         promote();
         follow();
-        return done;
+        return trace;
     }
 
     private void lead() {
-        view(1, ME, new Phase.Steady());
-        bind(standing ->
-                standing.promise(new Term(1)).adopt(new Term(1), log.view().version()));
-        leases.change((lease, now) -> lease.lead(LeaseClock.Reign.of(log.view(), ME), now)
+        view(1, SELF, new Phase.Steady());
+        changeState(state ->
+                state.promise(new Term(1)).adopt(new Term(1), log.view().version()));
+        leases.change((lease, now) -> lease.lead(LeaseClock.Leadership.of(log.view(), SELF), now)
                 .claimSent(NONCE, now)
                 .claimRead(NONCE, true, now));
-        leases.acknowledged(new LeaseClock.Beat(new Term(1), leases.now()));
-        leases.change((lease, now) -> lease.granted(new LeaseClock.GrantAsked(OTHER, new Term(1), now), true, now));
+        leases.acknowledged(new LeaseClock.SentHeartbeat(new Term(1), leases.now()));
+        leases.change((lease, now) -> lease.granted(new LeaseClock.SentGrantRequest(OTHER, new Term(1), now), true, now));
         leases.write();
         move(ServerState.RUNNING, Role.PRIMARY);
     }
 
-    private void loseTheServer() {
+    private void crash() {
         move(ServerState.CRASHED, Role.PRIMARY);
-        bind(standing -> standing.fence(new Term(1)));
+        changeState(state -> state.fence(new Term(1)));
         leases.end(new Term(1));
-        gaveUpMillisAgo = 0;
+        fencedMillisAgo = 0;
         move(ServerState.CRASHED, Role.PRIMARY);
-        gaveUpMillisAgo = LONG_AGO;
+        fencedMillisAgo = LONG_AGO;
     }
 
-    private void answer() {
-        host.pass(rules.grantLasts() + 1);
-        view(1, ME, new Phase.Freezing(new Term(2), Reason.PRIMARY_RELEASED, true, null));
+    private void respond() {
+        host.advance(rules.grantDuration() + 1);
+        view(1, SELF, new Phase.Freezing(new Term(2), Reason.PRIMARY_RELEASED, true, null));
         Decision.Freeze freeze = new Decision.Freeze(CLUSTER, log.view().version(), new Term(2), true);
         read(freeze);
         move(ServerState.RUNNING, Role.STANDBY);
         leases.reply(freeze, null);
         FreezeAnswer.Position end = new FreezeAnswer.Position(new Timeline(1), new Lsn(1), new Lsn(1));
-        Report answer =
-                FreezeAnswer.promised(CLUSTER, ME, freeze.term(), end).after(ElectionResponder.rehearse(freeze.term()));
-        JsonCodec.read(JsonCodec.write(answer), Report.class);
+        Report respond =
+                FreezeAnswer.promised(CLUSTER, SELF, freeze.term(), end).after(ElectionResponder.warmUp(freeze.term()));
+        JsonCodec.read(JsonCodec.write(respond), Report.class);
     }
 
     private void promote() {
-        view(2, ME, new Phase.Promoting(OTHER, Reason.FURTHEST_LSN, null));
+        view(2, SELF, new Phase.Promoting(OTHER, Reason.FURTHEST_LSN, null));
         Decision.Tail tail = new Decision.Tail(OTHER, "http://127.0.0.1", 1, false);
-        Decision.Promote command = new Decision.Promote(CLUSTER, log.view().version(), new Term(2), ME, tail);
+        Decision.Promote command = new Decision.Promote(CLUSTER, log.view().version(), new Term(2), SELF, tail);
         read(command);
         move(ServerState.RUNNING, Role.STANDBY);
         PromotionStep.Progress progress = PromotionStep.Progress.NONE;
         PromotionStep step = step(command, progress);
         // A promotion has eight steps.
         for (int steps = 0; steps < 20 && !(step instanceof PromotionStep.Done); steps++) {
-            progress = take(step, progress);
+            progress = apply(step, progress);
             step = step(command, progress);
         }
-        lineage = lineage.settled(new Timeline(2));
+        lineage = lineage.resolveAttempt(new Timeline(2));
         move(ServerState.RUNNING, Role.PRIMARY);
     }
 
     private PromotionStep step(Decision.Promote command, PromotionStep.Progress progress) {
-        PromotionStep step = PromotionStep.next(command, look(), progress);
-        done.add(step.getClass().getSimpleName());
+        PromotionStep step = PromotionStep.next(command, snapshot(), progress);
+        trace.add(step.getClass().getSimpleName());
         return step;
     }
 
-    private PromotionStep.Look look() {
-        return new PromotionStep.Look(log, leases.durable().standing(), leases.lease(), leases.now());
+    private PromotionStep.Snapshot snapshot() {
+        return new PromotionStep.Snapshot(log, leases.durable().current(), leases.lease(), leases.now());
     }
 
-    private PromotionStep.Progress take(PromotionStep step, PromotionStep.Progress progress) {
+    private PromotionStep.Progress apply(PromotionStep step, PromotionStep.Progress progress) {
         switch (step) {
             case PromotionStep.FetchTail _ -> {
                 return progress.withTail(true);
             }
             case PromotionStep.Accept _ -> {
-                bind(standing -> standing.promise(new Term(2)));
-                leases.change((lease, now) -> lease.lead(LeaseClock.Reign.of(log.view(), ME), now));
+                changeState(state -> state.promise(new Term(2)));
+                leases.change((lease, now) -> lease.lead(LeaseClock.Leadership.of(log.view(), SELF), now));
             }
             case PromotionStep.Claim _ -> claim();
             case PromotionStep.Arm _ -> {
                 lineage = lineage.attempting(new Term(2), new Timeline(1));
-                bind(standing -> standing.adopt(new Term(2), log.view().version()));
+                changeState(state -> state.adopt(new Term(2), log.view().version()));
                 leases.write();
                 return progress.armedFor(new Term(2));
             }
@@ -161,51 +161,51 @@ public final class FailoverWarmUp {
                 return progress.withCall();
             }
             case PromotionStep.Await _ -> {
-                return progress.seen(progress.called(), false);
+                return progress.withObservation(progress.called(), false);
             }
-            case PromotionStep.Done _, PromotionStep.Refuse _, PromotionStep.GiveWay _ -> {}
+            case PromotionStep.Done _, PromotionStep.Refuse _, PromotionStep.Yield _ -> {}
             case PromotionStep.Abandon _, PromotionStep.Fail _ -> {}
         }
         return progress;
     }
 
     private void claim() {
-        Decision.Claim claim = new Decision.Claim(CLUSTER, log.view().version(), new Term(2), ME, NONCE);
+        Decision.Claim claim = new Decision.Claim(CLUSTER, log.view().version(), new Term(2), SELF, NONCE);
         leases.change((lease, now) -> lease.claimSent(NONCE, now));
         read(claim);
         leases.change((lease, now) -> lease.claimRead(NONCE, log.upholds(claim), now));
     }
 
     private void follow() {
-        view(3, OTHER, new Phase.Promoting(ME, Reason.FURTHEST_LSN, null));
+        view(3, OTHER, new Phase.Promoting(SELF, Reason.FURTHEST_LSN, null));
         move(ServerState.RUNNING, Role.PRIMARY);
-        bind(standing -> standing.fence(new Term(2)));
+        changeState(state -> state.fence(new Term(2)));
         leases.end(new Term(2));
         view(3, OTHER, new Phase.Steady());
         long version = log.view().version();
-        read(new Decision.Follow(CLUSTER, version, new Term(3), ME, OTHER));
-        Standing fenced = leases.durable().standing();
+        read(new Decision.Follow(CLUSTER, version, new Term(3), SELF, OTHER));
+        NodeState fenced = leases.durable().current();
         // A node that was never fenced follows without a rejoin.
-        bind(_ -> Standing.NEW.promise(new Term(3)));
+        changeState(_ -> NodeState.NEW.promise(new Term(3)));
         move(ServerState.RUNNING, Role.STANDBY);
-        bind(_ -> fenced);
-        read(new Decision.Rejoin(CLUSTER, version, new Term(3), ME, new Decision.Returning(OTHER, true)));
+        changeState(_ -> fenced);
+        read(new Decision.Rejoin(CLUSTER, version, new Term(3), SELF, new Decision.Returning(OTHER, true)));
         move(ServerState.CRASHED, Role.PRIMARY);
     }
 
-    private void bind(UnaryOperator<Standing> change) {
+    private void changeState(UnaryOperator<NodeState> change) {
         leases.durable().change(change);
     }
 
     private void move(ServerState state, Role role) {
         MoveSituation situation = new MoveSituation(
                 log,
-                leases.durable().standing(),
+                leases.durable().current(),
                 new MoveSituation.Lease(leases.lease(), leases.now()),
                 new MoveSituation.Server(state, role, SYSTEM, MoveSituation.Upstream.NONE),
-                new MoveSituation.Past(true, false, 0, true, gaveUpMillisAgo));
+                new MoveSituation.AgentHistory(true, false, 0, true, fencedMillisAgo));
         Move next = Reconciler.next(situation);
-        done.add(next.getClass().getSimpleName());
+        trace.add(next.getClass().getSimpleName());
     }
 
     private void view(long term, NodeId primary, Phase phase) {
@@ -220,7 +220,7 @@ public final class FailoverWarmUp {
                 SYSTEM,
                 new Timeline(term),
                 List.of(new ClusterView.Opened(new Timeline(term), new Term(term))),
-                new ClusterView.Held(ME, new Term(term)));
+                new ClusterView.Held(SELF, new Term(term)));
         ClusterView view = new ClusterView(CLUSTER, before + 1, reign, phase, members, POLICY, TRACE);
         read(new Decision.ViewChanged(view, before, Reason.NODE_CHANGED, "rehearsal"));
     }

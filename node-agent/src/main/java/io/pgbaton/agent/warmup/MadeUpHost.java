@@ -3,31 +3,31 @@ package io.pgbaton.agent.warmup;
 import io.pgbaton.agent.lease.HostClock;
 import io.pgbaton.agent.lease.LeaseRecord;
 import io.pgbaton.agent.lease.LeaseStore;
-import io.pgbaton.agent.lease.Standing;
-import io.pgbaton.agent.lease.StandingStore;
+import io.pgbaton.agent.lease.NodeState;
+import io.pgbaton.agent.lease.NodeStateStore;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.report.PrimaryPosition;
 import java.util.Optional;
 
 /// A simulated host with a manual clock and storage that discards every write.
-final class MadeUpHost implements HostClock, LeaseStore {
+final class WarmUpHost implements HostClock, LeaseStore {
 
     private long now = 1_000_000;
 
-    void pass(long millis) {
+    void advance(long millis) {
         now += millis;
     }
 
-    StandingStore standing() {
-        return new StandingStore() {
+    NodeStateStore stateStore() {
+        return new NodeStateStore() {
             @Override
-            public Standing read() {
-                return Standing.NEW;
+            public NodeState read() {
+                return NodeState.NEW;
             }
 
             @Override
-            public void write(Standing standing) {}
+            public void write(NodeState stateStore) {}
         };
     }
 
@@ -58,18 +58,18 @@ final class MadeUpHost implements HostClock, LeaseStore {
     public void remove() {}
 
     @Override
-    public void keepView(ClusterView view) {}
+    public void storeView(ClusterView view) {}
 
     @Override
-    public Optional<ClusterView> keptView() {
+    public Optional<ClusterView> storedView() {
         return Optional.empty();
     }
 
     @Override
-    public void keepPosition(PrimaryPosition position) {}
+    public void storePosition(PrimaryPosition position) {}
 
     @Override
-    public Optional<PrimaryPosition> keptPosition() {
+    public Optional<PrimaryPosition> storedPosition() {
         return Optional.empty();
     }
 

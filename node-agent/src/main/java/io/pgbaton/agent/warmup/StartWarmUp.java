@@ -7,12 +7,12 @@ import java.lang.management.ManagementFactory;
 
 /// Loads what the first heartbeat needs on another thread while the main thread reads the configuration and keys. A
 /// restarted agent has only the rest of its lease to start up (rule V2).
-public final class StartWarmUp {
+public final class StartupWarmUp {
 
-    private StartWarmUp() {}
+    private StartupWarmUp() {}
 
     /// Starts the warm-up in the background.
-    public static void begin() {
+    public static void start() {
         Thread.ofPlatform().daemon().name("warm-up").start(() -> {
             JsonCodec.prepareReading(ClusterView.class);
             JsonCodec.prepareWriting(Heartbeat.class);

@@ -11,17 +11,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /// Streams a large response body. Each write waits until its chunk is sent, so only one chunk is in memory.
-final class AnswerStream extends OutputStream {
+final class ResponseStream extends OutputStream {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(10);
 
     private final HttpServerResponse response;
-    private final Runnable taken;
+    private final Runnable beforeWrite;
 
     /// `beforeWrite` runs before each chunk.
-    AnswerStream(HttpServerResponse response, Runnable taken) {
+    ResponseStream(HttpServerResponse response, Runnable beforeWrite) {
         this.response = response;
-        this.taken = taken;
+        this.beforeWrite = beforeWrite;
     }
 
     @Override
@@ -31,18 +31,18 @@ final class AnswerStream extends OutputStream {
 
     @Override
     public void write(byte[] bytes, int from, int length) throws IOException {
-        taken.run();
-        await(response.write(Buffer.buffer(length).appendBytes(bytes, from, length)), PATIENCE);
+        beforeWrite.run();
+        await(response.write(Buffer.buffer(length).appendBytes(bytes, from, length)), WRITE_TIMEOUT);
     }
 
     /// Waits for a future. Must not be called on the event loop.
-    static <T> T await(Future<T> future, Duration patience) throws IOException {
+    static <T> T await(Future<T> future, Duration timeout) throws IOException {
         try {
-            return future.toCompletionStage().toCompletableFuture().get(patience.toNanos(), TimeUnit.NANOSECONDS);
+            return future.toCompletionStage().toCompletableFuture().get(timeout.toNanos(), TimeUnit.NANOSECONDS);
         } catch (ExecutionException e) {
             throw e.getCause() instanceof IOException cause ? cause : new IOException(e.getCause());
         } catch (TimeoutException e) {
-            throw new IOException("timed out after " + patience.toMillis() + " ms", e);
+            throw new IOException("timed out after " + timeout.toMillis() + " ms", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);

@@ -10,22 +10,22 @@ import java.util.List;
 /// Limits connections when they are accepted, before the cost of a TLS handshake. Vert.x has no setting for this.
 final class BoundedTransport extends JDKTransport {
 
-    private final OpenConnections connections;
+    private final ConnectionLimiter connections;
 
-    BoundedTransport(OpenConnections connections) {
+    BoundedTransport(ConnectionLimiter connections) {
         this.connections = connections;
     }
 
     @Override
     public ChannelFactory<? extends ServerChannel> serverChannelFactory(boolean domainSocket) {
-        return () -> new Door(connections);
+        return () -> new LimitingServerChannel(connections);
     }
 
-    private static final class Door extends NioServerSocketChannel {
+    private static final class LimitingServerChannel extends NioServerSocketChannel {
 
-        private final OpenConnections connections;
+        private final ConnectionLimiter connections;
 
-        Door(OpenConnections connections) {
+        LimitingServerChannel(ConnectionLimiter connections) {
             this.connections = connections;
         }
 
@@ -34,10 +34,10 @@ final class BoundedTransport extends JDKTransport {
             int before = accepted.size();
             int read = super.doReadMessages(accepted);
             if (accepted.size() > before
-                    && accepted.getLast() instanceof Channel newcomer
-                    && !connections.admits(newcomer)) {
+                    && accepted.getLast() instanceof Channel channel
+                    && !connections.admit(channel)) {
                 accepted.removeLast();
-                newcomer.unsafe().closeForcibly();
+                channel.unsafe().closeForcibly();
             }
             return read;
         }

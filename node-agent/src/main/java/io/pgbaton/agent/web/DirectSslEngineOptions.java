@@ -23,15 +23,15 @@ final class DirectSslEngineOptions extends JdkSSLEngineOptions {
 
     @Override
     public SslContextFactory sslContextFactory() {
-        SSLParameters usual = context.getDefaultSSLParameters();
+        SSLParameters defaults = context.getDefaultSSLParameters();
         return () -> new JdkSslContext(
                 context,
                 false,
-                List.of(usual.getCipherSuites()),
+                List.of(defaults.getCipherSuites()),
                 IdentityCipherSuiteFilter.INSTANCE,
                 null,
                 clientAuth,
-                usual.getProtocols(),
+                defaults.getProtocols(),
                 false);
     }
 

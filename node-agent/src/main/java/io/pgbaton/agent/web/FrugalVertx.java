@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 
 /// Creates a Vert.x instance with one event loop and little memory, because the agent shares its host with
 /// PostgreSQL.
-final class FrugalVertx {
+final class MinimalVertx {
 
     /// System properties that Netty and Vert.x read at class loading. By default, Netty allocates 4 MB chunks.
     /// Callers resolve host names themselves.
@@ -22,20 +22,20 @@ final class FrugalVertx {
             "io.netty.noKeySetOptimization", "true",
             "vertx.disableDnsResolver", "true");
 
-    private static final int ONE = 1;
+    private static final int POOL_SIZE = 1;
 
-    private FrugalVertx() {}
+    private MinimalVertx() {}
 
-    static Vertx with(OpenConnections connections) {
+    static Vertx create(ConnectionLimiter connections) {
         SETTINGS.forEach((name, value) -> {
             if (System.getProperty(name) == null) {
                 System.setProperty(name, value);
             }
         });
         VertxOptions options = new VertxOptions()
-                .setEventLoopPoolSize(ONE)
-                .setWorkerPoolSize(ONE)
-                .setInternalBlockingPoolSize(ONE)
+                .setEventLoopPoolSize(POOL_SIZE)
+                .setWorkerPoolSize(POOL_SIZE)
+                .setInternalBlockingPoolSize(POOL_SIZE)
                 .setUseDaemonThread(true)
                 // Do not warn about blocked threads after the host has stalled.
                 .setBlockedThreadCheckInterval(TimeUnit.DAYS.toMillis(1))

@@ -2,7 +2,7 @@ package io.pgbaton.agent.web;
 
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.ClientAuth;
-import io.pgbaton.agent.concurrent.EveryMinute;
+import io.pgbaton.agent.concurrent.LogThrottle;
 import io.pgbaton.agent.concurrent.Pause;
 import io.pgbaton.agent.tls.FleetTls;
 import io.vertx.core.Vertx;
@@ -30,67 +30,67 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// An HTTP/1.1 server. Many slow clients cost it at most a few megabytes and do not affect other listeners.
-public final class Listener implements AutoCloseable {
+public final class HttpListener implements AutoCloseable {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Listener.class);
-    private static final EveryMinute FAILURE = new EveryMinute();
+    private static final Logger LOG = LoggerFactory.getLogger(HttpListener.class);
+    private static final LogThrottle FAILURE_WARNINGS = new LogThrottle();
 
     /// A TLS connection can take 100 kB of the 48 MB heap.
-    private static final int MOST_CONNECTIONS = 64;
+    private static final int MAX_CONNECTIONS = 64;
 
-    private static final int MOST_HEADER_BYTES = 8_192;
-    private static final int MOST_LINE_BYTES = 4_096;
-    private static final int MOST_BODY_BYTES = 4_096;
-    private static final int PART_BYTES = 65_536;
-    private static final long LOOK_MILLIS = 500;
+    private static final int MAX_HEADER_BYTES = 8_192;
+    private static final int MAX_LINE_BYTES = 4_096;
+    private static final int MAX_BODY_BYTES = 4_096;
+    private static final int CHUNK_BYTES = 65_536;
+    private static final long SWEEP_MILLIS = 500;
 
-    private static final Duration TO_START = Duration.ofSeconds(30);
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(30);
     /// The previous agent releases the port shortly after the handover.
-    private static final Duration TO_BE_FREE = Duration.ofSeconds(2);
-    private static final Duration TO_CLOSE = Duration.ofSeconds(1);
+    private static final Duration BIND_TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
 
-    private final OpenConnections connections = new OpenConnections(MOST_CONNECTIONS);
-    private final Vertx vertx = FrugalVertx.with(connections);
+    private final ConnectionLimiter connections = new ConnectionLimiter(MAX_CONNECTIONS);
+    private final Vertx vertx = MinimalVertx.create(connections);
     private final Access access;
-    private final WebSite site;
+    private final WebRoutes routes;
     private final HttpServer server;
 
     /// With `tls`, the server requests a client certificate. With `requireClientCertificate`, it rejects clients
     /// without a fleet certificate.
-    public record Access(Optional<FleetTls> tls, boolean proven) {}
+    public record Access(Optional<FleetTls> tls, boolean requireClientCertificate) {}
 
-    private Listener(InetSocketAddress place, Access access, WebSite site) throws IOException {
+    private HttpListener(InetSocketAddress address, Access access, WebRoutes routes) throws IOException {
         this.access = access;
-        this.site = site;
+        this.routes = routes;
         try {
-            this.server = listening(SocketAddress.inetSocketAddress(place));
+            this.server = listen(SocketAddress.inetSocketAddress(address));
         } catch (IOException e) {
             vertx.close();
             throw e;
         }
-        vertx.setPeriodic(LOOK_MILLIS, _ -> connections.closeOverdue(System.nanoTime()));
+        vertx.setPeriodic(SWEEP_MILLIS, _ -> connections.closeOverdue(System.nanoTime()));
     }
 
     /// Starts a listener on a local address. Port 0 selects any free port.
-    public static Listener start(InetSocketAddress place, Access access, WebSite site) throws IOException {
-        if (place.isUnresolved()) {
+    public static HttpListener start(InetSocketAddress address, Access access, WebRoutes routes) throws IOException {
+        if (address.isUnresolved()) {
             throw new IOException("no such host");
         }
-        return new Listener(place, access, site);
+        return new HttpListener(address, access, routes);
     }
 
-    private HttpServer listening(SocketAddress place) throws IOException {
-        long end = System.nanoTime() + TO_BE_FREE.toNanos();
+    private HttpServer listen(SocketAddress address) throws IOException {
+        long deadline = System.nanoTime() + BIND_TIMEOUT.toNanos();
         while (true) {
             try {
-                return AnswerStream.await(
+                return ResponseStream.await(
                         vertx.createHttpServer(options())
-                                .requestHandler(this::take)
+                                .requestHandler(this::accept)
                                 .exceptionHandler(_ -> {})
-                                .listen(place),
-                        TO_START);
+                                .listen(address),
+                        START_TIMEOUT);
             } catch (BindException e) {
-                if (System.nanoTime() - end >= 0) {
+                if (System.nanoTime() - deadline >= 0) {
                     throw e;
                 }
                 Pause.millis(20);
@@ -100,8 +100,8 @@ public final class Listener implements AutoCloseable {
 
     private HttpServerOptions options() {
         HttpServerOptions options = new HttpServerOptions()
-                .setMaxHeaderSize(MOST_HEADER_BYTES)
-                .setMaxInitialLineLength(MOST_LINE_BYTES)
+                .setMaxHeaderSize(MAX_HEADER_BYTES)
+                .setMaxInitialLineLength(MAX_LINE_BYTES)
                 .setHttp2ClearTextEnabled(false)
                 .setUseAlpn(false)
                 .setPerFrameWebSocketCompressionSupported(false)
@@ -110,7 +110,7 @@ public final class Listener implements AutoCloseable {
                 .ifPresent(tls -> options.setSsl(true)
                         .setKeyCertOptions(KeyCertOptions.wrap(tls.keys()))
                         .setSslEngineOptions(new DirectSslEngineOptions(
-                                tls.context(), access.proven() ? ClientAuth.REQUIRE : ClientAuth.OPTIONAL)));
+                                tls.context(), access.requireClientCertificate() ? ClientAuth.REQUIRE : ClientAuth.OPTIONAL)));
         return options;
     }
 
@@ -118,76 +118,76 @@ public final class Listener implements AutoCloseable {
         return server.actualPort();
     }
 
-    private void take(HttpServerRequest request) {
-        connections.asked(channelOf(request));
+    private void accept(HttpServerRequest request) {
+        connections.onRequest(channelOf(request));
         if (!request.method().equals(HttpMethod.POST)) {
-            answer(request, "");
+            dispatch(request, "");
             return;
         }
         Buffer body = Buffer.buffer();
-        request.handler(part -> {
-            if (body.length() <= MOST_BODY_BYTES) {
-                body.appendBuffer(part);
+        request.handler(chunk -> {
+            if (body.length() <= MAX_BODY_BYTES) {
+                body.appendBuffer(chunk);
             }
         });
         request.endHandler(_ -> {
-            if (body.length() > MOST_BODY_BYTES) {
-                send(request, WebAnswer.text(413, "the request body must not exceed " + MOST_BODY_BYTES + " bytes\n"));
+            if (body.length() > MAX_BODY_BYTES) {
+                send(request, WebResponse.text(413, "the request body must not exceed " + MAX_BODY_BYTES + " bytes\n"));
             } else {
-                answer(request, body.toString(StandardCharsets.UTF_8));
+                dispatch(request, body.toString(StandardCharsets.UTF_8));
             }
         });
     }
 
-    private void answer(HttpServerRequest request, String body) {
+    private void dispatch(HttpServerRequest request, String body) {
         Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         request.headers().forEach(header -> headers.putIfAbsent(header.getKey(), header.getValue()));
-        WebRequest asked = new WebRequest(
+        WebRequest webRequest = new WebRequest(
                 request.method().name(),
                 String.valueOf(request.path()),
                 Objects.requireNonNullElse(request.query(), ""),
                 headers,
                 body,
                 access.tls().flatMap(tls -> tls.identity(request.sslSession())));
-        if (site.waits(asked)) {
-            Thread.ofVirtual().name("http").start(() -> send(request, answered(asked)));
+        if (routes.mayBlock(webRequest)) {
+            Thread.ofVirtual().name("http").start(() -> send(request, handle(webRequest)));
         } else {
-            send(request, answered(asked));
+            send(request, handle(webRequest));
         }
     }
 
-    private WebAnswer answered(WebRequest asked) {
+    private WebResponse handle(WebRequest webRequest) {
         try {
-            return site.answer(asked);
+            return routes.handle(webRequest);
         } catch (IOException | RuntimeException e) {
-            if (FAILURE.isDue()) {
-                LOG.warn("Failed to handle {} {}: {}", asked.method(), asked.path(), e.toString());
+            if (FAILURE_WARNINGS.isDue()) {
+                LOG.warn("Failed to handle {} {}: {}", webRequest.method(), webRequest.path(), e.toString());
             }
-            return WebAnswer.text(500, "internal server error\n");
+            return WebResponse.text(500, "internal server error\n");
         }
     }
 
-    private void send(HttpServerRequest request, WebAnswer answer) {
+    private void send(HttpServerRequest request, WebResponse dispatch) {
         Channel channel = channelOf(request);
         HttpServerResponse response = request.response();
         try {
-            response.setStatusCode(answer.status());
-            answer.headers().forEach(response::putHeader);
-            boolean alone = !request.method().equals(HttpMethod.GET)
+            response.setStatusCode(dispatch.status());
+            dispatch.headers().forEach(response::putHeader);
+            boolean withoutBody = !request.method().equals(HttpMethod.GET)
                     && !request.method().equals(HttpMethod.POST);
-            switch (answer.body()) {
-                case WebAnswer.Body _ when alone -> response.end();
-                case WebAnswer.Whole(Buffer bytes) -> response.end(bytes);
-                case WebAnswer.Streamed(long length, WebAnswer.Source source) -> {
+            switch (dispatch.body()) {
+                case WebResponse.Body _ when withoutBody -> response.end();
+                case WebResponse.Buffered(Buffer bytes) -> response.end(bytes);
+                case WebResponse.Streamed(long length, WebResponse.Source source) -> {
                     response.putHeader("Content-Length", Long.toString(length));
-                    OutputStream parts = new AnswerStream(response, () -> connections.asked(channel));
-                    BufferedOutputStream out = new BufferedOutputStream(parts, PART_BYTES);
+                    OutputStream chunks = new ResponseStream(response, () -> connections.onRequest(channel));
+                    BufferedOutputStream out = new BufferedOutputStream(chunks, CHUNK_BYTES);
                     source.writeTo(out);
                     out.flush();
                     response.end();
                 }
             }
-            connections.answered(channel);
+            connections.onResponse(channel);
         } catch (IOException | IllegalStateException e) {
             // Closing the connection tells the client that the response is incomplete.
             var _ = channel.close();
@@ -202,7 +202,7 @@ public final class Listener implements AutoCloseable {
     @Override
     public void close() {
         try {
-            AnswerStream.await(server.close(), TO_CLOSE);
+            ResponseStream.await(server.close(), CLOSE_TIMEOUT);
         } catch (IOException e) {
             LOG.debug("Failed to close the listener on port {}: {}", port(), e.getMessage());
         }

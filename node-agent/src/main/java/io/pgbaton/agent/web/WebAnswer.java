@@ -8,17 +8,17 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /// An HTTP response. The body is omitted for `HEAD` and `OPTIONS`.
-public record WebAnswer(int status, Map<String, String> headers, Body body) {
+public record WebResponse(int status, Map<String, String> headers, Body body) {
 
-    private static final String TYPE = "Content-Type";
+    private static final String CONTENT_TYPE = "Content-Type";
 
-    public WebAnswer {
+    public WebResponse {
         headers = Map.copyOf(headers);
     }
 
     public sealed interface Body {}
 
-    public record Whole(Buffer bytes) implements Body {}
+    public record Buffered(Buffer bytes) implements Body {}
 
     /// A body that need not fit into memory. Allowed only if [WebSite#waits] is true for the request.
     public record Streamed(long length, Source source) implements Body {}
@@ -28,25 +28,25 @@ public record WebAnswer(int status, Map<String, String> headers, Body body) {
         void writeTo(OutputStream out) throws IOException;
     }
 
-    public static WebAnswer text(int status, String body) {
+    public static WebResponse text(int status, String body) {
         return of(status, "text/plain; charset=utf-8", Buffer.buffer(body));
     }
 
-    public static WebAnswer json(int status, Object body) {
+    public static WebResponse json(int status, Object body) {
         return of(status, "application/json", Buffer.buffer(JsonCodec.write(body)));
     }
 
-    public static WebAnswer of(int status, String type, Buffer body) {
-        return new WebAnswer(status, Map.of(TYPE, type), new Whole(body));
+    public static WebResponse of(int status, String type, Buffer body) {
+        return new WebResponse(status, Map.of(CONTENT_TYPE, type), new Buffered(body));
     }
 
-    public static WebAnswer streamed(long length, Source source) {
-        return new WebAnswer(200, Map.of(TYPE, "application/octet-stream"), new Streamed(length, source));
+    public static WebResponse streamed(long length, Source source) {
+        return new WebResponse(200, Map.of(CONTENT_TYPE, "application/octet-stream"), new Streamed(length, source));
     }
 
-    public WebAnswer with(Map<String, String> more) {
+    public WebResponse withHeaders(Map<String, String> extra) {
         Map<String, String> all = new TreeMap<>(headers);
-        all.putAll(more);
-        return new WebAnswer(status, all, body);
+        all.putAll(extra);
+        return new WebResponse(status, all, body);
     }
 }

@@ -17,15 +17,15 @@ class MoveBackoffTest {
     void reportsThirdFailureAsPersistentAndSuppressesLaterOnes() {
         MoveBackoff attempts = new MoveBackoff();
         attempts.failed(REJOIN, 0);
-        assertThat(attempts.told()).isEqualTo(MoveBackoff.Telling.EACH);
+        assertThat(attempts.reporting()).isEqualTo(MoveBackoff.Reporting.WARN);
         attempts.failed(REJOIN, 0);
         attempts.failed(REJOIN, 0);
-        assertThat(attempts.told()).isEqualTo(MoveBackoff.Telling.FOR_GOOD);
+        assertThat(attempts.reporting()).isEqualTo(MoveBackoff.Reporting.WARN_AND_EMIT_EVENT);
         attempts.failed(REJOIN, 0);
-        assertThat(attempts.told()).isEqualTo(MoveBackoff.Telling.NO_MORE);
+        assertThat(attempts.reporting()).isEqualTo(MoveBackoff.Reporting.DEBUG_ONLY);
         attempts.succeeded();
         attempts.failed(REJOIN, 0);
-        assertThat(attempts.told()).isEqualTo(MoveBackoff.Telling.EACH);
+        assertThat(attempts.reporting()).isEqualTo(MoveBackoff.Reporting.WARN);
     }
 
     @Test
@@ -37,7 +37,7 @@ class MoveBackoffTest {
             assertThat(attempts.waitMillis(move, 1, asked * 1_000_000_000L)).isZero();
             attempts.failed(move, asked * 1_000_000_000L);
         }
-        assertThat(attempts.told()).isEqualTo(MoveBackoff.Telling.NO_MORE);
+        assertThat(attempts.reporting()).isEqualTo(MoveBackoff.Reporting.DEBUG_ONLY);
     }
 
     @Test
@@ -53,10 +53,10 @@ class MoveBackoffTest {
     @Test
     void reportsEachCauseOnceUntilReset() {
         MoveBackoff attempts = new MoveBackoff();
-        assertThat(attempts.isNews(REJOIN, "no WAL from 0/3000000 onward")).isTrue();
-        assertThat(attempts.isNews(REJOIN, "no WAL from 0/4000000 onward")).isFalse();
-        assertThat(attempts.isNews(REJOIN, "the disk is full")).isTrue();
-        attempts.tellAnew();
-        assertThat(attempts.isNews(REJOIN, "no WAL from 0/4000000 onward")).isTrue();
+        assertThat(attempts.isNewCause(REJOIN, "no WAL from 0/3000000 onward")).isTrue();
+        assertThat(attempts.isNewCause(REJOIN, "no WAL from 0/4000000 onward")).isFalse();
+        assertThat(attempts.isNewCause(REJOIN, "the disk is full")).isTrue();
+        attempts.resetReportedCauses();
+        assertThat(attempts.isNewCause(REJOIN, "no WAL from 0/4000000 onward")).isTrue();
     }
 }

@@ -25,7 +25,7 @@ class AssessmentTest {
 
     @Test
     void healthyClusterNeedsNoChanges() {
-        assertThat(Assessment.of(new Found().facts()))
+        assertThat(AdoptionAssessment.of(new AdoptionFactsBuilder().facts()))
                 .isNotEmpty()
                 .allSatisfy(finding ->
                         assertThat(finding.level()).as(finding.what()).isEqualTo(FINE))
@@ -34,94 +34,94 @@ class AssessmentTest {
 
     static Stream<Arguments> faults() {
         return Stream.of(
-                fault("server_version_num", MUST, true, new Found().version(120010)),
-                fault("data_directory", MUST, false, new Found().setting("data_directory", "/other")),
-                fault("wal_level", MUST, true, new Found().setting("wal_level", "minimal")),
-                fault("hot_standby", MUST, true, new Found().setting("hot_standby", "off")),
-                fault("wal_log_hints", SHOULD, true, new Found().setting("data_checksums", "off")),
-                fault("full_page_writes", SHOULD, false, new Found().setting("full_page_writes", "off")),
-                fault("max_wal_senders", MUST, true, new Found().setting("max_wal_senders", "0")),
-                fault("max_wal_senders", SHOULD, true, new Found().setting("max_wal_senders", "3")),
-                fault("max_wal_senders", SHOULD, false, new Found().sendersTaken(10)),
+                fault("server_version_num", MUST, true, new AdoptionFactsBuilder().version(120010)),
+                fault("data_directory", MUST, false, new AdoptionFactsBuilder().setting("data_directory", "/other")),
+                fault("wal_level", MUST, true, new AdoptionFactsBuilder().setting("wal_level", "minimal")),
+                fault("hot_standby", MUST, true, new AdoptionFactsBuilder().setting("hot_standby", "off")),
+                fault("wal_log_hints", SHOULD, true, new AdoptionFactsBuilder().setting("data_checksums", "off")),
+                fault("full_page_writes", SHOULD, false, new AdoptionFactsBuilder().setting("full_page_writes", "off")),
+                fault("max_wal_senders", MUST, true, new AdoptionFactsBuilder().setting("max_wal_senders", "0")),
+                fault("max_wal_senders", SHOULD, true, new AdoptionFactsBuilder().setting("max_wal_senders", "3")),
+                fault("max_wal_senders", SHOULD, false, new AdoptionFactsBuilder().sendersInUse(10)),
                 fault(
                         "max_replication_slots",
                         MUST,
                         true,
-                        new Found().conf("use_replication_slots", "yes").setting("max_replication_slots", "0")),
-                fault("wal_keep_size", SHOULD, false, new Found().setting("wal_keep_size", "0")),
-                fault("conninfo", MUST, false, new Found().conf("conninfo", "host=a,b user=repmgr")),
-                fault("node_name", MUST, false, new Found().conf("node_name", "Zürich")),
-                fault("recovery_target_time", SHOULD, false, new Found().setting("recovery_target_time", "2020-01-01")),
+                        new AdoptionFactsBuilder().conf("use_replication_slots", "yes").setting("max_replication_slots", "0")),
+                fault("wal_keep_size", SHOULD, false, new AdoptionFactsBuilder().setting("wal_keep_size", "0")),
+                fault("conninfo", MUST, false, new AdoptionFactsBuilder().conf("conninfo", "host=a,b user=repmgr")),
+                fault("node_name", MUST, false, new AdoptionFactsBuilder().conf("node_name", "Zürich")),
+                fault("recovery_target_time", SHOULD, false, new AdoptionFactsBuilder().setting("recovery_target_time", "2020-01-01")),
                 fault(
                         "archive_cleanup_command",
                         SHOULD,
                         false,
-                        new Found().setting("archive_cleanup_command", "rm %r")),
+                        new AdoptionFactsBuilder().setting("archive_cleanup_command", "rm %r")),
                 fault(
                         "default_transaction_read_only",
                         SHOULD,
                         false,
-                        new Found().setting("default_transaction_read_only", "on")),
+                        new AdoptionFactsBuilder().setting("default_transaction_read_only", "on")),
                 fault(
                         "primary_slot_name",
                         SHOULD,
                         false,
-                        new Found().standby().setting("primary_slot_name", "patroni_n2")),
-                fault("listen_addresses", SHOULD, true, new Found().setting("listen_addresses", "localhost")),
-                fault("allow_alter_system", MUST, false, new Found().setting("allow_alter_system", "off")),
+                        new AdoptionFactsBuilder().standby().setting("primary_slot_name", "patroni_n2")),
+                fault("listen_addresses", SHOULD, true, new AdoptionFactsBuilder().setting("listen_addresses", "localhost")),
+                fault("allow_alter_system", MUST, false, new AdoptionFactsBuilder().setting("allow_alter_system", "off")),
                 fault(
                         "synchronous_standby_names",
                         SHOULD,
                         false,
-                        new Found().setting("synchronous_standby_names", "n2")),
+                        new AdoptionFactsBuilder().setting("synchronous_standby_names", "n2")),
                 fault(
                         "recovery_min_apply_delay",
                         SHOULD,
                         false,
-                        new Found().standby().setting("recovery_min_apply_delay", "3600000")),
-                fault("postmaster.opts", SHOULD, false, new Found().startUnknown("is not readable")),
-                fault("replication connection", MUST, false, new Found().refusesReplication("no pg_hba.conf entry")),
-                fault("password in conninfo", MUST, false, new Found().passwordInConninfo("no password supplied")),
-                fault("conninfo", MUST, false, new Found().conf("conninfo", "user=repmgr dbname=repmgr")),
-                fault("conninfo", MUST, false, new Found().conf("conninfo", "host=/run/postgresql user=repmgr")),
-                fault("repmgr.nodes", MUST, false, new Found().conf("node_id", "7")),
+                        new AdoptionFactsBuilder().standby().setting("recovery_min_apply_delay", "3600000")),
+                fault("postmaster.opts", SHOULD, false, new AdoptionFactsBuilder().startUnknown("is not readable")),
+                fault("replication connection", MUST, false, new AdoptionFactsBuilder().refusesReplication("no pg_hba.conf entry")),
+                fault("password in conninfo", MUST, false, new AdoptionFactsBuilder().passwordInConninfo("no password supplied")),
+                fault("conninfo", MUST, false, new AdoptionFactsBuilder().conf("conninfo", "user=repmgr dbname=repmgr")),
+                fault("conninfo", MUST, false, new AdoptionFactsBuilder().conf("conninfo", "host=/run/postgresql user=repmgr")),
+                fault("repmgr.nodes", MUST, false, new AdoptionFactsBuilder().conf("node_id", "7")),
                 fault(
                         "primary in repmgr.nodes",
                         MUST,
                         false,
-                        new Found().standby().noNodes().node(2, Survey.Kind.STANDBY, 1)),
-                fault("primary in repmgr.nodes", MUST, false, new Found().node(2, Survey.Kind.PRIMARY, null)),
+                        new AdoptionFactsBuilder().standby().noNodes().node(2, Survey.Kind.STANDBY, 1)),
+                fault("primary in repmgr.nodes", MUST, false, new AdoptionFactsBuilder().node(2, Survey.Kind.PRIMARY, null)),
                 fault(
                         "node 2 (n2)",
                         MUST,
                         false,
-                        new Found().node(2, Survey.Kind.STANDBY, true, 1, null, "connection refused")),
+                        new AdoptionFactsBuilder().node(2, Survey.Kind.STANDBY, true, 1, null, "connection refused")),
                 fault(
                         "node 2 (n2)",
                         MUST,
                         false,
-                        new Found().node(2, Survey.Kind.STANDBY, true, 1, RUNS_AS_PRIMARY, null)),
+                        new AdoptionFactsBuilder().node(2, Survey.Kind.STANDBY, true, 1, RUNS_AS_PRIMARY, null)),
                 fault(
                         "node 2 (n2)",
                         SHOULD,
                         false,
-                        new Found().node(2, Survey.Kind.STANDBY, false, 1, null, "refused")),
-                fault("pg_stat_wal_receiver", MUST, false, new Found().standby().receivesNothing()),
-                fault("failover", SHOULD, false, new Found().confWithout("failover")),
-                fault("priority", SHOULD, false, new Found().conf("priority", "50")),
-                fault("location", SHOULD, false, new Found().conf("location", "berlin")));
+                        new AdoptionFactsBuilder().node(2, Survey.Kind.STANDBY, false, 1, null, "refused")),
+                fault("pg_stat_wal_receiver", MUST, false, new AdoptionFactsBuilder().standby().notStreaming()),
+                fault("failover", SHOULD, false, new AdoptionFactsBuilder().confWithout("failover")),
+                fault("priority", SHOULD, false, new AdoptionFactsBuilder().conf("priority", "50")),
+                fault("location", SHOULD, false, new AdoptionFactsBuilder().conf("location", "berlin")));
     }
 
-    private static Arguments fault(String what, Finding.Level level, boolean restart, Found found) {
-        return Arguments.of(what, level, restart, found.facts());
+    private static Arguments fault(String what, Finding.Level level, boolean restart, AdoptionFactsBuilder builder) {
+        return Arguments.of(what, level, restart, builder.facts());
     }
 
     @ParameterizedTest(name = "{1} {0}")
     @MethodSource("faults")
     void reportsEachProblemWithItsFix(String what, Finding.Level level, boolean restart, AdoptionFacts facts) {
-        List<Finding> wrong = wrong(facts);
+        List<Finding> problems = problems(facts);
 
-        assertThat(wrong).anySatisfy(finding -> {
+        assertThat(problems).anySatisfy(finding -> {
             assertThat(finding.what()).isEqualTo(what);
             assertThat(finding.level()).isEqualTo(level);
             assertThat(finding.restart()).isEqualTo(restart);
@@ -129,22 +129,22 @@ class AssessmentTest {
             assertThat(finding.value()).isNotBlank();
             assertThat(finding.why()).isNotBlank();
         });
-        assertThat(wrong).as("no other findings").extracting(Finding::what).containsOnly(what);
+        assertThat(problems).as("no other findings").extracting(Finding::what).containsOnly(what);
     }
 
     @ParameterizedTest
     @EnumSource(RequiredPrivilege.class)
-    void reportsEachMissingPrivilegeWithGrant(RequiredPrivilege right) {
-        assertThat(wrong(new Found().lacking(right).facts())).singleElement().satisfies(finding -> {
+    void reportsEachMissingPrivilegeWithGrant(RequiredPrivilege privilege) {
+        assertThat(problems(new AdoptionFactsBuilder().lacking(privilege).facts())).singleElement().satisfies(finding -> {
             assertThat(finding.what())
-                    .isEqualTo("privilege " + right.name().toLowerCase(Locale.ROOT).replace('_', ' '));
+                    .isEqualTo("privilege " + privilege.name().toLowerCase(Locale.ROOT).replace('_', ' '));
             assertThat(finding.change()).contains("repmgr").endsWith(";").doesNotContain("%");
         });
     }
 
     @Test
     void alterSystemRequiresSuperuserBeforePostgres15() {
-        assertThat(wrong(new Found()
+        assertThat(problems(new AdoptionFactsBuilder()
                         .version(140002)
                         .lacking(RequiredPrivilege.ALTER_SYSTEM)
                         .facts()))
@@ -154,7 +154,7 @@ class AssessmentTest {
 
     @Test
     void acceptsNonSuperuserWithAllPrivileges() {
-        assertThat(Assessment.of(new Found().lacking().facts()))
+        assertThat(AdoptionAssessment.of(new AdoptionFactsBuilder().lacking().facts()))
                 .filteredOn(finding -> finding.what().equals("role repmgr"))
                 .extracting(Finding::value)
                 .containsExactly("not a superuser");
@@ -162,34 +162,34 @@ class AssessmentTest {
 
     static Stream<Arguments> questions() {
         return Stream.of(
-                question("shared_preload_libraries", new Found().setting("shared_preload_libraries", "repmgr")),
-                question("restart_after_crash", new Found().setting("restart_after_crash", "on")),
-                question(
+                informationalCase("shared_preload_libraries", new AdoptionFactsBuilder().setting("shared_preload_libraries", "repmgr")),
+                informationalCase("restart_after_crash", new AdoptionFactsBuilder().setting("restart_after_crash", "on")),
+                informationalCase(
                         "wal_log_hints",
-                        new Found().setting("data_checksums", "off").setting("wal_log_hints", "on")),
-                question("failover", new Found().conf("failover", "manual")),
-                question("password in conninfo", new Found().passwordInConninfo(null)),
-                question("max_replication_slots", new Found().conf("use_replication_slots", "true")),
-                question("node 3 (n3)", new Found().node(3, Survey.Kind.WITNESS, 1)),
-                question(
+                        new AdoptionFactsBuilder().setting("data_checksums", "off").setting("wal_log_hints", "on")),
+                informationalCase("failover", new AdoptionFactsBuilder().conf("failover", "manual")),
+                informationalCase("password in conninfo", new AdoptionFactsBuilder().passwordInConninfo(null)),
+                informationalCase("max_replication_slots", new AdoptionFactsBuilder().conf("use_replication_slots", "true")),
+                informationalCase("node 3 (n3)", new AdoptionFactsBuilder().node(3, Survey.Kind.WITNESS, 1)),
+                informationalCase(
                         "upstream_node_id",
-                        new Found().standby().node(3, Survey.Kind.STANDBY, 1).node(2, Survey.Kind.STANDBY, 3)),
-                question(
+                        new AdoptionFactsBuilder().standby().node(3, Survey.Kind.STANDBY, 1).node(2, Survey.Kind.STANDBY, 3)),
+                informationalCase(
                         "recovery_min_apply_delay",
-                        new Found()
+                        new AdoptionFactsBuilder()
                                 .standby()
                                 .setting("recovery_min_apply_delay", "60000")
                                 .conf("priority", "0")));
     }
 
-    private static Arguments question(String what, Found found) {
-        return Arguments.of(what, found.facts());
+    private static Arguments informationalCase(String what, AdoptionFactsBuilder builder) {
+        return Arguments.of(what, builder.facts());
     }
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("questions")
     void reportsInformationalFindings(String what, AdoptionFacts facts) {
-        assertThat(Assessment.of(facts))
+        assertThat(AdoptionAssessment.of(facts))
                 .filteredOn(finding -> finding.what().equals(what))
                 .singleElement()
                 .extracting(Finding::level)
@@ -198,7 +198,7 @@ class AssessmentTest {
 
     @Test
     void allowsLoopbackListenAddressForSingleHostCluster() {
-        assertThat(wrong(new Found()
+        assertThat(problems(new AdoptionFactsBuilder()
                         .conf("conninfo", "host=127.0.0.1 user=repmgr dbname=repmgr")
                         .setting("listen_addresses", "127.0.0.1")
                         .facts()))
@@ -207,19 +207,19 @@ class AssessmentTest {
 
     @Test
     void ignoresServerOfWitness() {
-        AdoptionFacts witness = new Found()
+        AdoptionFacts witness = new AdoptionFactsBuilder()
                 .node(3, Survey.Kind.WITNESS, 1)
                 .conf("node_id", "3")
                 .setting("wal_level", "minimal")
                 .lacking(RequiredPrivilege.PROMOTE)
                 .facts();
 
-        assertThat(wrong(witness)).isEmpty();
+        assertThat(problems(witness)).isEmpty();
     }
 
     @Test
     void sortsFindingsBySeverity() {
-        List<Finding> findings = Assessment.of(new Found()
+        List<Finding> findings = AdoptionAssessment.of(new AdoptionFactsBuilder()
                 .setting("wal_level", "minimal")
                 .setting("full_page_writes", "off")
                 .refusesReplication("no entry")
@@ -229,8 +229,8 @@ class AssessmentTest {
         assertThat(findings.getFirst().what()).isEqualTo("wal_level");
     }
 
-    private static List<Finding> wrong(AdoptionFacts facts) {
-        return Assessment.of(facts).stream()
+    private static List<Finding> problems(AdoptionFacts facts) {
+        return AdoptionAssessment.of(facts).stream()
                 .filter(finding -> finding.level() != FINE)
                 .toList();
     }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Builds the facts of a healthy node, to which tests add problems. Node 1 is the primary and node 2 is its
 /// standby.
-final class Found {
+final class AdoptionFactsBuilder {
 
     private final Map<String, String> conf = new LinkedHashMap<>(Map.of(
             "node_id", "1",
@@ -47,45 +47,45 @@ final class Found {
     private boolean passwordWritten;
     private @Nullable String replicationProblem;
     private @Nullable String passfileProblem;
-    private AdoptionFacts.Launch launch =
-            new AdoptionFacts.Launch("/usr/lib/postgresql/15/bin/postgres", List.of("-D", "/data"), null);
+    private AdoptionFacts.StartCommand launch =
+            new AdoptionFacts.StartCommand("/usr/lib/postgresql/15/bin/postgres", List.of("-D", "/data"), null);
 
-    Found() {
+    AdoptionFactsBuilder() {
         node(1, Survey.Kind.PRIMARY, null);
         node(2, Survey.Kind.STANDBY, 1);
     }
 
-    Found conf(String name, String value) {
+    AdoptionFactsBuilder conf(String name, String value) {
         conf.put(name, value);
         return this;
     }
 
-    Found confWithout(String name) {
+    AdoptionFactsBuilder confWithout(String name) {
         conf.remove(name);
         return this;
     }
 
-    Found setting(String name, String value) {
+    AdoptionFactsBuilder setting(String name, String value) {
         settings.put(name, value);
         return this;
     }
 
-    Found version(int number) {
+    AdoptionFactsBuilder version(int number) {
         version = number;
         return this;
     }
 
-    Found noNodes() {
+    AdoptionFactsBuilder noNodes() {
         nodes.clear();
         return this;
     }
 
-    Found node(int id, Survey.Kind type, @Nullable Integer upstream) {
+    AdoptionFactsBuilder node(int id, Survey.Kind type, @Nullable Integer upstream) {
         Survey.Kind as = type == Survey.Kind.WITNESS ? Survey.Kind.PRIMARY : type;
         return node(id, type, true, upstream, new Survey.Found(as, "2026-01-01", new Survey.Daemon(4711, false)), null);
     }
 
-    Found node(
+    AdoptionFactsBuilder node(
             int id,
             Survey.Kind type,
             boolean active,
@@ -105,44 +105,44 @@ final class Found {
         return this;
     }
 
-    Found standby() {
+    AdoptionFactsBuilder standby() {
         return conf("node_id", "2").conf("node_name", "n2");
     }
 
-    Found receivesNothing() {
+    AdoptionFactsBuilder notStreaming() {
         receives = false;
         return this;
     }
 
-    Found sendersTaken(long count) {
+    AdoptionFactsBuilder sendersInUse(long count) {
         senders = count;
         return this;
     }
 
-    Found lacking(RequiredPrivilege... rights) {
+    AdoptionFactsBuilder lacking(RequiredPrivilege... privileges) {
         superuser = false;
-        lacking.addAll(List.of(rights));
+        lacking.addAll(List.of(privileges));
         return this;
     }
 
-    Found refusesReplication(String why) {
-        replicationProblem = why;
+    AdoptionFactsBuilder refusesReplication(String reason) {
+        replicationProblem = reason;
         return this;
     }
 
-    Found passwordInConninfo(@Nullable String problemWithout) {
+    AdoptionFactsBuilder passwordInConninfo(@Nullable String problemWithout) {
         passwordWritten = true;
         passfileProblem = problemWithout;
         return this;
     }
 
-    Found startedWith(String... options) {
-        launch = new AdoptionFacts.Launch("/usr/lib/postgresql/15/bin/postgres", List.of(options), null);
+    AdoptionFactsBuilder startedWith(String... options) {
+        launch = new AdoptionFacts.StartCommand("/usr/lib/postgresql/15/bin/postgres", List.of(options), null);
         return this;
     }
 
-    Found startUnknown(String why) {
-        launch = new AdoptionFacts.Launch("", List.of(), why);
+    AdoptionFactsBuilder startUnknown(String reason) {
+        launch = new AdoptionFacts.StartCommand("", List.of(), reason);
         return this;
     }
 
@@ -152,7 +152,7 @@ final class Found {
                 new RepmgrFile(Path.of("/etc/repmgr.conf"), conf),
                 nodes,
                 new AdoptionFacts.Server(
-                        version, standby, settings, new AdoptionFacts.Streams(receives, senders), launch),
+                        version, standby, settings, new AdoptionFacts.Streaming(receives, senders), launch),
                 new AdoptionFacts.Access(
                         "repmgr", superuser, lacking, passwordWritten, replicationProblem, passfileProblem));
     }

@@ -10,19 +10,19 @@ import org.junit.jupiter.api.Test;
 /// Tests the translation of repmgr.conf to agent.conf.
 class SettingsTranslatorTest {
 
-    private static Map<String, String> taken(Found found) {
-        return SettingsTranslator.of(found.facts()).taken().stream()
+    private static Map<String, String> translated(AdoptionFactsBuilder builder) {
+        return SettingsTranslator.of(builder.facts()).taken().stream()
                 .collect(Collectors.toMap(Survey.Setting::name, Survey.Setting::value));
     }
 
-    private static Map<String, String> dropped(Found found) {
-        return SettingsTranslator.of(found.facts()).dropped().stream()
+    private static Map<String, String> dropped(AdoptionFactsBuilder builder) {
+        return SettingsTranslator.of(builder.facts()).dropped().stream()
                 .collect(Collectors.toMap(Survey.Setting::name, Survey.Setting::note));
     }
 
     @Test
     void keepsEquivalentSettings() {
-        assertThat(taken(new Found().conf("priority", "50").conf("promote_check_timeout", "90")))
+        assertThat(translated(new AdoptionFactsBuilder().conf("priority", "50").conf("promote_check_timeout", "90")))
                 .containsEntry("node_id", "1")
                 .containsEntry("priority", "50")
                 .containsEntry("promote_check_timeout", "90");
@@ -30,24 +30,24 @@ class SettingsTranslatorTest {
 
     @Test
     void removesPasswordFromConninfo() {
-        assertThat(taken(new Found().conf("conninfo", "host=a user=repmgr password='s e' dbname=repmgr")))
+        assertThat(translated(new AdoptionFactsBuilder().conf("conninfo", "host=a user=repmgr password='s e' dbname=repmgr")))
                 .containsEntry("conninfo", "host=a user=repmgr dbname=repmgr");
     }
 
     @Test
     void alwaysSetsFailoverExplicitly() {
-        assertThat(taken(new Found())).containsEntry("failover", "automatic");
-        assertThat(taken(new Found().confWithout("failover"))).containsEntry("failover", "manual");
+        assertThat(translated(new AdoptionFactsBuilder())).containsEntry("failover", "automatic");
+        assertThat(translated(new AdoptionFactsBuilder().confWithout("failover"))).containsEntry("failover", "manual");
     }
 
     @Test
     void preservesServerStartOptions() {
-        Found debian = new Found().startedWith("-D", "/data", "-c", "config_file=/etc/postgresql/15/main/pg.conf");
+        AdoptionFactsBuilder debian = new AdoptionFactsBuilder().startedWith("-D", "/data", "-c", "config_file=/etc/postgresql/15/main/pg.conf");
 
-        assertThat(taken(debian))
+        assertThat(translated(debian))
                 .containsEntry("pg_bindir", "/usr/lib/postgresql/15/bin")
                 .containsEntry("pg_ctl_options", "-o \"-c config_file=/etc/postgresql/15/main/pg.conf\"");
-        assertThat(taken(new Found()
+        assertThat(translated(new AdoptionFactsBuilder()
                         .startedWith("-D", "/data", "-c", "work_mem = 4MB")
                         .conf("pg_ctl_options", "-s")))
                 .containsEntry("pg_ctl_options", "-s -o \"-c 'work_mem = 4MB'\"");
@@ -55,23 +55,23 @@ class SettingsTranslatorTest {
 
     @Test
     void repmgrPgCtlOptionsTakePrecedence() {
-        assertThat(taken(new Found().startedWith("-D", "/data", "-p", "5433").conf("pg_ctl_options", "-o \"-p 5434\"")))
+        assertThat(translated(new AdoptionFactsBuilder().startedWith("-D", "/data", "-p", "5433").conf("pg_ctl_options", "-o \"-p 5434\"")))
                 .containsEntry("pg_ctl_options", "-o \"-p 5434\"");
     }
 
     @Test
     void setsUpstreamOnlyForCascadedStandby() {
-        assertThat(taken(new Found().standby())).doesNotContainKey("upstream_node_id");
-        assertThat(taken(new Found().standby().node(3, Survey.Kind.STANDBY, 1).node(2, Survey.Kind.STANDBY, 3)))
+        assertThat(translated(new AdoptionFactsBuilder().standby())).doesNotContainKey("upstream_node_id");
+        assertThat(translated(new AdoptionFactsBuilder().standby().node(3, Survey.Kind.STANDBY, 1).node(2, Survey.Kind.STANDBY, 3)))
                 .containsEntry("upstream_node_id", "3");
     }
 
     @Test
     void dropsServerSettingsOfWitness() {
-        Found witness =
-                new Found().node(3, Survey.Kind.WITNESS, 1).conf("node_id", "3").conf("priority", "1");
+        AdoptionFactsBuilder witness =
+                new AdoptionFactsBuilder().node(3, Survey.Kind.WITNESS, 1).conf("node_id", "3").conf("priority", "1");
 
-        assertThat(taken(witness))
+        assertThat(translated(witness))
                 .containsOnlyKeys("node_id", "node_name", "witness")
                 .containsEntry("witness", "on");
         assertThat(dropped(witness))
@@ -82,7 +82,7 @@ class SettingsTranslatorTest {
 
     @Test
     void explainsEachDroppedSetting() {
-        assertThat(dropped(new Found()
+        assertThat(dropped(new AdoptionFactsBuilder()
                         .conf("promote_command", "x")
                         .conf("service_stop_command", "x")
                         .conf("event_notification_command", "x")

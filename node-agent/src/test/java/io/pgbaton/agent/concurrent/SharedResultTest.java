@@ -17,11 +17,11 @@ class SharedResultTest {
 
     private static final Duration LONG = Duration.ofSeconds(30);
 
-    private final AtomicInteger begun = new AtomicInteger();
+    private final AtomicInteger started = new AtomicInteger();
     private final CountDownLatch release = new CountDownLatch(1);
 
     private int counted() throws InterruptedException {
-        int number = begun.incrementAndGet();
+        int number = started.incrementAndGet();
         release.await();
         return number;
     }
@@ -29,16 +29,16 @@ class SharedResultTest {
     @Test
     void concurrentAndRecentCallersShareOneResult() throws Exception {
         SharedResult<Integer> shared = new SharedResult<>(LONG);
-        List<Future<Integer>> askers = new ArrayList<>();
+        List<Future<Integer>> callers = new ArrayList<>();
         for (int i = 0; i < 200; i++) {
-            askers.add(shared.begun(this::counted));
+            callers.add(shared.submit(this::counted));
         }
         release.countDown();
 
-        for (Future<Integer> asker : askers) {
-            assertThat(SharedResult.awaited(asker, LONG)).isEqualTo(1);
+        for (Future<Integer> caller : callers) {
+            assertThat(SharedResult.await(caller, LONG)).isEqualTo(1);
         }
-        assertThat(shared.within(LONG, this::counted)).isEqualTo(1);
+        assertThat(shared.get(LONG, this::counted)).isEqualTo(1);
     }
 
     @Test
@@ -46,12 +46,12 @@ class SharedResultTest {
         SharedResult<Integer> shared = new SharedResult<>(Duration.ZERO);
 
         for (int i = 0; i < 5; i++) {
-            assertThatThrownBy(() -> shared.within(Duration.ofMillis(5), this::counted))
+            assertThatThrownBy(() -> shared.get(Duration.ofMillis(5), this::counted))
                     .isInstanceOf(TimeoutException.class);
         }
-        assertThat(begun).hasValue(1);
+        assertThat(started).hasValue(1);
 
         release.countDown();
-        await().until(() -> shared.within(LONG, this::counted) > 1);
+        await().until(() -> shared.get(LONG, this::counted) > 1);
     }
 }

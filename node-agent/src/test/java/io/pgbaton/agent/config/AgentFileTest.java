@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class AgentFileTest {
 
-    private static final String ENOUGH = """
+    private static final String MINIMAL = """
         node_id=1
         node_name='n1'
         conninfo='host=db1 user=repmgr dbname=repmgr password=secret'
@@ -36,7 +36,7 @@ class AgentFileTest {
     private Path directory = Path.of("");
 
     private AgentConfig.Loaded load(String... lines) {
-        return AgentFile.load(file("agent.conf", ENOUGH + String.join("\n", lines)));
+        return AgentFile.load(file("agent.conf", MINIMAL + String.join("\n", lines)));
     }
 
     private Path file(String name, String content) {
@@ -67,8 +67,8 @@ class AgentFileTest {
         assertThat(config.node().election().priority()).isEqualTo(100);
         assertThat(config.node().election().automatic()).isTrue();
         assertThat(config.timing().heartbeat()).isEqualTo(Duration.ofMillis(500));
-        assertThat(config.timing().patience().promote()).isEqualTo(Duration.ofSeconds(60));
-        assertThat(config.bus().advertisedUrl()).isEqualTo("http://127.0.0.1:8008");
+        assertThat(config.timing().timeouts().promote()).isEqualTo(Duration.ofSeconds(60));
+        assertThat(config.network().advertisedUrl()).isEqualTo("http://127.0.0.1:8008");
         assertThat(config.local().stateDirectory()).isEqualTo(Path.of("/var/lib/pgbaton/orders-1"));
         assertThat(config.server().replication().user()).isEqualTo("repmgr");
         assertThat(config.node().election().validation())
@@ -95,7 +95,7 @@ class AgentFileTest {
         AgentConfig config = load("# comment", "include 'more.conf'", "include_if_exists='none.conf'", "lease = 4s")
                 .config();
         assertThat(config.node().election().location()).isEqualTo("Zürich's");
-        assertThat(config.timing().patience().promote()).isEqualTo(Duration.ofMinutes(2));
+        assertThat(config.timing().timeouts().promote()).isEqualTo(Duration.ofMinutes(2));
         assertThat(config.timing().lease()).isEqualTo(Duration.ofSeconds(4));
     }
 
@@ -129,7 +129,7 @@ class AgentFileTest {
                         CloneOptions.Tool.BARMAN, "orders", Optional.of(Path.of("/etc/barman.conf"))));
         assertThat(load().config().server().replication().cloning().backups()).isEmpty();
         assertThatThrownBy(() -> load("pgbackrest_stanza = orders", "barman_server = orders"))
-                .isInstanceOf(ConfigProblem.class)
+                .isInstanceOf(AgentConfigException.class)
                 .hasMessageStartingWith("pgbackrest_stanza and barman_server are both set");
     }
 
@@ -166,29 +166,29 @@ class AgentFileTest {
         AgentConfig.Loaded loaded =
                 load("kafka.security.protocol = SSL", "kafka.ssl.truststore.location = '/etc/pgbaton/kafka.p12'");
         assertThat(loaded.warnings()).isEmpty();
-        assertThat(loaded.config().bus().kafka().security().settings())
+        assertThat(loaded.config().network().kafka().security().settings())
                 .isEqualTo(Map.of("security.protocol", "SSL", "ssl.truststore.location", "/etc/pgbaton/kafka.p12"));
         assertThatThrownBy(() -> load("kafka.acks = 0"))
-                .isInstanceOf(ConfigProblem.class)
+                .isInstanceOf(AgentConfigException.class)
                 .hasMessageStartingWith("kafka.acks cannot be set: ");
     }
 
     @Test
     void syntaxErrorDoesNotRevealPassword() {
         assertThatThrownBy(() -> load("kafka.sasl.jaas.config = 'x required password='hunter2';'"))
-                .isInstanceOf(ConfigProblem.class)
+                .isInstanceOf(AgentConfigException.class)
                 .hasMessageStartingWith("agent.conf line 7: kafka.sasl.jaas.config: unexpected text")
                 .hasMessageNotContaining("hunter2");
     }
 
     @Test
     void rejectsRemotePlaintextKafkaUnlessInsecure() {
-        String far = ENOUGH.replace("127.0.0.1", "kafka1");
-        assertThatThrownBy(() -> AgentFile.load(file("far.conf", far)))
-                .isInstanceOf(ConfigProblem.class)
+        String remote = MINIMAL.replace("127.0.0.1", "kafka1");
+        assertThatThrownBy(() -> AgentFile.load(file("far.conf", remote)))
+                .isInstanceOf(AgentConfigException.class)
                 .hasMessageStartingWith("far.conf line 6: The connection to Kafka at kafka1:9092,localhost:9093 is not encrypted")
                 .hasMessageContaining("insecure = yes");
-        assertThat(AgentFile.load(file("far.conf", far + "insecure = yes\n")).warnings())
+        assertThat(AgentFile.load(file("far.conf", remote + "insecure = yes\n")).warnings())
                 .singleElement()
                 .asString()
                 .startsWith("The connection to Kafka at kafka1:9092,localhost:9093 is not encrypted. ");
@@ -206,9 +206,9 @@ class AgentFileTest {
             conninfo = 'host=::1 port=5433 user=u'
             insecure = yes
             """)).config();
-        assertThat(config.bus().kafka().bootstrapServers()).isEqualTo("[::1]:9092,[2001:db8::2]:9093");
-        assertThat(config.bus().advertisedUrl()).isEqualTo("http://[::1]:8009");
-        assertThat(config.bus().advertisedPeerUrl()).isEqualTo("http://[::1]:8010");
+        assertThat(config.network().kafka().bootstrapServers()).isEqualTo("[::1]:9092,[2001:db8::2]:9093");
+        assertThat(config.network().advertisedUrl()).isEqualTo("http://[::1]:8009");
+        assertThat(config.network().advertisedPeerUrl()).isEqualTo("http://[::1]:8010");
         assertThat(config.local().peers().isLoopback()).isTrue();
         assertThat(config.node().conninfo().host()).isEqualTo("::1");
     }
@@ -223,9 +223,9 @@ class AgentFileTest {
 
         assertThat(loaded.config().local().http()).hasToString("0.0.0.0:8008");
         assertThat(loaded.config().local().peers()).hasToString("0.0.0.0:8009");
-        assertThat(loaded.config().bus().advertisedPeerUrl()).isEqualTo("http://h:8009");
+        assertThat(loaded.config().network().advertisedPeerUrl()).isEqualTo("http://h:8009");
         assertThat(loaded.warnings())
-                .isEqualTo(loaded.config().dangers())
+                .isEqualTo(loaded.config().securityWarnings())
                 .singleElement()
                 .asString()
                 .startsWith("This agent listens on 0.0.0.0:8008 without TLS or authentication: ");
@@ -264,7 +264,7 @@ class AgentFileTest {
                         .config()
                         .timing()
                         .leaseRules()
-                        .grantLasts())
+                        .grantDuration())
                 .isEqualTo(10_500);
     }
 
@@ -278,7 +278,7 @@ class AgentFileTest {
         for (String name : List.of("bus", "conninfo", "node_name", "pg_ctl_options", "tablespace_mapping", "lease")) {
             Path big = file("big.conf", withoutLine(name) + "%s = '%s'".formatted(name, million));
             assertThatThrownBy(() -> AgentFile.load(big))
-                    .isInstanceOf(ConfigProblem.class)
+                    .isInstanceOf(AgentConfigException.class)
                     .message()
                     .hasLineCount(1)
                     .hasSizeLessThan(300);
@@ -288,7 +288,7 @@ class AgentFileTest {
     }
 
     private static String withoutLine(String name) {
-        return ENOUGH.lines()
+        return MINIMAL.lines()
                 .filter(line -> !line.startsWith(name + "="))
                 .collect(java.util.stream.Collectors.joining("\n", "", "\n"));
     }
@@ -324,7 +324,7 @@ class AgentFileTest {
     void rejectsUnsupportedConninfoKeywords(String conninfo, String problem) {
         assertThatThrownBy(
                         () -> AgentFile.load(file("c.conf", withoutLine("conninfo") + "conninfo = '" + conninfo + "'")))
-                .isInstanceOf(ConfigProblem.class)
+                .isInstanceOf(AgentConfigException.class)
                 .hasMessageContaining("conninfo: ")
                 .hasMessageContaining(problem)
                 .message()
@@ -356,7 +356,7 @@ class AgentFileTest {
     void rejectsNodeNameThatPostgresWouldAlter(String name) {
         assertThatThrownBy(
                         () -> AgentFile.load(file("n.conf", withoutLine("node_name") + "node_name = '" + name + "'")))
-                .isInstanceOf(ConfigProblem.class)
+                .isInstanceOf(AgentConfigException.class)
                 .hasMessageContaining("node_name");
     }
 
@@ -414,7 +414,7 @@ class AgentFileTest {
         """)
     void invalidValueProducesOneLineErrorWithLocation(String line, String message) {
         assertThatThrownBy(() -> load(line))
-                .isInstanceOf(ConfigProblem.class)
+                .isInstanceOf(AgentConfigException.class)
                 .hasMessageContaining(message)
                 .message()
                 .hasLineCount(1);
@@ -428,7 +428,7 @@ class AgentFileTest {
                 .startsWith("peer_listen is reachable from the network, but neither credentials nor cluster_secret is set");
         AgentConfig.Loaded secret =
                 load("http_listen = '10.0.0.1:8008'", "cluster_secret = 'sixteen-or-more-x'", "insecure = yes");
-        assertThat(secret.warnings()).isEqualTo(secret.config().dangers());
+        assertThat(secret.warnings()).isEqualTo(secret.config().securityWarnings());
         assertThat(secret.config().toString()).doesNotContain("sixteen-or-more-x");
     }
 

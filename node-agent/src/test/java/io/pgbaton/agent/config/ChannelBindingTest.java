@@ -51,11 +51,11 @@ class ChannelBindingTest {
         AgentConfig config = load(more, withPassword, 15);
 
         assertThat(config.node().login().get("channel_binding").orElse("")).isEqualTo(binding);
-        assertThat(config.dangers()).hasSize(dangers).allMatch(line -> line.contains("in cleartext"));
+        assertThat(config.securityWarnings()).hasSize(dangers).allMatch(line -> line.contains("in cleartext"));
     }
 
     @Test
     void noWarningWithLibpq16() throws IOException {
-        assertThat(load("", "pgbaton", 16).dangers()).isEmpty();
+        assertThat(load("", "pgbaton", 16).securityWarnings()).isEmpty();
     }
 }

@@ -13,7 +13,7 @@ class ConninfoTest {
         assertThat(conninfo.host()).isEqualTo("db1");
         assertThat(conninfo.port()).isEqualTo(5433);
         assertThat(conninfo.database()).isEqualTo("my 'own' db");
-        assertThat(Conninfo.parse(conninfo.written())).isEqualTo(conninfo);
+        assertThat(Conninfo.parse(conninfo.format())).isEqualTo(conninfo);
     }
 
     @Test
@@ -33,13 +33,13 @@ class ConninfoTest {
     /// An older libpq rejects the whole string if it contains an unknown keyword.
     @Test
     void addsRequireAuthFromLibpq16() {
-        Conninfo silent = Conninfo.parse("host=a");
-        Conninfo asked = Conninfo.parse("host=a require_auth=md5");
+        Conninfo unspecified = Conninfo.parse("host=a");
+        Conninfo explicit = Conninfo.parse("host=a require_auth=md5");
 
-        assertThat(silent.writtenForLibpq(15)).isEqualTo("host=a");
-        assertThat(asked.writtenForLibpq(15)).isEqualTo("host=a");
-        assertThat(silent.writtenForLibpq(16)).isEqualTo("host=a require_auth=!password,!md5");
-        assertThat(asked.writtenForLibpq(16)).isEqualTo("host=a require_auth=md5");
+        assertThat(unspecified.formatForLibpq(15)).isEqualTo("host=a");
+        assertThat(explicit.formatForLibpq(15)).isEqualTo("host=a");
+        assertThat(unspecified.formatForLibpq(16)).isEqualTo("host=a require_auth=!password,!md5");
+        assertThat(explicit.formatForLibpq(16)).isEqualTo("host=a require_auth=md5");
     }
 
     @Test

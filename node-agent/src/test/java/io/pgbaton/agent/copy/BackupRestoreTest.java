@@ -15,36 +15,36 @@ import org.junit.jupiter.api.Test;
 
 class BackupRestoreTest {
 
-    private static final SystemId OURS = new SystemId("7");
+    private static final SystemId SYSTEM_ID = new SystemId("7");
 
     /// Timeline 1 ended at 0/3000000. Timeline 2 is not in the history.
     private static final UpstreamQuery.Identity PRIMARY = new UpstreamQuery.Identity(
-            OURS, new TimelineHistory(new Timeline(3), Map.of(new Timeline(1), Lsn.parse("0/3000000"))));
+            SYSTEM_ID, new TimelineHistory(new Timeline(3), Map.of(new Timeline(1), Lsn.parse("0/3000000"))));
 
-    private static Optional<String> misfit(SystemId systemId, long timeline, String end) {
+    private static Optional<String> problem(SystemId systemId, long timeline, String end) {
         Backup backup = new Backup(
                 "b1", Optional.of(systemId), new Backup.End(new Timeline(timeline), Lsn.parse(end)), 1000, List.of());
-        return BackupRestore.misfit(backup, PRIMARY, "backup b1");
+        return BackupRestore.incompatibility(backup, PRIMARY, "backup b1");
     }
 
     @Test
     void acceptsBackupOnUpstreamHistory() {
-        assertThat(misfit(OURS, 1, "0/3000000")).isEmpty();
-        assertThat(misfit(OURS, 3, "0/9000000")).isEmpty();
+        assertThat(problem(SYSTEM_ID, 1, "0/3000000")).isEmpty();
+        assertThat(problem(SYSTEM_ID, 3, "0/9000000")).isEmpty();
     }
 
     @Test
     void rejectsBackupOutsideUpstreamHistory() {
-        assertThat(misfit(OURS, 1, "0/3000028").orElseThrow())
+        assertThat(problem(SYSTEM_ID, 1, "0/3000028").orElseThrow())
                 .isEqualTo(
                         "backup b1 ends at 0/3000028 on timeline 1, which is not in the history of the upstream"
                                 + " (timeline 3): take a new backup, or clone with --from pg_basebackup");
-        assertThat(misfit(OURS, 2, "0/2000000")).isPresent();
+        assertThat(problem(SYSTEM_ID, 2, "0/2000000")).isPresent();
     }
 
     @Test
     void rejectsBackupOfAnotherDatabaseSystem() {
-        assertThat(misfit(new SystemId("8"), 1, "0/1000000").orElseThrow())
+        assertThat(problem(new SystemId("8"), 1, "0/1000000").orElseThrow())
                 .startsWith("backup b1 has system identifier 8, but the cluster has 7: ");
     }
 }

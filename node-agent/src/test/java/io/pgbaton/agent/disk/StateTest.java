@@ -3,7 +3,7 @@ package io.pgbaton.agent.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.pgbaton.agent.lease.Standing;
+import io.pgbaton.agent.lease.NodeState;
 import io.pgbaton.agent.moves.Lineage;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.id.Timeline;
@@ -15,25 +15,25 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class StateTest {
+class StateDirectoryTest {
 
     @TempDir
     private Path directory = Path.of("");
 
     @Test
     void protocolStateRoundTrips() {
-        Standing standing = Standing.NEW
+        NodeState standing = NodeState.NEW
                 .adopt(new Term(4), 17)
                 .fence(new Term(3))
                 .promise(new Term(5))
-                .rest(true);
-        new StandingFile(directory).write(standing);
-        assertThat(new StandingFile(directory).read()).isEqualTo(standing);
+                .withStopped(true);
+        new NodeStateFile(directory).write(standing);
+        assertThat(new NodeStateFile(directory).read()).isEqualTo(standing);
     }
 
     @Test
     void newNodeHasNoPromises() {
-        assertThat(new StandingFile(directory).read()).isEqualTo(Standing.NEW);
+        assertThat(new NodeStateFile(directory).read()).isEqualTo(NodeState.NEW);
     }
 
     @Test
@@ -41,8 +41,8 @@ class StateTest {
         Path file = directory.resolve("standing");
         for (String broken : new String[] {"", "promised=4\n", "promised=x\nfenced=1\nterm=1\nview=1\nend\n"}) {
             Files.writeString(file, broken);
-            assertThatThrownBy(() -> new StandingFile(directory).read())
-                    .isInstanceOf(StateProblem.class)
+            assertThatThrownBy(() -> new NodeStateFile(directory).read())
+                    .isInstanceOf(StateFileException.class)
                     .message()
                     .hasLineCount(1);
             assertThat(file).hasContent(broken);
@@ -54,7 +54,7 @@ class StateTest {
         assertThat(new LineageFile(directory).read()).isEqualTo(Lineage.UNKNOWN);
         Lineage lineage = Lineage.UNKNOWN
                 .attempting(new Term(5), new Timeline(1))
-                .settled(new Timeline(2))
+                .resolveAttempt(new Timeline(2))
                 .attempting(new Term(7), new Timeline(2));
         new LineageFile(directory).write(lineage);
         assertThat(new LineageFile(directory).read()).isEqualTo(lineage);
@@ -65,7 +65,7 @@ class StateTest {
         for (String broken : new String[] {"", "opened 2 5\n", "opened x 5\nend\n"}) {
             Files.writeString(directory.resolve("lineage"), broken);
             assertThatThrownBy(() -> new LineageFile(directory).read())
-                    .isInstanceOf(StateProblem.class)
+                    .isInstanceOf(StateFileException.class)
                     .message()
                     .hasLineCount(1);
         }
@@ -77,7 +77,7 @@ class StateTest {
         String[] boots = new String[2];
         for (int run = 0; run < boots.length; run++) {
             Files.writeString(directory.resolve("installation"), "0123456789abcdef 7\n");
-            try (StateDirectory state = StateDirectory.hold(directory, "node 3")) {
+            try (StateDirectory state = StateDirectory.acquire(directory, "node 3")) {
                 assertThat(state.installation()).isEqualTo("0123456789abcdef");
                 boots[run] = state.boot("host").written();
             }
@@ -87,31 +87,31 @@ class StateTest {
 
     @Test
     void rejectsSecondAgentForSameNode() throws IOException {
-        try (StateDirectory held = StateDirectory.hold(directory, "node 3")) {
-            assertThatThrownBy(() -> StateDirectory.hold(held.path(), "node 3"))
+        try (StateDirectory held = StateDirectory.acquire(directory, "node 3")) {
+            assertThatThrownBy(() -> StateDirectory.acquire(held.path(), "node 3"))
                     .hasMessage("Another agent is already running for node 3 (pid "
                             + ProcessHandle.current().pid() + ")");
         }
-        StateDirectory.hold(directory, "node 3").close();
+        StateDirectory.acquire(directory, "node 3").close();
     }
 
     /// Otherwise the next agent would get a new installation ID, and the current lock would protect nothing.
     @Test
     void reclaimsEmptiedDirectoryAndRestoresPromises() throws IOException {
-        StandingFile standing = new StandingFile(directory);
+        NodeStateFile standing = new NodeStateFile(directory);
         String installation;
-        try (StateDirectory held = StateDirectory.hold(directory, "node 3")) {
+        try (StateDirectory held = StateDirectory.acquire(directory, "node 3")) {
             installation = held.installation();
             assertThat(held.isWhole()).isTrue();
             empty(directory);
             assertThat(held.isWhole()).isFalse();
 
-            assertThat(held.reclaim(() -> standing.write(Standing.NEW.promise(new Term(5)))))
+            assertThat(held.reclaim(() -> standing.write(NodeState.NEW.promise(new Term(5)))))
                     .isTrue();
             assertThat(held.isWhole()).isTrue();
-            assertThatThrownBy(() -> StateDirectory.hold(directory, "node 3")).isInstanceOf(StateProblem.class);
+            assertThatThrownBy(() -> StateDirectory.acquire(directory, "node 3")).isInstanceOf(StateFileException.class);
         }
-        try (StateDirectory next = StateDirectory.hold(directory, "node 3")) {
+        try (StateDirectory next = StateDirectory.acquire(directory, "node 3")) {
             assertThat(next.installation()).isEqualTo(installation);
         }
         assertThat(standing.read().promised()).isEqualTo(new Term(5));
@@ -119,9 +119,9 @@ class StateTest {
 
     @Test
     void doesNotReclaimDirectoryLockedByAnotherAgent() throws IOException {
-        try (StateDirectory first = StateDirectory.hold(directory, "node 3")) {
+        try (StateDirectory first = StateDirectory.acquire(directory, "node 3")) {
             empty(directory);
-            try (StateDirectory second = StateDirectory.hold(directory, "node 3")) {
+            try (StateDirectory second = StateDirectory.acquire(directory, "node 3")) {
                 assertThat(first.reclaim(() -> {})).isFalse();
                 assertThat(second.isWhole()).isTrue();
             }
@@ -130,12 +130,12 @@ class StateTest {
 
     @Test
     void remembersInterruptedRebuild() throws IOException {
-        try (StateDirectory held = StateDirectory.hold(directory, "node 3")) {
-            held.rebuilding("clone");
+        try (StateDirectory held = StateDirectory.acquire(directory, "node 3")) {
+            held.markRebuilding("clone");
         }
-        try (StateDirectory again = StateDirectory.hold(directory, "node 3")) {
+        try (StateDirectory again = StateDirectory.acquire(directory, "node 3")) {
             assertThat(again.halfRebuilt()).isTrue();
-            again.rebuilt();
+            again.markRebuilt();
             assertThat(again.halfRebuilt()).isFalse();
         }
     }
@@ -144,8 +144,8 @@ class StateTest {
     @Test
     void stateIsAccessibleOnlyToOwner() throws IOException {
         Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
-        try (StateDirectory state = StateDirectory.hold(directory, "node 1")) {
-            state.rebuilding("clone");
+        try (StateDirectory state = StateDirectory.acquire(directory, "node 1")) {
+            state.markRebuilding("clone");
 
             assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(directory)))
                     .isEqualTo("rwx------");

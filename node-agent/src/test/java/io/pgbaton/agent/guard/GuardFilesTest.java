@@ -3,9 +3,9 @@ package io.pgbaton.agent.guard;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.pgbaton.agent.config.ConfigProblem;
+import io.pgbaton.agent.config.AgentConfigException;
 import io.pgbaton.agent.disk.GuardFence;
-import io.pgbaton.agent.disk.StateProblem;
+import io.pgbaton.agent.disk.StateFileException;
 import io.pgbaton.agent.postgres.process.PostgresPrograms;
 import io.pgbaton.contracts.id.Term;
 import java.io.IOException;
@@ -41,7 +41,7 @@ class GuardFilesTest {
         for (String broken : List.of("", "term=\n", "term=-1\n", "term=x\n", "fenced=3\n")) {
             Files.writeString(state.resolve("fenced"), broken);
             assertThatThrownBy(() -> new GuardFence(state).read())
-                    .isInstanceOf(StateProblem.class)
+                    .isInstanceOf(StateFileException.class)
                     .hasMessageContaining("fenced");
         }
     }
@@ -50,7 +50,7 @@ class GuardFilesTest {
     void startRequestHasOneArgumentPerLine() {
         StartRequest request = new StartRequest(
                 4, "b00t", 1200, Map.of("LC_ALL", "C"), List.of("pg_ctl", "start", "-o", "-p 5433 -c \"a b\""));
-        assertThat(request.written()).isEqualTo("""
+        assertThat(request.format()).isEqualTo("""
                         id=4
                         boot=b00t
                         deadline=1200
@@ -66,13 +66,13 @@ class GuardFilesTest {
     @Test
     void rejectsArgumentWithLineBreak() {
         StartRequest request = new StartRequest(4, "b00t", 1200, Map.of(), List.of("pg_ctl", "a\nend"));
-        assertThatThrownBy(request::written).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(request::format).isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test
     void failsIfGuardIsNotRunning() {
-        assertThatThrownBy(() -> Guard.requireBeside(state, Path.of("/data"), PROGRAMS))
-                .isInstanceOf(ConfigProblem.class)
+        assertThatThrownBy(() -> Guard.requireRunning(state, Path.of("/data"), PROGRAMS))
+                .isInstanceOf(AgentConfigException.class)
                 .hasMessage("guard is on, but no guard is running for " + state
                         + ". Start the agent with bin/pgbaton-agent, which starts the guard, or set guard = off.");
     }
@@ -83,7 +83,7 @@ class GuardFilesTest {
         Files.writeString(
                 state.resolve("guard.pid"),
                 "pid=" + ProcessHandle.current().pid() + "\nstart=1\ndata_directory=/data\n");
-        assertThatThrownBy(() -> Guard.requireBeside(state, Path.of("/data"), PROGRAMS))
+        assertThatThrownBy(() -> Guard.requireRunning(state, Path.of("/data"), PROGRAMS))
                 .hasMessageContaining("no guard is running");
     }
 
@@ -91,8 +91,8 @@ class GuardFilesTest {
     void rejectsGuardOfAnotherDataDirectory() throws IOException {
         try (TestGuard guard = new TestGuard()) {
             guard.start("dash");
-            assertThatThrownBy(() -> Guard.requireBeside(guard.state(), Path.of("/elsewhere"), PROGRAMS))
-                    .isInstanceOf(ConfigProblem.class)
+            assertThatThrownBy(() -> Guard.requireRunning(guard.state(), Path.of("/elsewhere"), PROGRAMS))
+                    .isInstanceOf(AgentConfigException.class)
                     .hasMessageContaining(guard.data() + ", but data_directory is /elsewhere");
         }
     }

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// SIGHUP makes the guard switch to a new agent once that is ready, or change nothing. The agents are stubs.
 class GuardReloadTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final TestGuard guard = new TestGuard();
     private final Path unready = guard.home().resolve("unready");
@@ -35,7 +35,7 @@ class GuardReloadTest {
     }
 
     @AfterEach
-    void end() {
+    void tearDown() {
         guard.close();
     }
 
@@ -112,7 +112,7 @@ class GuardReloadTest {
 
         Files.createFile(hold);
         Signal.HUP.sendTo(guard.pid());
-        await().atMost(PATIENCE).until(() -> Files.exists(held));
+        await().atMost(TIMEOUT).until(() -> Files.exists(held));
         ProcessId second = guard.awaitAgentOtherThan(old);
         Signal.HUP.sendTo(guard.pid());
         Files.delete(hold);
@@ -126,11 +126,11 @@ class GuardReloadTest {
         Files.delete(unready);
         guard.start(shell);
         guard.awaitAgent();
-        signalWhenReadAgain(Signal.HUP);
+        signalOnReexec(Signal.HUP);
 
         Signal.HUP.sendTo(guard.pid());
 
-        await().atMost(PATIENCE).until(() -> guard.logged().split("is taking over from", -1).length == 3);
+        await().atMost(TIMEOUT).until(() -> guard.logged().split("is taking over from", -1).length == 3);
         guard.lease(7, 500, 0);
         guard.awaitFenced(7);
     }
@@ -141,19 +141,19 @@ class GuardReloadTest {
         Files.delete(unready);
         guard.start(shell);
         ProcessId old = guard.awaitAgent();
-        signalWhenReadAgain(Signal.TERM);
+        signalOnReexec(Signal.TERM);
 
         Signal.HUP.sendTo(guard.pid());
 
-        await("the guard to exit").atMost(PATIENCE).until(() -> guard.process().isEmpty());
+        await("the guard to exit").atMost(TIMEOUT).until(() -> guard.process().isEmpty());
         assertThat(guard.logged()).contains("Restarting the guard");
-        assertThat(guard.fed()).endsWith("V");
+        assertThat(guard.watchdogWrites()).endsWith("V");
         assertThat(old.isAlive()).isFalse();
         assertThat(guard.agent()).isEmpty();
     }
 
     /// Patches the guard's scripts so that the first one it reads next sends it `signal` once, on its first line.
-    private void signalWhenReadAgain(Signal signal) throws IOException {
+    private void signalOnReexec(Signal signal) throws IOException {
         String line = "mkdir '%s' 2>/dev/null && kill -%s $$\n"
                 .formatted(guard.state().resolve("sent"), signal);
         for (String name : List.of("bin/pgbaton-guard", "lib/launch.sh")) {
@@ -196,7 +196,7 @@ class GuardReloadTest {
 
         Files.writeString(guard.configuration(), good + "guard = off\n");
         Signal.HUP.sendTo(guard.pid());
-        await().atMost(PATIENCE).until(() -> guard.logged().split("requires a restart", -1).length == 3);
+        await().atMost(TIMEOUT).until(() -> guard.logged().split("requires a restart", -1).length == 3);
 
         // the agent's own parser is stricter
         Files.writeString(guard.configuration(), good);
@@ -252,7 +252,7 @@ class GuardReloadTest {
 
         guard.start("dash");
 
-        await().atMost(PATIENCE).until(() -> !next.isAlive());
+        await().atMost(TIMEOUT).until(() -> !next.isAlive());
         Files.delete(unready);
         guard.awaitPolls(3);
         assertThat(guard.agent()).contains(agent);
@@ -265,7 +265,7 @@ class GuardReloadTest {
         Signal.HUP.sendTo(guard.pid());
         ProcessId next = guard.awaitNextAgent();
         Signal.TERM.sendTo(guard.pid());
-        await("the guard to exit").atMost(PATIENCE).until(() -> guard.process().isEmpty());
+        await("the guard to exit").atMost(TIMEOUT).until(() -> guard.process().isEmpty());
         assertThat(agent.isAlive()).isFalse();
         assertThat(next.isAlive()).isFalse();
     }
@@ -277,15 +277,15 @@ class GuardReloadTest {
         guard.start("dash");
         ProcessId agent = guard.awaitAgent();
         Files.delete(unready);
-        String part = missing ? "lib/guard-loop.sh" : "lib/guard-lease.sh";
+        String script = missing ? "lib/guard-loop.sh" : "lib/guard-lease.sh";
         if (missing) {
-            Files.delete(guard.home().resolve(part));
+            Files.delete(guard.home().resolve(script));
         } else {
-            Files.writeString(guard.home().resolve(part), "fence() {\n");
+            Files.writeString(guard.home().resolve(script), "fence() {\n");
         }
         Signal.HUP.sendTo(guard.pid());
         guard.awaitAgentOtherThan(agent);
-        guard.awaitLogged(part + " is not a valid shell script");
+        guard.awaitLogged(script + " is not a valid shell script");
         guard.lease(7, 500, 0);
         guard.awaitFenced(7);
     }

@@ -45,13 +45,13 @@ class GuardShellTest {
 
     @Test
     void guardScriptsUseOnlyBackquoteSubstitution() throws IOException {
-        List<Path> read;
+        List<Path> scripts;
         try (Stream<Path> files = Files.walk(SOURCES)) {
-            read = files.filter(file -> file.getFileName().toString().matches("pgbaton-guard|guard-.*|launch.sh"))
+            scripts = files.filter(file -> file.getFileName().toString().matches("pgbaton-guard|guard-.*|launch.sh"))
                     .toList();
         }
-        assertThat(read).hasSizeGreaterThan(5);
-        for (Path file : read) {
+        assertThat(scripts).hasSizeGreaterThan(5);
+        for (Path file : scripts) {
             assertThat(Files.readAllLines(file)).as(file.toString()).noneMatch(SUBSTITUTION.asPredicate());
         }
     }

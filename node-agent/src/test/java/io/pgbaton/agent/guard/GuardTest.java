@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.pgbaton.agent.disk.GuardFence;
 import io.pgbaton.fleet.process.ExternalCommand;
-import io.pgbaton.fleet.process.Folders;
+import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.process.OsUser;
 import io.pgbaton.fleet.process.ProcessId;
 import io.pgbaton.fleet.process.Signal;
@@ -23,12 +23,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Tests agent supervision and lease handling in the guard, with a stub agent and no PostgreSQL server.
 class GuardTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final TestGuard guard = new TestGuard();
 
     @AfterEach
-    void end() {
+    void tearDown() {
         guard.close();
     }
 
@@ -43,14 +43,14 @@ class GuardTest {
         ProcessId second = guard.awaitAgentOtherThan(first);
         Signal.KILL.sendTo(second.pid());
         guard.awaitAgentOtherThan(second);
-        await().atMost(PATIENCE).until(() -> guard.logged().contains("in 500 ms"));
+        await().atMost(TIMEOUT).until(() -> guard.logged().contains("in 500 ms"));
     }
 
     @Test
     void raisesAgentPriorityIfPermitted() throws IOException {
         guard.start("dash");
-        ExternalCommand.Ended allowed =
-                ExternalCommand.tryToRun(PATIENCE, OsUser.forServers().command(List.of("nice", "-n", "-15", "true")));
+        ExternalCommand.Result allowed =
+                ExternalCommand.tryToRun(TIMEOUT, OsUser.forServers().command(List.of("nice", "-n", "-15", "true")));
         String nice = allowed.output().isBlank() ? "-15" : "0";
         assertThat(niceOf(guard.awaitAgent().pid())).isEqualTo(nice);
         assertThat(niceOf(guard.pid())).isEqualTo("0");
@@ -87,18 +87,18 @@ class GuardTest {
         ProcessId agent = guard.awaitAgent();
         long before = guard.pid();
 
-        Folders.delete(guard.state());
+        TestDirectories.delete(guard.state());
         Signal.KILL.sendTo(agent.pid());
         guard.awaitAgentOtherThan(agent);
 
         assertThat(guard.pid()).isEqualTo(before);
-        refuseSecond();
+        assertSecondGuardRefused();
     }
 
     @Test
     void refusesSecondGuard() throws InterruptedException, IOException {
         guard.start("dash");
-        refuseSecond();
+        assertSecondGuardRefused();
     }
 
     @Test
@@ -113,7 +113,7 @@ class GuardTest {
         guard.launch(withoutFlock);
         guard.awaitPolls(2);
         ProcessId agent = guard.awaitAgent();
-        refuseSecond(withoutFlock);
+        assertSecondGuardRefused(withoutFlock);
 
         guard.killGuard();
         guard.launch(withoutFlock);
@@ -122,7 +122,7 @@ class GuardTest {
         assertThat(guard.agent()).contains(agent);
     }
 
-    private void refuseSecond(String... shell) throws InterruptedException, IOException {
+    private void assertSecondGuardRefused(String... shell) throws InterruptedException, IOException {
         long before = Files.size(guard.log());
         Process second = guard.launch(shell);
         assertThat(second.waitFor(60, TimeUnit.SECONDS)).isTrue();
@@ -139,7 +139,7 @@ class GuardTest {
         assertThat(only.waitFor(60, TimeUnit.SECONDS)).isTrue();
         assertThat(only.exitValue()).isEqualTo(1);
         assertThat(guard.logged()).contains("stand-in: refused").doesNotContain("restarting it");
-        assertThat(guard.fed()).endsWith("V");
+        assertThat(guard.watchdogWrites()).endsWith("V");
     }
 
     @Test
@@ -149,14 +149,14 @@ class GuardTest {
         guard.awaitFenced(7);
         assertThat(guard.data().resolve("standby.signal")).exists();
         // the agent later publishes this line as an event
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(guard.state().resolve("facts"))
                         .content()
                         .matches(
                                 "\\S+ 7 gave up term 7: the lease expired \\d+ ms ago, .*; no postmaster was running\n"));
         // the fenced term never decreases
         guard.lease(5, 1_000, 0);
-        await().atMost(PATIENCE).until(() -> !Files.exists(guard.state().resolve("lease")));
+        await().atMost(TIMEOUT).until(() -> !Files.exists(guard.state().resolve("lease")));
         assertThat(new GuardFence(guard.state()).read().value()).isEqualTo(7);
     }
 
@@ -169,7 +169,7 @@ class GuardTest {
         ProcessId agent = guard.awaitAgent();
         guard.killGuard();
         Signal.KILL.sendTo(agent.pid());
-        await().atMost(PATIENCE).until(() -> !agent.isAlive());
+        await().atMost(TIMEOUT).until(() -> !agent.isAlive());
         guard.lease(7, -5_000, 0);
 
         guard.start(shell);
@@ -237,9 +237,9 @@ class GuardTest {
         guard.start("dash");
         ProcessId agent = guard.awaitAgent();
         Signal.TERM.sendTo(guard.pid());
-        await("the guard to exit").atMost(PATIENCE).until(() -> guard.process().isEmpty());
+        await("the guard to exit").atMost(TIMEOUT).until(() -> guard.process().isEmpty());
         assertThat(agent.isAlive()).isFalse();
-        assertThat(guard.fed()).endsWith("V");
+        assertThat(guard.watchdogWrites()).endsWith("V");
         assertThat(guard.state().resolve("guard.pid")).doesNotExist();
     }
 }

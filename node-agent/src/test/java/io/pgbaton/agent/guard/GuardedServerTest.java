@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.pgbaton.agent.disk.GuardFence;
 import io.pgbaton.agent.postgres.process.PostgresPrograms;
 import io.pgbaton.fleet.postgres.PostgresServer;
-import io.pgbaton.fleet.process.Folders;
+import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.process.ProcessId;
 import io.pgbaton.fleet.process.Signal;
 import java.io.IOException;
@@ -32,15 +32,15 @@ import org.junit.jupiter.api.Test;
 /// Tests the guard with a real PostgreSQL server that it started (rules L3, L5, L6).
 class GuardedServerTest {
 
-    private static final Path FOLDER = Folders.temporary("guarded");
-    private static final PostgresServer SERVER = PostgresServer.in(FOLDER);
-    private static final Path BINARIES = SERVER.binaries().folder();
+    private static final Path DIRECTORY = TestDirectories.temporary("guarded");
+    private static final PostgresServer SERVER = PostgresServer.in(DIRECTORY);
+    private static final Path BINARIES = SERVER.binaries().directory();
     private static final PostgresPrograms PROGRAMS = new PostgresPrograms(Optional.of(BINARIES), Map.of());
 
     private final TestGuard guard = new TestGuard(SERVER.dataDirectory());
 
     @BeforeAll
-    static void initialise() {
+    static void initialize() {
         SERVER.initdb();
     }
 
@@ -56,7 +56,7 @@ class GuardedServerTest {
     }
 
     @AfterEach
-    void end() {
+    void tearDown() {
         guard.close();
         SERVER.killAll();
     }
@@ -82,10 +82,10 @@ class GuardedServerTest {
                         () -> Thread.ofPlatform().daemon().start(() -> write(acknowledged, last)))
                 .limit(4)
                 .toList();
-        soon("commits").until(() -> acknowledged.get() > 100);
+        eventually("commits").until(() -> acknowledged.get() > 100);
 
         guard.lease(4, 1_500, 1_000);
-        long end = System.nanoTime() + Duration.ofMillis(1_500).toNanos();
+        long tearDown = System.nanoTime() + Duration.ofMillis(1_500).toNanos();
         guard.awaitFenced(4);
 
         assertThat(SERVER.processes().all()).isEmpty();
@@ -98,7 +98,7 @@ class GuardedServerTest {
             assertThat(writer.isAlive()).isFalse();
         }
         System.out.printf(
-                "last commit %d ms before the end of the lease (margin 300 ms)%n", (end - last.get()) / 1_000_000);
+                "last commit %d ms before the end of the lease (margin 300 ms)%n", (tearDown - last.get()) / 1_000_000);
         startServer();
         assertThat(SERVER.query("SELECT pg_is_in_recovery()")).isEqualTo("t");
         assertThat(Long.parseLong(SERVER.query("SELECT count(*) FROM t"))).isGreaterThanOrEqualTo(acknowledgedThen);
@@ -122,17 +122,17 @@ class GuardedServerTest {
     @Test
     void killsPrimaryWhoseDataDirectoryWasRenamed() throws IOException {
         becomePrimary(9);
-        soon("standby.signal back").until(() -> Files.exists(signal()));
+        eventually("standby.signal back").until(() -> Files.exists(signal()));
         guard.awaitPolls(2);
         // PostgreSQL would exit on its own if a checkpoint failed after the rename
         SERVER.execute("CHECKPOINT");
-        Path aside = guard.data().resolveSibling("aside");
-        Files.move(guard.data(), aside);
+        Path renamed = guard.data().resolveSibling("aside");
+        Files.move(guard.data(), renamed);
         try {
             guard.lease(9, 400, 0);
             guard.awaitFenced(9);
         } finally {
-            Files.move(aside, guard.data());
+            Files.move(renamed, guard.data());
         }
         assertThat(SERVER.processes().all()).isEmpty();
     }
@@ -152,9 +152,9 @@ class GuardedServerTest {
         guard.awaitPolls(4);
         assertThat(SERVER.isRunning()).isTrue();
 
-        Guard.requireBeside(guard.state(), guard.data(), PROGRAMS).arm();
-        soon("the server to exit").until(() -> SERVER.processes().all().isEmpty());
-        soon("the log message").until(() -> guard.logged().contains("writable without a lease"));
+        Guard.requireRunning(guard.state(), guard.data(), PROGRAMS).arm();
+        eventually("the server to exit").until(() -> SERVER.processes().all().isEmpty());
+        eventually("the log message").until(() -> guard.logged().contains("writable without a lease"));
         startServer();
         assertThat(SERVER.query("SELECT pg_is_in_recovery()")).isEqualTo("t");
         guard.awaitPolls(4);
@@ -168,7 +168,7 @@ class GuardedServerTest {
         guard.awaitPolls(2);
         Files.delete(guard.state().resolve("lease"));
         Files.deleteIfExists(guard.state().resolve("armed"));
-        soon("the server to exit").until(() -> SERVER.processes().all().isEmpty());
+        eventually("the server to exit").until(() -> SERVER.processes().all().isEmpty());
     }
 
     @Test
@@ -191,36 +191,36 @@ class GuardedServerTest {
     void stopShutsDownServerCleanlyAndReleasesLease() {
         becomePrimary(8);
         Signal.TERM.sendTo(guard.pid());
-        soon("the guard to exit").until(() -> guard.process().isEmpty());
+        eventually("the guard to exit").until(() -> guard.process().isEmpty());
         assertThat(SERVER.processes().all()).isEmpty();
         assertThat(guard.agent()).isEmpty();
         assertThat(new GuardFence(guard.state()).read().value()).isEqualTo(8);
         assertThat(guard.state().resolve("lease")).doesNotExist();
-        assertThat(Folders.lastLinesOf(SERVER.log(), 5)).contains("database system is shut down");
+        assertThat(TestDirectories.lastLinesOf(SERVER.log(), 5)).contains("database system is shut down");
     }
 
     @Test
     void reportsFailedStartAndSkipsStaleRequest() throws IOException {
-        Guard beside = Guard.requireBeside(guard.state(), guard.data(), PROGRAMS);
-        PostgresPrograms.Ended ended =
-                beside.run(List.of("pg_ctl", "start", "-D", "/nonexistent"), Duration.ofSeconds(30));
+        Guard client = Guard.requireRunning(guard.state(), guard.data(), PROGRAMS);
+        PostgresPrograms.Result ended =
+                client.run(List.of("pg_ctl", "start", "-D", "/nonexistent"), Duration.ofSeconds(30));
         assertThat(ended.status()).isEqualTo(1);
         assertThat(ended.lastLine()).contains("/nonexistent");
 
         Path trace = guard.state().resolve("trace");
         StartRequest stale = new StartRequest(
                 1, TestGuard.bootId(), TestGuard.uptimeMillis() - 1, Map.of(), List.of("touch", trace.toString()));
-        Files.writeString(guard.state().resolve("start.request"), stale.written());
-        soon("the refusal").until(() -> guard.logged().contains("start request 1 because it is out of date"));
+        Files.writeString(guard.state().resolve("start.request"), stale.format());
+        eventually("the refusal").until(() -> guard.logged().contains("start request 1 because it is out of date"));
         guard.awaitPolls(2);
         assertThat(trace).doesNotExist();
     }
 
     private void startServer() {
         // the agent also waits for this, because an unreaped postmaster looks alive to PostgreSQL
-        soon("a free pid").until(GuardedServerTest::isReaped);
-        Guard beside = Guard.requireBeside(guard.state(), guard.data(), PROGRAMS);
-        PostgresPrograms.Ended ended = beside.run(
+        eventually("a free pid").until(GuardedServerTest::isReaped);
+        Guard client = Guard.requireRunning(guard.state(), guard.data(), PROGRAMS);
+        PostgresPrograms.Result ended = client.run(
                 List.of(
                         "pg_ctl",
                         "start",
@@ -235,7 +235,7 @@ class GuardedServerTest {
                         SERVER.postgresOptions()),
                 Duration.ofSeconds(62));
         assertThat(ended.status())
-                .as(ended.output() + guard.logged() + Folders.lastLinesOf(SERVER.log(), 20))
+                .as(ended.output() + guard.logged() + TestDirectories.lastLinesOf(SERVER.log(), 20))
                 .isZero();
     }
 
@@ -252,7 +252,7 @@ class GuardedServerTest {
     /// Writes the lease before promoting, as the agent does (L6).
     private void becomePrimary(long term) {
         guard.lease(term, 60_000, 0);
-        Guard.requireBeside(guard.state(), guard.data(), PROGRAMS).wake();
+        Guard.requireRunning(guard.state(), guard.data(), PROGRAMS).wake();
         SERVER.execute("SELECT pg_promote()");
         assertThat(SERVER.query("SELECT pg_is_in_recovery()")).isEqualTo("f");
     }
@@ -278,7 +278,7 @@ class GuardedServerTest {
         return SERVER.dataDirectory().resolve("standby.signal");
     }
 
-    private static ConditionFactory soon(String what) {
+    private static ConditionFactory eventually(String what) {
         return await(what).atMost(Duration.ofSeconds(60));
     }
 }

@@ -3,7 +3,7 @@ package io.pgbaton.agent.guard;
 import static org.awaitility.Awaitility.await;
 
 import io.pgbaton.agent.disk.GuardFence;
-import io.pgbaton.fleet.process.Folders;
+import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.process.OsUser;
 import io.pgbaton.fleet.process.ProcessId;
 import io.pgbaton.fleet.process.Signal;
@@ -23,8 +23,8 @@ import java.util.stream.Stream;
 final class TestGuard implements AutoCloseable {
 
     private static final Path SOURCES = Path.of("..", "distribution", "src");
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
-    private static final String STAND_IN = """
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final String STUB_AGENT = """
             [ "${1:-}" != --check-start ] || exit 0
             home=$(dirname "$(dirname "$(readlink -f "$0")")")
             . "$home/lib/guard-proc.sh"
@@ -51,7 +51,7 @@ final class TestGuard implements AutoCloseable {
             exec sleep 600
             """;
 
-    private final Path folder = Folders.temporary("guard");
+    private final Path directory = TestDirectories.temporary("guard");
     private final List<Process> started = new ArrayList<>();
     private final Path data;
 
@@ -61,15 +61,15 @@ final class TestGuard implements AutoCloseable {
 
     /// Guards `data`. If the path is empty, creates a fake data directory.
     TestGuard(Path data) {
-        this.data = data.toString().isEmpty() ? folder.resolve("data") : data;
+        this.data = data.toString().isEmpty() ? directory.resolve("data") : data;
         try {
-            copy(SOURCES.resolve("bin"), folder.resolve("home/bin"));
-            copy(SOURCES.resolve("sh"), folder.resolve("home/lib"));
-            Files.writeString(folder.resolve("home/lib/agent.sh"), STAND_IN);
-            Files.createFile(folder.resolve("home/lively"));
+            copy(SOURCES.resolve("bin"), directory.resolve("home/bin"));
+            copy(SOURCES.resolve("sh"), directory.resolve("home/lib"));
+            Files.writeString(directory.resolve("home/lib/agent.sh"), STUB_AGENT);
+            Files.createFile(directory.resolve("home/lively"));
             Files.createSymbolicLink(installed(), home());
             Files.createFile(watchdog());
-            if (this.data.startsWith(folder)) {
+            if (this.data.startsWith(directory)) {
                 Files.createDirectory(this.data);
                 Files.writeString(this.data.resolve("PG_VERSION"), "15\n");
             }
@@ -81,29 +81,29 @@ final class TestGuard implements AutoCloseable {
                     watchdog = '%s'
                     shutdown_check_timeout = 20s
                     """.formatted(this.data, state(), watchdog()));
-            Files.writeString(folder.resolve("who.conf"), "cluster='orders'\nnode_id=1\n");
+            Files.writeString(directory.resolve("who.conf"), "cluster='orders'\nnode_id=1\n");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        OsUser.forServers().own(folder);
+        OsUser.forServers().own(directory);
     }
 
     Path home() {
-        return folder.resolve("home");
+        return directory.resolve("home");
     }
 
     /// The symbolic link through which the guard is started, like `/opt/pgbaton`.
     private Path installed() {
-        return folder.resolve("installed");
+        return directory.resolve("installed");
     }
 
     /// Installs a second version, whose agent prints `text`, and points the link to it.
-    void upgrade(String words) throws IOException {
-        Path next = folder.resolve("next");
+    void upgrade(String text) throws IOException {
+        Path next = directory.resolve("next");
         copy(home().resolve("bin"), next.resolve("bin"));
         copy(home().resolve("lib"), next.resolve("lib"));
-        Files.writeString(next.resolve("lib/agent.sh"), STAND_IN.replace("echo \"stand-in", "echo \"" + words));
-        Path link = Files.createSymbolicLink(folder.resolve("installed.new"), next);
+        Files.writeString(next.resolve("lib/agent.sh"), STUB_AGENT.replace("echo \"stand-in", "echo \"" + text));
+        Path link = Files.createSymbolicLink(directory.resolve("installed.new"), next);
         Files.move(link, installed(), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }
 
@@ -112,34 +112,34 @@ final class TestGuard implements AutoCloseable {
     }
 
     Path state() {
-        return folder.resolve("state");
+        return directory.resolve("state");
     }
 
     Path configuration() {
-        return folder.resolve("agent.conf");
+        return directory.resolve("agent.conf");
     }
 
     private Path watchdog() {
-        return folder.resolve("watchdog");
+        return directory.resolve("watchdog");
     }
 
     /// Starts a guard in `shell` and waits until it is polling.
     void start(String shell) {
         launch(shell);
-        await("a guard that polls").atMost(PATIENCE).until(() -> process().isPresent() && polls() > 1);
+        await("a guard that polls").atMost(TIMEOUT).until(() -> process().isPresent() && polls() > 1);
     }
 
     Process launch(String... shell) {
         // a shell cannot trap a signal that was ignored at startup, as HUP is under nohup
-        List<String> words = new ArrayList<>(List.of("env", "--default-signal=HUP"));
-        words.addAll(List.of(shell));
-        words.addAll(List.of(
+        List<String> text = new ArrayList<>(List.of("env", "--default-signal=HUP"));
+        text.addAll(List.of(shell));
+        text.addAll(List.of(
                 installed().resolve("bin/pgbaton-guard").toString(),
                 "-f",
                 configuration().toString()));
         try {
-            Process process = new ProcessBuilder(OsUser.forServers().command(words))
-                    .directory(folder.toFile())
+            Process process = new ProcessBuilder(OsUser.forServers().command(text))
+                    .directory(directory.toFile())
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile()))
                     .start();
@@ -166,22 +166,22 @@ final class TestGuard implements AutoCloseable {
     /// Waits for the agent that is about to take over.
     ProcessId awaitNextAgent() {
         Path named = state().resolve("agent.next");
-        await("the next agent").atMost(PATIENCE).until(() -> ProcessId.in(named).isPresent());
+        await("the next agent").atMost(TIMEOUT).until(() -> ProcessId.in(named).isPresent());
         return ProcessId.in(named).orElseThrow();
     }
 
-    void awaitLogged(String words) {
-        await(words).atMost(PATIENCE).until(() -> logged().contains(words));
+    void awaitLogged(String text) {
+        await(text).atMost(TIMEOUT).until(() -> logged().contains(text));
     }
 
     ProcessId awaitAgent() {
-        await("an agent").atMost(PATIENCE).until(() -> agent().isPresent());
+        await("an agent").atMost(TIMEOUT).until(() -> agent().isPresent());
         return agent().orElseThrow();
     }
 
     ProcessId awaitAgentOtherThan(ProcessId old) {
         await("another agent")
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .until(() -> agent().filter(now -> !now.equals(old)).isPresent());
         return agent().orElseThrow();
     }
@@ -189,21 +189,21 @@ final class TestGuard implements AutoCloseable {
     void killGuard() {
         long pid = pid();
         Signal.KILL.sendTo(pid);
-        await("the guard to exit").atMost(PATIENCE).until(() -> process().isEmpty());
+        await("the guard to exit").atMost(TIMEOUT).until(() -> process().isEmpty());
     }
 
     void awaitPolls(int more) {
         long before = polls();
-        await(more + " polls").atMost(PATIENCE).until(() -> polls() >= before + more);
+        await(more + " polls").atMost(TIMEOUT).until(() -> polls() >= before + more);
     }
 
     /// Returns everything that the guard has written to the watchdog.
-    String fed() {
+    String watchdogWrites() {
         return read(watchdog());
     }
 
     private long polls() {
-        return fed().length();
+        return watchdogWrites().length();
     }
 
     static long uptimeMillis() {
@@ -215,7 +215,7 @@ final class TestGuard implements AutoCloseable {
     }
 
     /// Writes a lease whose two routes expire `kafkaMillis` and `peerMillis` from now.
-    void lease(long term, long busMillis, long peerMillis) {
+    void lease(long term, long kafkaMillis, long peerMillis) {
         long now = uptimeMillis();
         leaseFile("""
                 boot=%s
@@ -224,7 +224,7 @@ final class TestGuard implements AutoCloseable {
                 peer=%d
                 kill_before=300
                 data_directory=%s
-                """.formatted(bootId(), term, now + busMillis, now + peerMillis, data));
+                """.formatted(bootId(), term, now + kafkaMillis, now + peerMillis, data));
     }
 
     void leaseFile(String text) {
@@ -243,12 +243,12 @@ final class TestGuard implements AutoCloseable {
 
     void awaitFenced(long term) {
         await("the fence of term " + term)
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .until(() -> new GuardFence(state()).read().value() == term && !Files.exists(state().resolve("lease")));
     }
 
     Path log() {
-        return folder.resolve("guard.log");
+        return directory.resolve("guard.log");
     }
 
     String logged() {
@@ -284,6 +284,6 @@ final class TestGuard implements AutoCloseable {
             Thread.currentThread().interrupt();
         }
         agent().ifPresent(agent -> agent.send(Signal.KILL));
-        Folders.delete(folder);
+        TestDirectories.delete(directory);
     }
 }

@@ -8,11 +8,11 @@ import io.pgbaton.agent.peer.GrantMessage;
 import io.pgbaton.agent.peer.PeerHttp;
 import io.pgbaton.agent.tls.FleetCertificates;
 import io.pgbaton.contracts.id.NodeId;
-import io.pgbaton.credentials.CredentialsFolder;
+import io.pgbaton.credentials.CredentialsDirectory;
 import io.pgbaton.credentials.Identity;
 import io.pgbaton.credentials.LiveCredentials;
 import io.pgbaton.credentials.PemFile;
-import io.pgbaton.fleet.process.Folders;
+import io.pgbaton.fleet.process.TestDirectories;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpResponse;
@@ -33,46 +33,46 @@ import org.junit.jupiter.api.TestInstance;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class CertifiedPeersTest {
 
-    private static final Duration BOUND = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final String SECRET = "what the agents of orders share";
 
-    private final Path folder = Folders.temporary("certified");
-    private final FleetCertificates fleet = FleetCertificates.in(folder, "prod");
-    private final CredentialsFolder own = fleet.node("orders", 2);
+    private final Path directory = TestDirectories.temporary("certified");
+    private final FleetCertificates fleet = FleetCertificates.in(directory, "prod");
+    private final CredentialsDirectory own = fleet.node("orders", 2);
     private final HttpClient first = ServedNode.client(contextOf(fleet.node("orders", 1)));
     private Optional<ServedNode> served = Optional.empty();
     private long number;
 
     @BeforeAll
     void serve() throws IOException {
-        ServedNode node = new ServedNode(folder, "credentials = '" + own.path() + "'");
+        ServedNode node = new ServedNode(directory, "credentials = '" + own.path() + "'");
         node.tls.ifPresent(tls -> Thread.ofVirtual().start(tls::watch));
         served = Optional.of(node);
     }
 
     @AfterAll
-    void end() {
+    void tearDown() {
         served.ifPresent(ServedNode::close);
-        Folders.delete(folder);
+        TestDirectories.delete(directory);
     }
 
     private ServedNode node() {
         return served.orElseThrow();
     }
 
-    private static SSLContext contextOf(CredentialsFolder credentials) {
+    private static SSLContext contextOf(CredentialsDirectory credentials) {
         return new LiveCredentials(credentials).context();
     }
 
-    private HttpResponse<String> ask(HttpClient client, int from) throws Exception {
-        return ServedNode.post(client, node().peers(GrantMessage.PATH), ServedNode.asking(from, ++number));
+    private HttpResponse<String> requestGrant(HttpClient client, int from) throws Exception {
+        return ServedNode.post(client, node().peers(GrantMessage.PATH), ServedNode.grantRequest(from, ++number));
     }
 
     @Test
     void grantsOnlyToNodeNamedInCertificate() throws Exception {
-        assertThat(ask(first, 1).body()).contains("\"granted\":true");
-        assertThat(ask(first, 3).statusCode()).isEqualTo(403);
-        String recorded = ServedNode.asking(1, ++number);
+        assertThat(requestGrant(first, 1).body()).contains("\"granted\":true");
+        assertThat(requestGrant(first, 3).statusCode()).isEqualTo(403);
+        String recorded = ServedNode.grantRequest(1, ++number);
         assertThat(ServedNode.post(first, node().peers(GrantMessage.PATH), recorded)
                         .statusCode())
                 .isEqualTo(200);
@@ -87,9 +87,9 @@ class CertifiedPeersTest {
     @Test
     void rejectsGrantAndWalRequestsFromOtherComponents() throws Exception {
         Identity monitor = new Identity.Service("prod", Identity.Kind.MONITOR, "s1");
-        for (CredentialsFolder other : new CredentialsFolder[] {fleet.node("billing", 1), fleet.of(monitor)}) {
+        for (CredentialsDirectory other : new CredentialsDirectory[] {fleet.node("billing", 1), fleet.of(monitor)}) {
             HttpClient client = ServedNode.client(contextOf(other));
-            assertThat(ask(client, 1).statusCode()).isEqualTo(403);
+            assertThat(requestGrant(client, 1).statusCode()).isEqualTo(403);
             assertThat(ServedNode.get(client, node().peers("/wal?from=0/1")).statusCode())
                     .isEqualTo(403);
         }
@@ -103,15 +103,15 @@ class CertifiedPeersTest {
         Identity monitor = new Identity.Service("prod", Identity.Kind.MONITOR, "s1");
         Identity alice = new Identity.Person("prod", "alice", "viewer", "orders");
         Identity bob = new Identity.Person("prod", "bob", "admin", "billing-*,stock");
-        Map<CredentialsFolder, Integer> callers =
+        Map<CredentialsDirectory, Integer> callers =
                 Map.of(fleet.of(monitor), 200, fleet.of(alice), 200, fleet.of(bob), 403, fleet.node("billing", 1), 403);
-        for (Map.Entry<CredentialsFolder, Integer> caller : callers.entrySet()) {
+        for (Map.Entry<CredentialsDirectory, Integer> caller : callers.entrySet()) {
             HttpClient client = ServedNode.client(contextOf(caller.getKey()));
-            for (java.net.URI page : new java.net.URI[] {
+            for (java.net.URI path : new java.net.URI[] {
                 node().peers("/api/v1/node"), node().front("/api/v1/node"), node().front("/metrics")
             }) {
-                assertThat(ServedNode.get(client, page).statusCode())
-                        .as(caller.getKey() + " at " + page)
+                assertThat(ServedNode.get(client, path).statusCode())
+                        .as(caller.getKey() + " at " + path)
                         .isEqualTo(caller.getValue());
             }
             assertThat(ServedNode.get(client, node().front("/replica")).statusCode())
@@ -122,13 +122,13 @@ class CertifiedPeersTest {
     /// Covers a recently expired certificate and a host whose clock is a year behind.
     @Test
     void grantsDespiteExpiredOrNotYetValidCertificate() throws Exception {
-        HttpClient lately = ServedNode.client(contextOf(fleet.node("orders", 6, Duration.ofDays(-13))));
-        HttpClient early = ServedNode.client(contextOf(fleet.node("orders", 7, Duration.ofDays(400))));
-        assertThat(ask(lately, 6).body()).contains("\"granted\":true");
-        assertThat(ask(early, 7).body()).contains("\"granted\":true");
+        HttpClient recentlyExpired = ServedNode.client(contextOf(fleet.node("orders", 6, Duration.ofDays(-13))));
+        HttpClient notYetValid = ServedNode.client(contextOf(fleet.node("orders", 7, Duration.ofDays(400))));
+        assertThat(requestGrant(recentlyExpired, 6).body()).contains("\"granted\":true");
+        assertThat(requestGrant(notYetValid, 7).body()).contains("\"granted\":true");
 
-        SSLContext longAgo = contextOf(fleet.node("orders", 8, Duration.ofDays(-15)));
-        assertThatThrownBy(() -> ask(ServedNode.client(longAgo), 8)).isInstanceOf(IOException.class);
+        SSLContext longExpired = contextOf(fleet.node("orders", 8, Duration.ofDays(-15)));
+        assertThatThrownBy(() -> requestGrant(ServedNode.client(longExpired), 8)).isInstanceOf(IOException.class);
         SSLContext person =
                 contextOf(fleet.of(new Identity.Person("prod", "carol", "admin", "*"), Duration.ofDays(-1)));
         assertThat(ServedNode.get(ServedNode.client(person), node().front("/metrics"))
@@ -138,21 +138,21 @@ class CertifiedPeersTest {
 
     @Test
     void rejectsClientsWithoutFleetCertificate() throws GeneralSecurityException {
-        FleetCertificates another = FleetCertificates.in(folder.resolve("another"), "prod");
-        CredentialsFolder forged = another.node("orders", 1);
+        FleetCertificates another = FleetCertificates.in(directory.resolve("another"), "prod");
+        CredentialsDirectory forged = another.node("orders", 1);
         SSLContext withoutCertificate = trusting(Optional.empty());
         SSLContext ofAnotherFleet = trusting(Optional.of(new LiveCredentials(forged)));
 
         for (SSLContext context : new SSLContext[] {withoutCertificate, ofAnotherFleet}) {
-            assertThatThrownBy(() -> ask(ServedNode.client(context), 1)).isInstanceOf(IOException.class);
+            assertThatThrownBy(() -> requestGrant(ServedNode.client(context), 1)).isInstanceOf(IOException.class);
         }
     }
 
     /// Returns a context that trusts this fleet's servers and presents `clientCredentials`.
-    private SSLContext trusting(Optional<LiveCredentials> shown) throws GeneralSecurityException {
+    private SSLContext trusting(Optional<LiveCredentials> clientCredentials) throws GeneralSecurityException {
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(
-                shown.map(live -> new javax.net.ssl.KeyManager[] {live.keyManager()})
+                clientCredentials.map(live -> new javax.net.ssl.KeyManager[] {live.keyManager()})
                         .orElse(null),
                 new TrustManager[] {new LiveCredentials(own).trustManager()},
                 null);
@@ -161,15 +161,15 @@ class CertifiedPeersTest {
 
     @Test
     void rejectsRevokedCertificateOnOpenConnection() throws Exception {
-        CredentialsFolder stolen = fleet.node("orders", 5);
+        CredentialsDirectory stolen = fleet.node("orders", 5);
         HttpClient thief = ServedNode.client(contextOf(stolen));
-        assertThat(ask(thief, 5).statusCode()).isEqualTo(200);
+        assertThat(requestGrant(thief, 5).statusCode()).isEqualTo(200);
 
         fleet.revoke(stolen, own);
 
-        await().atMost(BOUND).until(() -> ask(thief, 5).statusCode() == 403);
-        assertThatThrownBy(() -> ask(ServedNode.client(contextOf(stolen)), 5)).isInstanceOf(IOException.class);
-        assertThat(ask(first, 1).statusCode()).isEqualTo(200);
+        await().atMost(TIMEOUT).until(() -> requestGrant(thief, 5).statusCode() == 403);
+        assertThatThrownBy(() -> requestGrant(ServedNode.client(contextOf(stolen)), 5)).isInstanceOf(IOException.class);
+        assertThat(requestGrant(first, 1).statusCode()).isEqualTo(200);
     }
 
     @Test
@@ -182,13 +182,13 @@ class CertifiedPeersTest {
         assertThat(replica.body())
                 .contains("\"state\":\"running\"", "\"role\":\"replica\"")
                 .doesNotContain("orders");
-        for (String page : new String[] {"/patroni", "/cluster", "/metrics", "/api/v1/node", "/api/v1/reach"}) {
-            assertThat(ServedNode.get(balancer, node().front(page)).statusCode())
-                    .as(page)
+        for (String path : new String[] {"/patroni", "/cluster", "/metrics", "/api/v1/node", "/api/v1/reach"}) {
+            assertThat(ServedNode.get(balancer, node().front(path)).statusCode())
+                    .as(path)
                     .isEqualTo(403);
         }
         assertThat(ServedNode.get(first, node().front("/metrics")).body()).contains("pgbaton_agent_up");
-        assertThat(ServedNode.post(first, node().front(GrantMessage.PATH), ServedNode.asking(1, ++number))
+        assertThat(ServedNode.post(first, node().front(GrantMessage.PATH), ServedNode.grantRequest(1, ++number))
                         .statusCode())
                 .isEqualTo(405);
     }
@@ -196,12 +196,12 @@ class CertifiedPeersTest {
     @Test
     void clientVerifiesPeerNodeIdentity() throws IOException {
         PeerHttp http = new PeerHttp(node().config, Optional.of(fleet.tls("orders", 1)));
-        java.net.URI page = node().peers("/liveness");
+        java.net.URI path = node().peers("/liveness");
 
-        assertThat(http.open(new PeerHttp.Page(new NodeId(2), page), BOUND, BOUND)
+        assertThat(http.open(new PeerHttp.Endpoint(new NodeId(2), path), TIMEOUT, TIMEOUT)
                         .getResponseCode())
                 .isEqualTo(200);
-        assertThatThrownBy(() -> http.open(new PeerHttp.Page(new NodeId(3), page), BOUND, BOUND)
+        assertThatThrownBy(() -> http.open(new PeerHttp.Endpoint(new NodeId(3), path), TIMEOUT, TIMEOUT)
                         .getResponseCode())
                 .hasMessageContaining("expected pgbaton://prod/node/orders/3");
     }
@@ -214,21 +214,21 @@ class CertifiedPeersTest {
                 .getSerialNumber()
                 .toString();
 
-        await().atMost(BOUND).until(() -> {
+        await().atMost(TIMEOUT).until(() -> {
             HttpResponse<String> answer =
                     ServedNode.get(ServedNode.client(contextOf(fleet.node("orders", 1))), node().peers("/liveness"));
             return answer.sslSession().orElseThrow().getPeerCertificates()[0]
-                            instanceof java.security.cert.X509Certificate shown
-                    && shown.getSerialNumber().toString().equals(renewed);
+                            instanceof java.security.cert.X509Certificate clientCredentials
+                    && clientCredentials.getSerialNumber().toString().equals(renewed);
         });
     }
 
     @Test
     void requiresClusterSecretInAdditionToCertificate() throws Exception {
-        Path beside = java.nio.file.Files.createDirectories(folder.resolve("secret"));
+        Path secretDirectory = java.nio.file.Files.createDirectories(directory.resolve("secret"));
         try (ServedNode both =
-                new ServedNode(beside, "credentials = '" + own.path() + "'", "cluster_secret = '" + SECRET + "'")) {
-            String body = ServedNode.asking(1, 1);
+                new ServedNode(secretDirectory, "credentials = '" + own.path() + "'", "cluster_secret = '" + SECRET + "'")) {
+            String body = ServedNode.grantRequest(1, 1);
             String signature = both.config.local().secret().sign(GrantMessage.PATH, body);
             assertThat(ServedNode.post(first, both.peers(GrantMessage.PATH), body)
                             .statusCode())

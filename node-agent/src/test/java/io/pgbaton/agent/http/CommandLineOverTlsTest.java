@@ -11,9 +11,9 @@ import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.cli.session.AgentConf;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.report.NodeProfile;
-import io.pgbaton.credentials.CredentialsFolder;
+import io.pgbaton.credentials.CredentialsDirectory;
 import io.pgbaton.credentials.Identity;
-import io.pgbaton.fleet.process.Folders;
+import io.pgbaton.fleet.process.TestDirectories;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -31,20 +31,20 @@ import org.junit.jupiter.params.provider.ValueSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class CommandLineOverTlsTest {
 
-    private final Path folder = Folders.temporary("command-line");
-    private final FleetCertificates fleet = FleetCertificates.in(folder, "prod");
-    private final CredentialsFolder own = fleet.node("orders", 2);
+    private final Path directory = TestDirectories.temporary("command-line");
+    private final FleetCertificates fleet = FleetCertificates.in(directory, "prod");
+    private final CredentialsDirectory own = fleet.node("orders", 2);
     private Optional<ServedNode> served = Optional.empty();
 
     @BeforeAll
     void serve() throws IOException {
-        served = Optional.of(new ServedNode(folder, "credentials = '" + own.path() + "'"));
+        served = Optional.of(new ServedNode(directory, "credentials = '" + own.path() + "'"));
     }
 
     @AfterAll
-    void end() {
+    void tearDown() {
         served.ifPresent(ServedNode::close);
-        Folders.delete(folder);
+        TestDirectories.delete(directory);
     }
 
     private ServedNode node() {
@@ -52,7 +52,7 @@ class CommandLineOverTlsTest {
     }
 
     /// Returns a client for the agent at its advertised_url.
-    private AgentClient agentAt(URI url, Optional<CredentialsFolder> credentials) {
+    private AgentClient agentAt(URI url, Optional<CredentialsDirectory> credentials) {
         NodeProfile profile = new NodeProfile(
                 "n2",
                 NodeProfile.Kind.SERVER,
@@ -64,7 +64,7 @@ class CommandLineOverTlsTest {
 
     @Test
     void userWithCertificateCanQueryAgent() {
-        CredentialsFolder alice = fleet.of(new Identity.Person("prod", "alice", "viewer", "*"));
+        CredentialsDirectory alice = fleet.of(new Identity.Person("prod", "alice", "viewer", "*"));
 
         for (URI url : List.of(node().front("/"), node().peers(""))) {
             AgentClient agent = agentAt(url, Optional.of(alice));
@@ -78,10 +78,10 @@ class CommandLineOverTlsTest {
 
     @Test
     void explainsHowToGetMissingCertificate() throws IOException {
-        Path trust = Files.createDirectories(folder.resolve("trust"));
+        Path trust = Files.createDirectories(directory.resolve("trust"));
         Files.copy(own.authorities(), trust.resolve("fleet.crt"));
 
-        assertThatThrownBy(() -> agentAt(node().front(""), Optional.of(new CredentialsFolder(trust)))
+        assertThatThrownBy(() -> agentAt(node().front(""), Optional.of(new CredentialsDirectory(trust)))
                         .node())
                 .isInstanceOfSatisfying(
                         CommandFailed.class,
@@ -99,14 +99,14 @@ class CommandLineOverTlsTest {
     void findsLocalAgentForAnyListenAddress(String host) throws IOException {
         int port = host.equals("[::]") ? 1 : node().config.local().http().port();
         Path conf = Files.writeString(
-                folder.resolve("written.conf"),
+                directory.resolve("written.conf"),
                 "cluster=orders\nnode_id=2\nhttp_listen='" + host + ":" + port + "'\ncredentials='" + own.path()
                         + "'\n");
 
-        AgentHealthProbe pages = AgentHealthProbe.of(AgentConf.read(conf));
+        AgentHealthProbe probe = AgentHealthProbe.of(AgentConf.read(conf));
 
-        assertThat(pages.address()).startsWith("https://").endsWith(":" + port);
-        assertThat(pages.isThere()).isEqualTo(port != 1);
-        assertThat(pages.isAlive()).isEqualTo(port != 1);
+        assertThat(probe.address()).startsWith("https://").endsWith(":" + port);
+        assertThat(probe.isListening()).isEqualTo(port != 1);
+        assertThat(probe.isAlive()).isEqualTo(port != 1);
     }
 }

@@ -2,7 +2,7 @@ package io.pgbaton.agent.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.agent.kafka.AgentBus;
+import io.pgbaton.agent.kafka.AgentKafka;
 import io.pgbaton.contracts.decision.ClusterPolicy;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Phase;
@@ -18,7 +18,7 @@ import io.pgbaton.contracts.report.NodeDescribed;
 import io.pgbaton.contracts.report.NodeProfile;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ServerState;
-import io.pgbaton.fleet.ask.MetricsPage;
+import io.pgbaton.fleet.ask.MetricsReference;
 import io.pgbaton.fleet.ask.Promtool;
 import java.util.EnumSet;
 import java.util.List;
@@ -33,7 +33,7 @@ class MetricsTest {
     private static final Term ONE = new Term(1);
 
     /// A streaming standby with 2,000 bytes to replay, in a cluster that a command labeled `tier=1`.
-    private static NodePage page() {
+    private static AgentNodeStatus page() {
         NodeProfile profile = new NodeProfile(
                 "n2",
                 NodeProfile.Kind.SERVER,
@@ -61,10 +61,10 @@ class MetricsTest {
                 new Phase.Steady(),
                 List.of(new ClusterView.Member(SECOND, profile, true, new NodeId(1))),
                 ClusterPolicy.NONE.with(StandingOrders.NONE.label(Map.of("tier", "1"))));
-        return new NodePage(
+        return new AgentNodeStatus(
                 new NodeDescribed(ORDERS, SECOND, "a/1/b", profile),
                 beat,
-                new LeasePage(Term.NONE, false, 0, 0),
+                new AgentLeaseStatus(Term.NONE, false, 0, 0),
                 view,
                 100,
                 Map.of("pgbaton_3", 512L),
@@ -74,7 +74,7 @@ class MetricsTest {
     }
 
     private static String metrics(Set<MetricDialect> dialects) {
-        return Metrics.of(page(), new AgentBus.Numbers(100, 5, 0, 0, 0, 0, Map.of()), dialects);
+        return Metrics.of(page(), new AgentKafka.Statistics(100, 5, 0, 0, 0, 0, Map.of()), dialects);
     }
 
     @Test
@@ -82,7 +82,7 @@ class MetricsTest {
         String metrics = metrics(EnumSet.allOf(MetricDialect.class));
 
         assertThat(Promtool.problems(metrics)).isEmpty();
-        assertThat(MetricsPage.difference("agent", metrics)).isEmpty();
+        assertThat(MetricsReference.difference("agent", metrics)).isEmpty();
     }
 
     @Test

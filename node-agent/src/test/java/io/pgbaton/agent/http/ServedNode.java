@@ -4,15 +4,15 @@ import io.pgbaton.agent.config.AgentConfig;
 import io.pgbaton.agent.config.AgentFile;
 import io.pgbaton.agent.disk.LeaseFile;
 import io.pgbaton.agent.disk.ProcUptime;
-import io.pgbaton.agent.disk.StandingFile;
-import io.pgbaton.agent.kafka.AgentBus;
+import io.pgbaton.agent.disk.NodeStateFile;
+import io.pgbaton.agent.kafka.AgentKafka;
 import io.pgbaton.agent.moves.DecisionLog;
 import io.pgbaton.agent.peer.GrantMessage;
 import io.pgbaton.agent.peer.PeerHttp;
 import io.pgbaton.agent.peer.Reachability;
 import io.pgbaton.agent.postgres.files.DataDirectory;
 import io.pgbaton.agent.state.DecisionLogState;
-import io.pgbaton.agent.state.DurableStanding;
+import io.pgbaton.agent.state.DurableNodeState;
 import io.pgbaton.agent.state.LeaseState;
 import io.pgbaton.agent.tls.FleetTls;
 import io.pgbaton.contracts.id.NodeId;
@@ -45,8 +45,8 @@ final class ServedNode implements AutoCloseable {
     final Optional<FleetTls> tls;
     private final AgentHttp http;
 
-    ServedNode(Path folder, String... settings) throws IOException {
-        Path file = Files.writeString(folder.resolve("agent.conf"), """
+    ServedNode(Path directory, String... settings) throws IOException {
+        Path file = Files.writeString(directory.resolve("agent.conf"), """
                 node_id=2
                 node_name=n2
                 conninfo='host=localhost port=1 user=pgbaton dbname=postgres'
@@ -57,13 +57,13 @@ final class ServedNode implements AutoCloseable {
                 peer_listen='127.0.0.1:%d'
                 %s
                 """.formatted(
-                        folder.resolve("data"), FreePort.next(), FreePort.next(), String.join("\n", settings)));
+                        directory.resolve("data"), FreePort.next(), FreePort.next(), String.join("\n", settings)));
         this.config = AgentFile.load(file).config();
         this.tls = config.local().credentials().map(FleetTls::new);
         LeaseState leases = new LeaseState(
                 config.timing().leaseRules(),
-                new LeaseState.Host(new ProcUptime(), new LeaseFile(folder), "/none"),
-                new DurableStanding(new StandingFile(folder)));
+                new LeaseState.Host(new ProcUptime(), new LeaseFile(directory), "/none"),
+                new DurableNodeState(new NodeStateFile(directory)));
         DecisionLogState decisions = new DecisionLogState(
                 DecisionLog.unread(config.node().cluster(), config.node().id()));
         this.http = new AgentHttp(
@@ -71,15 +71,15 @@ final class ServedNode implements AutoCloseable {
                 tls,
                 new AgentHttp.Sources(
                         this::page,
-                        () -> new AgentBus.Numbers(0, 0, 0, 0, 0, 0, Map.of()),
-                        new DataDirectory(folder.resolve("data")),
+                        () -> new AgentKafka.Statistics(0, 0, 0, 0, 0, 0, Map.of()),
+                        new DataDirectory(directory.resolve("data")),
                         leases,
                         new Reachability(config, new PeerHttp(config, tls), decisions, leases),
                         decisions::votesFor));
         http.start();
     }
 
-    private NodePage page() {
+    private AgentNodeStatus page() {
         NodeProfile profile = new NodeProfile(
                 "n2",
                 NodeProfile.Kind.SERVER,
@@ -93,10 +93,10 @@ final class ServedNode implements AutoCloseable {
                 new Heartbeat.Beat("a/1/b", 1, 500),
                 new Heartbeat.Standing(one, one, one, 1),
                 new Heartbeat.Server(ServerState.RUNNING, Role.STANDBY, null, null, null));
-        return new NodePage(
+        return new AgentNodeStatus(
                 new NodeDescribed(beat.cluster(), beat.node(), "a/1/b", profile),
                 beat,
-                new LeasePage(Term.NONE, false, 0, 0),
+                new AgentLeaseStatus(Term.NONE, false, 0, 0),
                 null,
                 0,
                 Map.of(),
@@ -118,9 +118,9 @@ final class ServedNode implements AutoCloseable {
     }
 
     /// Returns a grant request for term 1 from node `from`, with sequence number `number`.
-    static String asking(int from, long number) {
+    static String grantRequest(int from, long number) {
         return new String(
-                JsonCodec.write(new GrantMessage.Asked(
+                JsonCodec.write(new GrantMessage.Request(
                         new io.pgbaton.contracts.id.ClusterId("orders"),
                         new Term(1),
                         1,

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.agent.postgres.files.DataDirectory;
 import io.pgbaton.agent.postgres.wal.WalFiles;
-import io.pgbaton.agent.web.Listener;
-import io.pgbaton.agent.web.WebAnswer;
+import io.pgbaton.agent.web.HttpListener;
+import io.pgbaton.agent.web.WebResponse;
 import io.pgbaton.agent.web.WebRequest;
-import io.pgbaton.agent.web.WebSite;
+import io.pgbaton.agent.web.WebRoutes;
 import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.Timeline;
 import java.net.InetAddress;
@@ -34,30 +34,30 @@ class WalTailPageTest {
         Path wal = Files.createDirectories(data.resolve("pg_wal"));
         Files.write(wal.resolve("000000010000000000000000"), new byte[PAGE]);
         WalFiles files = WalFiles.of(new DataDirectory(data), new Timeline(1));
-        HttpResponse<byte[]> whole = answer(files);
+        HttpResponse<byte[]> whole = respond(files);
         assertThat(whole.body()).hasSize(PAGE);
         assertThat(whole.headers().firstValue("X-Digest")).isPresent();
 
         Files.createDirectory(wal.resolve("000000010000000000000001"));
-        HttpResponse<byte[]> broken = answer(files);
+        HttpResponse<byte[]> broken = respond(files);
         assertThat(broken.statusCode()).isEqualTo(500);
         assertThat(new String(broken.body(), StandardCharsets.UTF_8)).contains("cannot read this node's WAL");
     }
 
-    private static HttpResponse<byte[]> answer(WalFiles files) throws Exception {
-        WebSite site = new WebSite() {
+    private static HttpResponse<byte[]> respond(WalFiles files) throws Exception {
+        WebRoutes site = new WebRoutes() {
             @Override
-            public boolean waits(WebRequest request) {
+            public boolean mayBlock(WebRequest request) {
                 return true;
             }
 
             @Override
-            public WebAnswer answer(WebRequest request) {
-                return WalTailPage.end(files, new Lsn(0), digest -> Map.of("X-Digest", digest));
+            public WebResponse handle(WebRequest request) {
+                return WalTailEndpoint.streamTail(files, new Lsn(0), digest -> Map.of("X-Digest", digest));
             }
         };
-        InetSocketAddress anywhere = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-        try (Listener listener = Listener.start(anywhere, new Listener.Access(Optional.empty(), false), site);
+        InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+        try (HttpListener listener = HttpListener.start(address, new HttpListener.Access(Optional.empty(), false), site);
                 HttpClient client = HttpClient.newHttpClient()) {
             URI page = URI.create("http://127.0.0.1:" + listener.port() + "/wal");
             return client.send(HttpRequest.newBuilder(page).build(), HttpResponse.BodyHandlers.ofByteArray());

@@ -10,10 +10,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class OverruleRulesTest {
 
-    private static final OverruleRules.Heir ELECTABLE = new OverruleRules.Heir(15, true, false);
+    private static final SettingOverrideRules.Context ELECTABLE = new SettingOverrideRules.Context(15, true, false);
 
-    private static List<OverruledSetting> of(OverruleRules.Heir heir, Map<String, String> found) {
-        return OverruleRules.of(heir, name -> found.getOrDefault(name, ""));
+    private static List<SettingOverride> of(SettingOverrideRules.Context heir, Map<String, String> found) {
+        return SettingOverrideRules.of(heir, name -> found.getOrDefault(name, ""));
     }
 
     @ParameterizedTest
@@ -29,10 +29,10 @@ class OverruleRulesTest {
         "recovery_min_apply_delay, 30min, 0",
         "promote_trigger_file, /tmp/promote, ''"
     })
-    void overridesAndReportsUnsafeStandbySettings(String name, String value, String instead) {
-        assertThat(of(ELECTABLE, Map.of(name, value))).singleElement().satisfies(one -> {
-            assertThat(one.set()).isEqualTo(instead);
-            assertThat(one.words()).startsWith(name + " = '" + value + "' in the PostgreSQL configuration is overridden");
+    void overridesAndReportsUnsafeStandbySettings(String name, String value, String expected) {
+        assertThat(of(ELECTABLE, Map.of(name, value))).singleElement().satisfies(overruled -> {
+            assertThat(overruled.set()).isEqualTo(expected);
+            assertThat(overruled.message()).startsWith(name + " = '" + value + "' in the PostgreSQL configuration is overridden");
         });
     }
 
@@ -52,24 +52,24 @@ class OverruleRulesTest {
 
     @Test
     void preventsRestoringHistoryFilesFromArchive() {
-        OverruledSetting first =
+        SettingOverride first =
                 of(ELECTABLE, Map.of("restore_command", "cp /archive/%f %p")).getFirst();
         assertThat(first.set()).isEqualTo("case %f in *.history) exit 1;; esac; cp /archive/%f %p");
         assertThat(of(ELECTABLE, Map.of("restore_command", first.set()))).isEmpty();
         // the agent set the command itself, or the copy must become consistent first
-        assertThat(of(new OverruleRules.Heir(15, true, true), Map.of("restore_command", "cp /archive/%f %p")))
+        assertThat(of(new SettingOverrideRules.Context(15, true, true), Map.of("restore_command", "cp /archive/%f %p")))
                 .isEmpty();
     }
 
     @Test
     void allowsApplyDelayOnIntentionallyDelayedStandby() {
-        assertThat(of(new OverruleRules.Heir(15, false, false), Map.of("recovery_min_apply_delay", "1h")))
+        assertThat(of(new SettingOverrideRules.Context(15, false, false), Map.of("recovery_min_apply_delay", "1h")))
                 .isEmpty();
     }
 
     @Test
     void neverWritesSettingRemovedFromPostgres() {
-        assertThat(of(new OverruleRules.Heir(16, true, false), Map.of("promote_trigger_file", "/tmp/x")))
+        assertThat(of(new SettingOverrideRules.Context(16, true, false), Map.of("promote_trigger_file", "/tmp/x")))
                 .isEmpty();
     }
 }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 class TracedEventsTest {
 
-    private static final Events.Said SAID = Events.Said.well("Primary in term 2", Map.of("millis", "40"));
+    private static final Events.Content CONTENT = Events.Content.succeeded("Primary in term 2", Map.of("millis", "40"));
 
     private static ClusterView view(Traceparent trace) {
         return new ClusterView(
@@ -31,11 +31,11 @@ class TracedEventsTest {
     void addsTraceToPrimaryChangeEvents() {
         Traceparent trace = Traceparent.of("a failover");
 
-        assertThat(EventSender.traced(EventKind.STANDBY_PROMOTE, SAID, view(trace)))
+        assertThat(EventSender.dataWithTrace(EventKind.STANDBY_PROMOTE, CONTENT, view(trace)))
                 .containsEntry(Traceparent.NAME, trace.toString())
                 .containsEntry("millis", "40");
-        assertThat(EventSender.traced(EventKind.AGENT_START, SAID, view(trace))).isEqualTo(SAID.data());
-        assertThat(EventSender.traced(EventKind.STANDBY_PROMOTE, SAID, ClusterView.empty(new ClusterId("orders"))))
-                .isEqualTo(SAID.data());
+        assertThat(EventSender.dataWithTrace(EventKind.AGENT_START, CONTENT, view(trace))).isEqualTo(CONTENT.data());
+        assertThat(EventSender.dataWithTrace(EventKind.STANDBY_PROMOTE, CONTENT, ClusterView.empty(new ClusterId("orders"))))
+                .isEqualTo(CONTENT.data());
     }
 }

@@ -24,7 +24,7 @@ class ViewAskerTest {
     @TempDir
     private Path directory = Path.of("");
 
-    private final List<Request> asked = new ArrayList<>();
+    private final List<Request> requests = new ArrayList<>();
     private Instant now = Instant.parse("2026-01-01T00:00:00Z");
     private boolean missing = true;
 
@@ -41,14 +41,14 @@ class ViewAskerTest {
     }
 
     /// Polls once a second for the given time.
-    private void look(ViewAsker asker, Duration time) {
+    private void poll(ViewRequester requester, Duration time) {
         for (long second = 0; second < time.toSeconds(); second++) {
-            asker.look();
+            requester.requestIfMissing();
             now = now.plusSeconds(1);
         }
     }
 
-    private final class Ticking extends Clock {
+    private final class TestClock extends Clock {
         @Override
         public Instant instant() {
             return now;
@@ -67,18 +67,18 @@ class ViewAskerTest {
 
     @Test
     void o5RequestsMissingViewEveryThirtySeconds() throws IOException {
-        ViewAsker asker = new ViewAsker(node(), () -> missing, asked::add, new Ticking());
-        look(asker, Duration.ofSeconds(10));
-        assertThat(asked).singleElement().satisfies(request -> {
+        ViewRequester requester = new ViewRequester(node(), () -> missing, requests::add, new TestClock());
+        poll(requester, Duration.ofSeconds(10));
+        assertThat(requests).singleElement().satisfies(request -> {
             assertThat(request.wish()).isEqualTo(new Request.RepeatView(new NodeId(2)));
             assertThat(request.asked().by()).isEqualTo("agent of n2");
         });
-        look(asker, Duration.ofSeconds(80));
-        assertThat(asked).hasSize(3);
-        assertThat(new HashSet<>(asked.stream().map(Request::id).toList())).hasSize(3);
+        poll(requester, Duration.ofSeconds(80));
+        assertThat(requests).hasSize(3);
+        assertThat(new HashSet<>(requests.stream().map(Request::id).toList())).hasSize(3);
 
         missing = false;
-        look(asker, Duration.ofSeconds(80));
-        assertThat(asked).hasSize(3);
+        poll(requester, Duration.ofSeconds(80));
+        assertThat(requests).hasSize(3);
     }
 }

@@ -18,23 +18,23 @@ class CopySiteTest {
     private Path data;
 
     @BeforeEach
-    void anOldServer() throws IOException {
+    void createOldServer() throws IOException {
         data = parent.toRealPath().resolve("data");
         server(data, "old");
     }
 
     @Test
     void copyIsSealedUntilCompleteAndThenReplacesOldDirectory() throws IOException {
-        CopySite site = CopySite.of(data);
+        StagingArea site = StagingArea.of(data);
         site.prepare();
         assertThat(site.copy()).isEqualTo(data.resolveSibling("data.pgbaton-clone"));
         server(site.copy(), "new");
-        assertThat(CopySeal.isClosed(site.copy())).isTrue();
-        assertThat(site.isWhole()).isFalse();
+        assertThat(CopySeal.isSealed(site.copy())).isTrue();
+        assertThat(site.isComplete()).isFalse();
 
-        CopySeal.open(site.copy());
-        assertThat(site.isWhole()).isTrue();
-        site.putInPlace();
+        CopySeal.unseal(site.copy());
+        assertThat(site.isComplete()).isTrue();
+        site.install();
 
         assertThat(Files.readString(data.resolve("base/rows"))).isEqualTo("new");
         assertThat(DirectoryTrees.entries(parent)).containsExactly(parent.resolve("data"));
@@ -42,15 +42,15 @@ class CopySiteTest {
 
     @Test
     void recoversFromCrashBetweenRenames() throws IOException {
-        CopySite site = CopySite.of(data);
+        StagingArea site = StagingArea.of(data);
         site.prepare();
         server(site.copy(), "new");
-        CopySeal.open(site.copy());
+        CopySeal.unseal(site.copy());
         Files.move(data, parent.resolve("data.pgbaton-replaced"));
 
-        CopySite after = CopySite.of(data);
-        assertThat(after.isWhole()).isTrue();
-        after.putInPlace();
+        StagingArea after = StagingArea.of(data);
+        assertThat(after.isComplete()).isTrue();
+        after.install();
 
         assertThat(Files.readString(data.resolve("base/rows"))).isEqualTo("new");
         assertThat(DirectoryTrees.entries(parent)).containsExactly(parent.resolve("data"));
@@ -59,16 +59,16 @@ class CopySiteTest {
     @Test
     void inPlaceCopyReplacesEveryEntry() throws IOException {
         Files.writeString(data.resolve("only-in-the-old"), "");
-        CopySite site = new CopySite.Inside(data);
+        StagingArea site = new StagingArea.Nested(data);
         site.prepare();
         server(site.copy(), "new");
-        CopySeal.open(site.copy());
-        site.putInPlace();
+        CopySeal.unseal(site.copy());
+        site.install();
 
         assertThat(Files.readString(data.resolve("base/rows"))).isEqualTo("new");
         assertThat(DirectoryTrees.entries(data))
                 .containsExactlyInAnyOrder(data.resolve("base"), data.resolve("PG_VERSION"));
-        assertThat(CopySeal.isClosed(data)).isFalse();
+        assertThat(CopySeal.isSealed(data)).isFalse();
     }
 
     /// The root of a file system has `lost+found`, which only root can move.
@@ -76,11 +76,11 @@ class CopySiteTest {
     void leavesLostAndFoundInPlace() throws IOException {
         Path found = Files.createDirectory(data.resolve("lost+found"));
         Object inode = Files.getAttribute(found, "unix:ino");
-        CopySite.Inside site = new CopySite.Inside(data);
+        StagingArea.Nested site = new StagingArea.Nested(data);
         site.prepare();
         server(site.copy(), "new");
-        CopySeal.open(site.copy());
-        site.putInPlace();
+        CopySeal.unseal(site.copy());
+        site.install();
 
         assertThat(Files.readString(data.resolve("base/rows"))).isEqualTo("new");
         assertThat(Files.getAttribute(found, "unix:ino")).isEqualTo(inode);
@@ -93,16 +93,16 @@ class CopySiteTest {
 
     @Test
     void clearsBothAfterCrashDuringMove() throws IOException {
-        CopySite.Inside site = new CopySite.Inside(data);
+        StagingArea.Nested site = new StagingArea.Nested(data);
         site.prepare();
         server(site.copy(), "new");
-        CopySeal.close(data);
+        CopySeal.seal(data);
         Files.createDirectory(data.resolve("pgbaton-replaced"));
         Files.move(data.resolve("PG_VERSION"), data.resolve("pgbaton-replaced/PG_VERSION"));
         Files.move(data.resolve("base"), data.resolve("pgbaton-replaced/base"));
         Files.move(site.copy().resolve("base"), data.resolve("base"));
 
-        assertThat(site.isWhole()).isFalse();
+        assertThat(site.isComplete()).isFalse();
         site.clear();
 
         assertThat(DirectoryTrees.entries(data)).isEmpty();
@@ -110,11 +110,11 @@ class CopySiteTest {
 
     @Test
     void keepsOldServerAfterCrashBeforeMove() throws IOException {
-        CopySite.Inside site = new CopySite.Inside(data);
+        StagingArea.Nested site = new StagingArea.Nested(data);
         site.prepare();
         server(site.copy(), "new");
 
-        assertThat(site.isWhole()).isFalse();
+        assertThat(site.isComplete()).isFalse();
         site.clear();
 
         assertThat(Files.readString(data.resolve("base/rows"))).isEqualTo("old");
@@ -124,15 +124,15 @@ class CopySiteTest {
 
     @Test
     void onlyRemovesSealAfterCrashAtLastStep() throws IOException {
-        CopySite.Inside site = new CopySite.Inside(data);
+        StagingArea.Nested site = new StagingArea.Nested(data);
         Files.createDirectory(site.copy());
         Files.createDirectory(data.resolve("pgbaton-replaced"));
-        CopySeal.close(data);
+        CopySeal.seal(data);
 
-        assertThat(site.isWhole()).isTrue();
-        site.putInPlace();
+        assertThat(site.isComplete()).isTrue();
+        site.install();
 
-        assertThat(CopySeal.isClosed(data)).isFalse();
+        assertThat(CopySeal.isSealed(data)).isFalse();
         assertThat(DirectoryTrees.entries(data))
                 .containsExactlyInAnyOrder(data.resolve("base"), data.resolve("PG_VERSION"));
     }
@@ -150,7 +150,7 @@ class CopySiteTest {
 
     @Test
     void parsesMountPointWithSpaces() {
-        assertThat(MountPoints.placeOf("36 35 98:0 / /srv/data\\040one rw,noatime shared:1 - ext4 /dev/sdb rw"))
+        assertThat(MountPoints.mountPointOf("36 35 98:0 / /srv/data\\040one rw,noatime shared:1 - ext4 /dev/sdb rw"))
                 .isEqualTo("/srv/data one");
         assertThat(MountPoints.contain(Path.of("/proc"))).isTrue();
         assertThat(MountPoints.contain(parent)).isFalse();

@@ -13,73 +13,73 @@ import org.junit.jupiter.api.io.TempDir;
 
 class TargetLayoutTest {
 
-    private static final Path THERE = Path.of("/there/space");
+    private static final Path UPSTREAM_TABLESPACE = Path.of("/there/space");
 
     @TempDir
     Path root;
 
     private Path data;
-    private Path space;
-    private Path log;
+    private Path tablespace;
+    private Path wal;
 
     @BeforeEach
-    void aServerWithATablespaceAndALinkedLog() throws IOException {
+    void createServerWithTablespaceAndLinkedWal() throws IOException {
         data = Files.createDirectories(root.toRealPath().resolve("data"));
-        space = Files.createDirectories(data.resolveSibling("space"));
-        log = Files.createDirectories(data.resolveSibling("log"));
-        write(space.resolve("PG_15_1/1/old"), "old");
-        write(log.resolve("000000010000000000000001"), "old");
-        write(log.resolve("lost+found/x"), "the disk's");
+        tablespace = Files.createDirectories(data.resolveSibling("space"));
+        wal = Files.createDirectories(data.resolveSibling("log"));
+        write(tablespace.resolve("PG_15_1/1/old"), "old");
+        write(wal.resolve("000000010000000000000001"), "old");
+        write(wal.resolve("lost+found/x"), "the disk's");
         Files.createDirectories(data.resolve("pg_tblspc"));
-        Files.createSymbolicLink(data.resolve("pg_tblspc/16384"), space);
-        Files.createSymbolicLink(data.resolve("pg_wal"), log);
+        Files.createSymbolicLink(data.resolve("pg_tblspc/16384"), tablespace);
+        Files.createSymbolicLink(data.resolve("pg_wal"), wal);
     }
 
     private TargetLayout plan(Map<Path, Path> mapping) throws IOException {
-        return TargetLayout.plan(Map.of("16384", THERE), mapping, Optional.empty(), ExistingLayout.of(data));
+        return TargetLayout.plan(Map.of("16384", UPSTREAM_TABLESPACE), mapping, Optional.empty(), ExistingLayout.of(data));
     }
 
     @Test
     void replacesExternalTablespaceAndWalInPlace() throws IOException {
-        TargetLayout layout = plan(Map.of(THERE, Path.of("/configured/elsewhere")));
-        assertThat(layout.mapping()).isEqualTo(Map.of(THERE, space.resolve("pgbaton-clone")));
-        write(space.resolve("pgbaton-clone/left"), "by an earlier copy");
+        TargetLayout layout = plan(Map.of(UPSTREAM_TABLESPACE, Path.of("/configured/elsewhere")));
+        assertThat(layout.mapping()).isEqualTo(Map.of(UPSTREAM_TABLESPACE, tablespace.resolve("pgbaton-clone")));
+        write(tablespace.resolve("pgbaton-clone/left"), "by an earlier copy");
         layout.prepare();
-        assertThat(space.resolve("pgbaton-clone")).doesNotExist();
+        assertThat(tablespace.resolve("pgbaton-clone")).doesNotExist();
 
         Path copy = data.resolveSibling("copy");
         Files.createDirectories(copy.resolve("pg_tblspc"));
-        write(space.resolve("pgbaton-clone/PG_15_1/1/new"), "new");
-        Files.createSymbolicLink(copy.resolve("pg_tblspc/16384"), space.resolve("pgbaton-clone"));
-        write(log.resolve("pgbaton-clone/000000010000000000000009"), "new");
-        Files.createSymbolicLink(copy.resolve("pg_wal"), log.resolve("pgbaton-clone"));
-        layout.settle(copy);
+        write(tablespace.resolve("pgbaton-clone/PG_15_1/1/new"), "new");
+        Files.createSymbolicLink(copy.resolve("pg_tblspc/16384"), tablespace.resolve("pgbaton-clone"));
+        write(wal.resolve("pgbaton-clone/000000010000000000000009"), "new");
+        Files.createSymbolicLink(copy.resolve("pg_wal"), wal.resolve("pgbaton-clone"));
+        layout.install(copy);
 
         assertThat(copy.resolve("pg_tblspc/16384/PG_15_1/1/new")).hasContent("new");
-        assertThat(copy.resolve("pg_tblspc/16384").toRealPath()).isEqualTo(space);
-        assertThat(space.resolve("PG_15_1/1/old")).doesNotExist();
-        assertThat(copy.resolve("pg_wal").toRealPath()).isEqualTo(log);
-        assertThat(ExistingLayout.entries(log))
-                .containsExactly(log.resolve("000000010000000000000009"), log.resolve("lost+found"));
+        assertThat(copy.resolve("pg_tblspc/16384").toRealPath()).isEqualTo(tablespace);
+        assertThat(tablespace.resolve("PG_15_1/1/old")).doesNotExist();
+        assertThat(copy.resolve("pg_wal").toRealPath()).isEqualTo(wal);
+        assertThat(ExistingLayout.entries(wal))
+                .containsExactly(wal.resolve("000000010000000000000009"), wal.resolve("lost+found"));
     }
 
     @Test
     void keepsUnrelatedFiles() throws IOException {
-        write(space.resolve("PG_13_1/1/kept"), "by pg_upgrade");
-        write(log.resolve("other-cluster/000000010000000000000001"), "another server's");
-        write(log.resolve("00000002.history"), "old");
+        write(tablespace.resolve("PG_13_1/1/kept"), "by pg_upgrade");
+        write(wal.resolve("other-cluster/000000010000000000000001"), "another server's");
+        write(wal.resolve("00000002.history"), "old");
         Path copy = data.resolveSibling("copy");
         Files.createDirectories(copy.resolve("pg_tblspc"));
-        write(space.resolve("pgbaton-clone/PG_15_1/1/new"), "new");
-        write(log.resolve("pgbaton-clone/000000010000000000000009"), "new");
-        Files.createSymbolicLink(copy.resolve("pg_wal"), log.resolve("pgbaton-clone"));
-        plan(Map.of()).settle(copy);
+        write(tablespace.resolve("pgbaton-clone/PG_15_1/1/new"), "new");
+        write(wal.resolve("pgbaton-clone/000000010000000000000009"), "new");
+        Files.createSymbolicLink(copy.resolve("pg_wal"), wal.resolve("pgbaton-clone"));
+        plan(Map.of()).install(copy);
 
-        assertThat(space.resolve("PG_13_1/1/kept")).hasContent("by pg_upgrade");
-        assertThat(space.resolve("PG_15_1/1/old")).doesNotExist();
-        assertThat(log.resolve("other-cluster/000000010000000000000001")).hasContent("another server's");
-        assertThat(log.resolve("00000002.history")).doesNotExist();
-        assertThat(log.resolve("000000010000000000000001")).doesNotExist();
+        assertThat(tablespace.resolve("PG_13_1/1/kept")).hasContent("by pg_upgrade");
+        assertThat(tablespace.resolve("PG_15_1/1/old")).doesNotExist();
+        assertThat(wal.resolve("other-cluster/000000010000000000000001")).hasContent("another server's");
+        assertThat(wal.resolve("00000002.history")).doesNotExist();
+        assertThat(wal.resolve("000000010000000000000001")).doesNotExist();
     }
 
     @Test
@@ -88,27 +88,27 @@ class TargetLayoutTest {
         Files.createDirectories(copy.resolve("pg_tblspc"));
         write(copy.resolve("pg_wal/archive_status/x.ready"), "");
         write(copy.resolve("pg_wal/000000010000000000000009"), "new");
-        plan(Map.of()).settle(copy);
-        assertThat(copy.resolve("pg_wal").toRealPath()).isEqualTo(log);
-        assertThat(log.resolve("archive_status/x.ready")).exists();
-        assertThat(log.resolve("000000010000000000000001")).doesNotExist();
+        plan(Map.of()).install(copy);
+        assertThat(copy.resolve("pg_wal").toRealPath()).isEqualTo(wal);
+        assertThat(wal.resolve("archive_status/x.ready")).exists();
+        assertThat(wal.resolve("000000010000000000000001")).doesNotExist();
     }
 
     @Test
     void usesConfiguredLocationsWithoutOldServer() {
         TargetLayout layout = TargetLayout.plan(
-                Map.of("16384", THERE),
-                Map.of(THERE, Path.of("/here/space")),
+                Map.of("16384", UPSTREAM_TABLESPACE),
+                Map.of(UPSTREAM_TABLESPACE, Path.of("/here/space")),
                 Optional.of(Path.of("/here/log")),
                 ExistingLayout.NONE);
-        assertThat(layout.mapping()).isEqualTo(Map.of(THERE, Path.of("/here/space")));
-        assertThat(layout.wal().orElseThrow().filled()).isEqualTo(Path.of("/here/log"));
+        assertThat(layout.mapping()).isEqualTo(Map.of(UPSTREAM_TABLESPACE, Path.of("/here/space")));
+        assertThat(layout.wal().orElseThrow().stagingDirectory()).isEqualTo(Path.of("/here/log"));
     }
 
     @Test
     void reportsInsufficientDiskSpace() throws IOException {
-        assertThat(DiskSpace.lacking(Map.of(data, 1L << 20))).isEmpty();
-        assertThat(DiskSpace.lacking(Map.of(data.resolve("not/there/yet"), 1L << 60))
+        assertThat(DiskSpace.shortage(Map.of(data, 1L << 20))).isEmpty();
+        assertThat(DiskSpace.shortage(Map.of(data.resolve("not/there/yet"), 1L << 60))
                         .orElseThrow())
                 .startsWith("the clone needs 1099511627841 MB at " + data + " in addition to the existing data, but only ")
                 .contains("pgbaton standby clone");

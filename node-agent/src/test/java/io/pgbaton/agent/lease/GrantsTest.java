@@ -13,39 +13,39 @@ import org.junit.jupiter.api.Test;
 class GrantsTest {
 
     private static final LeaseRules RULES = LeaseRules.of(Duration.ofSeconds(3), Duration.ofMillis(500));
-    private static final Standing AT_SEVEN = Standing.NEW.adopt(new Term(7), 4);
+    private static final NodeState AT_SEVEN = NodeState.NEW.adopt(new Term(7), 4);
     private static final LeaseClock NO_LEASE = LeaseClock.none(RULES);
 
-    private static Grants.Answer ask(Standing standing, long term, boolean leads) {
-        return Grants.NONE.asked(new Grants.Request(new Term(term), 4, new NodeId(1)), standing, leads, RULES, 10_000);
+    private static Grants.Response ask(NodeState standing, long term, boolean leads) {
+        return Grants.NONE.evaluate(new Grants.Request(new Term(term), 4, new NodeId(1)), standing, leads, RULES, 10_000);
     }
 
     private static FreezeReply freeze(long term, boolean released, Grants grants, @Nullable Long received, long now) {
         Decision.Freeze freeze = new Decision.Freeze(new ClusterId("c"), 9, new Term(term), released);
-        return FreezeReply.to(freeze, AT_SEVEN, new FreezeReply.Hearing(grants, NO_LEASE), received, now);
+        return FreezeReply.to(freeze, AT_SEVEN, new FreezeReply.LeaseContext(grants, NO_LEASE), received, now);
     }
 
     @Test
     void l2GrantLastsForLeasePlusDrift() {
-        Grants.Answer answer = ask(AT_SEVEN, 7, false);
+        Grants.Response answer = ask(AT_SEVEN, 7, false);
         assertThat(answer.granted()).isTrue();
         assertThat(answer.promised()).isEqualTo(new Term(7));
-        assertThat(answer.remembered().runs(13_029)).isTrue();
-        assertThat(answer.remembered().runs(13_030)).isFalse();
+        assertThat(answer.updated().isActive(13_029)).isTrue();
+        assertThat(answer.updated().isActive(13_030)).isFalse();
     }
 
     @Test
     void l2NoGrantAfterPromisingHigherTerm() {
-        Grants.Answer answer = ask(AT_SEVEN.promise(new Term(8)), 7, false);
+        Grants.Response answer = ask(AT_SEVEN.promise(new Term(8)), 7, false);
         assertThat(answer.granted()).isFalse();
         assertThat(answer.promised()).isEqualTo(new Term(8));
-        assertThat(answer.remembered()).isEqualTo(Grants.NONE);
+        assertThat(answer.updated()).isEqualTo(Grants.NONE);
     }
 
     @Test
     void l2PrimaryDoesNotGrant() {
         assertThat(ask(AT_SEVEN, 7, true).granted()).isFalse();
-        assertThat(ask(Standing.NEW, 0, false).granted()).isFalse();
+        assertThat(ask(NodeState.NEW, 0, false).granted()).isFalse();
     }
 
     @Test
@@ -55,7 +55,7 @@ class GrantsTest {
 
     @Test
     void f3NoPromiseWhileGrantIsActive() {
-        Grants granted = ask(AT_SEVEN, 7, false).remembered();
+        Grants granted = ask(AT_SEVEN, 7, false).updated();
         assertThat(freeze(8, false, granted, null, 11_000)).isEqualTo(new FreezeReply.Alive(1_000));
         assertThat(freeze(8, false, granted, null, 13_030)).isEqualTo(new FreezeReply.Promise());
     }
@@ -69,7 +69,7 @@ class GrantsTest {
 
     @Test
     void f3ReleaseSkipsWait() {
-        Grants granted = ask(AT_SEVEN, 7, false).remembered();
+        Grants granted = ask(AT_SEVEN, 7, false).updated();
         assertThat(freeze(8, true, granted, 1L, 11_000)).isEqualTo(new FreezeReply.Promise());
     }
 
@@ -80,11 +80,11 @@ class GrantsTest {
 
     @Test
     void f10LeaseHolderIgnoresFreeze() {
-        LeaseClock begun = NO_LEASE.lead(new LeaseClock.Reign(new Term(7), 4, java.util.Set.of()), 10_000)
+        LeaseClock begun = NO_LEASE.lead(new LeaseClock.Leadership(new Term(7), 4, java.util.Set.of()), 10_000)
                 .claimSent("a", 10_000)
                 .claimRead("a", true, 10_010);
         Decision.Freeze freeze = new Decision.Freeze(new ClusterId("c"), 9, new Term(8), true);
-        assertThat(FreezeReply.to(freeze, AT_SEVEN, new FreezeReply.Hearing(Grants.NONE, begun), null, 10_020))
+        assertThat(FreezeReply.to(freeze, AT_SEVEN, new FreezeReply.LeaseContext(Grants.NONE, begun), null, 10_020))
                 .isEqualTo(new FreezeReply.Ignore());
     }
 

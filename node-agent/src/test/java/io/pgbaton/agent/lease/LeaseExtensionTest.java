@@ -17,9 +17,9 @@ class LeaseExtensionTest {
     private static final NodeId B = new NodeId(3);
     private static final NodeId WITNESS = new NodeId(4);
 
-    private static LeaseClock begun(Voters voters) {
+    private static LeaseClock started(Voters voters) {
         return LeaseClock.none(RULES)
-                .lead(new LeaseClock.Reign(TERM, 4, voters), 10_000)
+                .lead(new LeaseClock.Leadership(TERM, 4, voters), 10_000)
                 .claimSent("a", 10_000)
                 .claimRead("a", true, 10_020);
     }
@@ -33,7 +33,7 @@ class LeaseExtensionTest {
         LeaseClock clock = start;
         for (long now = from; now <= to; now += 500) {
             for (NodeId voter : voters) {
-                clock = clock.granted(new LeaseClock.GrantAsked(voter, TERM, now), vote, now + 1);
+                clock = clock.granted(new LeaseClock.SentGrantRequest(voter, TERM, now), vote, now + 1);
             }
         }
         return clock;
@@ -41,35 +41,35 @@ class LeaseExtensionTest {
 
     @Test
     void majorityExtendsLeaseUntilGracePeriodExpires() {
-        LeaseClock clock = begun(voters(Set.of(A, B), Set.of()));
+        LeaseClock clock = started(voters(Set.of(A, B), Set.of()));
         assertThat(granting(clock, 10_500, 20_000, true, A).until()).isEqualTo(23_000);
         assertThat(granting(clock, 10_500, 60_000, true, A).until()).isEqualTo(43_000);
     }
 
     @Test
     void fullRenewalRestartsGracePeriod() {
-        LeaseClock clock = granting(begun(voters(Set.of(A, B), Set.of())), 10_500, 30_000, true, A);
+        LeaseClock clock = granting(started(voters(Set.of(A, B), Set.of())), 10_500, 30_000, true, A);
         clock = granting(clock, 30_000, 30_000, true, B);
         assertThat(granting(clock, 30_500, 90_000, true, A).until()).isEqualTo(63_000);
     }
 
     @Test
     void witnessVotesButDoesNotRenewInFull() {
-        LeaseClock clock = granting(begun(voters(Set.of(A), Set.of(WITNESS))), 10_500, 60_000, true, WITNESS);
+        LeaseClock clock = granting(started(voters(Set.of(A), Set.of(WITNESS))), 10_500, 60_000, true, WITNESS);
         assertThat(clock.until()).isEqualTo(43_000);
         assertThat(clock.peerUntil()).isEqualTo(LeaseClock.NEVER);
     }
 
     @Test
     void halfOfVotersIsNotMajority() {
-        LeaseClock clock = begun(voters(Set.of(A, B), Set.of(WITNESS)));
+        LeaseClock clock = started(voters(Set.of(A, B), Set.of(WITNESS)));
         assertThat(granting(clock, 10_500, 20_000, true, A).until()).isEqualTo(13_000);
         assertThat(granting(clock, 10_500, 20_000, true, A, WITNESS).until()).isEqualTo(23_000);
     }
 
     @Test
     void grantWithoutVoteCountsOnlyTowardFullRenewal() {
-        LeaseClock clock = begun(voters(Set.of(A, B), Set.of()));
+        LeaseClock clock = started(voters(Set.of(A, B), Set.of()));
         assertThat(granting(clock, 10_500, 20_000, false, A).until()).isEqualTo(13_000);
         assertThat(granting(clock, 10_500, 20_000, false, A, B).until()).isEqualTo(23_000);
     }
@@ -77,28 +77,28 @@ class LeaseExtensionTest {
     @Test
     void restartDoesNotProlongGracePeriod() {
         Voters voters = voters(Set.of(A, B), Set.of());
-        String file = granting(begun(voters), 10_500, 30_000, true, A)
+        String file = granting(started(voters), 10_500, 30_000, true, A)
                 .record("boot", "/data")
-                .text();
+                .format();
         assertThat(file).as("the deadline that the guard reads").contains("\npeer=33000\n");
 
         LeaseClock resumed = LeaseClock.resumed(RULES, LeaseRecord.parse(file).orElseThrow())
-                .lead(new LeaseClock.Reign(TERM, 4, voters), 31_000);
+                .lead(new LeaseClock.Leadership(TERM, 4, voters), 31_000);
         assertThat(granting(resumed, 31_000, 90_000, true, A).until()).isEqualTo(43_000);
     }
 
     @Test
     void standalonePrimaryExtendsLeaseUntilItAdoptsStandby() {
-        LeaseClock clock = begun(new Voters(Set.of(), Set.of(), 0, true));
+        LeaseClock clock = started(new Voters(Set.of(), Set.of(), 0, true));
         for (long now = 10_500; now <= 600_000; now += 500) {
             clock = clock.extendedAlone(now, now);
         }
         assertThat(clock.until()).isEqualTo(603_000);
-        assertThat(clock.extendedAlone(603_000, 603_000).holds(603_000))
+        assertThat(clock.extendedAlone(603_000, 603_000).isValid(603_000))
                 .as("after it has expired")
                 .isFalse();
 
-        LeaseClock followed = clock.lead(new LeaseClock.Reign(TERM, 5, voters(Set.of(A), Set.of())), 600_100);
+        LeaseClock followed = clock.lead(new LeaseClock.Leadership(TERM, 5, voters(Set.of(A), Set.of())), 600_100);
         assertThat(followed.extendedAlone(600_500, 600_500).until()).isEqualTo(603_000);
     }
 }

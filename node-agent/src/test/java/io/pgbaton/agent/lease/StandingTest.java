@@ -7,11 +7,11 @@ import org.junit.jupiter.api.Test;
 
 class StandingTest {
 
-    private static final Standing AT_SEVEN = Standing.NEW.adopt(new Term(7), 12);
+    private static final NodeState AT_SEVEN = NodeState.NEW.adopt(new Term(7), 12);
 
     @Test
     void rejectsPromotionBelowPromisedTerm() {
-        Standing promised = AT_SEVEN.promise(new Term(9));
+        NodeState promised = AT_SEVEN.promise(new Term(9));
         assertThat(promised.mayPromote(new Term(8))).isFalse();
         assertThat(promised.mayPromote(new Term(9))).isTrue();
         assertThat(promised.mayPromote(new Term(10))).isTrue();
@@ -19,7 +19,7 @@ class StandingTest {
 
     @Test
     void onlyHigherTermLiftsFence() {
-        Standing fenced = AT_SEVEN.fence(new Term(7));
+        NodeState fenced = AT_SEVEN.fence(new Term(7));
         assertThat(fenced.mayWrite(new Term(7))).isFalse();
         assertThat(fenced.mayPromote(new Term(7))).isFalse();
         assertThat(fenced.mayPromote(new Term(8))).isTrue();
@@ -27,7 +27,7 @@ class StandingTest {
 
     @Test
     void termsNeverDecrease() {
-        Standing standing = AT_SEVEN.promise(new Term(9)).fence(new Term(7));
+        NodeState standing = AT_SEVEN.promise(new Term(9)).fence(new Term(7));
         assertThat(standing.promise(new Term(8)).promised()).isEqualTo(new Term(9));
         assertThat(standing.fence(new Term(3)).fenced()).isEqualTo(new Term(7));
         assertThat(standing.adopt(new Term(5), 3)).isEqualTo(standing);
@@ -35,13 +35,13 @@ class StandingTest {
 
     @Test
     void promiseIsIdempotent() {
-        Standing promised = AT_SEVEN.promise(new Term(9));
+        NodeState promised = AT_SEVEN.promise(new Term(9));
         assertThat(promised.mayPromise(new Term(9))).isTrue();
         assertThat(promised.promise(new Term(9))).isEqualTo(promised);
     }
 
     @Test
     void rejectsWritesWithoutTerm() {
-        assertThat(Standing.NEW.mayWrite(Term.NONE)).isFalse();
+        assertThat(NodeState.NEW.mayWrite(Term.NONE)).isFalse();
     }
 }

@@ -48,7 +48,7 @@ class DecisionLogTest {
     @Test
     void ignoresCommandBasedOnOldVersion() {
         Decision late = new Decision.Promote(Situations.CLUSTER, 2, new Term(5), Situations.ME, null);
-        assertThat(AT_THREE.read(late).orders()).isEqualTo(Orders.NONE);
+        assertThat(AT_THREE.read(late).orders()).isEqualTo(PendingCommands.NONE);
         assertThat(AT_THREE.read(late).ignored()).isEqualTo(1);
     }
 
@@ -61,19 +61,19 @@ class DecisionLogTest {
 
     @Test
     void commandSurvivesNewViewOnlyInSameTerm() {
-        DecisionLog told =
+        DecisionLog withCommand =
                 AT_THREE.read(new Decision.Follow(Situations.CLUSTER, 3, new Term(5), Situations.ME, new NodeId(1)));
-        assertThat(told.read(view(3, 4, 5, 1)).orders().pending(Decision.Follow.class))
+        assertThat(withCommand.read(view(3, 4, 5, 1)).orders().pending(Decision.Follow.class))
                 .isPresent();
-        assertThat(told.read(view(3, 4, 6, 1)).orders().pending(Decision.Follow.class))
+        assertThat(withCommand.read(view(3, 4, 6, 1)).orders().pending(Decision.Follow.class))
                 .isEmpty();
     }
 
     @Test
     void dropsFenceOfAbandonedSwitchover() {
-        DecisionLog told = AT_THREE.read(new Decision.Fence(Situations.CLUSTER, 3, new Term(5), Situations.ME));
-        assertThat(told.orders().pending(Decision.Fence.class)).isPresent();
-        assertThat(told.read(view(3, 4, 5, 1)).orders().pending(Decision.Fence.class))
+        DecisionLog withCommand = AT_THREE.read(new Decision.Fence(Situations.CLUSTER, 3, new Term(5), Situations.ME));
+        assertThat(withCommand.orders().pending(Decision.Fence.class)).isPresent();
+        assertThat(withCommand.read(view(3, 4, 5, 1)).orders().pending(Decision.Fence.class))
                 .isEmpty();
     }
 
@@ -85,9 +85,9 @@ class DecisionLogTest {
                 new Term(5),
                 Situations.ME,
                 new Decision.Service(ServiceAction.RELOAD, new RequestId("r1")));
-        DecisionLog told = AT_THREE.read(reload);
-        assertThat(told.orders().serve()).isEqualTo(reload);
-        assertThat(told.served(reload).orders().serve()).isNull();
+        DecisionLog withCommand = AT_THREE.read(reload);
+        assertThat(withCommand.orders().serve()).isEqualTo(reload);
+        assertThat(withCommand.served(reload).orders().serve()).isNull();
 
         DecisionLogState earlierRun = new DecisionLogState(AT_THREE);
         earlierRun.read(reload);
@@ -125,9 +125,9 @@ class DecisionLogTest {
 
     @Test
     void unregisteredNodeStreamsFromPrimary() {
-        DecisionLog stranger =
+        DecisionLog unregistered =
                 DecisionLog.unread(Situations.CLUSTER, new NodeId(9)).read(view(2, 3, 5, 1));
-        assertThat(stranger.upstream()).contains(new NodeId(1));
+        assertThat(unregistered.upstream()).contains(new NodeId(1));
     }
 
     @Test

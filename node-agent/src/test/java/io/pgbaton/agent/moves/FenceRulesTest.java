@@ -2,7 +2,7 @@ package io.pgbaton.agent.moves;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.agent.lease.Standing;
+import io.pgbaton.agent.lease.NodeState;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.Term;
@@ -17,17 +17,17 @@ class FenceRulesTest {
     void fencesPrimaryWhoseServerCrashed() {
         assertThat(Situations.atTerm(5)
                         .steady(5, 2)
-                        .is(ServerState.CRASHED, Role.PRIMARY)
+                        .serverIs(ServerState.CRASHED, Role.PRIMARY)
                         .next())
-                .isEqualTo(new Move.Fence(new Term(5), Move.How.AT_ONCE, "PostgreSQL is down"));
+                .isEqualTo(new Move.Fence(new Term(5), Move.ShutdownMode.AT_ONCE, "PostgreSQL is down"));
     }
 
     /// An agent that never saw its server running cannot know that it has stopped.
     @Test
     void fencesPrimaryWithMissingDataOnlyIfSeenRunning() {
         Situations steady = Situations.atTerm(5).steady(5, 2).leased(5, 2_000);
-        assertThat(steady.is(ServerState.NO_DATA, Role.PRIMARY).next())
-                .isEqualTo(new Move.Fence(new Term(5), Move.How.AT_ONCE, "PostgreSQL is down"));
+        assertThat(steady.serverIs(ServerState.NO_DATA, Role.PRIMARY).next())
+                .isEqualTo(new Move.Fence(new Term(5), Move.ShutdownMode.AT_ONCE, "PostgreSQL is down"));
         MoveSituation.Server unseen =
                 new MoveSituation.Server(ServerState.NO_DATA, null, null, MoveSituation.Upstream.NONE);
         assertThat(steady.server(unseen).next()).isInstanceOf(Move.Stay.class);
@@ -37,31 +37,31 @@ class FenceRulesTest {
     void fencesHungPrimaryImmediately() {
         assertThat(Situations.atTerm(5)
                         .steady(5, 2)
-                        .is(ServerState.HUNG, Role.PRIMARY)
+                        .serverIs(ServerState.HUNG, Role.PRIMARY)
                         .next())
                 .isInstanceOfSatisfying(Move.Fence.class, fence -> {
                     assertThat(fence.term()).isEqualTo(new Term(5));
-                    assertThat(fence.how()).isEqualTo(Move.How.AT_ONCE);
+                    assertThat(fence.how()).isEqualTo(Move.ShutdownMode.AT_ONCE);
                 });
     }
 
     @Test
     void killsFencedServerThatBecameWritable() {
-        Standing fenced = Standing.NEW.adopt(new Term(5), 1).fence(new Term(5));
+        NodeState fenced = NodeState.NEW.adopt(new Term(5), 1).fence(new Term(5));
         assertThat(Situations.atTerm(5)
-                        .bound(fenced)
+                        .withState(fenced)
                         .steady(5, 2)
-                        .is(ServerState.RUNNING, Role.PRIMARY)
+                        .serverIs(ServerState.RUNNING, Role.PRIMARY)
                         .next())
                 .isInstanceOfSatisfying(
-                        Move.Fence.class, fence -> assertThat(fence.how()).isEqualTo(Move.How.AT_ONCE));
+                        Move.Fence.class, fence -> assertThat(fence.how()).isEqualTo(Move.ShutdownMode.AT_ONCE));
     }
 
     @Test
     void fencesWritableServerWhenNewerPrimaryExists() {
         assertThat(Situations.atTerm(5)
                         .promoting(6, 1)
-                        .is(ServerState.RUNNING, Role.PRIMARY)
+                        .serverIs(ServerState.RUNNING, Role.PRIMARY)
                         .next())
                 .isInstanceOfSatisfying(
                         Move.Fence.class, fence -> assertThat(fence.term()).isEqualTo(new Term(5)));
@@ -69,38 +69,38 @@ class FenceRulesTest {
 
     @Test
     void returningOldPrimaryFencesAndRejoins() {
-        Situations back = Situations.atTerm(5).steady(6, 1).is(ServerState.CRASHED, Role.PRIMARY);
+        Situations back = Situations.atTerm(5).steady(6, 1).serverIs(ServerState.CRASHED, Role.PRIMARY);
         assertThat(back.next()).isInstanceOf(Move.Fence.class);
-        Standing fenced = Standing.NEW.adopt(new Term(5), 1).fence(new Term(5));
-        assertThat(back.bound(fenced).next()).isEqualTo(new Move.Rejoin(new NodeId(1), true));
+        NodeState fenced = NodeState.NEW.adopt(new Term(5), 1).fence(new Term(5));
+        assertThat(back.withState(fenced).next()).isEqualTo(new Move.Rejoin(new NodeId(1), true));
     }
 
     @Test
     void fencesPrimaryThatRestartedAsStandby() {
         assertThat(Situations.atTerm(5)
                         .steady(5, 2)
-                        .is(ServerState.RUNNING, Role.STANDBY)
+                        .serverIs(ServerState.RUNNING, Role.STANDBY)
                         .next())
                 .isInstanceOfSatisfying(
-                        Move.Fence.class, fence -> assertThat(fence.how()).isEqualTo(Move.How.AT_ONCE));
+                        Move.Fence.class, fence -> assertThat(fence.how()).isEqualTo(Move.ShutdownMode.AT_ONCE));
     }
 
     @Test
     void f10FencesUnusedReaffirmedTermWhenElectionOpens() {
         Situations given = Situations.atTerm(5).reaffirmed(6);
-        assertThat(given.is(ServerState.RUNNING, Role.STANDBY).next()).isNotInstanceOf(Move.Fence.class);
+        assertThat(given.serverIs(ServerState.RUNNING, Role.STANDBY).next()).isNotInstanceOf(Move.Fence.class);
         Situations electing = given.elected(7);
-        Move.Fence fence = new Move.Fence(new Term(6), Move.How.AT_ONCE, "PostgreSQL restarted as a standby");
-        assertThat(electing.is(ServerState.RUNNING, Role.STANDBY).next()).isEqualTo(fence);
+        Move.Fence fence = new Move.Fence(new Term(6), Move.ShutdownMode.AT_ONCE, "PostgreSQL restarted as a standby");
+        assertThat(electing.serverIs(ServerState.RUNNING, Role.STANDBY).next()).isEqualTo(fence);
         assertThat(electing.leased(5, 2_000)
-                        .is(ServerState.RUNNING, Role.STANDBY)
+                        .serverIs(ServerState.RUNNING, Role.STANDBY)
                         .next())
                 .isEqualTo(fence);
-        assertThat(electing.is(ServerState.CRASHED, Role.STANDBY).next())
+        assertThat(electing.serverIs(ServerState.CRASHED, Role.STANDBY).next())
                 .isInstanceOfSatisfying(
                         Move.Fence.class, gone -> assertThat(gone.term()).isEqualTo(new Term(6)));
         assertThat(electing.leased(5, 2_000)
-                        .is(ServerState.RUNNING, Role.PRIMARY)
+                        .serverIs(ServerState.RUNNING, Role.PRIMARY)
                         .next())
                 .isNotInstanceOf(Move.Fence.class);
     }
@@ -118,29 +118,29 @@ class FenceRulesTest {
     @Test
     void l3FencesOnLeaseExpiryInAnyServerState() {
         Situations due = Situations.atTerm(5).steady(5, 2).leased(5, Situations.RULES.actBefore());
-        Move.Fence fence = new Move.Fence(new Term(5), Move.How.FAST, "the lease of term 5 expired");
-        assertThat(due.is(ServerState.RUNNING, Role.PRIMARY).next()).isEqualTo(fence);
-        assertThat(due.is(ServerState.RUNNING, Role.STANDBY).next()).isEqualTo(fence);
-        assertThat(due.is(ServerState.HUNG, Role.PRIMARY).next()).isEqualTo(fence);
-        assertThat(due.past(new MoveSituation.Past(false, false, 0, true, Long.MAX_VALUE))
+        Move.Fence fence = new Move.Fence(new Term(5), Move.ShutdownMode.FAST, "the lease of term 5 expired");
+        assertThat(due.serverIs(ServerState.RUNNING, Role.PRIMARY).next()).isEqualTo(fence);
+        assertThat(due.serverIs(ServerState.RUNNING, Role.STANDBY).next()).isEqualTo(fence);
+        assertThat(due.serverIs(ServerState.HUNG, Role.PRIMARY).next()).isEqualTo(fence);
+        assertThat(due.past(new MoveSituation.AgentHistory(false, false, 0, true, Long.MAX_VALUE))
                         .next())
                 .isEqualTo(fence);
         assertThat(due.leased(5, Situations.RULES.actBefore() + 1)
-                        .is(ServerState.RUNNING, Role.PRIMARY)
+                        .serverIs(ServerState.RUNNING, Role.PRIMARY)
                         .next())
                 .isInstanceOf(Move.Adopt.class);
         // past the deadline or inside the guard's margin, there is no time for a fast shutdown
         assertThat(due.leased(5, Situations.RULES.killBefore())
-                        .is(ServerState.RUNNING, Role.PRIMARY)
+                        .serverIs(ServerState.RUNNING, Role.PRIMARY)
                         .next())
-                .isEqualTo(new Move.Fence(new Term(5), Move.How.AT_ONCE, "the lease of term 5 expired"));
+                .isEqualTo(new Move.Fence(new Term(5), Move.ShutdownMode.AT_ONCE, "the lease of term 5 expired"));
     }
 
     @Test
     void l3FencesWritableServerWithoutLease() {
-        Situations writable = Situations.atTerm(5).steady(5, 2).is(ServerState.RUNNING, Role.PRIMARY);
+        Situations writable = Situations.atTerm(5).steady(5, 2).serverIs(ServerState.RUNNING, Role.PRIMARY);
         assertThat(writable.next())
-                .isEqualTo(new Move.Fence(new Term(5), Move.How.AT_ONCE, "the server is writable without a lease"));
+                .isEqualTo(new Move.Fence(new Term(5), Move.ShutdownMode.AT_ONCE, "the server is writable without a lease"));
     }
 
     @Test
@@ -148,7 +148,7 @@ class FenceRulesTest {
         assertThat(Situations.atTerm(5)
                         .promoting(6, 2)
                         .promoteMe(6)
-                        .is(ServerState.RUNNING, Role.PRIMARY)
+                        .serverIs(ServerState.RUNNING, Role.PRIMARY)
                         .next())
                 .isInstanceOfSatisfying(
                         Move.Fence.class, fence -> assertThat(fence.term()).isEqualTo(new Term(5)));
@@ -157,7 +157,7 @@ class FenceRulesTest {
     @Test
     void f9FirstPrimaryClaimsUnlessElectionOpensFirst() {
         Situations registered =
-                Situations.atTerm(0).promoting(1, 2).promoteMe(1).is(ServerState.RUNNING, Role.PRIMARY);
+                Situations.atTerm(0).promoting(1, 2).promoteMe(1).serverIs(ServerState.RUNNING, Role.PRIMARY);
         assertThat(registered.next()).isInstanceOf(Move.Promote.class);
         assertThat(registered.freezing(1, 2, 2).next())
                 .isInstanceOfSatisfying(
@@ -166,15 +166,15 @@ class FenceRulesTest {
 
     @Test
     void switchoverStopsPrimaryCleanlyOnce() {
-        Situations asked = Situations.atTerm(5).steady(5, 2).leased(5, 2_000).is(ServerState.RUNNING, Role.PRIMARY);
-        asked = asked.told(new Decision.Fence(Situations.CLUSTER, 1, new Term(5), Situations.ME));
+        Situations asked = Situations.atTerm(5).steady(5, 2).leased(5, 2_000).serverIs(ServerState.RUNNING, Role.PRIMARY);
+        asked = asked.withDecision(new Decision.Fence(Situations.CLUSTER, 1, new Term(5), Situations.ME));
         assertThat(asked.next())
                 .isInstanceOfSatisfying(
-                        Move.Fence.class, fence -> assertThat(fence.how()).isEqualTo(Move.How.CLEAN));
-        Standing fenced = Standing.NEW.adopt(new Term(5), 1).fence(new Term(5));
+                        Move.Fence.class, fence -> assertThat(fence.how()).isEqualTo(Move.ShutdownMode.CLEAN));
+        NodeState fenced = NodeState.NEW.adopt(new Term(5), 1).fence(new Term(5));
         assertThat(asked.unleased()
-                        .bound(fenced)
-                        .is(ServerState.STOPPED, Role.PRIMARY)
+                        .withState(fenced)
+                        .serverIs(ServerState.STOPPED, Role.PRIMARY)
                         .next())
                 .isInstanceOf(Move.Start.class);
     }

@@ -25,8 +25,8 @@ class LineageTest {
     @Test
     void recordsInterruptedPromotionIfTimelineExists() {
         Lineage begun = promoted(2, 5).attempting(new Term(7), new Timeline(2));
-        assertThat(begun.settled(new Timeline(3)).opened()).containsExactly(opened(2, 5), opened(3, 7));
-        assertThat(begun.settled(new Timeline(2))).isEqualTo(promoted(2, 5));
+        assertThat(begun.resolveAttempt(new Timeline(3)).opened()).containsExactly(opened(2, 5), opened(3, 7));
+        assertThat(begun.resolveAttempt(new Timeline(2))).isEqualTo(promoted(2, 5));
     }
 
     @Test
@@ -63,9 +63,9 @@ class LineageTest {
         Lineage attached = Lineage.UNKNOWN.attachedUnder(view(new Phase.Steady(), 2, opened(2, 4)), new Timeline(2));
         assertThat(attached.writableOn(new Timeline(2))).isEqualTo(attached);
 
-        Lineage byHand = attached.writableOn(new Timeline(3));
-        assertThat(byHand.opened()).containsExactly(opened(2, 4), new ClusterView.Opened(new Timeline(3), Term.NONE));
-        assertThat(byHand.kinship(
+        Lineage manual = attached.writableOn(new Timeline(3));
+        assertThat(manual.opened()).containsExactly(opened(2, 4), new ClusterView.Opened(new Timeline(3), Term.NONE));
+        assertThat(manual.compare(
                         List.of(opened(2, 4), opened(3, 6)), history(3, "0/5000000"), history(3, "0/5000000"), true))
                 .isEqualTo(other(3, 0));
     }
@@ -74,7 +74,7 @@ class LineageTest {
     void ownPromotionOrUnknownHistoryIsNotManual() {
         Lineage begun = promoted(2, 5).attempting(new Term(7), new Timeline(2));
         assertThat(begun.writableOn(new Timeline(3))).isEqualTo(begun);
-        assertThat(begun.settled(new Timeline(3)).writableOn(new Timeline(3)).opened())
+        assertThat(begun.resolveAttempt(new Timeline(3)).writableOn(new Timeline(3)).opened())
                 .containsExactly(opened(2, 5), opened(3, 7));
         assertThat(Lineage.UNKNOWN.writableOn(new Timeline(3))).isEqualTo(Lineage.UNKNOWN);
     }
@@ -90,7 +90,7 @@ class LineageTest {
     void noConflictIfOtherServerLacksTimeline() {
         TimelineHistory without =
                 TimelineHistory.parse(new Timeline(3), "1\t0/5000000\tno recovery target specified\n");
-        assertThat(promoted(2, 5).kinship(List.of(opened(3, 6)), history(2, "0/5000000"), without, true))
+        assertThat(promoted(2, 5).compare(List.of(opened(3, 6)), history(2, "0/5000000"), without, true))
                 .isEqualTo(SAME);
     }
 
@@ -98,21 +98,21 @@ class LineageTest {
     void noConflictIfViewDoesNotListTimeline() {
         assertThat(kinship(promoted(2, 5))).isEqualTo(SAME);
         assertThat(promoted(3, 5)
-                        .kinship(List.of(opened(2, 4)), history(3, "0/5000000"), history(3, "0/5000000"), true))
+                        .compare(List.of(opened(2, 4)), history(3, "0/5000000"), history(3, "0/5000000"), true))
                 .isEqualTo(SAME);
     }
 
     @Test
     void r4ComparesUnrecordedTimelineByStartAndThenContent() {
-        Lineage.Kinship begunElsewhere =
-                promoted(2, 5).kinship(List.of(opened(2, 5)), history(3, "0/6000000"), history(3, "0/7000000"), true);
+        Lineage.Comparison begunElsewhere =
+                promoted(2, 5).compare(List.of(opened(2, 5)), history(3, "0/6000000"), history(3, "0/7000000"), true);
         assertThat(begunElsewhere).isEqualTo(other(3, 0));
-        Lineage.Kinship begunThere =
-                promoted(2, 5).kinship(List.of(opened(2, 5)), history(3, "0/6000000"), history(3, "0/6000000"), true);
-        assertThat(begunThere).isInstanceOfSatisfying(Lineage.Kinship.Untold.class, untold -> {
-            assertThat(untold.strange()).isTrue();
-            assertThat(untold.told(true)).isEqualTo(SAME);
-            assertThat(untold.told(false)).isEqualTo(other(3, 0));
+        Lineage.Comparison begunThere =
+                promoted(2, 5).compare(List.of(opened(2, 5)), history(3, "0/6000000"), history(3, "0/6000000"), true);
+        assertThat(begunThere).isInstanceOfSatisfying(Lineage.Comparison.Undetermined.class, untold -> {
+            assertThat(untold.unexplained()).isTrue();
+            assertThat(untold.resolve(true)).isEqualTo(SAME);
+            assertThat(untold.resolve(false)).isEqualTo(other(3, 0));
         });
         assertThat(promoted(2, 5).isInDoubt(List.of(opened(2, 5)), Optional.of(new Timeline(3))))
                 .isTrue();
@@ -120,9 +120,9 @@ class LineageTest {
 
     @Test
     void r4UnknownHistoryIsNotSuspicious() {
-        Lineage.Kinship unknown =
-                Lineage.UNKNOWN.kinship(List.of(opened(2, 4)), history(2, "0/5000000"), history(2, "0/5000000"), true);
-        assertThat(unknown).isEqualTo(new Lineage.Kinship.Untold(opened(2, 0), false));
+        Lineage.Comparison unknown =
+                Lineage.UNKNOWN.compare(List.of(opened(2, 4)), history(2, "0/5000000"), history(2, "0/5000000"), true);
+        assertThat(unknown).isEqualTo(new Lineage.Comparison.Undetermined(opened(2, 0), false));
         assertThat(Lineage.UNKNOWN.isInDoubt(List.of(opened(2, 4)), Optional.of(new Timeline(2))))
                 .isTrue();
         assertThat(Lineage.UNKNOWN.isInDoubt(List.of(), Optional.of(new Timeline(2))))
@@ -131,22 +131,22 @@ class LineageTest {
 
     @Test
     void r4ComparesRecordedTimelineAfterFailure() {
-        Lineage.Kinship seen =
-                promoted(3, 6).kinship(List.of(opened(3, 6)), history(3, "0/6000000"), history(3, "0/6000000"), false);
-        assertThat(seen).isEqualTo(new Lineage.Kinship.Untold(opened(3, 6), false));
-        assertThat(((Lineage.Kinship.Untold) seen).told(false)).isEqualTo(other(3, 6));
+        Lineage.Comparison seen =
+                promoted(3, 6).compare(List.of(opened(3, 6)), history(3, "0/6000000"), history(3, "0/6000000"), false);
+        assertThat(seen).isEqualTo(new Lineage.Comparison.Undetermined(opened(3, 6), false));
+        assertThat(((Lineage.Comparison.Undetermined) seen).resolve(false)).isEqualTo(other(3, 6));
     }
 
-    private static final Lineage.Kinship SAME = new Lineage.Kinship.Same();
+    private static final Lineage.Comparison SAME = new Lineage.Comparison.Same();
 
-    private static Lineage.Kinship other(long timeline, long term) {
-        return new Lineage.Kinship.Other(opened(timeline, term));
+    private static Lineage.Comparison other(long timeline, long term) {
+        return new Lineage.Comparison.Different(opened(timeline, term));
     }
 
     /// Compares with a server on timeline 3 whose timeline 2 starts at the same LSN.
-    private static Lineage.Kinship kinship(Lineage own, ClusterView.Opened... known) {
+    private static Lineage.Comparison kinship(Lineage own, ClusterView.Opened... known) {
         TimelineHistory theirs = TimelineHistory.parse(new Timeline(3), "1\t0/5000000\tno\n2\t0/6000000\tno\n");
-        return own.kinship(List.of(known), history(2, "0/5000000"), theirs, true);
+        return own.compare(List.of(known), history(2, "0/5000000"), theirs, true);
     }
 
     private static TimelineHistory history(long current, String begin) {
@@ -157,7 +157,7 @@ class LineageTest {
     private static Lineage promoted(long timeline, long term) {
         return Lineage.UNKNOWN
                 .attempting(new Term(term), new Timeline(timeline - 1))
-                .settled(new Timeline(timeline));
+                .resolveAttempt(new Timeline(timeline));
     }
 
     private static ClusterView.Opened opened(long timeline, long term) {

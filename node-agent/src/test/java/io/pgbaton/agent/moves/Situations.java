@@ -2,7 +2,7 @@ package io.pgbaton.agent.moves;
 
 import io.pgbaton.agent.lease.LeaseClock;
 import io.pgbaton.agent.lease.LeaseRules;
-import io.pgbaton.agent.lease.Standing;
+import io.pgbaton.agent.lease.NodeState;
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Decision;
@@ -23,10 +23,10 @@ import java.util.stream.IntStream;
 /// A fluent builder for the state of node 2 in a three-node cluster.
 public record Situations(
         DecisionLog log,
-        Standing standing,
+        NodeState standing,
         MoveSituation.Lease lease,
         MoveSituation.Server server,
-        MoveSituation.Past past) {
+        MoveSituation.AgentHistory past) {
 
     static final LeaseRules RULES = LeaseRules.of(Duration.ofSeconds(3), Duration.ofMillis(500));
     static final long NOW = 100_000;
@@ -39,10 +39,10 @@ public record Situations(
     static Situations atTerm(long term) {
         return new Situations(
                 DecisionLog.unread(CLUSTER, ME),
-                Standing.NEW.adopt(new Term(term), 0),
+                NodeState.NEW.adopt(new Term(term), 0),
                 NO_LEASE,
                 server(ServerState.RUNNING, Role.STANDBY),
-                new MoveSituation.Past(true, false, 0, true, Long.MAX_VALUE));
+                new MoveSituation.AgentHistory(true, false, 0, true, Long.MAX_VALUE));
     }
 
     static MoveSituation.Server server(ServerState state, Role role) {
@@ -72,11 +72,11 @@ public record Situations(
     }
 
     Situations steady(long term, int primary) {
-        return viewIs(term, primary, new Phase.Steady());
+        return withView(term, primary, new Phase.Steady());
     }
 
     /// The view registers this agent installation for the node (rule D2).
-    Situations inForce(String installation, long term, int primary) {
+    Situations withInstallation(String installation, long term, int primary) {
         ClusterView all = view(1, term, primary, new Phase.Steady());
         List<ClusterView.Member> members = all.members().stream()
                 .map(member -> new ClusterView.Member(
@@ -91,7 +91,7 @@ public record Situations(
                         member.upstream()))
                 .toList();
         ClusterView named = new ClusterView(CLUSTER, 1, all.reign(), all.phase(), members);
-        return told(new Decision.ViewChanged(named, 0, Reason.NODE_CHANGED, ""));
+        return withDecision(new Decision.ViewChanged(named, 0, Reason.NODE_CHANGED, ""));
     }
 
     /// This node is the primary and no other node is electable.
@@ -102,12 +102,12 @@ public record Situations(
                         member.node(), member.profile(), member.node().equals(ME), member.upstream()))
                 .toList();
         ClusterView view = new ClusterView(CLUSTER, 1, all.reign(), all.phase(), members);
-        return told(new Decision.ViewChanged(view, 0, Reason.NODE_CHANGED, ""));
+        return withDecision(new Decision.ViewChanged(view, 0, Reason.NODE_CHANGED, ""));
     }
 
     /// F10: this node, primary on timeline 1, is given the newer `term`.
     Situations reaffirmed(long term) {
-        return viewIs(onTimeline(
+        return withView(onTimeline(
                 view(nextVersion(), term, ME.value(), new Phase.Promoting(ME, Reason.PRIMARY_CAME_BACK, null))));
     }
 
@@ -115,8 +115,8 @@ public record Situations(
     Situations elected(long next) {
         Phase phase = new Phase.Freezing(new Term(next), Reason.PRIMARY_SILENT, false, null);
         Situations opened =
-                viewIs(onTimeline(view(nextVersion(), log.view().term().value(), ME.value(), phase)));
-        return opened.told(new Decision.Freeze(CLUSTER, opened.log.view().version(), new Term(next), false));
+                withView(onTimeline(view(nextVersion(), log.view().term().value(), ME.value(), phase)));
+        return opened.withDecision(new Decision.Freeze(CLUSTER, opened.log.view().version(), new Term(next), false));
     }
 
     /// Opens the election of term `next`, keeping the current view's members.
@@ -124,7 +124,7 @@ public record Situations(
         ClusterView all = log.view();
         Phase phase = new Phase.Freezing(new Term(next), Reason.PRIMARY_SILENT, false, null);
         ClusterView view = new ClusterView(CLUSTER, all.version() + 1, all.reign(), phase, all.members());
-        return viewIs(view).told(new Decision.Freeze(CLUSTER, view.version(), new Term(next), false));
+        return withView(view).withDecision(new Decision.Freeze(CLUSTER, view.version(), new Term(next), false));
     }
 
     private static ClusterView onTimeline(ClusterView view) {
@@ -135,17 +135,17 @@ public record Situations(
     }
 
     Situations promoting(long term, int primary) {
-        return viewIs(term, primary, new Phase.Promoting(null, Reason.FURTHEST_LSN, null));
+        return withView(term, primary, new Phase.Promoting(null, Reason.FURTHEST_LSN, null));
     }
 
     Situations freezing(long term, int primary, long next) {
         Situations opened =
-                viewIs(term, primary, new Phase.Freezing(new Term(next), Reason.PRIMARY_RELEASED, true, null));
-        return opened.told(new Decision.Freeze(CLUSTER, opened.log.view().version(), new Term(next), true));
+                withView(term, primary, new Phase.Freezing(new Term(next), Reason.PRIMARY_RELEASED, true, null));
+        return opened.withDecision(new Decision.Freeze(CLUSTER, opened.log.view().version(), new Term(next), true));
     }
 
     Situations promoting(long term, int primary, int former) {
-        return viewIs(term, primary, new Phase.Promoting(new NodeId(former), Reason.FURTHEST_LSN, null));
+        return withView(term, primary, new Phase.Promoting(new NodeId(former), Reason.FURTHEST_LSN, null));
     }
 
     /// This node's last grant has not expired yet.
@@ -153,27 +153,27 @@ public record Situations(
         return new Situations(log, standing, new MoveSituation.Lease(lease.clock(), lease.now(), true), server, past);
     }
 
-    private Situations viewIs(long term, int primary, Phase phase) {
-        return viewIs(view(nextVersion(), term, primary, phase));
+    private Situations withView(long term, int primary, Phase phase) {
+        return withView(view(nextVersion(), term, primary, phase));
     }
 
-    private Situations viewIs(ClusterView view) {
-        return told(new Decision.ViewChanged(view, log.view().version(), Reason.NODE_CHANGED, ""));
+    private Situations withView(ClusterView view) {
+        return withDecision(new Decision.ViewChanged(view, log.view().version(), Reason.NODE_CHANGED, ""));
     }
 
     private long nextVersion() {
         return log.view().version() + 1;
     }
 
-    Situations told(Decision decision) {
+    Situations withDecision(Decision decision) {
         return new Situations(log.read(decision), standing, lease, server, past);
     }
 
     Situations promoteMe(long term) {
-        return told(new Decision.Promote(CLUSTER, log.view().version(), new Term(term), ME, null));
+        return withDecision(new Decision.Promote(CLUSTER, log.view().version(), new Term(term), ME, null));
     }
 
-    Situations bound(Standing changed) {
+    Situations withState(NodeState changed) {
         return new Situations(log, changed, lease, server, past);
     }
 
@@ -181,7 +181,7 @@ public record Situations(
         return new Situations(log, standing, lease, changed, past);
     }
 
-    Situations is(ServerState state, Role role) {
+    Situations serverIs(ServerState state, Role role) {
         return server(server(state, role));
     }
 
@@ -193,19 +193,19 @@ public record Situations(
                 new MoveSituation.Upstream(new NodeId(upstream), attached, detachedMillis)));
     }
 
-    Situations past(MoveSituation.Past changed) {
+    Situations past(MoveSituation.AgentHistory changed) {
         return new Situations(log, standing, lease, server, changed);
     }
 
-    Situations gaveUp(long millisAgo) {
-        return past(new MoveSituation.Past(
-                past.caughtUp(), past.halfRebuilt(), past.answered(), past.cloneAllowed(), millisAgo));
+    Situations fencedAgo(long millisAgo) {
+        return past(new MoveSituation.AgentHistory(
+                past.caughtUp(), past.rebuildIncomplete(), past.answeredFreezes(), past.cloneAllowed(), millisAgo));
     }
 
     /// This node holds the lease of `term` through Kafka for another `leftMillis`.
     Situations leased(long term, long leftMillis) {
         LeaseClock candidate =
-                LeaseClock.none(RULES).lead(new LeaseClock.Reign(new Term(term), 0, Set.of()), NOW - RULES.length());
+                LeaseClock.none(RULES).lead(new LeaseClock.Leadership(new Term(term), 0, Set.of()), NOW - RULES.length());
         long sentAt = NOW + leftMillis - RULES.length();
         LeaseClock clock = candidate.claimSent("own", sentAt).claimRead("own", true, sentAt + 1);
         return new Situations(log, standing, new MoveSituation.Lease(clock, NOW), server, past);
@@ -218,8 +218,8 @@ public record Situations(
     /// The node and its lease have adopted the current view.
     Situations adopted() {
         ClusterView view = log.view();
-        LeaseClock leads = lease.clock().lead(LeaseClock.Reign.of(view, ME), lease.now());
-        Standing acts = standing.adopt(view.term(), view.version());
+        LeaseClock leads = lease.clock().lead(LeaseClock.Leadership.of(view, ME), lease.now());
+        NodeState acts = standing.adopt(view.term(), view.version());
         return new Situations(log, acts, new MoveSituation.Lease(leads, lease.now()), server, past);
     }
 

@@ -17,7 +17,7 @@ class ValidationCommandTest {
     private static final ClusterView VIEW = Situations.view(3, 5, 1, new Phase.Steady());
 
     private static String filled(String template) {
-        return new ValidationCommand(template, new NodeId(2), "n$2").text(VIEW, 1);
+        return new ValidationCommand(template, new NodeId(2), "n$2").expand(VIEW, 1);
     }
 
     @Test
@@ -28,16 +28,16 @@ class ValidationCommandTest {
 
     @Test
     void onlySwitchoverElectionCountsAsRequested() {
-        Phase.Switchover wish = new Phase.Switchover(new RequestId("r"), null);
-        assertThat(ValidationCommand.isAskedFor(freezing(Reason.SWITCHOVER_REQUESTED, wish)))
+        Phase.Switchover switchover = new Phase.Switchover(new RequestId("r"), null);
+        assertThat(ValidationCommand.isOperatorRequested(freezing(Reason.SWITCHOVER_REQUESTED, switchover)))
                 .isTrue();
-        assertThat(ValidationCommand.isAskedFor(freezing(Reason.PRIMARY_SILENT, wish)))
+        assertThat(ValidationCommand.isOperatorRequested(freezing(Reason.PRIMARY_SILENT, switchover)))
                 .isFalse();
-        assertThat(ValidationCommand.isAskedFor(freezing(Reason.PRIMARY_SILENT, null)))
+        assertThat(ValidationCommand.isOperatorRequested(freezing(Reason.PRIMARY_SILENT, null)))
                 .isFalse();
     }
 
-    private static Phase freezing(Reason cause, Phase.@Nullable Switchover wish) {
-        return new Phase.Freezing(new Term(4), cause, true, wish);
+    private static Phase freezing(Reason cause, Phase.@Nullable Switchover switchover) {
+        return new Phase.Freezing(new Term(4), cause, true, switchover);
     }
 }

@@ -39,7 +39,7 @@ class ObserverTest {
             Observer observer =
                     new Observer(directory, new ServerProcesses(directory), refusingAndAlive(), Duration.ofMinutes(1));
 
-            assertThat(observer.look().state()).isEqualTo(state);
+            assertThat(observer.observe().state()).isEqualTo(state);
             assertThat(observer.refusal().isPresent()).isEqualTo(turnedAway);
         } finally {
             postmaster.destroyForcibly();
@@ -50,7 +50,7 @@ class ObserverTest {
         return (Postgres) Proxy.newProxyInstance(
                 Postgres.class.getClassLoader(), new Class<?>[] {Postgres.class}, (_, method, _) -> {
                     if (method.getName().equals("ping")) {
-                        return Ping.Answer.LIVES;
+                        return Ping.Result.LIVES;
                     }
                     throw new SQLException("refused", "08001", new ConnectException("Connection refused"));
                 });

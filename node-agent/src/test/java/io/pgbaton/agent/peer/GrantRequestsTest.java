@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 /// A replayed request does not obtain a grant.
 class GrantRequestsTest {
 
-    private final GrantRequests requests = new GrantRequests();
+    private final GrantReplayFilter requests = new GrantReplayFilter();
 
     @Test
     void acceptsEachRequestOnceInAnyOrder() {
@@ -42,6 +42,6 @@ class GrantRequestsTest {
     private boolean isNew(@Nullable String boot, long number) {
         assertThat(boot == null || Boot.of(boot).isPresent()).isTrue();
         return requests.isNew(
-                new GrantMessage.Asked(new ClusterId("c"), new Term(1), 1, new NodeId(1), "nonce", boot, number, null));
+                new GrantMessage.Request(new ClusterId("c"), new Term(1), 1, new NodeId(1), "nonce", boot, number, null));
     }
 }

@@ -8,7 +8,7 @@ import io.pgbaton.agent.config.AgentFile;
 import io.pgbaton.agent.tls.FleetCertificates;
 import io.pgbaton.agent.tls.FleetTls;
 import io.pgbaton.contracts.id.NodeId;
-import io.pgbaton.credentials.CredentialsFolder;
+import io.pgbaton.credentials.CredentialsDirectory;
 import io.pgbaton.credentials.LiveCredentials;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -27,17 +27,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A primary requests grants several times a second, so connections must be reused.
-class KeptConnectionsTest {
+class PeerConnectionReuseTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     private final AtomicInteger connections = new AtomicInteger();
 
-    private PeerHttp http(CredentialsFolder own) throws IOException {
-        AgentConfig config = AgentFile.load(Files.writeString(folder.resolve("agent.conf"), """
+    private PeerHttp http(CredentialsDirectory own) throws IOException {
+        AgentConfig config = AgentFile.load(Files.writeString(directory.resolve("agent.conf"), """
                         node_id=1
                         node_name=n1
                         conninfo='host=db1 user=pgbaton'
@@ -52,24 +52,24 @@ class KeptConnectionsTest {
 
     @Test
     void reusesTlsConnectionAndRefusesPlainText() throws IOException {
-        FleetCertificates fleet = FleetCertificates.in(folder, "prod");
+        FleetCertificates fleet = FleetCertificates.in(directory, "prod");
         PeerHttp http = http(fleet.node("orders", 1));
         LiveCredentials other = new LiveCredentials(fleet.node("orders", 2));
         try (ServerSocket server =
                 other.context().getServerSocketFactory().createServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             Thread.ofVirtual().start(() -> accept(server));
-            String place = "//127.0.0.1:" + server.getLocalPort() + "/";
-            PeerHttp.Page page = new PeerHttp.Page(new NodeId(2), URI.create("https:" + place));
+            String location = "//127.0.0.1:" + server.getLocalPort() + "/";
+            PeerHttp.Endpoint page = new PeerHttp.Endpoint(new NodeId(2), URI.create("https:" + location));
 
             for (int request = 0; request < 5; request++) {
-                assertThat(http.post(page, PATIENCE, "{}", Optional.empty()).body())
+                assertThat(http.post(page, TIMEOUT, "{}", Optional.empty()).body())
                         .isEqualTo("{}");
             }
             assertThat(connections).hasValue(1);
-            assertThat(http.get(page, PATIENCE).status()).isEqualTo(200);
+            assertThat(http.get(page, TIMEOUT).status()).isEqualTo(200);
             assertThat(connections).as("a connectivity check opens a new connection").hasValueGreaterThan(1);
 
-            assertThatThrownBy(() -> http.get(new PeerHttp.Page(new NodeId(2), URI.create("http:" + place)), PATIENCE))
+            assertThatThrownBy(() -> http.get(new PeerHttp.Endpoint(new NodeId(2), URI.create("http:" + location)), TIMEOUT))
                     .hasMessageContaining("the peer does not use TLS");
         }
     }
@@ -79,7 +79,7 @@ class KeptConnectionsTest {
             try {
                 Socket client = server.accept();
                 connections.incrementAndGet();
-                Thread.ofVirtual().start(() -> answer(client));
+                Thread.ofVirtual().start(() -> echo(client));
             } catch (IOException e) {
                 // the server socket was closed
             }
@@ -87,7 +87,7 @@ class KeptConnectionsTest {
     }
 
     /// Responds with the request body.
-    private static void answer(Socket client) {
+    private static void echo(Socket client) {
         try (client;
                 BufferedReader in =
                         new BufferedReader(new InputStreamReader(client.getInputStream(), StandardCharsets.US_ASCII))) {

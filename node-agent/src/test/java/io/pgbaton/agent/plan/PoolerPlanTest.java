@@ -18,15 +18,15 @@ class PoolerPlanTest {
     private static final NodeId N2 = new NodeId(2);
     private static final RequestId REQUEST = new RequestId("r1");
     private static final Phase.Switchover SWITCHOVER = new Phase.Switchover(REQUEST, N2);
-    private static final PoolerPlan THROUGH = new PoolerPlan.LetThrough(N2);
-    private static final PoolerPlan HOLD = new PoolerPlan.Hold(REQUEST);
-    private static final PoolerPlan STAY = new PoolerPlan.Stay();
+    private static final PoolerPlan RESUME = new PoolerPlan.RouteTo(N2);
+    private static final PoolerPlan HOLD = new PoolerPlan.PauseClients(REQUEST);
+    private static final PoolerPlan STAY = new PoolerPlan.Unchanged();
 
     private static PoolerPlan plan(Phase phase, boolean holds, long millis) {
-        return plan(phase, new PoolerPlan.Done(holds ? REQUEST : null, millis, null));
+        return plan(phase, new PoolerPlan.History(holds ? REQUEST : null, millis, null));
     }
 
-    private static PoolerPlan plan(Phase phase, PoolerPlan.Done done) {
+    private static PoolerPlan plan(Phase phase, PoolerPlan.History done) {
         return PoolerPlan.of(Situations.view(4, 5, 2, phase), done);
     }
 
@@ -40,24 +40,24 @@ class PoolerPlanTest {
         assertThat(plan(freezing(SWITCHOVER), true, 100)).isEqualTo(HOLD);
         assertThat(plan(new Phase.Promoting(N2, Reason.SWITCHOVER_REQUESTED, SWITCHOVER), true, 200))
                 .isEqualTo(HOLD);
-        assertThat(plan(new Phase.Steady(), true, 300)).isEqualTo(THROUGH);
+        assertThat(plan(new Phase.Steady(), true, 300)).isEqualTo(RESUME);
     }
 
     @Test
     void resumesClientsAfterMaximumPause() {
-        long tooLong = PoolerPlan.LONGEST_HOLD_MILLIS + 1;
-        assertThat(plan(freezing(SWITCHOVER), true, tooLong)).isEqualTo(THROUGH);
-        assertThat(plan(new Phase.Stopping(SWITCHOVER), true, tooLong)).isEqualTo(THROUGH);
-        assertThat(plan(new Phase.Halted(Reason.NO_CANDIDATE, ""), true, 100)).isEqualTo(THROUGH);
+        long tooLong = PoolerPlan.MAX_PAUSE_MILLIS + 1;
+        assertThat(plan(freezing(SWITCHOVER), true, tooLong)).isEqualTo(RESUME);
+        assertThat(plan(new Phase.Stopping(SWITCHOVER), true, tooLong)).isEqualTo(RESUME);
+        assertThat(plan(new Phase.Halted(Reason.NO_CANDIDATE, ""), true, 100)).isEqualTo(RESUME);
     }
 
     @Test
     void pausesOnlyOncePerSwitchover() {
-        PoolerPlan.Done over = new PoolerPlan.Done(null, 0, REQUEST);
-        assertThat(plan(new Phase.Stopping(SWITCHOVER), over)).isEqualTo(THROUGH);
+        PoolerPlan.History finished = new PoolerPlan.History(null, 0, REQUEST);
+        assertThat(plan(new Phase.Stopping(SWITCHOVER), finished)).isEqualTo(RESUME);
         RequestId next = new RequestId("r2");
-        assertThat(plan(new Phase.Stopping(new Phase.Switchover(next, N2)), over))
-                .isEqualTo(new PoolerPlan.Hold(next));
+        assertThat(plan(new Phase.Stopping(new Phase.Switchover(next, N2)), finished))
+                .isEqualTo(new PoolerPlan.PauseClients(next));
     }
 
     @Test
@@ -65,12 +65,12 @@ class PoolerPlanTest {
         assertThat(plan(new Phase.Promoting(N2, Reason.PRIMARY_SILENT, null), false, 0))
                 .isEqualTo(STAY);
         assertThat(plan(freezing(SWITCHOVER), false, 0)).isEqualTo(STAY);
-        assertThat(plan(new Phase.Steady(), false, 0)).isEqualTo(THROUGH);
+        assertThat(plan(new Phase.Steady(), false, 0)).isEqualTo(RESUME);
     }
 
     @Test
     void doesNothingWithoutPrimary() {
         ClusterView none = ClusterView.empty(new ClusterId("orders"));
-        assertThat(PoolerPlan.of(none, new PoolerPlan.Done(null, 0, null))).isEqualTo(STAY);
+        assertThat(PoolerPlan.of(none, new PoolerPlan.History(null, 0, null))).isEqualTo(STAY);
     }
 }

@@ -29,13 +29,13 @@ class SlotPlanTest {
 
     @Test
     void r3DropsInactiveSlotsOfRemovedNodes() {
-        List<SlotPlan.Slot> there = List.of(
+        List<SlotPlan.Slot> existing = List.of(
                 slot("repmgr_slot_2", false),
                 slot("repmgr_slot_3", false),
                 slot("repmgr_slot_8", false),
                 slot("repmgr_slot_9", true),
                 slot("somebody_elses", false));
-        assertThat(SlotPlan.of(STEADY, PRIMARY, there)).isEqualTo(new SlotPlan(List.of(), List.of("repmgr_slot_8")));
+        assertThat(SlotPlan.of(STEADY, PRIMARY, existing)).isEqualTo(new SlotPlan(List.of(), List.of("repmgr_slot_8")));
     }
 
     @Test
@@ -46,11 +46,11 @@ class SlotPlanTest {
 
     @Test
     void r3ChangesNothingDuringElection() {
-        List<SlotPlan.Slot> there = List.of(slot("repmgr_slot_8", false));
+        List<SlotPlan.Slot> existing = List.of(slot("repmgr_slot_8", false));
         Phase.Freezing freezing = new Phase.Freezing(new Term(6), Reason.PRIMARY_SILENT, false, null);
-        assertThat(SlotPlan.of(Situations.view(3, 5, 1, freezing), PRIMARY, there))
+        assertThat(SlotPlan.of(Situations.view(3, 5, 1, freezing), PRIMARY, existing))
                 .isEqualTo(new SlotPlan(List.of(), List.of()));
-        assertThat(SlotPlan.of(ClusterView.empty(Situations.CLUSTER), PRIMARY, there))
+        assertThat(SlotPlan.of(ClusterView.empty(Situations.CLUSTER), PRIMARY, existing))
                 .isEqualTo(new SlotPlan(List.of(), List.of()));
     }
 }

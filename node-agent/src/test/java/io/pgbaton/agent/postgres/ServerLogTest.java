@@ -18,23 +18,23 @@ class ServerLogTest {
 
     @Test
     void findsServerLogLocation(@TempDir Path directory) throws IOException {
-        Path given = Files.writeString(directory.resolve("postgresql.log"), "LOG:  starting\n");
-        assertThat(place(given)).isEqualTo(given.toString());
-        assertThat(place(given, "-l", "/var/log/pg.log")).isEqualTo("/var/log/pg.log");
-        assertThat(place(given, "--log=/var/log/pg.log")).isEqualTo("/var/log/pg.log");
+        Path logFile = Files.writeString(directory.resolve("postgresql.log"), "LOG:  starting\n");
+        assertThat(location(logFile)).isEqualTo(logFile.toString());
+        assertThat(location(logFile, "-l", "/var/log/pg.log")).isEqualTo("/var/log/pg.log");
+        assertThat(location(logFile, "--log=/var/log/pg.log")).isEqualTo("/var/log/pg.log");
 
-        Files.writeString(given, """
+        Files.writeString(logFile, """
                 LOG:  redirecting log output to logging collector process
                 HINT:  Future log output will appear in directory "log".
                 """);
-        assertThat(place(given)).isEqualTo("the newest file in /data/log");
-        Files.writeString(given, "HINT:  Future log output will appear in directory \"/var/log/pg\".\n");
-        assertThat(place(given)).isEqualTo("the newest file in /var/log/pg");
+        assertThat(location(logFile)).isEqualTo("the newest file in /data/log");
+        Files.writeString(logFile, "HINT:  Future log output will appear in directory \"/var/log/pg\".\n");
+        assertThat(location(logFile)).isEqualTo("the newest file in /var/log/pg");
     }
 
     @Test
     void extractsLastStartupError(@TempDir Path directory) throws IOException {
-        Path given = Files.writeString(directory.resolve("postgresql.log"), """
+        Path logFile = Files.writeString(directory.resolve("postgresql.log"), """
                 2026-12-18 05:16:48 UTC [7] LOG:  starting PostgreSQL 15.18 on x86_64-pc-linux-gnu
                 2026-12-18 05:16:48 UTC [7] FATAL:  could not load pg_hba.conf
                 2026-12-18 05:16:49 UTC [8] LOG:  starting PostgreSQL 15.18 on x86_64-pc-linux-gnu
@@ -43,30 +43,30 @@ class ServerLogTest {
                 2026-12-18 05:16:50 UTC [10] app@app FATAL:  the database system is starting up
                 2026-12-18 05:16:50 UTC [8] LOG:  startup process (PID 9) exited with exit code 1
                 """);
-        assertThat(lastWords(given)).contains("WAL was generated with wal_level=minimal, cannot continue recovering");
+        assertThat(startupError(logFile)).contains("WAL was generated with wal_level=minimal, cannot continue recovering");
 
         Path collected = Files.createDirectory(directory.resolve("log"));
-        Files.writeString(given, "HINT:  Future log output will appear in directory \"" + collected + "\".\n");
-        assertThat(lastWords(given)).isEmpty();
+        Files.writeString(logFile, "HINT:  Future log output will appear in directory \"" + collected + "\".\n");
+        assertThat(startupError(logFile)).isEmpty();
         Files.writeString(collected.resolve("postgresql-Fri.log"), "[7] FATAL:  could not load pg_hba.conf\n");
-        assertThat(lastWords(given)).contains("could not load pg_hba.conf");
+        assertThat(startupError(logFile)).contains("could not load pg_hba.conf");
     }
 
     @Test
     void readsLogLargerThanHeap(@TempDir Path directory) throws IOException {
-        Path given = directory.resolve("postgresql.log");
-        try (RandomAccessFile log = new RandomAccessFile(given.toFile(), "rw")) {
+        Path logFile = directory.resolve("postgresql.log");
+        try (RandomAccessFile log = new RandomAccessFile(logFile.toFile(), "rw")) {
             log.seek(3L << 30);
             log.write("\n[7] FATAL:  could not load pg_hba.conf\n".getBytes(StandardCharsets.US_ASCII));
         }
-        assertThat(lastWords(given)).contains("could not load pg_hba.conf");
+        assertThat(startupError(logFile)).contains("could not load pg_hba.conf");
     }
 
-    private static Optional<String> lastWords(Path given) {
-        return new ServerLog(given, List.of()).lastWords(DATA);
+    private static Optional<String> startupError(Path logFile) {
+        return new ServerLog(logFile, List.of()).startupError(DATA);
     }
 
-    private static String place(Path given, String... ctlOptions) {
-        return new ServerLog(given, List.of(ctlOptions)).place(DATA);
+    private static String location(Path logFile, String... ctlOptions) {
+        return new ServerLog(logFile, List.of(ctlOptions)).location(DATA);
     }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pgbaton.agent.postgres.process.PostgresPrograms;
 import io.pgbaton.agent.postgres.process.ShellWords;
 import io.pgbaton.fleet.postgres.PostgresServer;
-import io.pgbaton.fleet.process.Folders;
+import io.pgbaton.fleet.process.TestDirectories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +18,7 @@ class StandbyMinimumsTest {
     /// As on Debian, the configuration file is outside the data directory.
     @Test
     void findsLowSettingsInExternalConfigurationFile() throws IOException {
-        try (PostgresServer server = PostgresServer.in(Folders.temporary("minimums"))) {
+        try (PostgresServer server = PostgresServer.in(TestDirectories.temporary("minimums"))) {
             server.initdb();
             Path inside = server.dataDirectory().resolve("postgresql.conf");
             Path outside = server.dataDirectory().resolveSibling("etc.conf");
@@ -35,9 +35,9 @@ class StandbyMinimumsTest {
                     ShellWords.serverOptions("-o \"-c config_file=" + outside + "\" -l /dev/null"));
 
             assertThat(minimums.options()).isEqualTo("-c max_connections=100");
-            assertThat(minimums.above(Map.of("max_connections", 100, "max_worker_processes", 7)))
+            assertThat(minimums.describeTooLow(Map.of("max_connections", 100, "max_worker_processes", 7)))
                     .contains("max_worker_processes is 7 on this standby but 8 on its primary");
-            assertThat(minimums.above(Map.of("max_connections", 100))).isEmpty();
+            assertThat(minimums.describeTooLow(Map.of("max_connections", 100))).isEmpty();
         }
     }
 }

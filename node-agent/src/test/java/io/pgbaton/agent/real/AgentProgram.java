@@ -1,7 +1,7 @@
 package io.pgbaton.agent.real;
 
 import io.pgbaton.fleet.process.ExternalCommand;
-import io.pgbaton.fleet.process.Folders;
+import io.pgbaton.fleet.process.TestDirectories;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /// root. It uses an ahead-of-time cache, as in production, because the tests start hundreds of agents.
 final class AgentProgram {
 
-    private static final List<String> NEEDED = List.of(
+    private static final List<String> REQUIRED_JARS = List.of(
             "contracts",
             "credentials",
             "kafka-client",
@@ -32,8 +32,8 @@ final class AgentProgram {
             "netty",
             "node-agent");
     private static final Path SOURCES = Path.of("..", "distribution", "src");
-    private static final Path LIB = copied();
-    private static final Path CACHE = trained();
+    private static final Path LIB = copyClassPath();
+    private static final Path CACHE = createAotCache();
 
     private AgentProgram() {}
 
@@ -98,9 +98,9 @@ final class AgentProgram {
     }
 
     /// Runs a JVM that loads the agent's recorded classes and then exits because the configuration file is missing.
-    private static Path trained() {
+    private static Path createAotCache() {
         Path cache = LIB.resolve("agent.aot");
-        ExternalCommand.Ended ended = ExternalCommand.tryToRun(
+        ExternalCommand.Result result = ExternalCommand.tryToRun(
                 Duration.ofMinutes(5),
                 java(
                         List.of("-XX:AOTCacheOutput=" + cache),
@@ -109,21 +109,21 @@ final class AgentProgram {
                         "-f",
                         LIB.resolve("none.conf").toString()));
         if (!Files.exists(cache)) {
-            throw new IllegalStateException("Failed to create the AOT cache: " + ended.output());
+            throw new IllegalStateException("Failed to create the AOT cache: " + result.output());
         }
         return cache;
     }
 
-    private static Path copied() {
-        Path lib = Folders.temporary("agent-lib");
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> Folders.delete(lib)));
+    private static Path copyClassPath() {
+        Path lib = TestDirectories.temporary("agent-lib");
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> TestDirectories.delete(lib)));
         String path = System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
         for (String entry : path.split(File.pathSeparator, -1)) {
             Path source = Path.of(entry);
             String name = source.getFileName().toString();
             if (Files.isDirectory(source)) {
                 pack(source, lib);
-            } else if (NEEDED.stream().anyMatch(name::startsWith)) {
+            } else if (REQUIRED_JARS.stream().anyMatch(name::startsWith)) {
                 copy(source, lib.resolve(name));
             }
         }
@@ -136,8 +136,8 @@ final class AgentProgram {
             return;
         }
         // MODULE/target/classes
-        Path whole = source.toAbsolutePath().normalize();
-        Path module = whole.getName(whole.getNameCount() - 3);
+        Path absolute = source.toAbsolutePath().normalize();
+        Path module = absolute.getName(absolute.getNameCount() - 3);
         try (JarOutputStream jar = new JarOutputStream(Files.newOutputStream(lib.resolve(module + ".jar")));
                 Stream<Path> files = Files.walk(source)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {

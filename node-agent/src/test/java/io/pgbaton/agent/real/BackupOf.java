@@ -14,9 +14,9 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /// Backups of one server, taken with the real backup tool and stored next to the data directory.
-record BackupOf(PostgresServer server, Tool tool, Path folder) {
+record TestBackups(PostgresServer server, Tool tool, Path directory) {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     static boolean isInstalled() {
         return Stream.of("pgbackrest", "barman", "rsync")
@@ -25,22 +25,22 @@ record BackupOf(PostgresServer server, Tool tool, Path folder) {
     }
 
     /// Prepares backups for a server that has not started yet, so that all of its WAL is archived.
-    static BackupOf prepare(PostgresServer server, Tool tool, String... barmanSettings) throws IOException {
-        Path folder = server.dataDirectory().resolveSibling("backups");
-        BackupOf backups = new BackupOf(server, tool, folder);
-        Files.createDirectories(folder.resolve("barman/orders/incoming"));
+    static TestBackups prepare(PostgresServer server, Tool tool, String... barmanSettings) throws IOException {
+        Path directory = server.dataDirectory().resolveSibling("backups");
+        TestBackups backups = new TestBackups(server, tool, directory);
+        Files.createDirectories(directory.resolve("barman/orders/incoming"));
         Files.writeString(backups.file(), tool == Tool.BARMAN ? backups.barman(barmanSettings) : backups.pgBackRest());
-        OsUser.forServers().own(folder);
+        OsUser.forServers().own(directory);
         return backups;
     }
 
     Path file() {
-        return folder.resolve(tool.program() + ".conf");
+        return directory.resolve(tool.program() + ".conf");
     }
 
     String archiveCommand() {
         return tool == Tool.BARMAN
-                ? "cp %p " + folder + "/barman/orders/incoming/%f"
+                ? "cp %p " + directory + "/barman/orders/incoming/%f"
                 : "pgbackrest --config=" + file() + " --stanza=orders archive-push %p";
     }
 
@@ -80,8 +80,8 @@ record BackupOf(PostgresServer server, Tool tool, Path folder) {
                 pg1-port=%d
                 pg1-socket-path=%s
                 pg1-user=postgres
-                """.formatted(server.dataDirectory(), server.port(), socketFolder())
-                .replace("@", folder.toString());
+                """.formatted(server.dataDirectory(), server.port(), socketDirectory())
+                .replace("@", directory.toString());
     }
 
     private String barman(String... more) {
@@ -100,20 +100,20 @@ record BackupOf(PostgresServer server, Tool tool, Path folder) {
                 %5$s
                 """.formatted(
                         OsUser.forServers().name(),
-                        socketFolder(),
+                        socketDirectory(),
                         server.port(),
                         Path.of(server.binaries().program("pg_ctl")).getParent(),
                         String.join("\n", more))
-                .replace("@", folder.toString());
+                .replace("@", directory.toString());
     }
 
-    private Path socketFolder() {
+    private Path socketDirectory() {
         return Objects.requireNonNull(server.dataDirectory().getParent());
     }
 
-    private void run(String... words) {
-        List<String> command = new ArrayList<>(List.of("env", "HOME=" + folder, "LC_ALL=C"));
-        command.addAll(List.of(words));
-        ExternalCommand.run(PATIENCE, OsUser.forServers().command(command));
+    private void run(String... arguments) {
+        List<String> command = new ArrayList<>(List.of("env", "HOME=" + directory, "LC_ALL=C"));
+        command.addAll(List.of(arguments));
+        ExternalCommand.run(TIMEOUT, OsUser.forServers().command(command));
     }
 }

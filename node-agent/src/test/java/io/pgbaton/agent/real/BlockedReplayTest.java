@@ -47,8 +47,8 @@ class BlockedReplayTest {
                 first.server.execute("DELETE FROM t WHERE n > 500");
                 first.server.execute("VACUUM t");
                 first.server.execute("INSERT INTO t SELECT generate_series(2001, 2500)");
-                Heartbeat told = cluster.await(2, beat -> blocked(beat) != null);
-                assertThat(blocked(told)).contains("a query needs rows");
+                Heartbeat heartbeat = cluster.await(2, beat -> blocked(beat) != null);
+                assertThat(blocked(heartbeat)).contains("a query needs rows");
                 first.server.killPostmaster();
                 cluster.await(1, beat -> beat.releases(new Term(1)));
 
@@ -94,8 +94,8 @@ class BlockedReplayTest {
                 String holder = pid(statement);
                 first.server.execute("ALTER TABLE t ADD COLUMN m integer");
                 first.server.execute("INSERT INTO t VALUES (2001, 1)");
-                Heartbeat told = cluster.await(2, beat -> blocked(beat) != null);
-                assertThat(blocked(told)).isEqualTo("a session holds a lock that replay needs (pid " + holder + ")");
+                Heartbeat heartbeat = cluster.await(2, beat -> blocked(beat) != null);
+                assertThat(blocked(heartbeat)).isEqualTo("a session holds a lock that replay needs (pid " + holder + ")");
                 first.server.killPostmaster();
                 cluster.await(1, beat -> beat.releases(new Term(1)));
 

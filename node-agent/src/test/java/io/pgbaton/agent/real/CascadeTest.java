@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 @RealKafka
 class CascadeTest {
 
-    private static final Duration BOUND = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     /// A standby retains less WAL than its primary, and a cloned standby has none from before the clone.
     @Test
@@ -23,7 +23,7 @@ class CascadeTest {
             TestNode second = cluster.standby(2);
             TestNode third = cluster.standby(3);
             first.server.execute("CREATE TABLE t AS SELECT 1 AS n");
-            RecloneTest.keepNoLog(second);
+            RecloneTest.disableWalRetention(second);
             cluster.cascades.put(third.id, second.id);
             cluster.change(1, 1, new Phase.Steady());
             awaitUpstream(third, second);
@@ -34,17 +34,17 @@ class CascadeTest {
             third.killAgent();
             third.server.killAll();
             first.server.execute("INSERT INTO t VALUES (2)");
-            await("the upstream's WAL to be recycled").atMost(BOUND).until(() -> {
-                RecloneTest.writeASegment(first);
+            await("the upstream's WAL to be recycled").atMost(TIMEOUT).until(() -> {
+                RecloneTest.writeSegment(first);
                 second.server.execute("CHECKPOINT");
-                return !RecloneTest.has(second, needed);
+                return !RecloneTest.hasSegment(second, needed);
             });
-            assertThat(RecloneTest.has(first, needed)).isTrue();
+            assertThat(RecloneTest.hasSegment(first, needed)).isTrue();
 
             third.startAgent();
             awaitUpstream(third, second);
             await("the row")
-                    .atMost(BOUND)
+                    .atMost(TIMEOUT)
                     .until(() -> third.server.query("SELECT count(*) FROM t").equals("2"));
             assertThat(cluster.awaitEvent(3, EventKind.NODE_REJOIN).outcome().details())
                     .startsWith("Rejoined as a standby of n1, n2 has already removed the WAL from ")
@@ -55,7 +55,7 @@ class CascadeTest {
 
     private static void awaitUpstream(TestNode node, TestNode upstream) {
         await("the upstream of node " + node.id)
-                .atMost(BOUND)
+                .atMost(TIMEOUT)
                 .ignoreExceptions()
                 .until(() -> node.server
                         .query("SELECT sender_port FROM pg_stat_wal_receiver WHERE status = 'streaming'")

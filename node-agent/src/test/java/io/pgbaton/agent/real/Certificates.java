@@ -9,17 +9,17 @@ import java.time.Duration;
 import java.util.List;
 
 /// A self-signed server certificate and an unrelated one, both stored next to the data directory.
-record Certificates(Path own, Path key, Path foreign) {
+record SelfSignedCertificates(Path own, Path key, Path foreign) {
 
-    static Certificates beside(TestNode node) throws IOException {
-        Path folder = node.server.dataDirectory().resolveSibling("tls");
-        Files.createDirectories(folder);
-        Certificates made = new Certificates(
-                folder.resolve("server.crt"), folder.resolve("server.key"), folder.resolve("foreign.crt"));
-        sign(made.own(), made.key());
-        sign(made.foreign(), folder.resolve("foreign.key"));
-        OsUser.forServers().own(folder);
-        return made;
+    static SelfSignedCertificates createFor(TestNode node) throws IOException {
+        Path directory = node.server.dataDirectory().resolveSibling("tls");
+        Files.createDirectories(directory);
+        SelfSignedCertificates certificates = new SelfSignedCertificates(
+                directory.resolve("server.crt"), directory.resolve("server.key"), directory.resolve("foreign.crt"));
+        sign(certificates.own(), certificates.key());
+        sign(certificates.foreign(), directory.resolve("foreign.key"));
+        OsUser.forServers().own(directory);
+        return certificates;
     }
 
     private static void sign(Path certificate, Path key) {

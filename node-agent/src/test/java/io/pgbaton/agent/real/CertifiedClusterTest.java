@@ -7,11 +7,11 @@ import io.pgbaton.agent.tls.FleetCertificates;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.report.Role;
-import io.pgbaton.credentials.CredentialsFolder;
+import io.pgbaton.credentials.CredentialsDirectory;
 import io.pgbaton.credentials.LiveCredentials;
 import io.pgbaton.fleet.junit.RealKafka;
 import io.pgbaton.fleet.kafka.KafkaBroker;
-import io.pgbaton.fleet.process.Folders;
+import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.process.OsUser;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -29,21 +29,21 @@ import org.junit.jupiter.api.Test;
 
 /// Agents that communicate over mutual TLS. Kafka and PostgreSQL do not use TLS in this test.
 @RealKafka
-class CertifiedClusterTest {
+class MutualTlsClusterTest {
 
-    private static final Duration BOUND = Duration.ofSeconds(60);
-    private static final int CROWD = 250;
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final int CLIENTS = 250;
 
-    private final Path folder = Folders.temporary("certified-cluster");
-    private final FleetCertificates fleet = FleetCertificates.in(folder, "prod");
+    private final Path directory = TestDirectories.temporary("certified-cluster");
+    private final FleetCertificates fleet = FleetCertificates.in(directory, "prod");
 
     @AfterEach
-    void end() {
-        Folders.delete(folder);
+    void tearDown() {
+        TestDirectories.delete(directory);
     }
 
     private String[] settings(TestCluster cluster, int node) {
-        CredentialsFolder credentials = fleet.node(cluster.id.name(), node);
+        CredentialsDirectory credentials = fleet.node(cluster.id.name(), node);
         OsUser.forServers().own(credentials.path());
         return new String[] {
             "credentials = '" + credentials.path() + "'",
@@ -62,13 +62,13 @@ class CertifiedClusterTest {
             HttpClient monitor = HttpClient.newBuilder()
                     .sslContext(new LiveCredentials(fleet.node("another", 1)).context())
                     .build();
-            HttpRequest page = HttpRequest.newBuilder(URI.create(first.url() + "/api/v1/node"))
+            HttpRequest request = HttpRequest.newBuilder(URI.create(first.url() + "/api/v1/node"))
                     .build();
-            await().atMost(BOUND)
-                    .untilAsserted(() -> assertThat(monitor.send(page, HttpResponse.BodyHandlers.ofString())
+            await().atMost(TIMEOUT)
+                    .untilAsserted(() -> assertThat(monitor.send(request, HttpResponse.BodyHandlers.ofString())
                                     .body())
                             .containsPattern("\"peerMillis\":[1-9]"));
-            aCrowdOfUnfinishedHandshakesCostsNoLease(cluster, first);
+            assertLeaseSurvivesStalledHandshakes(cluster, first);
 
             Term term = cluster.view().term();
             first.server.killPostmaster();
@@ -83,24 +83,24 @@ class CertifiedClusterTest {
     }
 
     /// The stalled connections must also fit in the agent's heap.
-    private static void aCrowdOfUnfinishedHandshakesCostsNoLease(TestCluster cluster, TestNode node)
+    private static void assertLeaseSurvivesStalledHandshakes(TestCluster cluster, TestNode node)
             throws IOException {
         String boot = cluster.last(1).beat().boot();
-        List<Socket> crowd = new ArrayList<>();
+        List<Socket> sockets = new ArrayList<>();
         try {
             for (int port : new int[] {node.httpPort, node.peerPort}) {
-                for (int client = 0; client < CROWD; client++) {
-                    Socket one = new Socket(InetAddress.getLoopbackAddress(), port);
-                    crowd.add(one);
+                for (int client = 0; client < CLIENTS; client++) {
+                    Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
+                    sockets.add(socket);
                     // the start of a 512-byte TLS record
-                    one.getOutputStream().write(new byte[] {22, 3, 1, 2, 0, 1, 0, 1, (byte) 252, 3, 3});
+                    socket.getOutputStream().write(new byte[] {22, 3, 1, 2, 0, 1, 0, 1, (byte) 252, 3, 3});
                 }
             }
             long before = cluster.last(1).beat().sequence();
             cluster.await(1, beat -> beat.beat().sequence() > before + 20);
         } finally {
-            for (Socket one : crowd) {
-                one.close();
+            for (Socket socket : sockets) {
+                socket.close();
             }
         }
         assertThat(cluster.last(1).beat().boot()).isEqualTo(boot);

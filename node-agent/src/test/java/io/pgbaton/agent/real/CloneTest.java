@@ -27,19 +27,19 @@ import org.junit.jupiter.api.Test;
 @RealKafka
 class CloneTest {
 
-    private static final String SLOWLY = "pg_basebackup_options = '--max-rate=8M'";
+    private static final String RATE_LIMIT = "pg_basebackup_options = '--max-rate=8M'";
 
     /// PostgreSQL looks for its configuration file first, which the partial copy may not contain yet.
-    private static final String[] REFUSALS = {"invalid permissions", "postgresql.conf"};
+    private static final String[] STARTUP_ERRORS = {"invalid permissions", "postgresql.conf"};
 
     /// Enough heartbeats for the agent to diagnose a detached standby and for a rejoin attempt to fail.
-    private static final long LONG_APART = 60;
+    private static final long HEARTBEATS_WHILE_DETACHED = 60;
 
     @Test
     void partialCloneOfKilledAgentCannotStartAndIsRedone(KafkaBroker broker) throws Exception {
         try (TestCluster cluster = new TestCluster(broker)) {
             cluster.primary(1);
-            TestNode node = asked(cluster, 2, SLOWLY);
+            TestNode node = nodeWithRequestedClone(cluster, 2, RATE_LIMIT);
             Path copy = node.server.dataDirectory().resolveSibling("data.pgbaton-clone");
             ProcessHandle first = copying(copy, 5);
 
@@ -47,8 +47,8 @@ class CloneTest {
             Signal.STOP.sendTo(first.pid());
             node.killAgent();
             assertThat(first.isAlive()).isTrue();
-            assertThat(startByHand(node, copy)).containsAnyOf(REFUSALS);
-            assertThat(startByHand(node, node.server.dataDirectory())).contains("could not access directory");
+            assertThat(startManually(node, copy)).containsAnyOf(STARTUP_ERRORS);
+            assertThat(startManually(node, node.server.dataDirectory())).contains("could not access directory");
 
             node.startAgent();
             cluster.await(2, TestCluster::streams);
@@ -63,7 +63,7 @@ class CloneTest {
     void retriesKilledBaseBackup(KafkaBroker broker) throws Exception {
         try (TestCluster cluster = new TestCluster(broker)) {
             cluster.primary(1);
-            TestNode node = asked(cluster, 2, SLOWLY);
+            TestNode node = nodeWithRequestedClone(cluster, 2, RATE_LIMIT);
             Path copy = node.server.dataDirectory().resolveSibling("data.pgbaton-clone");
 
             cluster.await(2, CloneTest::isHalfWay);
@@ -81,14 +81,14 @@ class CloneTest {
     void clonesInPlaceIfDirectoryCannotBeRenamed(KafkaBroker broker) throws Exception {
         try (TestCluster cluster = new TestCluster(broker)) {
             cluster.primary(1);
-            TestNode node = cluster.node(2, SLOWLY);
+            TestNode node = cluster.node(2, RATE_LIMIT);
             Path data = fixedDirectory(node);
-            ask(cluster, node);
+            requestClone(cluster, node);
             ProcessHandle first = copying(data.resolve("pgbaton-clone"), 5);
 
             node.killAgent();
-            assertThat(startByHand(node, data)).contains("postgresql.conf");
-            assertThat(startByHand(node, data.resolve("pgbaton-clone"))).containsAnyOf(REFUSALS);
+            assertThat(startManually(node, data)).contains("postgresql.conf");
+            assertThat(startManually(node, data.resolve("pgbaton-clone"))).containsAnyOf(STARTUP_ERRORS);
 
             node.startAgent();
             cluster.await(2, TestCluster::streams);
@@ -105,15 +105,15 @@ class CloneTest {
     void appliesTablespaceMappingAfterInterruptedClone(KafkaBroker broker) throws Exception {
         try (TestCluster cluster = new TestCluster(broker)) {
             TestNode primary = cluster.primary(1);
-            Path there = folder(primary, "space");
-            primary.server.execute("CREATE TABLESPACE space LOCATION '" + there + "'");
+            Path sourceLocation = directory(primary, "space");
+            primary.server.execute("CREATE TABLESPACE space LOCATION '" + sourceLocation + "'");
             primary.server.execute(
                     "CREATE TABLE t TABLESPACE space AS SELECT n, repeat('x', 400) AS filler FROM generate_series(1, 20000) n");
             TestNode node = cluster.node(2);
-            Path here = node.server.dataDirectory().resolveSibling("other-space");
-            node.configure(SLOWLY, "tablespace_mapping = '" + there + "=" + here + "'");
-            ask(cluster, node);
-            copying(node.server.dataDirectory().resolveSibling("data.pgbaton-clone"), here, 2);
+            Path targetLocation = node.server.dataDirectory().resolveSibling("other-space");
+            node.configure(RATE_LIMIT, "tablespace_mapping = '" + sourceLocation + "=" + targetLocation + "'");
+            requestClone(cluster, node);
+            copying(node.server.dataDirectory().resolveSibling("data.pgbaton-clone"), targetLocation, 2);
 
             node.killAgent();
             node.startAgent();
@@ -122,14 +122,14 @@ class CloneTest {
             assertThat(node.server.query("SELECT count(*) FROM t")).isEqualTo("20000");
             assertThat(node.server.query(
                             "SELECT pg_tablespace_location(oid) FROM pg_tablespace WHERE spcname = 'space'"))
-                    .isEqualTo(here.toString());
+                    .isEqualTo(targetLocation.toString());
         }
     }
 
     @Test
     void verifiesCloneAndCopiesExternalConfigurationFiles(KafkaBroker broker) throws Exception {
         try (TestCluster cluster = new TestCluster(broker)) {
-            TestNode primary = cluster.primaryWithRulesOutside(1);
+            TestNode primary = cluster.primaryWithExternalHbaFile(1);
             primary.server.execute("CREATE TABLE t AS SELECT 1 AS n");
 
             TestNode node = cluster.node(2, "recovery_min_apply_delay = 1h", "priority = 0");
@@ -151,7 +151,7 @@ class CloneTest {
             assertThat(node.server.query("SHOW hba_file"))
                     .isEqualTo(
                             node.server.dataDirectory().resolve("pg_hba.conf").toString());
-            awaitARowHeldBack(primary, node);
+            awaitDelayedRow(primary, node);
             assertThat(node.server.query("SELECT count(*) FROM t")).isEqualTo("1");
         }
     }
@@ -160,7 +160,7 @@ class CloneTest {
     @Test
     void removesCloneThatCannotBeCompleted(KafkaBroker broker) throws Exception {
         try (TestCluster cluster = new TestCluster(broker)) {
-            TestNode primary = cluster.primaryWithRulesOutside(1);
+            TestNode primary = cluster.primaryWithExternalHbaFile(1);
             Path etc = primary.server.dataDirectory().resolveSibling("etc");
             Files.setPosixFilePermissions(etc, PosixFilePermissions.fromString("r-xr-xr-x"));
             TestNode node = cluster.node(2);
@@ -193,16 +193,16 @@ class CloneTest {
             primary.server.execute("CREATE TABLE t AS SELECT 1 AS n");
             TestNode node =
                     cluster.node(2, "recovery_min_apply_delay = 1h", "priority = 0", "standby_follow_timeout = 3");
-            ask(cluster, node);
+            requestClone(cluster, node);
             cluster.await(2, TestCluster::streams);
-            awaitARowHeldBack(primary, node);
+            awaitDelayedRow(primary, node);
 
             node.server.killAll();
-            Heartbeat apart = cluster.await(2, CloneTest::runsAlone);
+            Heartbeat detached = cluster.await(2, CloneTest::runsDetached);
             cluster.await(
                     2,
-                    beat -> runsAlone(beat)
-                            && beat.beat().sequence() > apart.beat().sequence() + LONG_APART);
+                    beat -> runsDetached(beat)
+                            && beat.beat().sequence() > detached.beat().sequence() + HEARTBEATS_WHILE_DETACHED);
 
             assertThat(node.log()).doesNotContain("streaming did not start within");
             assertThat(node.server.query("SELECT count(*) FROM t")).isEqualTo("1");
@@ -213,14 +213,14 @@ class CloneTest {
         }
     }
 
-    private static Path folder(TestNode node, String name) throws IOException {
-        Path folder = node.server.dataDirectory().resolveSibling(name);
-        Files.createDirectories(folder);
-        OsUser.forServers().own(folder);
-        return folder;
+    private static Path directory(TestNode node, String name) throws IOException {
+        Path directory = node.server.dataDirectory().resolveSibling(name);
+        Files.createDirectories(directory);
+        OsUser.forServers().own(directory);
+        return directory;
     }
 
-    private static void awaitARowHeldBack(TestNode primary, TestNode node) {
+    private static void awaitDelayedRow(TestNode primary, TestNode node) {
         await("the delay")
                 .until(() -> node.server.query("SHOW recovery_min_apply_delay").equals("1h"));
         primary.server.execute("INSERT INTO t VALUES (2)");
@@ -230,7 +230,7 @@ class CloneTest {
                         .equals("t"));
     }
 
-    private static boolean runsAlone(Heartbeat beat) {
+    private static boolean runsDetached(Heartbeat beat) {
         return beat.server().state() == ServerState.RUNNING && !TestCluster.streams(beat);
     }
 
@@ -243,13 +243,13 @@ class CloneTest {
                 && copying.bytesPerSecond() > 0;
     }
 
-    private static TestNode asked(TestCluster cluster, int number, String... settings) {
+    private static TestNode nodeWithRequestedClone(TestCluster cluster, int number, String... settings) {
         TestNode node = cluster.node(number, settings);
-        ask(cluster, node);
+        requestClone(cluster, node);
         return node;
     }
 
-    private static void ask(TestCluster cluster, TestNode node) {
+    private static void requestClone(TestCluster cluster, TestNode node) {
         node.startAgent();
         cluster.await(node.id.value(), beat -> beat.server().state() == ServerState.NO_DATA);
         cluster.decide(new Decision.Clone(
@@ -289,15 +289,15 @@ class CloneTest {
     }
 
     private static long sizeOf(Path root) {
-        ExternalCommand.Ended ended =
+        ExternalCommand.Result result =
                 ExternalCommand.tryToRun(Duration.ofSeconds(10), List.of("du", "-sb", root.toString()));
-        return ended.output().isBlank()
+        return result.output().isBlank()
                 ? 0
-                : Long.parseLong(ended.output().lines().toList().getLast().split("\\s", 2)[0]);
+                : Long.parseLong(result.output().lines().toList().getLast().split("\\s", 2)[0]);
     }
 
     /// Returns PostgreSQL's output when it is started manually in `directory`.
-    private static String startByHand(TestNode node, Path directory)
+    private static String startManually(TestNode node, Path directory)
             throws IOException, InterruptedException, TimeoutException {
         Process started = new ProcessBuilder(node.server
                         .user()

@@ -9,7 +9,7 @@ import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.report.FreezeAnswer;
 import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.Role;
-import io.pgbaton.fleet.ask.MetricsText;
+import io.pgbaton.fleet.ask.MetricsLinter;
 import io.pgbaton.fleet.junit.RealKafka;
 import io.pgbaton.fleet.kafka.KafkaBroker;
 import java.nio.file.Files;
@@ -45,7 +45,7 @@ class FailoverTest {
                     .allSatisfy(answer -> assertThat(answer.steps())
                             .extracting(FreezeAnswer.Took::step)
                             .containsExactly("server", "promise", "receiver", "position", "validation"));
-            cluster.askAgain(true, answers.size());
+            cluster.repeatFreeze(true, answers.size());
             cluster.policy = ClusterPolicy.NONE.with(new ClusterPolicy.LastFailover(Instant.now(), new Term(2), false));
             cluster.promote(2, first);
             System.out.println("promoted after " + (System.nanoTime() - killed) / 1_000_000 + " ms");
@@ -69,7 +69,7 @@ class FailoverTest {
             // Rule R3: no node retains WAL for a standby that streams from another node.
             awaitSlots(first, "");
             awaitSlots(second, "repmgr_slot_1,repmgr_slot_3");
-            assertThat(MetricsText.problems(second.get("/metrics").body())).isEmpty();
+            assertThat(MetricsLinter.problems(second.get("/metrics").body())).isEmpty();
             assertThat(second.get("/metrics").body()).contains("pgbaton_agent_replication_slots{");
             // an unused slot, as a demoted node might leave behind
             third.server.execute("SELECT pg_create_physical_replication_slot('left_behind', true)");

@@ -3,7 +3,7 @@ package io.pgbaton.agent.real;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.fleet.process.ExternalCommand;
-import io.pgbaton.fleet.process.Folders;
+import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.process.FreePort;
 import io.pgbaton.fleet.process.OsUser;
 import java.io.IOException;
@@ -18,18 +18,18 @@ import org.junit.jupiter.api.Test;
 class ForeignStateTest {
 
     private final OsUser user = OsUser.forServers();
-    private final Path folder = Folders.temporary("foreign");
+    private final Path directory = TestDirectories.temporary("foreign");
 
     @AfterEach
-    void end() {
-        Folders.delete(folder);
+    void tearDown() {
+        TestDirectories.delete(directory);
     }
 
     @Test
     void refusesToStartInStateDirectoryOfAnotherUser() throws IOException {
-        Path state = anothersAndOpenToAll();
+        Path state = worldWritableDirectoryOfOtherUser();
         assertThat(Files.getOwner(state).getName()).isNotEqualTo(user.name());
-        Path file = Files.writeString(folder.resolve("agent.conf"), """
+        Path file = Files.writeString(directory.resolve("agent.conf"), """
                 node_id=3
                 node_name=n3
                 cluster=foreign
@@ -40,19 +40,19 @@ class ForeignStateTest {
                 """.formatted(FreePort.next(), state));
         user.own(file);
 
-        ExternalCommand.Ended ended =
+        ExternalCommand.Result result =
                 ExternalCommand.tryToRun(Duration.ofMinutes(1), user.command(AgentProgram.commandLine(file)));
 
-        assertThat(ended.output()).contains("pgbaton-agent: state_directory " + state + " belongs to another user");
-        assertThat(ended.status()).isEqualTo(1);
+        assertThat(result.output()).contains("pgbaton-agent: state_directory " + state + " belongs to another user");
+        assertThat(result.status()).isEqualTo(1);
     }
 
     /// Only root can create such a directory. Other users use the system's temporary directory.
-    private Path anothersAndOpenToAll() throws IOException {
+    private Path worldWritableDirectoryOfOtherUser() throws IOException {
         if (!user.switchTo()) {
             return Path.of("/tmp");
         }
-        Path state = Files.createDirectory(folder.resolve("state"));
+        Path state = Files.createDirectory(directory.resolve("state"));
         return Files.setPosixFilePermissions(state, PosixFilePermissions.fromString("rwxrwxrwx"));
     }
 }

@@ -3,7 +3,7 @@ package io.pgbaton.agent.real;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.pgbaton.agent.postgres.session.FalseServer;
+import io.pgbaton.agent.postgres.session.FakePostgresServer;
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Decision;
@@ -24,12 +24,12 @@ import org.junit.jupiter.api.Test;
 @RealKafka
 class ForgedAddressTest {
 
-    private static final Duration BOUND = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @Test
     void forgedAddressLeaksNoPasswordInjectsNoSettingAndStopsNoHeartbeat(KafkaBroker broker) throws IOException {
         try (TestCluster cluster = new TestCluster(broker);
-                FalseServer server = new FalseServer(FalseServer.CLEAR_TEXT)) {
+                FakePostgresServer server = new FakePostgresServer(FakePostgresServer.CLEAR_TEXT)) {
             cluster.primary(1);
             TestNode standby = cluster.node(2);
             Path passfile =
@@ -40,13 +40,13 @@ class ForgedAddressTest {
             cluster.join(standby);
 
             forge(cluster, 1, "host=127.0.0.1 port=" + server.port() + " options='\\'\nfsync = off\n#' user=evil");
-            await().atMost(BOUND).until(() -> server.asked() > 0);
+            await().atMost(TIMEOUT).until(() -> server.passwordRequests() > 0);
             forge(cluster, 2, "host=127.0.0.1 port=abc");
-            await().atMost(BOUND).until(() -> standby.log().contains("has no valid host and port"));
-            long heard = cluster.last(2).beat().sequence();
+            await().atMost(TIMEOUT).until(() -> standby.log().contains("has no valid host and port"));
+            long sequence = cluster.last(2).beat().sequence();
 
-            cluster.await(2, beat -> beat.beat().sequence() > heard + 3);
-            assertThat(server.told()).isEmpty();
+            cluster.await(2, beat -> beat.beat().sequence() > sequence + 3);
+            assertThat(server.received()).isEmpty();
             assertThat(standby.server.dataDirectory().resolve("postgresql.auto.conf"))
                     .content()
                     .doesNotContain("fsync")
@@ -58,7 +58,7 @@ class ForgedAddressTest {
     private static void forge(TestCluster cluster, int step, String conninfo) {
         ClusterView next = cluster.nextView(1, 1, new Phase.Steady()).view();
         List<ClusterView.Member> members = next.members().stream()
-                .map(member -> next.isPrimary(member.node()) ? elsewhere(member, conninfo) : member)
+                .map(member -> next.isPrimary(member.node()) ? withConninfo(member, conninfo) : member)
                 .toList();
         long before = cluster.version() + step - 1;
         ClusterView forged =
@@ -66,7 +66,7 @@ class ForgedAddressTest {
         cluster.decide(new Decision.ViewChanged(forged, before, Reason.NODE_CHANGED, "forged"));
     }
 
-    private static ClusterView.Member elsewhere(ClusterView.Member member, String conninfo) {
+    private static ClusterView.Member withConninfo(ClusterView.Member member, String conninfo) {
         NodeProfile profile = member.profile();
         return new ClusterView.Member(
                 member.node(),

@@ -19,24 +19,24 @@ import org.junit.jupiter.api.Test;
 /// A primary that serves its open sessions while a lock on `pg_authid` blocks every login and every query of
 /// `pg_stat_activity`. A `VACUUM FULL` that waits for an open transaction can cause this.
 @RealKafka
-class HeldLoginsTest {
+class BlockedLoginsTest {
 
-    private static final Duration BOUND = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     /// Several times as long as the timeouts of these nodes.
-    private static final String LONG = "SELECT pg_sleep(10)";
+    private static final String LONG_SLEEP = "SELECT pg_sleep(10)";
 
-    private static final String AGENTS = " FROM pg_stat_activity WHERE application_name = 'pgbaton-agent'";
+    private static final String AGENT_SESSIONS = " FROM pg_stat_activity WHERE application_name = 'pgbaton-agent'";
 
     /// Between writes, the probe's last query is the one that looks for sessions waiting for standbys.
-    private static final String WRITES =
+    private static final String IS_WRITE_PROBE =
             "(query LIKE '%pg_logical_emit_message%' OR query LIKE '%wait_event = ''SyncRep''%')";
 
     @Test
     void blockedStatusQueryDoesNotCountAsHang(KafkaBroker broker) throws Exception {
         try (TestCluster cluster = new TestCluster(broker)) {
             TestNode node = cluster.primary(1, "write_timeout = 2s");
-            staysPrimaryWhileLocked(cluster, node, LONG);
+            staysPrimaryWhileLocked(cluster, node, LONG_SLEEP);
         }
     }
 
@@ -46,16 +46,16 @@ class HeldLoginsTest {
             TestNode node = cluster.primary(1, "write_timeout = 2s");
             // the status probe cannot reconnect, so only the write probe's session is left
             staysPrimaryWhileLocked(
-                    cluster, node, "SELECT pg_terminate_backend(pid)" + AGENTS + " AND NOT " + WRITES, LONG);
+                    cluster, node, "SELECT pg_terminate_backend(pid)" + AGENT_SESSIONS + " AND NOT " + IS_WRITE_PROBE, LONG_SLEEP);
         }
     }
 
     private static void staysPrimaryWhileLocked(TestCluster cluster, TestNode node, String... meanwhile)
             throws SQLException, IOException {
         await("the write probe's session")
-                .atMost(BOUND)
+                .atMost(TIMEOUT)
                 .until(() -> node.server
-                        .query("SELECT count(*)" + AGENTS + " AND " + WRITES)
+                        .query("SELECT count(*)" + AGENT_SESSIONS + " AND " + IS_WRITE_PROBE)
                         .equals("1"));
         long postmaster = node.postmasterPid();
         try (Connection client = DriverManager.getConnection(node.server.jdbcUrl());

@@ -40,13 +40,13 @@ class HostLossTest {
             cluster.await(1, beat -> beat.releases(new Term(1)));
             cluster.freeze(true, 2);
             cluster.promote(2, first);
-            follows(cluster, 3, 2);
+            awaitFollowing(cluster, 3, 2);
             assertThat(second.server.query("SELECT count(*) >= " + one.acknowledged() + " FROM t"))
                     .isEqualTo("t");
             assertThat(third.log()).doesNotContain("Rejoining as a standby of node", "rejoin node");
 
             // the old primary has rejoined, and the host of the new primary fails
-            follows(cluster, 1, 2);
+            awaitFollowing(cluster, 1, 2);
             Writer two = Writer.into(second);
             two.awaitMore(200);
             second.killAgent();
@@ -55,12 +55,12 @@ class HostLossTest {
             int candidate = furthest(cluster);
             int other = candidate == 1 ? 3 : 1;
             cluster.promote(candidate, null);
-            follows(cluster, other, 3);
+            awaitFollowing(cluster, other, 3);
             assertThat(third.log()).doesNotContain("Rejoining as a standby of node", "rejoin node");
             assertThat(cluster.events(3, EventKind.NODE_REJOIN)).isEmpty();
 
             second.startAgent();
-            follows(cluster, 2, 3);
+            awaitFollowing(cluster, 2, 3);
             assertThat(cluster.awaitEvent(2, EventKind.NODE_REJOIN).outcome().successful())
                     .isTrue();
         }
@@ -83,7 +83,7 @@ class HostLossTest {
             cluster.promote(2, null);
 
             first.startAgent();
-            follows(cluster, 1, 2);
+            awaitFollowing(cluster, 1, 2);
             ClusterEvent.Outcome rejoin =
                     cluster.awaitEvent(1, EventKind.NODE_REJOIN).outcome();
             assertThat(rejoin.details()).contains("cloned again").contains("wal_log_hints");
@@ -108,7 +108,7 @@ class HostLossTest {
             cluster.promote(2, null);
 
             first.startAgent();
-            follows(cluster, 1, 2);
+            awaitFollowing(cluster, 1, 2);
             Map<String, String> data =
                     cluster.awaitEvent(1, EventKind.NODE_REJOIN).outcome().data();
             assertThat(data).containsKeys("diverged_at", "discarded_to");
@@ -133,7 +133,7 @@ class HostLossTest {
             Path released = first.stateDirectory().resolveSibling("released");
             first.server.execute("ALTER SYSTEM SET restore_command = 'while [ -e backup_label ] && [ ! -e " + released
                     + " ]; do touch " + held + "; sleep 0.1; done; exit 1'");
-            lose(first);
+            killHost(first);
             cluster.freeze(true, 1);
             cluster.promote(2, null);
 
@@ -144,7 +144,7 @@ class HostLossTest {
             Files.createFile(released);
             first.startAgent();
 
-            follows(cluster, 1, 2);
+            awaitFollowing(cluster, 1, 2);
             ClusterEvent.Outcome rejoin =
                     cluster.awaitEvent(1, EventKind.NODE_REJOIN).outcome();
             assertThat(rejoin.details()).contains("rewound: ");
@@ -164,12 +164,12 @@ class HostLossTest {
             TestNode first = cluster.primary(1);
             TestNode second = cluster.standby(2);
             first.server.execute("CREATE TABLE t (n bigint)");
-            lose(first);
+            killHost(first);
             cluster.freeze(true, 1);
             cluster.promote(2, null);
             Timeline taken = timeline(cluster, 2);
             second.server.execute("INSERT INTO t VALUES (1)");
-            lose(second);
+            killHost(second);
 
             // the first host returns without knowing that timeline, and opens one with the same ID
             first.startAgent();
@@ -179,17 +179,17 @@ class HostLossTest {
             first.server.execute("INSERT INTO t VALUES (2)");
 
             second.startAgent();
-            follows(cluster, 2, 3);
-            ClusterEvent.Outcome back =
+            awaitFollowing(cluster, 2, 3);
+            ClusterEvent.Outcome rejoin =
                     cluster.awaitEvent(2, EventKind.NODE_REJOIN).outcome();
-            assertThat(back.details()).contains("cloned again: timeline " + taken + " was created in term 2 on this node");
-            assertThat(back.data()).containsEntry("reason", Reason.TIMELINE_TAKEN.name());
+            assertThat(rejoin.details()).contains("cloned again: timeline " + taken + " was created in term 2 on this node");
+            assertThat(rejoin.data()).containsEntry("reason", Reason.TIMELINE_TAKEN.name());
             assertThat(second.server.query("SELECT string_agg(n::text, ',') FROM t"))
                     .isEqualTo("2");
         }
     }
 
-    private static void lose(TestNode node) {
+    private static void killHost(TestNode node) {
         node.killAgent();
         node.server.killAll();
     }
@@ -211,7 +211,7 @@ class HostLossTest {
         return position == null ? 0 : position.furthest().bytes();
     }
 
-    private static void follows(TestCluster cluster, int number, long term) {
+    private static void awaitFollowing(TestCluster cluster, int number, long term) {
         cluster.await(
                 number,
                 beat -> beat.servesAs(Role.STANDBY)

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 @RealKafka
 class InheritedSettingsTest {
 
-    private static final Duration BOUND = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final String COUNT = "SELECT count(*) FROM t";
 
     @Test
@@ -34,7 +34,7 @@ class InheritedSettingsTest {
 
             // a running agent overrides the setting immediately, so that a manual start is safe too
             first.server.execute("ALTER SYSTEM SET recovery_target_xid = '700'");
-            awaitTold(cluster, "recovery_target_xid");
+            awaitOverruledEvents(cluster, "recovery_target_xid");
             assertThat(autoConf(first)).contains("recovery_target_xid = ''");
 
             first.killAgent();
@@ -57,7 +57,7 @@ class InheritedSettingsTest {
                     .endsWith("cp " + archive + "/%f %p")
                     .startsWith("case %f");
             assertThat(first.server.query("SHOW recovery_target_name")).isEmpty();
-            awaitTold(cluster, "recovery_target_time", "restore_command", "hot_standby");
+            awaitOverruledEvents(cluster, "recovery_target_time", "restore_command", "hot_standby");
 
             // a clone inherits none of these settings and has all rows
             TestNode second = cluster.standby(2);
@@ -66,8 +66,8 @@ class InheritedSettingsTest {
         }
     }
 
-    private static void awaitTold(TestCluster cluster, String... settings) {
-        await().atMost(BOUND).until(() -> settings(cluster).containsAll(List.of(settings)));
+    private static void awaitOverruledEvents(TestCluster cluster, String... settings) {
+        await().atMost(TIMEOUT).until(() -> settings(cluster).containsAll(List.of(settings)));
     }
 
     private static List<String> settings(TestCluster cluster) {

@@ -7,7 +7,7 @@ import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.fleet.kafka.KafkaBroker;
-import io.pgbaton.fleet.process.Folders;
+import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.process.FreePort;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,12 +15,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-class KafkaAwayTest {
+class AgentKafkaOutageTest {
 
     @Test
     void agentRestartedDuringOutageKeepsLeaseThroughPeers() throws IOException {
-        Path folder = Folders.temporary("kafka-away");
-        try (KafkaBroker broker = KafkaBroker.startIn(folder);
+        Path directory = TestDirectories.temporary("kafka-away");
+        try (KafkaBroker broker = KafkaBroker.startIn(directory);
                 TestCluster cluster = new TestCluster(broker)) {
             TestNode first = cluster.primary(1, "lease = 12s");
             cluster.standby(2, "lease = 12s");
@@ -50,8 +50,8 @@ class KafkaAwayTest {
 
     @Test
     void resumesHeartbeatsAndLosesNoEventAfterOutage() {
-        Path folder = Folders.temporary("kafka-away");
-        try (KafkaBroker broker = KafkaBroker.startIn(folder);
+        Path directory = TestDirectories.temporary("kafka-away");
+        try (KafkaBroker broker = KafkaBroker.startIn(directory);
                 TestCluster cluster = new TestCluster(broker)) {
             broker.kill();
             TestNode early = cluster.node(2, "peer_listen = '0.0.0.0:" + FreePort.next() + "'", "insecure = yes");

@@ -11,7 +11,7 @@ import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.fleet.junit.RealKafka;
 import io.pgbaton.fleet.kafka.KafkaBroker;
-import io.pgbaton.fleet.process.Folders;
+import io.pgbaton.fleet.process.TestDirectories;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -28,33 +28,33 @@ import org.junit.jupiter.api.Test;
 class LeaseTest {
 
     private static final Duration LEASE = Duration.ofSeconds(6);
-    private static final Duration BOUND = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final String[] SETTINGS = {"lease = 6s", "cluster_secret = 'a secret of one test'"};
 
     @Test
     void peersRenewLeaseWithoutKafkaAndLeaseExpiresWithoutBoth() {
-        try (KafkaBroker broker = KafkaBroker.startIn(Folders.temporary("lease-kafka"));
+        try (KafkaBroker broker = KafkaBroker.startIn(TestDirectories.temporary("lease-kafka"));
                 TestCluster cluster = new TestCluster(broker)) {
             TestNode first = cluster.primary(1, SETTINGS);
             TestNode second = cluster.standby(2, SETTINGS);
             first.server.execute("CREATE TABLE t (n bigint)");
-            awaitPage(first, "\"peerMillis\":[1-9]");
+            awaitNodeStatus(first, "\"peerMillis\":[1-9]");
             assertThat(second.post(second.peerUrl() + "/api/v1/lease/grant", "{}")
                             .statusCode())
                     .isEqualTo(403);
 
-            withoutKafkaThePrimaryWritesOn(broker, first);
-            withKafkaBackTheBusRouteBeginsByAClaim(broker, first);
-            withoutKafkaAndPeersTheServerEndsWithinTheLease(broker, first, second);
-            theFenceOutlivesALatePromotion(broker, cluster, first);
+            assertPrimaryWritesWithoutKafka(broker, first);
+            assertKafkaRouteResumesWithClaim(broker, first);
+            assertServerStopsWithinLeaseWithoutKafkaAndPeers(broker, first, second);
+            assertFenceSurvivesLatePromotion(broker, cluster, first);
         }
     }
 
     /// Rule V1.
-    private static void withoutKafkaThePrimaryWritesOn(KafkaBroker broker, TestNode first) {
+    private static void assertPrimaryWritesWithoutKafka(KafkaBroker broker, TestNode first) {
         String started = first.server.query("SELECT pg_postmaster_start_time()");
         broker.kill();
-        await().atMost(BOUND).during(LEASE.multipliedBy(2).plusMillis(500)).until(() -> {
+        await().atMost(TIMEOUT).during(LEASE.multipliedBy(2).plusMillis(500)).until(() -> {
             first.server.execute("INSERT INTO t VALUES (1)");
             return first.server.query("SELECT pg_postmaster_start_time()").equals(started);
         });
@@ -63,40 +63,40 @@ class LeaseTest {
         assertThat(first.log()).contains("Lost the Kafka route for renewing the lease of term 1");
     }
 
-    private static void withKafkaBackTheBusRouteBeginsByAClaim(KafkaBroker broker, TestNode first) {
+    private static void assertKafkaRouteResumesWithClaim(KafkaBroker broker, TestNode first) {
         broker.start();
-        awaitPage(first, "\"busMillis\":[1-9]");
-        await().atMost(BOUND).until(() -> first.log().contains("The Kafka route for renewing the lease of term 1 is available"));
+        awaitNodeStatus(first, "\"busMillis\":[1-9]");
+        await().atMost(TIMEOUT).until(() -> first.log().contains("The Kafka route for renewing the lease of term 1 is available"));
     }
 
     /// Rule L3.
-    private static void withoutKafkaAndPeersTheServerEndsWithinTheLease(
+    private static void assertServerStopsWithinLeaseWithoutKafkaAndPeers(
             KafkaBroker broker, TestNode first, TestNode second) {
         first.server.execute("CREATE TABLE last (at timestamptz)");
         second.killAgent();
         broker.kill();
         long cut = System.nanoTime();
-        await().atMost(BOUND)
+        await().atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(20))
                 .ignoreExceptions()
                 .until(() -> first.server.processes().all().isEmpty());
         assertThat(Duration.ofNanos(System.nanoTime() - cut)).isLessThan(LEASE);
-        await().atMost(BOUND).until(() -> first.log().contains("the lease of term 1 expires in "));
-        await().atMost(BOUND).until(() -> first.get("/primary").statusCode() == 503);
-        await().atMost(BOUND).until(() -> Files.notExists(first.stateDirectory().resolve("lease")));
-        await().atMost(BOUND)
+        await().atMost(TIMEOUT).until(() -> first.log().contains("the lease of term 1 expires in "));
+        await().atMost(TIMEOUT).until(() -> first.get("/primary").statusCode() == 503);
+        await().atMost(TIMEOUT).until(() -> Files.notExists(first.stateDirectory().resolve("lease")));
+        await().atMost(TIMEOUT)
                 .until(() -> Files.readString(first.stateDirectory().resolve("standing"))
                         .contains("fenced=1"));
     }
 
     /// Rules F7 and S2.
-    private static void theFenceOutlivesALatePromotion(KafkaBroker broker, TestCluster cluster, TestNode first) {
+    private static void assertFenceSurvivesLatePromotion(KafkaBroker broker, TestCluster cluster, TestNode first) {
         broker.start();
         cluster.await(1, beat -> beat.releases(new Term(1)) && beat.servesAs(Role.STANDBY));
         cluster.decide(new Decision.Promote(cluster.id, cluster.version(), new Term(1), first.id, null));
         cluster.sendUnknown();
-        await().atMost(BOUND).until(() -> first.log().contains("unknown type \"teleport\""));
-        await().atMost(BOUND)
+        await().atMost(TIMEOUT).until(() -> first.log().contains("unknown type \"teleport\""));
+        await().atMost(TIMEOUT)
                 .during(Duration.ofSeconds(1))
                 .until(() -> first.server.query("SELECT pg_is_in_recovery()").equals("t"));
         cluster.awaitEvent(1, EventKind.NODE_FENCED);
@@ -110,13 +110,13 @@ class LeaseTest {
         try (TestCluster cluster = new TestCluster(broker)) {
             TestNode first = cluster.primary(1);
             cluster.standby(2);
-            awaitPage(first, "\"peerMillis\":[1-9]");
+            awaitNodeStatus(first, "\"peerMillis\":[1-9]");
             String started = first.server.query("SELECT pg_postmaster_start_time()");
             Term next = cluster.openElection(false);
-            await().atMost(BOUND).until(() -> !cluster.alive(next).isEmpty());
+            await().atMost(TIMEOUT).until(() -> !cluster.alive(next).isEmpty());
 
             cluster.promote(1, null);
-            awaitPage(first, "\"lease\":\\{\"term\":2,\"held\":true,\"busMillis\":[1-9]\\d*,\"peerMillis\":[1-9]");
+            awaitNodeStatus(first, "\"lease\":\\{\"term\":2,\"held\":true,\"busMillis\":[1-9]\\d*,\"peerMillis\":[1-9]");
             assertThat(first.server.query("SELECT pg_postmaster_start_time()")).isEqualTo(started);
             assertThat(first.server.query("SELECT pg_is_in_recovery()")).isEqualTo("f");
             assertThat(cluster.promises(next)).isEmpty();
@@ -131,7 +131,7 @@ class LeaseTest {
     @Test
     void claimAfterFreezeIsVoid(KafkaBroker broker) throws IOException {
         try (TestCluster cluster = new TestCluster(broker);
-                ServerSocket nobody = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
+                ServerSocket unresponsive = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
             TestNode first = cluster.primary(1);
             TestNode second = cluster.standby(2);
             first.killAgent();
@@ -141,9 +141,9 @@ class LeaseTest {
             // the promotion waits for the WAL tail from a host that does not respond
             cluster.change(2, 2, new Phase.Promoting(first.id, Reason.FURTHEST_LSN, null));
             Decision.Tail tail =
-                    new Decision.Tail(first.id, "http://127.0.0.1:" + nobody.getLocalPort(), 60_000, false);
+                    new Decision.Tail(first.id, "http://127.0.0.1:" + unresponsive.getLocalPort(), 60_000, false);
             cluster.decide(new Decision.Promote(cluster.id, cluster.version(), new Term(2), second.id, tail));
-            Socket asking = nobody.accept();
+            Socket tailRequest = unresponsive.accept();
 
             // the next election is in the decision log but invisible until its transaction commits; the claim
             // follows it
@@ -152,12 +152,12 @@ class LeaseTest {
             Decision.Freeze freeze =
                     new Decision.Freeze(cluster.id, freezing.view().version(), new Term(3), true);
             cluster.decideInTransaction(List.of(freezing, freeze), () -> {
-                close(nobody);
-                close(asking);
-                await().atMost(BOUND).until(() -> claims(cluster, 2) > 0);
+                close(unresponsive);
+                close(tailRequest);
+                await().atMost(TIMEOUT).until(() -> claims(cluster, 2) > 0);
             });
 
-            await().atMost(BOUND).until(() -> !cluster.promises(new Term(3)).isEmpty());
+            await().atMost(TIMEOUT).until(() -> !cluster.promises(new Term(3)).isEmpty());
             assertThat(cluster.decisions().indexOf(freeze))
                     .isBetween(0, cluster.decisions().size() - 2);
             assertThat(cluster.events(2, EventKind.STANDBY_PROMOTE)).isEmpty();
@@ -189,8 +189,8 @@ class LeaseTest {
         }
     }
 
-    private static void awaitPage(TestNode node, String pattern) {
-        await().atMost(BOUND)
+    private static void awaitNodeStatus(TestNode node, String pattern) {
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(node.get("/api/v1/node").body()).containsPattern(pattern));
     }
 }

@@ -11,7 +11,7 @@ import io.pgbaton.contracts.report.ViewOffer;
 import io.pgbaton.fleet.kafka.BrokerSettings;
 import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.fleet.kafka.KafkaTopics;
-import io.pgbaton.fleet.process.Folders;
+import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.process.FreePort;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,7 +33,7 @@ class LostLogTest {
 
     @Test
     void standalonePrimaryOffersViewWhenDecisionLogHasExpired() throws ExecutionException, InterruptedException {
-        try (KafkaBroker broker = KafkaBroker.startIn(Folders.temporary("lost-log"));
+        try (KafkaBroker broker = KafkaBroker.startIn(TestDirectories.temporary("lost-log"));
                 TestCluster cluster = new TestCluster(broker);
                 Admin admin = Admin.create(Map.of("bootstrap.servers", broker.bootstrapServers()))) {
             cluster.policy = ClusterPolicy.NONE.with(new ClusterPolicy.Lease(30_000, List.of(), true, 0));
@@ -57,24 +57,24 @@ class LostLogTest {
 
     @Test
     void detectsNewDecisionLogThatIsLongerThanOldOne() {
-        Path folder = Folders.temporary("lost-log");
-        try (KafkaBroker broker = KafkaBroker.startIn(folder);
+        Path directory = TestDirectories.temporary("lost-log");
+        try (KafkaBroker broker = KafkaBroker.startIn(directory);
                 TestCluster cluster = new TestCluster(broker)) {
             TestNode primary = cluster.primary(1, "lease = 12s");
             await().atMost(TIMEOUT).until(() -> primary.log().contains("Topic pgbaton.decisions has ID"));
             broker.kill();
-            Folders.delete(folder);
+            TestDirectories.delete(directory);
             await().atMost(TIMEOUT).until(() -> primary.log().contains("Failed to send heartbeats"));
 
             // the new log is filled on another port, where the agent cannot see it
-            KafkaBroker hidden = new KafkaBroker(BrokerSettings.single(folder, FreePort.next(), FreePort.next()));
+            KafkaBroker hidden = new KafkaBroker(BrokerSettings.single(directory, FreePort.next(), FreePort.next()));
             hidden.start();
             try {
                 KafkaTopics.createAll(hidden, PARTITIONS);
-                try (TestBus bus = new TestBus(hidden.bootstrapServers(), cluster.id)) {
+                try (TestKafkaClient kafka = new TestKafkaClient(hidden.bootstrapServers(), cluster.id)) {
                     IntStream.range(0, 50)
                             .forEach(_ ->
-                                    bus.send(Topic.DECISIONS, new Decision.Freeze(cluster.id, 99, new Term(9), false)));
+                                    kafka.send(Topic.DECISIONS, new Decision.Freeze(cluster.id, 99, new Term(9), false)));
                 }
             } finally {
                 hidden.stop();

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 @RealKafka
 class LostSessionTest {
 
-    private static final Duration BOUND = Duration.ofSeconds(30);
-    private static final String AGENTS = " FROM pg_stat_activity WHERE application_name = 'pgbaton-agent'";
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final String AGENT_SESSIONS = " FROM pg_stat_activity WHERE application_name = 'pgbaton-agent'";
 
     /// Terminating the agent's sessions during a promotion does not mean that the server has failed.
     @Test
@@ -35,15 +35,15 @@ class LostSessionTest {
             Signal.STOP.sendTo(startup);
             long postmaster = second.postmasterPid();
             cluster.choose(2, null);
-            Path asked = second.server.dataDirectory().resolve("promote");
-            await("pg_promote").atMost(BOUND).until(() -> Files.exists(asked));
+            Path promoteFile = second.server.dataDirectory().resolve("promote");
+            await("pg_promote").atMost(TIMEOUT).until(() -> Files.exists(promoteFile));
 
             String now = second.server.query("SELECT clock_timestamp()");
-            second.server.execute("SELECT pg_terminate_backend(pid)" + AGENTS);
+            second.server.execute("SELECT pg_terminate_backend(pid)" + AGENT_SESSIONS);
             await("new sessions")
-                    .atMost(BOUND)
+                    .atMost(TIMEOUT)
                     .until(() -> !second.server
-                            .query("SELECT count(*)" + AGENTS + " AND backend_start > '" + now + "'")
+                            .query("SELECT count(*)" + AGENT_SESSIONS + " AND backend_start > '" + now + "'")
                             .equals("0"));
             Signal.CONT.sendTo(startup);
 

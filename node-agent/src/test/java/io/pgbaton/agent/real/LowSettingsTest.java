@@ -33,8 +33,8 @@ class LowSettingsTest {
             cluster.freeze(true, 2);
             cluster.promote(1, null);
 
-            Heartbeat told = cluster.await(2, beat -> blocked(beat) != null);
-            assertThat(blocked(told)).contains(TOO_LOW);
+            Heartbeat heartbeat = cluster.await(2, beat -> blocked(beat) != null);
+            assertThat(blocked(heartbeat)).contains(TOO_LOW);
             assertThat(cluster.awaitEvent(2, EventKind.SERVER_DEGRADED)
                             .outcome()
                             .details())

@@ -26,24 +26,24 @@ class OperationTest {
             TestNode first = cluster.primary(1, withPassword, "lease = 30s");
             TestNode second = cluster.standby(2, withPassword, "lease = 30s");
 
-            secondAgentIsRefused(first);
-            killedAgentDisturbsNothing(cluster, first);
-            unknownDecisionsAreLeftAlone(cluster, first);
-            stoppedStandbyStaysStoppedAlsoForANewAgent(cluster, second);
+            assertSecondAgentIsRefused(first);
+            assertAgentKillDoesNotAffectServer(cluster, first);
+            assertUnknownDecisionsAreIgnored(cluster, first);
+            assertStandbyStaysStoppedAfterAgentRestart(cluster, second);
 
-            assertThat(first.log() + second.log() + cluster.heard()).doesNotContain(PASSWORD);
+            assertThat(first.log() + second.log() + cluster.publishedText()).doesNotContain(PASSWORD);
             assertThat(first.get("/api/v1/node").body() + first.get("/patroni").body())
                     .doesNotContain(PASSWORD);
         }
     }
 
-    private static void secondAgentIsRefused(TestNode node) {
+    private static void assertSecondAgentIsRefused(TestNode node) {
         assertThat(node.runSecondAgent()).isNotZero();
         assertThat(node.log()).containsOnlyOnce("Another agent is already running for node 1 (pid ");
         assertThat(node.log()).doesNotContain("\tat ");
     }
 
-    private static void killedAgentDisturbsNothing(TestCluster cluster, TestNode node) {
+    private static void assertAgentKillDoesNotAffectServer(TestCluster cluster, TestNode node) {
         String started = node.server.query("SELECT pg_postmaster_start_time()");
         String boot = cluster.last(1).beat().boot();
         node.killAgent();
@@ -54,13 +54,13 @@ class OperationTest {
         assertThat(cluster.events(1, EventKind.NODE_FENCED)).isEmpty();
     }
 
-    private static void unknownDecisionsAreLeftAlone(TestCluster cluster, TestNode node) {
+    private static void assertUnknownDecisionsAreIgnored(TestCluster cluster, TestNode node) {
         cluster.sendUnknown();
         await().atMost(Duration.ofSeconds(30)).until(() -> node.log().contains("unknown type \"teleport\""));
         cluster.await(1, beat -> beat.servesAs(Role.PRIMARY));
     }
 
-    private static void stoppedStandbyStaysStoppedAlsoForANewAgent(TestCluster cluster, TestNode node) {
+    private static void assertStandbyStaysStoppedAfterAgentRestart(TestCluster cluster, TestNode node) {
         cluster.decide(new Decision.Stop(cluster.id, cluster.version(), new Term(1), node.id));
         cluster.await(2, beat -> beat.server().state() == ServerState.STOPPED);
         String boot = cluster.last(2).beat().boot();

@@ -15,7 +15,7 @@ final class Operator {
 
     private Operator() {}
 
-    static void appointed(TestNode primary) {
+    static void createRole(TestNode primary) {
         primary.server.execute("CREATE ROLE operator SUPERUSER LOGIN");
     }
 
@@ -30,10 +30,10 @@ final class Operator {
 
     /// Rejects replication connections to this server and terminates the open ones.
     static void refuseStandbysOf(TestNode node) throws Exception {
-        Path rules = node.server.dataDirectory().resolve("pg_hba.conf");
+        Path hbaFile = node.server.dataDirectory().resolve("pg_hba.conf");
         Files.write(
-                rules,
-                Files.readAllLines(rules).stream()
+                hbaFile,
+                Files.readAllLines(hbaFile).stream()
                         .filter(line -> !line.contains("replication"))
                         .toList());
         execute(node, "SELECT pg_reload_conf()");
@@ -60,7 +60,7 @@ final class Operator {
     }
 
     /// Terminates every session of the agent's role, as an agent restart or an operator might.
-    static void endSessionsOf(TestNode node) throws SQLException {
+    static void terminateAgentSessions(TestNode node) throws SQLException {
         execute(
                 node,
                 "SELECT pg_terminate_backend(pid) FROM pg_stat_activity"

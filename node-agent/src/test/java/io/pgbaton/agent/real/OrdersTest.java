@@ -21,18 +21,18 @@ import org.junit.jupiter.api.Test;
 
 /// Operator commands for one server, sent through Kafka. Each is executed once and confirmed by an event.
 @RealKafka
-class OrdersTest {
+class ServiceCommandsTest {
 
-    private static final Duration BOUND = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Term TERM = new Term(1);
 
-    private static void order(TestCluster cluster, TestNode node, ServiceAction action, String request) {
+    private static void sendCommand(TestCluster cluster, TestNode node, ServiceAction action, String request) {
         cluster.decide(new Decision.Serve(
                 cluster.id, cluster.version(), TERM, node.id, new Decision.Service(action, new RequestId(request))));
     }
 
-    private static List<ClusterEvent> answers(TestCluster cluster, int number, int count) {
-        await().atMost(BOUND)
+    private static List<ClusterEvent> awaitServiceEvents(TestCluster cluster, int number, int count) {
+        await().atMost(TIMEOUT)
                 .until(() -> cluster.events(number, EventKind.NODE_SERVICE).size() == count);
         return cluster.events(number, EventKind.NODE_SERVICE);
     }
@@ -48,10 +48,10 @@ class OrdersTest {
             TestNode second = cluster.standby(2);
             String before = started(second);
 
-            order(cluster, second, ServiceAction.CHECKPOINT, "c");
-            order(cluster, second, ServiceAction.RELOAD, "l");
-            order(cluster, second, ServiceAction.RESTART, "r");
-            await().atMost(BOUND)
+            sendCommand(cluster, second, ServiceAction.CHECKPOINT, "c");
+            sendCommand(cluster, second, ServiceAction.RELOAD, "l");
+            sendCommand(cluster, second, ServiceAction.RESTART, "r");
+            await().atMost(TIMEOUT)
                     .until(() -> cluster.events(2, EventKind.NODE_SERVICE).stream()
                             .anyMatch(event -> event.outcome().details().contains("server restarted")));
             cluster.await(2, TestCluster::streams);
@@ -65,8 +65,8 @@ class OrdersTest {
             assertThat(started(second)).isEqualTo(restarted);
 
             String primary = started(first);
-            order(cluster, first, ServiceAction.RESTART, "p");
-            assertThat(answers(cluster, 1, 1).getFirst().outcome().details())
+            sendCommand(cluster, first, ServiceAction.RESTART, "p");
+            assertThat(awaitServiceEvents(cluster, 1, 1).getFirst().outcome().details())
                     .contains("the server was not restarted because it is not a running standby");
             assertThat(started(first)).isEqualTo(primary);
         }
@@ -79,14 +79,14 @@ class OrdersTest {
             TestNode second = cluster.standby(2);
 
             cluster.decide(new Decision.Stop(cluster.id, cluster.version(), TERM, second.id));
-            assertThat(answers(cluster, 2, 1).getFirst().outcome().details()).contains("server stopped until an operator starts it");
+            assertThat(awaitServiceEvents(cluster, 2, 1).getFirst().outcome().details()).contains("server stopped until an operator starts it");
             second.killAgent();
             second.startAgent();
             cluster.firstOfRun(2);
             cluster.await(2, beat -> beat.server().state() == ServerState.STOPPED);
 
             cluster.decide(new Decision.Start(cluster.id, cluster.version(), TERM, second.id));
-            assertThat(answers(cluster, 2, 2).getLast().outcome().details()).contains("server started");
+            assertThat(awaitServiceEvents(cluster, 2, 2).getLast().outcome().details()).contains("server started");
             cluster.await(2, TestCluster::streams);
         }
     }
@@ -105,7 +105,7 @@ class OrdersTest {
             try {
                 cluster.change(1, 1, new Phase.Stopping(new Phase.Switchover(new RequestId("s"), null)));
                 cluster.decide(new Decision.Fence(cluster.id, cluster.version(), TERM, first.id));
-                await().atMost(BOUND)
+                await().atMost(TIMEOUT)
                         .until(() -> first.server
                                 .query("SELECT count(*) FROM pg_stat_activity WHERE query = 'CHECKPOINT'")
                                 .equals("1"));
@@ -113,7 +113,7 @@ class OrdersTest {
             } finally {
                 Signal.CONT.sendTo(checkpointer);
             }
-            await().atMost(BOUND).until(() -> first.log().contains("Not stopping PostgreSQL"));
+            await().atMost(TIMEOUT).until(() -> first.log().contains("Not stopping PostgreSQL"));
             cluster.await(1, beat -> beat.standing().view() == cluster.version());
             assertThat(cluster.last(1).servesAs(Role.PRIMARY)).isTrue();
             assertThat(started(first)).isEqualTo(started);

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 @RealKafka
 class ReachTest {
 
-    private static final Duration BOUND = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final String PASSWORD = "never-to-be-seen";
 
     @Test
@@ -40,22 +40,22 @@ class ReachTest {
             cluster.await(3, beat -> true);
             cluster.change(1, 1, new Phase.Steady());
 
-            everythingIsReached(first, 1);
-            everythingIsReached(second, 2);
-            everythingIsReached(witness, 3);
-            whoAsksOftenOpensNoStormOfConnections(first, second);
-            onlyMembersAreAsked(first);
-            aServerThatHangsHoldsUpNobodyForLong(first, second);
-            aServerThatIsDownIsNotReachedAndItsAgentIs(cluster, first);
-            anAgentThatIsDownIsNotReachedAndDoesNotRelay(first, witness);
+            assertAllReachable(first, 1);
+            assertAllReachable(second, 2);
+            assertAllReachable(witness, 3);
+            assertFrequentRequestsOpenFewConnections(first, second);
+            assertRelaysOnlyToMembers(first);
+            assertHungServerTimesOut(first, second);
+            assertStoppedServerUnreachableButAgentReachable(cluster, first);
+            assertStoppedAgentUnreachable(first, witness);
             assertThat(first.get("/api/v1/reach").body()
                             + first.get("/api/v1/reach?of=3").body())
                     .doesNotContain(PASSWORD);
         }
     }
 
-    private static void everythingIsReached(TestNode node, int number) {
-        await().atMost(BOUND).untilAsserted(() -> {
+    private static void assertAllReachable(TestNode node, int number) {
+        await().atMost(TIMEOUT).untilAsserted(() -> {
             Reach reach = reach(node, "/api/v1/reach");
             assertThat(reach.from()).isEqualTo(new NodeId(number));
             assertThat(reach.targets()).hasSize(3).allMatch(Reach.Target::isWhole);
@@ -65,19 +65,19 @@ class ReachTest {
     }
 
     /// Uses the server's session count, which includes the agents' sessions and one per query of this test.
-    private static void whoAsksOftenOpensNoStormOfConnections(TestNode first, TestNode second) {
+    private static void assertFrequentRequestsOpenFewConnections(TestNode first, TestNode second) {
         long before = sessions(second);
-        try (ExecutorService askers = Executors.newVirtualThreadPerTaskExecutor()) {
+        try (ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor()) {
             CompletableFuture.allOf(IntStream.range(0, 60)
-                            .mapToObj(_ -> CompletableFuture.runAsync(() -> reach(first, "/api/v1/reach"), askers))
+                            .mapToObj(_ -> CompletableFuture.runAsync(() -> reach(first, "/api/v1/reach"), clients))
                             .toArray(CompletableFuture[]::new))
                     .join();
         }
-        await().atMost(BOUND).until(() -> sessions(second) > before);
+        await().atMost(TIMEOUT).until(() -> sessions(second) > before);
         assertThat(sessions(second) - before).isLessThan(20);
     }
 
-    private static void onlyMembersAreAsked(TestNode first) {
+    private static void assertRelaysOnlyToMembers(TestNode first) {
         assertThat(reach(first, "/api/v1/reach?of=1").from()).isEqualTo(new NodeId(1));
         assertThat(reach(first, "/api/v1/reach?of=2").from()).isEqualTo(new NodeId(2));
         assertThat(first.get("/api/v1/reach?of=9").statusCode()).isEqualTo(404);
@@ -87,11 +87,11 @@ class ReachTest {
     }
 
     /// The kernel still accepts the connection, but the server never responds.
-    private static void aServerThatHangsHoldsUpNobodyForLong(TestNode first, TestNode second) {
+    private static void assertHungServerTimesOut(TestNode first, TestNode second) {
         second.server.pause();
         try {
             // on a busy machine, the first responses may also report other nodes as unreachable
-            await().atMost(BOUND).until(() -> {
+            await().atMost(TIMEOUT).until(() -> {
                 Reach seen = reach(first, "/api/v1/reach");
                 return !target(seen, 2).isWhole() && target(seen, 1).isWhole();
             });
@@ -103,34 +103,34 @@ class ReachTest {
         } finally {
             second.server.resume();
         }
-        everythingIsReached(first, 1);
+        assertAllReachable(first, 1);
     }
 
-    private static void aServerThatIsDownIsNotReachedAndItsAgentIs(TestCluster cluster, TestNode first) {
+    private static void assertStoppedServerUnreachableButAgentReachable(TestCluster cluster, TestNode first) {
         cluster.decide(new Decision.Stop(cluster.id, cluster.version(), new Term(1), new NodeId(2)));
         cluster.await(2, beat -> beat.server().state() == ServerState.STOPPED);
 
-        await().atMost(BOUND).untilAsserted(() -> {
+        await().atMost(TIMEOUT).untilAsserted(() -> {
             Reach.Target second = target(reach(first, "/api/v1/reach"), 2);
             Reach.Way server = Objects.requireNonNull(second.server());
             assertThat(server.open()).isFalse();
             assertThat(server.why()).contains("refused").doesNotContain("\n");
             assertThat(second.agent()).isEqualTo(Reach.Way.OPEN);
         });
-        await().atMost(BOUND)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(
                                 target(reach(first, "/api/v1/reach?of=3"), 2).isWhole())
                         .isFalse());
     }
 
-    private static void anAgentThatIsDownIsNotReachedAndDoesNotRelay(TestNode first, TestNode witness) {
+    private static void assertStoppedAgentUnreachable(TestNode first, TestNode witness) {
         witness.killAgent();
 
-        await().atMost(BOUND)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(
                                 target(reach(first, "/api/v1/reach"), 3).agent().why())
                         .isEqualTo(witness.peerUrl() + ": connection refused"));
-        await().atMost(BOUND).untilAsserted(() -> {
+        await().atMost(TIMEOUT).untilAsserted(() -> {
             HttpResponse<String> relayed = first.get("/api/v1/reach?of=3");
             assertThat(relayed.statusCode()).isEqualTo(502);
             assertThat(relayed.body())
@@ -144,11 +144,11 @@ class ReachTest {
     }
 
     private static Reach reach(TestNode node, String path) {
-        HttpResponse<String> answer = node.get(path);
-        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
-        assertThat(JsonCodec.read(answer.body().getBytes(StandardCharsets.UTF_8), Reach.class))
+        HttpResponse<String> response = node.get(path);
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+        assertThat(JsonCodec.read(response.body().getBytes(StandardCharsets.UTF_8), Reach.class))
                 .isInstanceOf(JsonCodec.Known.class);
-        return ((JsonCodec.Known<Reach>) JsonCodec.read(answer.body().getBytes(StandardCharsets.UTF_8), Reach.class))
+        return ((JsonCodec.Known<Reach>) JsonCodec.read(response.body().getBytes(StandardCharsets.UTF_8), Reach.class))
                 .value();
     }
 

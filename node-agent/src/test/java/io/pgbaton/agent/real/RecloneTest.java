@@ -19,29 +19,29 @@ import org.junit.jupiter.api.Test;
 @RealKafka
 class RecloneTest {
 
-    private static final Duration BOUND = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     @Test
     void keepsDirectoryLayoutAndUnrelatedFiles(KafkaBroker broker) throws Exception {
         try (TestCluster cluster = new TestCluster(broker)) {
             TestNode primary = cluster.primary(1);
-            keepNoLog(primary);
-            Path there = folder(primary, "space");
-            primary.server.execute("CREATE TABLESPACE space LOCATION '" + there + "'");
+            disableWalRetention(primary);
+            Path sourceLocation = directory(primary, "space");
+            primary.server.execute("CREATE TABLESPACE space LOCATION '" + sourceLocation + "'");
             primary.server.execute("CREATE TABLE t TABLESPACE space AS SELECT generate_series(1, 1000) AS n");
             TestNode node = cluster.node(2);
-            Path here = node.server.dataDirectory().resolveSibling("other-space");
-            Path log = node.server.dataDirectory().resolveSibling("log");
+            Path targetLocation = node.server.dataDirectory().resolveSibling("other-space");
+            Path walDirectory = node.server.dataDirectory().resolveSibling("log");
             node.configure(
-                    "tablespace_mapping = '" + there + "=" + here + "'",
-                    "pg_basebackup_options = '--waldir=" + log + "'");
+                    "tablespace_mapping = '" + sourceLocation + "=" + targetLocation + "'",
+                    "pg_basebackup_options = '--waldir=" + walDirectory + "'");
             cluster.join(node);
             // a reclone takes its layout from the old server, not from agent.conf
             node.killAgent();
-            node.reconfigure("tablespace_mapping", there + "=/nowhere");
+            node.reconfigure("tablespace_mapping", sourceLocation + "=/nowhere");
             node.reconfigure("pg_basebackup_options", "--no-verify-checksums");
-            Path upgraded = stranger(here.resolve("PG_13_202007201/5/1"));
-            Path neighbour = stranger(log.resolve("other-cluster/000000010000000000000001"));
+            Path upgraded = unrelatedFile(targetLocation.resolve("PG_13_202007201/5/1"));
+            Path neighbor = unrelatedFile(walDirectory.resolve("other-cluster/000000010000000000000001"));
 
             node.server.killAll();
             primary.server.execute("INSERT INTO t VALUES (1001)");
@@ -52,13 +52,13 @@ class RecloneTest {
             assertThat(node.server.query("SELECT count(*) FROM t")).isEqualTo("1001");
             assertThat(node.server.query(
                             "SELECT pg_tablespace_location(oid) FROM pg_tablespace WHERE spcname = 'space'"))
-                    .isEqualTo(here.toString());
+                    .isEqualTo(targetLocation.toString());
             assertThat(node.server.dataDirectory().resolve("pg_wal").toRealPath())
-                    .isEqualTo(log);
+                    .isEqualTo(walDirectory);
             assertThat(upgraded).hasContent("kept");
-            assertThat(neighbour).hasContent("kept");
-            assertThat(here.resolve("pgbaton-clone")).doesNotExist();
-            assertThat(log.resolve("pgbaton-clone")).doesNotExist();
+            assertThat(neighbor).hasContent("kept");
+            assertThat(targetLocation.resolve("pgbaton-clone")).doesNotExist();
+            assertThat(walDirectory.resolve("pgbaton-clone")).doesNotExist();
         }
     }
 
@@ -66,14 +66,14 @@ class RecloneTest {
     void recreatesLostSlotBeforeCloning(KafkaBroker broker) {
         try (TestCluster cluster = new TestCluster(broker)) {
             TestNode primary = cluster.primary(1, "use_replication_slots = on");
-            keepNoLog(primary);
+            disableWalRetention(primary);
             TestNode node = cluster.standby(2, "use_replication_slots = on", "pg_basebackup_options = '--max-rate=8M'");
             primary.server.execute("ALTER SYSTEM SET max_slot_wal_keep_size = '16MB'");
             primary.server.execute("SELECT pg_reload_conf()");
             node.killAgent();
             node.server.killAll();
-            await("the loss of the slot").atMost(BOUND).until(() -> {
-                writeASegment(primary);
+            await("the loss of the slot").atMost(TIMEOUT).until(() -> {
+                writeSegment(primary);
                 return slot(primary).equals("lost");
             });
 
@@ -110,7 +110,7 @@ class RecloneTest {
 
     private static void awaitClone(TestCluster cluster, int number) {
         await("the rejoin")
-                .atMost(BOUND)
+                .atMost(TIMEOUT)
                 .until(() -> cluster.events(number, EventKind.NODE_REJOIN).stream()
                         .anyMatch(event -> event.outcome().successful()));
         assertThat(cluster.events(number, EventKind.NODE_REJOIN)
@@ -121,12 +121,12 @@ class RecloneTest {
         cluster.await(number, TestCluster::streams);
     }
 
-    static void keepNoLog(TestNode node) {
+    static void disableWalRetention(TestNode node) {
         node.server.execute("ALTER SYSTEM SET wal_keep_size = 0");
         node.server.execute("SELECT pg_reload_conf()");
     }
 
-    static void writeASegment(TestNode primary) {
+    static void writeSegment(TestNode primary) {
         primary.server.execute("SELECT pg_logical_emit_message(true, 'test', repeat('x', 1000))");
         primary.server.execute("SELECT pg_switch_wal()");
         primary.server.execute("CHECKPOINT");
@@ -135,26 +135,26 @@ class RecloneTest {
     /// Makes the primary remove all WAL that it has written so far.
     static void recycle(TestNode primary) {
         String before = primary.server.query("SELECT pg_walfile_name(pg_current_wal_lsn())");
-        await("the WAL to be recycled").atMost(BOUND).until(() -> {
-            writeASegment(primary);
-            return !has(primary, before);
+        await("the WAL to be recycled").atMost(TIMEOUT).until(() -> {
+            writeSegment(primary);
+            return !hasSegment(primary, before);
         });
     }
 
-    static boolean has(TestNode node, String segment) {
+    static boolean hasSegment(TestNode node, String segment) {
         return !node.server
                 .query("SELECT count(*) FROM pg_ls_waldir() WHERE name = '" + segment + "'")
                 .equals("0");
     }
 
-    static Path folder(TestNode node, String name) throws IOException {
-        Path folder = node.server.dataDirectory().resolveSibling(name);
-        Files.createDirectories(folder);
-        OsUser.forServers().own(folder);
-        return folder;
+    static Path directory(TestNode node, String name) throws IOException {
+        Path directory = node.server.dataDirectory().resolveSibling(name);
+        Files.createDirectories(directory);
+        OsUser.forServers().own(directory);
+        return directory;
     }
 
-    private static Path stranger(Path file) throws IOException {
+    private static Path unrelatedFile(Path file) throws IOException {
         Files.createDirectories(file.getParent());
         Files.writeString(file, "kept");
         return file;

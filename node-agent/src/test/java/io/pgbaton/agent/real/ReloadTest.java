@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 @RealKafka
 class ReloadTest {
 
-    private static final Duration BOUND = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final int BUSY_PROCESSES = 4;
 
     @Test
@@ -36,23 +36,23 @@ class ReloadTest {
             try {
                 for (String name : List.of("renamed", "again")) {
                     node.rename(name);
-                    String before = runOf(cluster);
+                    String before = bootIdOf(cluster);
                     reload(node);
                     cluster.await(
                             1,
                             beat -> !beat.beat().boot().equals(before)
                                     && beat.servesAs(Role.PRIMARY)
                                     && beat.server().wal() != null);
-                    await().atMost(BOUND)
+                    await().atMost(TIMEOUT)
                             .until(() -> cluster.described(1)
-                                    .filter(said -> said.profile().name().equals(name))
+                                    .filter(described -> described.profile().name().equals(name))
                                     .isPresent());
                 }
             } finally {
                 busy.forEach(Process::destroyForcibly);
             }
-            nothingIsReloadedFromAFileWithAMistake(cluster, node);
-            nothingIsReloadedWhenTheNewAgentIsKilled(cluster, node);
+            assertInvalidFileIsNotReloaded(cluster, node);
+            assertOldAgentStaysIfNewOneIsKilled(cluster, node);
 
             writer.awaitMore(10);
             assertThat(node.postmasterPid()).isEqualTo(postmaster);
@@ -62,33 +62,33 @@ class ReloadTest {
         }
     }
 
-    private static void nothingIsReloadedFromAFileWithAMistake(TestCluster cluster, TestNode node) {
-        String before = runOf(cluster);
+    private static void assertInvalidFileIsNotReloaded(TestCluster cluster, TestNode node) {
+        String before = bootIdOf(cluster);
         node.reconfigure("lease", "soon");
         reload(node);
-        await().atMost(BOUND).until(() -> node.log().contains("pgbaton-agent: not reloaded: "));
+        await().atMost(TIMEOUT).until(() -> node.log().contains("pgbaton-agent: not reloaded: "));
         // the new agent logs the error before it exits
-        await().atMost(BOUND).until(() -> nextAgent(node).isEmpty());
+        await().atMost(TIMEOUT).until(() -> nextAgent(node).isEmpty());
         node.reconfigure("lease", "3s");
-        assertThat(runOf(cluster)).isEqualTo(before);
+        assertThat(bootIdOf(cluster)).isEqualTo(before);
     }
 
-    private static void nothingIsReloadedWhenTheNewAgentIsKilled(TestCluster cluster, TestNode node) {
-        String before = runOf(cluster);
+    private static void assertOldAgentStaysIfNewOneIsKilled(TestCluster cluster, TestNode node) {
+        String before = bootIdOf(cluster);
         reload(node);
-        await().atMost(BOUND)
+        await().atMost(TIMEOUT)
                 .until(() -> nextAgent(node), Optional::isPresent)
                 .orElseThrow()
                 .send(Signal.KILL);
-        await().atMost(BOUND).until(() -> node.log().contains("Failed to reload: the new agent"));
-        assertThat(runOf(cluster)).isEqualTo(before);
+        await().atMost(TIMEOUT).until(() -> node.log().contains("Failed to reload: the new agent"));
+        assertThat(bootIdOf(cluster)).isEqualTo(before);
     }
 
     private static Optional<ProcessId> nextAgent(TestNode node) {
         return ProcessId.in(node.stateDirectory().resolve("agent.next"));
     }
 
-    private static String runOf(TestCluster cluster) {
+    private static String bootIdOf(TestCluster cluster) {
         return cluster.last(1).beat().boot();
     }
 

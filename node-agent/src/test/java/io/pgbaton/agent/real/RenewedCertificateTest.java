@@ -5,11 +5,11 @@ import static org.awaitility.Awaitility.await;
 
 import io.pgbaton.agent.tls.FleetCertificates;
 import io.pgbaton.contracts.report.Role;
-import io.pgbaton.credentials.CredentialsFolder;
+import io.pgbaton.credentials.CredentialsDirectory;
 import io.pgbaton.fleet.junit.RealKafka;
 import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.fleet.process.ExternalCommand;
-import io.pgbaton.fleet.process.Folders;
+import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.process.OsUser;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -25,19 +25,19 @@ import org.junit.jupiter.api.Test;
 @RealKafka
 class RenewedCertificateTest {
 
-    private static final Duration BOUND = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    private final Path folder = Folders.temporary("renewed");
-    private final FleetCertificates fleet = FleetCertificates.in(folder, "prod");
+    private final Path directory = TestDirectories.temporary("renewed");
+    private final FleetCertificates fleet = FleetCertificates.in(directory, "prod");
 
     @AfterEach
-    void end() {
-        Folders.delete(folder);
+    void tearDown() {
+        TestDirectories.delete(directory);
     }
 
-    private CredentialsFolder renew(TestCluster cluster) {
-        CredentialsFolder credentials = fleet.node(cluster.id.name(), 1);
-        OsUser.forServers().own(folder);
+    private CredentialsDirectory renew(TestCluster cluster) {
+        CredentialsDirectory credentials = fleet.node(cluster.id.name(), 1);
+        OsUser.forServers().own(directory);
         try (Stream<Path> files = Files.list(credentials.path())) {
             files.forEach(OsUser.forServers()::own);
         } catch (IOException e) {
@@ -49,36 +49,36 @@ class RenewedCertificateTest {
     @Test
     void serverPresentsRenewedCertificateEvenIfRenewedWhileAgentWasDown(KafkaBroker broker) throws Exception {
         try (TestCluster cluster = new TestCluster(broker)) {
-            CredentialsFolder own = renew(cluster);
+            CredentialsDirectory own = renew(cluster);
             TestNode node = cluster.node(
                     1, "credentials = '" + own.path() + "'", "kafka.security.protocol = PLAINTEXT", "signatures = off");
             node.server.initdb(
                     "ssl = on", "ssl_cert_file = '" + own.certificate() + "'", "ssl_key_file = '" + own.key() + "'");
             node.startAgent();
             cluster.await(1, beat -> beat.servesAs(Role.STANDBY));
-            await().atMost(BOUND).until(() -> Files.exists(node.stateDirectory().resolve("certificates")));
+            await().atMost(TIMEOUT).until(() -> Files.exists(node.stateDirectory().resolve("certificates")));
             long postmaster = node.postmasterPid();
 
-            awaitShown(node, renew(cluster));
+            awaitPresented(node, renew(cluster));
 
             node.killAgent();
             renew(cluster);
             node.startAgent();
-            awaitShown(node, own);
+            awaitPresented(node, own);
             assertThat(node.postmasterPid()).isEqualTo(postmaster);
         }
     }
 
-    private static void awaitShown(TestNode node, CredentialsFolder own) throws IOException {
-        String wanted = Files.readString(own.certificate()).replaceAll("\\s", "");
-        List<String> ask = List.of(
+    private static void awaitPresented(TestNode node, CredentialsDirectory own) throws IOException {
+        String expected = Files.readString(own.certificate()).replaceAll("\\s", "");
+        List<String> command = List.of(
                 "sh",
                 "-c",
                 "openssl s_client -starttls postgres -connect 127.0.0.1:" + node.server.port() + " </dev/null");
-        await().atMost(BOUND)
-                .until(() -> ExternalCommand.tryToRun(BOUND, ask)
+        await().atMost(TIMEOUT)
+                .until(() -> ExternalCommand.tryToRun(TIMEOUT, command)
                         .output()
                         .replaceAll("\\s", "")
-                        .contains(wanted));
+                        .contains(expected));
     }
 }

@@ -29,11 +29,11 @@ import org.junit.jupiter.params.provider.EnumSource.Mode;
 @RealKafka
 class RestoredCloneTest {
 
-    private static final Duration BOUND = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @BeforeAll
-    static void needsTheTools() {
-        assumeTrue(BackupOf.isInstalled(), "pgbackrest, barman or rsync is not installed");
+    static void requireBackupTools() {
+        assumeTrue(TestBackups.isInstalled(), "pgbackrest, barman or rsync is not installed");
     }
 
     @ParameterizedTest
@@ -41,28 +41,28 @@ class RestoredCloneTest {
     void restoresBackupAndCatchesUpFromArchive(Tool tool, KafkaBroker broker) throws Exception {
         try (TestCluster cluster = new TestCluster(broker)) {
             TestNode primary = cluster.node(1);
-            BackupOf backups = BackupOf.prepare(primary.server, tool);
+            TestBackups backups = TestBackups.prepare(primary.server, tool);
             cluster.archivingPrimary(primary, backups);
-            Path there = folder(primary, "space");
-            primary.server.execute("CREATE TABLESPACE space LOCATION '" + there + "'");
+            Path sourceLocation = directory(primary, "space");
+            primary.server.execute("CREATE TABLESPACE space LOCATION '" + sourceLocation + "'");
             primary.server.execute("CREATE TABLE t TABLESPACE space AS SELECT generate_series(1, 1000) AS n");
             backups.take();
             primary.server.execute("INSERT INTO t VALUES (1001)");
             recycle(primary);
 
             TestNode node = cluster.node(2, backups.settings("orders"));
-            Path here = node.server.dataDirectory().resolveSibling("other-space");
-            node.configure("tablespace_mapping = '" + there + "=" + here + "'");
-            ask(cluster, node, CloneOptions.NONE);
+            Path targetLocation = node.server.dataDirectory().resolveSibling("other-space");
+            node.configure("tablespace_mapping = '" + sourceLocation + "=" + targetLocation + "'");
+            requestClone(cluster, node, CloneOptions.NONE);
             cluster.await(2, TestCluster::streams);
 
             assertThat(node.server.query("SELECT count(*) FROM t")).isEqualTo("1001");
             assertThat(node.server.query(
                             "SELECT pg_tablespace_location(oid) FROM pg_tablespace" + " WHERE spcname = 'space'"))
-                    .isEqualTo(here.toString());
+                    .isEqualTo(targetLocation.toString());
             assertThat(node.server.query("SHOW archive_command")).isEqualTo(backups.archiveCommand());
             await("restore_command to be removed")
-                    .atMost(BOUND)
+                    .atMost(TIMEOUT)
                     .until(() -> node.server.query("SHOW restore_command").isEmpty());
             assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(node.server.dataDirectory())))
                     .isEqualTo("rwx------");
@@ -80,13 +80,13 @@ class RestoredCloneTest {
     void reportsMissingBackupAndAllowsBaseBackupInstead(Tool tool, KafkaBroker broker) throws Exception {
         try (TestCluster cluster = new TestCluster(broker)) {
             TestNode primary = cluster.node(1);
-            BackupOf backups = BackupOf.prepare(primary.server, tool);
+            TestBackups backups = TestBackups.prepare(primary.server, tool);
             cluster.archivingPrimary(primary, backups);
             TestNode node = cluster.node(2, backups.settings("wrong"));
 
-            ask(cluster, node, CloneOptions.NONE);
+            requestClone(cluster, node, CloneOptions.NONE);
             await("the reason")
-                    .atMost(BOUND)
+                    .atMost(TIMEOUT)
                     .until(() -> node.log()
                             .contains(tool.program() + " has no backup of "
                                     + (tool == Tool.BARMAN ? "server wrong" : "stanza wrong") + " to restore: "));
@@ -103,18 +103,18 @@ class RestoredCloneTest {
     void rejectsBackupOfAnotherCluster(Tool tool, KafkaBroker broker) throws Exception {
         try (TestCluster others = new TestCluster(broker);
                 TestCluster cluster = new TestCluster(broker)) {
-            TestNode stranger = others.node(1);
-            BackupOf backups = BackupOf.prepare(stranger.server, tool);
-            others.archivingPrimary(stranger, backups);
+            TestNode otherPrimary = others.node(1);
+            TestBackups backups = TestBackups.prepare(otherPrimary.server, tool);
+            others.archivingPrimary(otherPrimary, backups);
             backups.take();
             cluster.primary(1);
             TestNode node = cluster.node(2, backups.settings("orders"));
 
-            ask(cluster, node, CloneOptions.NONE);
-            await("the reason").atMost(BOUND).until(() -> node.log().contains(" has system identifier "));
+            requestClone(cluster, node, CloneOptions.NONE);
+            await("the reason").atMost(TIMEOUT).until(() -> node.log().contains(" has system identifier "));
             assertThat(node.server.dataDirectory()).doesNotExist();
             await("the partial copy to be removed")
-                    .atMost(BOUND)
+                    .atMost(TIMEOUT)
                     .until(() -> !Files.exists(node.server.dataDirectory().resolveSibling("data.pgbaton-clone")));
         }
     }
@@ -123,13 +123,13 @@ class RestoredCloneTest {
     void stopsAndRedoesRestoreOfKilledAgent(KafkaBroker broker) throws Exception {
         try (TestCluster cluster = new TestCluster(broker)) {
             TestNode primary = cluster.node(1);
-            BackupOf backups = BackupOf.prepare(primary.server, Tool.BARMAN, "bandwidth_limit=6000");
+            TestBackups backups = TestBackups.prepare(primary.server, Tool.BARMAN, "bandwidth_limit=6000");
             cluster.archivingPrimary(primary, backups);
             backups.take();
             TestNode node = cluster.node(2, backups.settings("orders"));
             Path copy = node.server.dataDirectory().resolveSibling("data.pgbaton-clone");
 
-            ask(cluster, node, CloneOptions.NONE);
+            requestClone(cluster, node, CloneOptions.NONE);
             cluster.await(
                     2,
                     beat -> beat.server().copying() != null
@@ -152,14 +152,14 @@ class RestoredCloneTest {
     private static List<ProcessHandle> restoring(Path copy) {
         return ProcessHandle.allProcesses()
                 .filter(process -> Arrays.stream(process.info().arguments().orElse(new String[0]))
-                        .anyMatch(word -> word.startsWith(copy.toString())))
+                        .anyMatch(argument -> argument.startsWith(copy.toString())))
                 .toList();
     }
 
     /// Makes the primary remove all WAL that it has written so far, so that only the archive has it.
     private static void recycle(TestNode primary) {
         String before = primary.server.query("SELECT pg_walfile_name(pg_current_wal_lsn())");
-        await("the WAL to be recycled").atMost(BOUND).until(() -> {
+        await("the WAL to be recycled").atMost(TIMEOUT).until(() -> {
             primary.server.execute("SELECT pg_logical_emit_message(true, 'test', repeat('x', 1000))");
             primary.server.execute("SELECT pg_switch_wal()");
             primary.server.execute("CHECKPOINT");
@@ -169,14 +169,14 @@ class RestoredCloneTest {
         });
     }
 
-    private static Path folder(TestNode node, String name) throws IOException {
-        Path folder = node.server.dataDirectory().resolveSibling(name);
-        Files.createDirectories(folder);
-        OsUser.forServers().own(folder);
-        return folder;
+    private static Path directory(TestNode node, String name) throws IOException {
+        Path directory = node.server.dataDirectory().resolveSibling(name);
+        Files.createDirectories(directory);
+        OsUser.forServers().own(directory);
+        return directory;
     }
 
-    private static void ask(TestCluster cluster, TestNode node, CloneOptions options) {
+    private static void requestClone(TestCluster cluster, TestNode node, CloneOptions options) {
         node.startAgent();
         cluster.await(node.id.value(), beat -> beat.server().state() == ServerState.NO_DATA);
         clone(cluster, node, options);

@@ -15,9 +15,9 @@ import org.junit.jupiter.api.Test;
 /// A rejoin is reported only if it succeeded. If neither following nor rewinding can work, the node is cloned, and
 /// this is reported once.
 @RealKafka
-class ReturnTest {
+class RejoinMethodTest {
 
-    private static final Duration BOUND = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     @Test
     void rejoinsByMethodThatWorks(KafkaBroker broker) {
@@ -28,13 +28,13 @@ class ReturnTest {
             first.server.execute("SELECT pg_reload_conf()");
             first.server.execute("CREATE TABLE t AS SELECT 1 AS n");
 
-            theLogIsGoneAtTheUpstream(cluster, first, second);
-            promotedByHandBeforeItsCheckpoint(cluster, first, second);
-            theNewPrimaryHasMadeNoCheckpoint(cluster, first, second);
+            rejoinWhenUpstreamLacksWal(cluster, first, second);
+            rejoinAfterManualPromotionWithoutCheckpoint(cluster, first, second);
+            rejoinWhenNewPrimaryHasNoCheckpoint(cluster, first, second);
         }
     }
 
-    private static void theLogIsGoneAtTheUpstream(TestCluster cluster, TestNode first, TestNode second) {
+    private static void rejoinWhenUpstreamLacksWal(TestCluster cluster, TestNode first, TestNode second) {
         second.killAgent();
         second.server.killAll();
         for (int i = 0; i < 3; i++) {
@@ -43,26 +43,26 @@ class ReturnTest {
         }
         first.server.execute("CHECKPOINT");
         second.startAgent();
-        awaitReturns(cluster, 2, 1);
-        ClusterEvent told = cluster.events(2, EventKind.NODE_REJOIN).getLast();
-        assertThat(told.outcome().details()).contains("cloned again", "has already removed the WAL from");
+        awaitRejoins(cluster, 2, 1);
+        ClusterEvent event = cluster.events(2, EventKind.NODE_REJOIN).getLast();
+        assertThat(event.outcome().details()).contains("cloned again", "has already removed the WAL from");
         awaitRows(second, "4");
     }
 
     /// The node's checkpointer is stopped, as if on a busy machine. `pg_rewind` would see a single timeline and do
     /// nothing.
-    private static void promotedByHandBeforeItsCheckpoint(TestCluster cluster, TestNode first, TestNode second) {
+    private static void rejoinAfterManualPromotionWithoutCheckpoint(TestCluster cluster, TestNode first, TestNode second) {
         Signal.STOP.sendTo(checkpointerOf(second));
         second.server.execute("SELECT pg_promote(wait => false)");
-        awaitReturns(cluster, 2, 2);
-        ClusterEvent told = cluster.events(2, EventKind.NODE_REJOIN).getLast();
-        assertThat(told.outcome().details()).contains("cloned again", "before its first checkpoint on timeline");
+        awaitRejoins(cluster, 2, 2);
+        ClusterEvent event = cluster.events(2, EventKind.NODE_REJOIN).getLast();
+        assertThat(event.outcome().details()).contains("cloned again", "before its first checkpoint on timeline");
         first.server.execute("INSERT INTO t VALUES (3)");
         awaitRows(second, "5");
     }
 
     /// `pg_rewind` would rewind to the previous timeline and leave a server that cannot start.
-    private static void theNewPrimaryHasMadeNoCheckpoint(TestCluster cluster, TestNode first, TestNode second) {
+    private static void rejoinWhenNewPrimaryHasNoCheckpoint(TestCluster cluster, TestNode first, TestNode second) {
         first.refuseStandbys();
         first.server.execute("INSERT INTO t VALUES (4)");
         Signal.STOP.sendTo(first.agentPid());
@@ -74,10 +74,10 @@ class ReturnTest {
         Signal.STOP.sendTo(checkpointer);
         cluster.promote(2, null);
         await("the wait")
-                .atMost(BOUND)
+                .atMost(TIMEOUT)
                 .until(() -> first.log().contains("on timeline 3, which pg_rewind needs"));
         Signal.CONT.sendTo(checkpointer);
-        awaitReturns(cluster, 1, 1);
+        awaitRejoins(cluster, 1, 1);
         assertThat(cluster.events(1, EventKind.NODE_REJOIN).getLast().outcome().details())
                 .contains("rewound: ");
         second.server.execute("INSERT INTO t VALUES (5)");
@@ -85,9 +85,9 @@ class ReturnTest {
     }
 
     /// Waits for the node's `count`th successful rejoin event.
-    private static void awaitReturns(TestCluster cluster, int number, int count) {
+    private static void awaitRejoins(TestCluster cluster, int number, int count) {
         await("the rejoin of node " + number)
-                .atMost(BOUND)
+                .atMost(TIMEOUT)
                 .until(() -> cluster.events(number, EventKind.NODE_REJOIN).stream()
                                 .filter(event -> event.outcome().successful())
                                 .count()
@@ -97,7 +97,7 @@ class ReturnTest {
 
     private static void awaitRows(TestNode node, String count) {
         await("the rows")
-                .atMost(BOUND)
+                .atMost(TIMEOUT)
                 .ignoreExceptions()
                 .until(() -> node.server.query("SELECT count(*) FROM t").equals(count));
     }

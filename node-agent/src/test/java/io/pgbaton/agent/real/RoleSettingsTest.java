@@ -43,7 +43,7 @@ class RoleSettingsTest {
             TestNode first = cluster.node(1);
             first.server.initdb("max_connections = 100");
             cluster.firstPrimary(first);
-            Operator.appointed(first);
+            Operator.createRole(first);
             Operator.execute(
                     first,
                     "CREATE ROLE nobody",

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 @RealKafka
 class SafetyTest {
 
-    private static final Duration BOUND = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @Test
     void serverStartedManuallyWithoutAgentIsReadOnlyAndRejoins(KafkaBroker broker) {
@@ -39,7 +39,7 @@ class SafetyTest {
             cluster.await(
                     1,
                     beat -> TestCluster.streams(beat) && beat.standing().term().value() == 2);
-            await().atMost(BOUND)
+            await().atMost(TIMEOUT)
                     .until(() -> first.server
                             .query("SELECT count(*) FROM pg_class WHERE relname = 'after'")
                             .equals("1"));
@@ -57,7 +57,7 @@ class SafetyTest {
                     .isTrue();
             // Rule F3: a standby that is in contact with the primary makes no promise.
             Term next = cluster.openElection(false);
-            await().atMost(BOUND).until(() -> !cluster.alive(next).isEmpty());
+            await().atMost(TIMEOUT).until(() -> !cluster.alive(next).isEmpty());
             assertThat(cluster.promises(next)).isEmpty();
 
             String killed = cluster.last(1).beat().boot();
@@ -65,7 +65,7 @@ class SafetyTest {
             first.server.execute("CREATE TABLE t (n int)");
             first.startAgent();
             // Rule L7: an agent that restarts within the lease resumes it.
-            await().atMost(BOUND).until(() -> first.log().contains("Resuming the lease of term 1"));
+            await().atMost(TIMEOUT).until(() -> first.log().contains("Resuming the lease of term 1"));
             cluster.await(
                     1,
                     beat -> !beat.beat().boot().equals(killed)

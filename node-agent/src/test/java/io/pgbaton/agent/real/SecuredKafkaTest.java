@@ -13,7 +13,7 @@ import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.fleet.kafka.KafkaTopics;
 import io.pgbaton.fleet.kafka.SecuredKafka;
 import io.pgbaton.fleet.process.ExternalCommand;
-import io.pgbaton.fleet.process.Folders;
+import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.process.FreePort;
 import io.pgbaton.fleet.process.OsUser;
 import java.io.IOException;
@@ -34,13 +34,13 @@ import org.junit.jupiter.api.TestInstance;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SecuredKafkaTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final String AGENT = "agent";
     private static final String FIRST = "first";
     private static final String SECOND = "second";
 
-    private final Path folder = Folders.temporary("secured");
-    private final SecuredKafka kafka = SecuredKafka.startIn(folder, AGENT, FIRST, SECOND);
+    private final Path directory = TestDirectories.temporary("secured");
+    private final SecuredKafka kafka = SecuredKafka.startIn(directory, AGENT, FIRST, SECOND);
 
     @BeforeAll
     void grant() {
@@ -51,16 +51,16 @@ class SecuredKafkaTest {
                 kafka.grant(user, TOPIC, topic.topicName(), WRITE);
             }
         }
-        OsUser.forServers().own(folder);
+        OsUser.forServers().own(directory);
     }
 
     @AfterAll
-    void end() {
+    void tearDown() {
         kafka.close();
-        Folders.delete(folder);
+        TestDirectories.delete(directory);
     }
 
-    private Path configuration(String bus, Map<String, String> login) throws IOException {
+    private Path configuration(String kafkaServers, Map<String, String> login) throws IOException {
         StringBuilder text = new StringBuilder("""
                 node_id=3
                 node_name=n3
@@ -69,28 +69,28 @@ class SecuredKafkaTest {
                 bus='%s'
                 http_listen='127.0.0.1:%d'
                 state_directory='%s'
-                """.formatted(bus, FreePort.next(), folder.resolve("state")));
+                """.formatted(kafkaServers, FreePort.next(), directory.resolve("state")));
         new TreeMap<>(login)
                 .forEach((name, value) -> text.append("kafka.%s = '%s'\n".formatted(name, value.replace("'", "''"))));
-        Path file = Files.writeString(folder.resolve("agent.conf"), text);
+        Path file = Files.writeString(directory.resolve("agent.conf"), text);
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
         OsUser.forServers().own(file);
         return file;
     }
 
-    private ExternalCommand.Ended check(String bus, Map<String, String> login) throws IOException {
-        List<String> command = new ArrayList<>(AgentProgram.commandLine(configuration(bus, login)));
+    private ExternalCommand.Result check(String kafkaServers, Map<String, String> login) throws IOException {
+        List<String> command = new ArrayList<>(AgentProgram.commandLine(configuration(kafkaServers, login)));
         command.add("--check-config");
-        return ExternalCommand.tryToRun(PATIENCE, command);
+        return ExternalCommand.tryToRun(TIMEOUT, command);
     }
 
-    private void assertRefused(String bus, Map<String, String> login, String why) throws IOException {
-        ExternalCommand.Ended ended = check(bus, login);
-        assertThat(ended.status()).isEqualTo(1);
-        assertThat(ended.output().lines())
+    private void assertRefused(String kafkaServers, Map<String, String> login, String reason) throws IOException {
+        ExternalCommand.Result result = check(kafkaServers, login);
+        assertThat(result.status()).isEqualTo(1);
+        assertThat(result.output().lines())
                 .singleElement()
                 .asString()
-                .startsWith("pgbaton-agent: Kafka at " + bus + ": " + why)
+                .startsWith("pgbaton-agent: Kafka at " + kafkaServers + ": " + reason)
                 .doesNotContain(SecuredKafka.PASSWORD)
                 .doesNotContain("hunter2");
     }
@@ -105,14 +105,14 @@ class SecuredKafkaTest {
 
     @Test
     void agentWithoutTlsLogsCauseAndKeepsRunning() throws IOException, InterruptedException {
-        Path log = folder.resolve("plain.log");
+        Path log = directory.resolve("plain.log");
         Process agent = start(Map.of(), log);
         try {
-            String why = " at " + kafka.bootstrapServers() + ": the port requires TLS";
-            await().atMost(PATIENCE)
+            String reason = " at " + kafka.bootstrapServers() + ": the port requires TLS";
+            await().atMost(TIMEOUT)
                     .until(() -> !agent.isAlive()
-                            || (Files.readString(log).contains("Failed to send heartbeats to Kafka" + why)
-                                    && Files.readString(log).contains("Waiting for Kafka" + why)));
+                            || (Files.readString(log).contains("Failed to send heartbeats to Kafka" + reason)
+                                    && Files.readString(log).contains("Waiting for Kafka" + reason)));
 
             assertThat(agent.isAlive()).as(Files.readString(log)).isTrue();
         } finally {
@@ -122,12 +122,12 @@ class SecuredKafkaTest {
 
     @Test
     void agentWorksOverTlsWithinItsHeap() throws IOException {
-        Path log = folder.resolve("agent.log");
+        Path log = directory.resolve("agent.log");
         ClusterId cluster = new ClusterId("secured");
         Process agent = start(kafka.login(AGENT, SecuredKafka.PASSWORD), log);
-        try (TestBus bus = new TestBus(kafka.broker().bootstrapServers(), cluster)) {
-            await().atMost(PATIENCE)
-                    .until(() -> bus.last(new NodeId(3)).isPresent()
+        try (TestKafkaClient kafkaServers = new TestKafkaClient(kafka.broker().bootstrapServers(), cluster)) {
+            await().atMost(TIMEOUT)
+                    .until(() -> kafkaServers.last(new NodeId(3)).isPresent()
                             && Files.readString(log).contains("Caught up with the decision log"));
         } finally {
             agent.destroyForcibly();
@@ -174,9 +174,9 @@ class SecuredKafkaTest {
         assertThat(check(secured, good).output()).endsWith("agent.conf is valid\n");
         assertRefused(secured, kafka.login(AGENT, "hunter2"), "authentication failed: ");
 
-        Map<String, String> strange = new TreeMap<>(good);
-        strange.keySet().removeIf(name -> name.startsWith("ssl."));
-        assertRefused(secured, strange, "the broker's certificate was issued by an untrusted CA: ");
+        Map<String, String> withoutTruststore = new TreeMap<>(good);
+        withoutTruststore.keySet().removeIf(name -> name.startsWith("ssl."));
+        assertRefused(secured, withoutTruststore, "the broker's certificate was issued by an untrusted CA: ");
         assertRefused(secured, Map.of("security.protocol", "PLAINTEXT"), "the port requires TLS: ");
         assertRefused(kafka.broker().bootstrapServers(), good, "the port does not use TLS, ");
         assertRefused("127.0.0.1:" + FreePort.next(), good, "cannot connect to any bootstrap server");

@@ -3,9 +3,9 @@ package io.pgbaton.agent.real;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.pgbaton.authority.Authority;
-import io.pgbaton.authority.AuthorityFolder;
-import io.pgbaton.authority.NewCredentials;
+import io.pgbaton.authority.CertificateAuthority;
+import io.pgbaton.authority.CaDirectory;
+import io.pgbaton.authority.CredentialsWriter;
 import io.pgbaton.contracts.Topic;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
@@ -15,13 +15,13 @@ import io.pgbaton.credentials.record.SignatureRules;
 import io.pgbaton.fleet.junit.RealKafka;
 import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.fleet.kafka.KafkaTopics;
-import io.pgbaton.fleet.process.Folders;
+import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.process.FreePort;
 import io.pgbaton.fleet.process.OsUser;
-import io.pgbaton.kafka.BusAddress;
-import io.pgbaton.kafka.BusSecurity;
+import io.pgbaton.kafka.KafkaEndpoint;
+import io.pgbaton.kafka.KafkaSecurity;
 import io.pgbaton.kafka.ClientSettings;
-import io.pgbaton.kafka.SignedRecords;
+import io.pgbaton.kafka.RecordSigning;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -49,19 +49,19 @@ class SignedAgentTest {
             new SignatureRules(SignatureRules.Mode.OFF, Map.of(CLUSTER.name(), SignatureRules.Mode.REQUIRE));
 
     private final KafkaBroker broker;
-    private final Path folder = Folders.temporary("signed");
-    private final NewCredentials issuing = new NewCredentials(
-            Authority.create(new AuthorityFolder(folder.resolve("authority")), FLEET, InstantSource.system()),
-            NewCredentials.USUAL_LIFE);
+    private final Path directory = TestDirectories.temporary("signed");
+    private final CredentialsWriter credentialsWriter = new CredentialsWriter(
+            CertificateAuthority.create(new CaDirectory(directory.resolve("authority")), FLEET, InstantSource.system()),
+            CredentialsWriter.DEFAULT_VALIDITY);
 
     SignedAgentTest(KafkaBroker broker) {
         this.broker = broker;
     }
 
     private Path configuration() throws IOException {
-        Path own = folder.resolve("own");
-        var _ = issuing.write(new Identity.Node(FLEET, CLUSTER, new NodeId(3)), List.of("127.0.0.1"), own);
-        Path file = Files.writeString(folder.resolve("agent.conf"), """
+        Path own = directory.resolve("own");
+        var _ = credentialsWriter.write(new Identity.Node(FLEET, CLUSTER, new NodeId(3)), List.of("127.0.0.1"), own);
+        Path file = Files.writeString(directory.resolve("agent.conf"), """
             node_id=3
             node_name=n3
             cluster=%s
@@ -72,27 +72,27 @@ class SignedAgentTest {
             http_listen='127.0.0.1:%d'
             state_directory='%s'
             """.formatted(
-                        CLUSTER, broker.bootstrapServers(), own, FreePort.next(), folder.resolve("state")));
+                        CLUSTER, broker.bootstrapServers(), own, FreePort.next(), directory.resolve("state")));
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
         return file;
     }
 
-    private BusAddress failover() {
-        LiveCredentials credentials = new LiveCredentials(issuing.write(
-                new Identity.Service(FLEET, Identity.Kind.FAILOVER, "s1"), List.of(), folder.resolve("failover")));
-        return new BusAddress(
-                broker.bootstrapServers(), BusSecurity.NONE, Optional.of(SignedRecords.of(credentials, ONLY_OURS)));
+    private KafkaEndpoint failover() {
+        LiveCredentials credentials = new LiveCredentials(credentialsWriter.write(
+                new Identity.Service(FLEET, Identity.Kind.FAILOVER, "s1"), List.of(), directory.resolve("failover")));
+        return new KafkaEndpoint(
+                broker.bootstrapServers(), KafkaSecurity.NONE, Optional.of(RecordSigning.of(credentials, ONLY_OURS)));
     }
 
     @Test
     void agentRecordsPassSignatureVerification() throws IOException {
         KafkaTopics.createAll(broker, 4);
         Path file = configuration();
-        BusAddress failover = failover();
-        OsUser.forServers().own(folder);
+        KafkaEndpoint failover = failover();
+        OsUser.forServers().own(directory);
         Process agent = new ProcessBuilder(OsUser.forServers().command(AgentProgram.commandLine(file)))
                 .redirectErrorStream(true)
-                .redirectOutput(folder.resolve("agent.log").toFile())
+                .redirectOutput(directory.resolve("agent.log").toFile())
                 .start();
         try (KafkaConsumer<byte[], byte[]> consumer =
                 new KafkaConsumer<>(ClientSettings.consumer(failover, "signed-agent-test"))) {
@@ -102,19 +102,19 @@ class SignedAgentTest {
                     .toList();
             consumer.assign(all);
             consumer.seekToBeginning(all);
-            Set<String> heard = new HashSet<>();
+            Set<String> topics = new HashSet<>();
             await().atMost(Duration.ofSeconds(90)).until(() -> {
                 consumer.poll(Duration.ofMillis(100)).forEach(record -> {
                     if (new String(record.key(), StandardCharsets.UTF_8).equals(CLUSTER.name())) {
-                        heard.add(record.topic());
+                        topics.add(record.topic());
                     }
                 });
-                return heard.size() == 2;
+                return topics.size() == 2;
             });
-            assertThat(failover.records().orElseThrow().refused().counts()).isEmpty();
+            assertThat(failover.records().orElseThrow().violations().counts()).isEmpty();
         } finally {
             agent.destroyForcibly();
-            Folders.delete(folder);
+            TestDirectories.delete(directory);
         }
     }
 }

@@ -7,7 +7,7 @@ import io.pgbaton.contracts.report.NodeDescribed;
 import io.pgbaton.contracts.report.NodeProfile;
 import io.pgbaton.fleet.junit.RealKafka;
 import io.pgbaton.fleet.kafka.KafkaBroker;
-import io.pgbaton.fleet.process.Folders;
+import io.pgbaton.fleet.process.TestDirectories;
 import java.time.Duration;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
@@ -26,7 +26,7 @@ class StateLostTest {
 
             standby.killAgent();
             standby.server.killAll();
-            Folders.delete(standby.stateDirectory());
+            TestDirectories.delete(standby.stateDirectory());
             standby.startAgent();
 
             Awaitility.await("the new installation ID, once peers find no other agent at this address")

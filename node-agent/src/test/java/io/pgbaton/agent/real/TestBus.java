@@ -33,12 +33,12 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /// Reads the records of one cluster's agents from Kafka, and writes decisions for them.
-final class TestBus implements AutoCloseable {
+final class TestKafkaClient implements AutoCloseable {
 
     private final ClusterId cluster;
     private final KafkaProducer<byte[], byte[]> producer;
-    private final Map<NodeId, Heartbeat> beats = new ConcurrentHashMap<>();
-    private final Map<String, Heartbeat> firstOfRuns = new ConcurrentHashMap<>();
+    private final Map<NodeId, Heartbeat> heartbeats = new ConcurrentHashMap<>();
+    private final Map<String, Heartbeat> firstHeartbeats = new ConcurrentHashMap<>();
     private final Map<NodeId, NodeDescribed> described = new ConcurrentHashMap<>();
     private final List<FreezeAnswer> answers = new CopyOnWriteArrayList<>();
     private final List<ViewOffer> offers = new CopyOnWriteArrayList<>();
@@ -48,7 +48,7 @@ final class TestBus implements AutoCloseable {
     private final Thread reader;
     private volatile boolean closing;
 
-    TestBus(String bootstrap, ClusterId cluster) {
+    TestKafkaClient(String bootstrap, ClusterId cluster) {
         this.cluster = cluster;
         this.bootstrap = bootstrap;
         this.producer = new KafkaProducer<>(
@@ -69,7 +69,7 @@ final class TestBus implements AutoCloseable {
     }
 
     /// Writes the decisions in one transaction, which stays open while `meanwhile` runs.
-    void sendInTransaction(List<Decision> together, Runnable meanwhile) {
+    void sendInTransaction(List<Decision> batch, Runnable meanwhile) {
         try (KafkaProducer<byte[], byte[]> open = new KafkaProducer<>(
                 Map.of(
                         "bootstrap.servers",
@@ -82,7 +82,7 @@ final class TestBus implements AutoCloseable {
                 new ByteArraySerializer())) {
             open.initTransactions();
             open.beginTransaction();
-            for (Decision decision : together) {
+            for (Decision decision : batch) {
                 Future<RecordMetadata> _ =
                         open.send(new ProducerRecord<>(Topic.DECISIONS.topicName(), key(), JsonCodec.write(decision)));
             }
@@ -106,34 +106,34 @@ final class TestBus implements AutoCloseable {
                     .map(partition -> new TopicPartition(partition.topic(), partition.partition()))
                     .toList());
             while (!closing) {
-                consumer.poll(Duration.ofMillis(50)).forEach(this::take);
+                consumer.poll(Duration.ofMillis(50)).forEach(this::handle);
             }
         }
     }
 
-    private void take(ConsumerRecord<byte[], byte[]> found) {
-        if (!new String(found.key(), StandardCharsets.UTF_8).equals(cluster.name())) {
+    private void handle(ConsumerRecord<byte[], byte[]> record) {
+        if (!new String(record.key(), StandardCharsets.UTF_8).equals(cluster.name())) {
             return;
         }
-        if (found.topic().equals(Topic.EVENTS.topicName())) {
-            if (JsonCodec.read(found.value(), ClusterEvent.class)
+        if (record.topic().equals(Topic.EVENTS.topicName())) {
+            if (JsonCodec.read(record.value(), ClusterEvent.class)
                     instanceof JsonCodec.Known<ClusterEvent>(ClusterEvent event)) {
                 events.add(event);
             }
-        } else if (found.topic().equals(Topic.DECISIONS.topicName())) {
-            if (JsonCodec.read(found.value(), Decision.class) instanceof JsonCodec.Known<Decision>(Decision decision)) {
+        } else if (record.topic().equals(Topic.DECISIONS.topicName())) {
+            if (JsonCodec.read(record.value(), Decision.class) instanceof JsonCodec.Known<Decision>(Decision decision)) {
                 decisions.add(decision);
             }
-        } else if (JsonCodec.read(found.value(), Report.class) instanceof JsonCodec.Known<Report>(Report report)) {
-            take(report);
+        } else if (JsonCodec.read(record.value(), Report.class) instanceof JsonCodec.Known<Report>(Report report)) {
+            handle(report);
         }
     }
 
-    private void take(Report report) {
+    private void handle(Report report) {
         switch (report) {
             case Heartbeat beat -> {
-                firstOfRuns.putIfAbsent(beat.beat().boot(), beat);
-                beats.put(beat.node(), beat);
+                firstHeartbeats.putIfAbsent(beat.beat().boot(), beat);
+                heartbeats.put(beat.node(), beat);
             }
             case NodeDescribed node -> described.put(node.node(), node);
             case FreezeAnswer answer -> answers.add(answer);
@@ -143,12 +143,12 @@ final class TestBus implements AutoCloseable {
     }
 
     Optional<Heartbeat> last(NodeId node) {
-        return Optional.ofNullable(beats.get(node));
+        return Optional.ofNullable(heartbeats.get(node));
     }
 
     /// Returns the first heartbeat of the agent process that sent `beat`.
     Heartbeat firstOfRun(Heartbeat beat) {
-        return Objects.requireNonNull(firstOfRuns.get(beat.beat().boot()));
+        return Objects.requireNonNull(firstHeartbeats.get(beat.beat().boot()));
     }
 
     Optional<NodeDescribed> described(NodeId node) {

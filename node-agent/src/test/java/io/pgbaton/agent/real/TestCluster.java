@@ -20,7 +20,7 @@ import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ViewOffer;
 import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.fleet.kafka.KafkaTopics;
-import io.pgbaton.fleet.process.Folders;
+import io.pgbaton.fleet.process.TestDirectories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,12 +42,12 @@ import org.jspecify.annotations.Nullable;
 /// A cluster of test nodes. The test acts as the failover service.
 final class TestCluster implements AutoCloseable {
 
-    private static final Duration BOUND = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     final ClusterId id = new ClusterId("c" + UUID.randomUUID().toString().substring(0, 8));
     private final List<TestNode> nodes = new ArrayList<>();
     private final String bootstrap;
-    private final TestBus bus;
+    private final TestKafkaClient kafka;
     /// The policy of all subsequent views.
     ClusterPolicy policy = ClusterPolicy.NONE;
     /// The upstream of each node that does not stream from the primary.
@@ -60,11 +60,11 @@ final class TestCluster implements AutoCloseable {
     TestCluster(KafkaBroker broker) {
         KafkaTopics.createAll(broker, 4);
         this.bootstrap = broker.bootstrapServers();
-        this.bus = new TestBus(bootstrap, id);
+        this.kafka = new TestKafkaClient(bootstrap, id);
     }
 
     List<ViewOffer> offers() {
-        return bus.offers();
+        return kafka.offers();
     }
 
     TestNode node(int number, String... settings) {
@@ -82,7 +82,7 @@ final class TestCluster implements AutoCloseable {
     }
 
     /// Starts a primary that archives its WAL to `backups` and retains none for standbys.
-    TestNode archivingPrimary(TestNode node, BackupOf backups) {
+    TestNode archivingPrimary(TestNode node, TestBackups backups) {
         node.server.initdb(
                 "max_connections = 100",
                 "wal_keep_size = 0",
@@ -101,12 +101,12 @@ final class TestCluster implements AutoCloseable {
     }
 
     /// Starts a primary whose `pg_hba.conf` is `etc/pg_hba.conf`, next to its data directory.
-    TestNode primaryWithRulesOutside(int number) throws IOException {
+    TestNode primaryWithExternalHbaFile(int number) throws IOException {
         TestNode node = node(number);
-        Path rules = node.server.dataDirectory().resolveSibling("etc").resolve("pg_hba.conf");
-        node.server.initdb("max_connections = 100", "hba_file = '" + rules + "'");
-        Files.createDirectories(rules.getParent());
-        Files.move(node.server.dataDirectory().resolve("pg_hba.conf"), rules);
+        Path hbaFile = node.server.dataDirectory().resolveSibling("etc").resolve("pg_hba.conf");
+        node.server.initdb("max_connections = 100", "hba_file = '" + hbaFile + "'");
+        Files.createDirectories(hbaFile.getParent());
+        Files.move(node.server.dataDirectory().resolve("pg_hba.conf"), hbaFile);
         return firstPrimary(node);
     }
 
@@ -117,7 +117,7 @@ final class TestCluster implements AutoCloseable {
         await(number, beat -> beat.servesAs(Role.STANDBY));
         change(1, number, new Phase.Promoting(null, Reason.PRIMARY_REGISTERED, null));
         decide(new Decision.Promote(id, version(), new Term(1), node.id, null));
-        becomesSteady(number, new Term(1));
+        awaitSteady(number, new Term(1));
         return node;
     }
 
@@ -152,7 +152,7 @@ final class TestCluster implements AutoCloseable {
     /// Returns the next view without publishing it.
     Decision.ViewChanged nextView(long term, @Nullable Integer primary, Phase phase) {
         List<ClusterView.Member> members = nodes.stream()
-                .flatMap(node -> bus.described(node.id).stream())
+                .flatMap(node -> kafka.described(node.id).stream())
                 .map(described -> new ClusterView.Member(
                         described.node(),
                         described.profile(),
@@ -163,7 +163,7 @@ final class TestCluster implements AutoCloseable {
                 .toList();
         SystemId systemId = primary == null
                 ? null
-                : bus.last(new NodeId(primary))
+                : kafka.last(new NodeId(primary))
                         .map(beat -> beat.server().systemId())
                         .orElse(view.reign().systemId());
         ClusterView.Reign reign = new ClusterView.Reign(
@@ -178,20 +178,20 @@ final class TestCluster implements AutoCloseable {
     }
 
     /// Publishes the decisions in one transaction, which stays open while `meanwhile` runs.
-    void decideInTransaction(List<Decision> together, Runnable meanwhile) {
-        bus.sendInTransaction(together, meanwhile);
+    void decideInTransaction(List<Decision> batch, Runnable meanwhile) {
+        kafka.sendInTransaction(batch, meanwhile);
     }
 
     /// Returns all decisions so far, including those of an open transaction.
     List<Decision> decisions() {
-        return bus.decisions();
+        return kafka.decisions();
     }
 
     /// Opens the election of the next term and waits for `count` promises.
     List<FreezeAnswer> freeze(boolean released, int count) {
         Term next = view.term().next();
         openElection(released);
-        await("promises").atMost(BOUND).until(() -> promises(next).size() >= count);
+        await("promises").atMost(TIMEOUT).until(() -> promises(next).size() >= count);
         return promises(next);
     }
 
@@ -205,17 +205,17 @@ final class TestCluster implements AutoCloseable {
 
     /// Repeats the freeze of the open election, as a service does if it may have missed the responses, and waits
     /// for the same number of responses again.
-    void askAgain(boolean released, int answers) {
+    void repeatFreeze(boolean released, int answers) {
         Term next = view.term().next();
         decide(new Decision.Freeze(id, version(), next, released));
-        await("the repeated responses").atMost(BOUND).until(() -> promises(next).size() >= 2 * answers);
+        await("the repeated responses").atMost(TIMEOUT).until(() -> promises(next).size() >= 2 * answers);
     }
 
     /// Promotes `number` under the next term, with the tail of `from` when given, and waits until it is primary.
     void promote(int number, @Nullable TestNode from) {
         Term next = view.term().next();
         choose(number, from == null ? null : new Decision.Tail(from.id, from.peerUrl(), 2_000, false));
-        becomesSteady(number, next);
+        awaitSteady(number, next);
     }
 
     void choose(int number, Decision.@Nullable Tail tail) {
@@ -226,7 +226,7 @@ final class TestCluster implements AutoCloseable {
     }
 
     /// Rule R4: the view records which timeline this term opened.
-    private void becomesSteady(int number, Term next) {
+    private void awaitSteady(int number, Term next) {
         Heartbeat primary = await(
                 number,
                 beat -> beat.servesAs(Role.PRIMARY)
@@ -245,36 +245,36 @@ final class TestCluster implements AutoCloseable {
     }
 
     List<FreezeAnswer> promises(Term term) {
-        return bus.answers().stream()
+        return kafka.answers().stream()
                 .filter(answer -> answer.term().equals(term) && answer.position() != null)
                 .toList();
     }
 
     List<FreezeAnswer> alive(Term term) {
-        return bus.answers().stream()
+        return kafka.answers().stream()
                 .filter(answer -> answer.term().equals(term) && answer.aliveMillis() != null)
                 .toList();
     }
 
     void decide(Decision decision) {
-        bus.send(Topic.DECISIONS, decision);
+        kafka.send(Topic.DECISIONS, decision);
     }
 
     void sendGarbage() {
-        bus.sendBytes(Topic.DECISIONS, "{not json".getBytes(java.nio.charset.StandardCharsets.UTF_8));
+        kafka.sendBytes(Topic.DECISIONS, "{not json".getBytes(java.nio.charset.StandardCharsets.UTF_8));
     }
 
     void sendUnknown() {
-        bus.sendBytes(
+        kafka.sendBytes(
                 Topic.DECISIONS,
                 "{\"type\":\"teleport\",\"cluster\":\"x\"}".getBytes(java.nio.charset.StandardCharsets.UTF_8));
     }
 
     /// Returns the events and latest reports read from Kafka, as text.
-    String heard() {
-        return bus.events() + " "
+    String publishedText() {
+        return kafka.events() + " "
                 + nodes.stream()
-                        .map(node -> bus.described(node.id) + " " + bus.last(node.id))
+                        .map(node -> kafka.described(node.id) + " " + kafka.last(node.id))
                         .toList();
     }
 
@@ -290,19 +290,19 @@ final class TestCluster implements AutoCloseable {
         NodeId node = new NodeId(number);
         try {
             await("node " + number)
-                    .atMost(BOUND)
+                    .atMost(TIMEOUT)
                     .pollInterval(Duration.ofMillis(5))
-                    .until(() -> bus.last(node).filter(condition).isPresent()
-                            && bus.described(node).isPresent());
+                    .until(() -> kafka.last(node).filter(condition).isPresent()
+                            && kafka.described(node).isPresent());
         } catch (ConditionTimeoutException e) {
-            throw new AssertionError("Timed out waiting for node " + number + "; last heartbeat: " + bus.last(node) + "\n" + lastLogs(), e);
+            throw new AssertionError("Timed out waiting for node " + number + "; last heartbeat: " + kafka.last(node) + "\n" + lastLogs(), e);
         }
-        return bus.last(node).orElseThrow();
+        return kafka.last(node).orElseThrow();
     }
 
     private String lastLogs() {
         return nodes.stream()
-                .map(node -> node.agentLog() + ":\n" + Folders.lastLinesOf(node.agentLog(), 40))
+                .map(node -> node.agentLog() + ":\n" + TestDirectories.lastLinesOf(node.agentLog(), 40))
                 .collect(Collectors.joining("\n"));
     }
 
@@ -312,26 +312,26 @@ final class TestCluster implements AutoCloseable {
 
     /// Returns the first heartbeat of the current agent process.
     Heartbeat firstOfRun(int number) {
-        return bus.firstOfRun(last(number));
+        return kafka.firstOfRun(last(number));
     }
 
     Heartbeat last(int number) {
-        return bus.last(new NodeId(number)).orElseThrow();
+        return kafka.last(new NodeId(number)).orElseThrow();
     }
 
     Optional<NodeDescribed> described(int number) {
-        return bus.described(new NodeId(number));
+        return kafka.described(new NodeId(number));
     }
 
     ClusterEvent awaitEvent(int number, EventKind kind) {
-        await(kind.name()).atMost(BOUND).until(() -> !events(number, kind).isEmpty());
+        await(kind.name()).atMost(TIMEOUT).until(() -> !events(number, kind).isEmpty());
         return events(number, kind).getLast();
     }
 
     /// Returns the events deduplicated by ID, as consumers see them. A repeated event keeps its ID.
     List<ClusterEvent> events(int number, EventKind kind) {
         Set<Object> ids = new HashSet<>();
-        return bus.events().stream()
+        return kafka.events().stream()
                 .filter(event -> event.subject().kind().equals(kind.wireName())
                         && new NodeId(number).equals(event.subject().node()))
                 .filter(event -> ids.add(event.id()))
@@ -341,6 +341,6 @@ final class TestCluster implements AutoCloseable {
     @Override
     public void close() {
         nodes.forEach(TestNode::close);
-        bus.close();
+        kafka.close();
     }
 }

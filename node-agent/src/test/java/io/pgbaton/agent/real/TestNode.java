@@ -3,7 +3,7 @@ package io.pgbaton.agent.real;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.fleet.postgres.PostgresServer;
-import io.pgbaton.fleet.process.Folders;
+import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.process.FreePort;
 import io.pgbaton.fleet.process.OsUser;
 import io.pgbaton.fleet.process.ProcessId;
@@ -34,16 +34,16 @@ final class TestNode implements AutoCloseable {
     final PostgresServer server;
     final int httpPort = FreePort.next();
     final int peerPort = FreePort.next();
-    private final Path folder;
+    private final Path directory;
     private final String scheme;
     private @Nullable Process agent;
 
     TestNode(ClusterId cluster, int id, String bootstrap, List<String> settings) {
         this.id = new NodeId(id);
-        this.folder = Folders.temporary("node" + id);
+        this.directory = TestDirectories.temporary("node" + id);
         this.scheme = settings.stream().anyMatch(line -> line.startsWith("credentials =")) ? "https" : "http";
-        this.server = PostgresServer.in(folder.resolve("server"));
-        OsUser.forServers().own(folder);
+        this.server = PostgresServer.in(directory.resolve("server"));
+        OsUser.forServers().own(directory);
         String configuration = """
                 node_id = %d
                 node_name = 'n%d'
@@ -66,7 +66,7 @@ final class TestNode implements AutoCloseable {
                         cluster,
                         server.conninfo(),
                         server.dataDirectory(),
-                        folder.resolve("state"),
+                        directory.resolve("state"),
                         bootstrap,
                         httpPort,
                         peerPort,
@@ -110,15 +110,15 @@ final class TestNode implements AutoCloseable {
     }
 
     Path configurationFile() {
-        return folder.resolve("agent.conf");
+        return directory.resolve("agent.conf");
     }
 
     Path stateDirectory() {
-        return folder.resolve("state");
+        return directory.resolve("state");
     }
 
     Path agentLog() {
-        return folder.resolve("agent.log");
+        return directory.resolve("agent.log");
     }
 
     String url() {
@@ -161,7 +161,7 @@ final class TestNode implements AutoCloseable {
             Process started = new ProcessBuilder(OsUser.forServers().command(command))
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.appendTo(agentLog().toFile()))
-                    .directory(folder.toFile())
+                    .directory(directory.toFile())
                     .start();
             agent = started;
             return started;
@@ -173,11 +173,11 @@ final class TestNode implements AutoCloseable {
     /// Rejects replication connections to this server, and returns once none is left.
     void refuseStandbys() {
         String loaded = server.query("SELECT pg_conf_load_time()");
-        Path rules = server.dataDirectory().resolve("pg_hba.conf");
+        Path hbaFile = server.dataDirectory().resolve("pg_hba.conf");
         try {
             Files.write(
-                    rules,
-                    Files.readAllLines(rules).stream()
+                    hbaFile,
+                    Files.readAllLines(hbaFile).stream()
                             .filter(line -> !line.contains("replication"))
                             .toList());
         } catch (IOException e) {
@@ -202,8 +202,8 @@ final class TestNode implements AutoCloseable {
         Process first = agent;
         try {
             Process second = startAgent();
-            boolean ended = second.waitFor(60, TimeUnit.SECONDS);
-            return ended ? second.exitValue() : -1;
+            boolean exited = second.waitFor(60, TimeUnit.SECONDS);
+            return exited ? second.exitValue() : -1;
         } catch (InterruptedException e) {
             throw new IllegalStateException(e);
         } finally {
@@ -242,21 +242,21 @@ final class TestNode implements AutoCloseable {
 
     /// Sends a GET request to the agent's HTTP port.
     HttpResponse<String> get(String path) {
-        return answer(HttpRequest.newBuilder(URI.create(url() + path)).build());
+        return send(HttpRequest.newBuilder(URI.create(url() + path)).build());
     }
 
     /// Sends a GET request to the agent's peer port.
     HttpResponse<String> getAsPeer(String path) {
-        return answer(HttpRequest.newBuilder(URI.create(peerUrl() + path)).build());
+        return send(HttpRequest.newBuilder(URI.create(peerUrl() + path)).build());
     }
 
     HttpResponse<String> post(String url, String body) {
-        return answer(HttpRequest.newBuilder(URI.create(url))
+        return send(HttpRequest.newBuilder(URI.create(url))
                 .POST(HttpRequest.BodyPublishers.ofString(body))
                 .build());
     }
 
-    private static HttpResponse<String> answer(HttpRequest request) {
+    private static HttpResponse<String> send(HttpRequest request) {
         try {
             return HTTP.send(request, HttpResponse.BodyHandlers.ofString());
         } catch (IOException e) {
@@ -270,10 +270,10 @@ final class TestNode implements AutoCloseable {
     public void close() {
         killAgent();
         // with a guard, that killed only the guard
-        ProcessId.in(stateDirectory().resolve("agent.pid")).ifPresent(left -> left.send(Signal.KILL));
+        ProcessId.in(stateDirectory().resolve("agent.pid")).ifPresent(leftover -> leftover.send(Signal.KILL));
         server.killAll();
         if (System.getProperty("keep") == null) {
-            Folders.delete(folder);
+            TestDirectories.delete(directory);
         }
     }
 }

@@ -24,15 +24,15 @@ import org.junit.jupiter.api.Test;
 
 /// A server that rejects its agent's login is alive. It is not fenced, and the cause is reported.
 @RealKafka
-class TurnedAwayTest {
+class RejectedAgentLoginTest {
 
-    private static final Duration BOUND = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @Test
     void primaryThatRejectsAgentStaysPrimaryAndCauseIsReported(KafkaBroker broker) throws Exception {
         try (TestCluster cluster = new TestCluster(broker)) {
             TestNode node = cluster.node(1);
-            Certificates certificates = Certificates.beside(node);
+            SelfSignedCertificates certificates = SelfSignedCertificates.createFor(node);
             node.server.initdb(
                     "max_connections = 100",
                     "ssl = on",
@@ -42,36 +42,36 @@ class TurnedAwayTest {
             Files.copy(certificates.own(), trusted);
             node.reconfigure("conninfo", node.server.conninfo() + " sslmode=verify-ca sslrootcert=" + trusted);
             cluster.firstPrimary(node);
-            Operator.appointed(node);
+            Operator.createRole(node);
 
             Files.copy(certificates.foreign(), trusted, StandardCopyOption.REPLACE_EXISTING);
-            Operator.endSessionsOf(node);
-            assertThat(words(cluster, 1)).containsIgnoringCase("certificat").contains("sslrootcert");
+            Operator.terminateAgentSessions(node);
+            assertThat(awaitRejectionDetails(cluster, 1)).containsIgnoringCase("certificat").contains("sslrootcert");
             Files.copy(certificates.own(), trusted, StandardCopyOption.REPLACE_EXISTING);
-            restored(cluster, 1);
+            awaitRestored(cluster, 1);
 
             // only the operator role can log in, by any route
-            Path rules = node.server.dataDirectory().resolve("pg_hba.conf");
-            List<String> before = Files.readAllLines(rules);
-            Files.write(rules, List.of("host all operator all trust"));
+            Path hbaFile = node.server.dataDirectory().resolve("pg_hba.conf");
+            List<String> before = Files.readAllLines(hbaFile);
+            Files.write(hbaFile, List.of("host all operator all trust"));
             String loaded = Operator.query(node, "SELECT pg_conf_load_time()");
             Operator.execute(node, "SELECT pg_reload_conf()");
             // a client that reconnects before the postmaster has reloaded is admitted by the old rules
             await("the new rules")
-                    .atMost(BOUND)
+                    .atMost(TIMEOUT)
                     .until(() ->
                             !Operator.query(node, "SELECT pg_conf_load_time()").equals(loaded));
-            Operator.endSessionsOf(node);
-            assertThat(words(cluster, 2)).contains("rejects the agent's connections").contains("pg_hba.conf");
+            Operator.terminateAgentSessions(node);
+            assertThat(awaitRejectionDetails(cluster, 2)).contains("rejects the agent's connections").contains("pg_hba.conf");
             cluster.await(
                     1, beat -> beat.servesAs(Role.PRIMARY) && beat.server().wal() == null);
             node.replaceAgent();
             // the previous agent has already reported this
-            assertThat(words(cluster, 2)).contains("rejects the agent's connections");
+            assertThat(awaitRejectionDetails(cluster, 2)).contains("rejects the agent's connections");
             Operator.execute(node, "CREATE TABLE written ()");
-            Files.write(rules, before);
+            Files.write(hbaFile, before);
             // decisions that precede the agent's start are treated as addressed to the previous agent
-            await().atMost(BOUND)
+            await().atMost(TIMEOUT)
                     .ignoreExceptions()
                     .until(() -> node.get("/api/v1/node").body().contains("\"view\""));
             cluster.decide(new Decision.Serve(
@@ -82,13 +82,13 @@ class TurnedAwayTest {
                     new Decision.Service(ServiceAction.RELOAD, new RequestId("r"))));
             cluster.await(
                     1, beat -> beat.servesAs(Role.PRIMARY) && beat.server().wal() != null);
-            restored(cluster, 2);
+            awaitRestored(cluster, 2);
 
             node.reconfigure("conninfo", node.server.conninfo().replace("host=127.0.0.1", "host=db1.invalid"));
             node.replaceAgent();
             cluster.await(
                     1, beat -> beat.servesAs(Role.PRIMARY) && beat.server().wal() != null);
-            assertThat(words(cluster, 3)).contains("db1.invalid does not resolve");
+            assertThat(awaitRejectionDetails(cluster, 3)).contains("db1.invalid does not resolve");
 
             assertThat(cluster.events(1, EventKind.NODE_FENCED)).isEmpty();
             assertThat(cluster.events(1, EventKind.SERVER_DOWN)).isEmpty();
@@ -120,13 +120,13 @@ class TurnedAwayTest {
             second.server.pause();
             cluster.await(2, beat -> beat.server().state() == ServerState.HUNG);
             serve(cluster, second, ServiceAction.RESTART);
-            assertThat(service(cluster, 1)).contains("server restarted (it was unresponsive and was killed)");
+            assertThat(awaitServiceDetails(cluster, 1)).contains("server restarted (it was unresponsive and was killed)");
             cluster.await(2, TestCluster::streams);
 
             Signal.STOP.sendTo(second.postmasterPid());
             cluster.await(2, beat -> beat.server().state() == ServerState.HUNG);
             cluster.decide(new Decision.Stop(cluster.id, cluster.version(), new Term(1), second.id));
-            assertThat(service(cluster, 2)).contains("server stopped until an operator starts it").contains("killed");
+            assertThat(awaitServiceDetails(cluster, 2)).contains("server stopped until an operator starts it").contains("killed");
             assertThat(second.server.processes().all()).isEmpty();
             assertThat(cluster.events(2, EventKind.NODE_SERVICE)).hasSize(2);
         }
@@ -139,20 +139,20 @@ class TurnedAwayTest {
             TestNode first = cluster.primary(1);
             TestNode second = cluster.standby(2);
             TestNode third = cluster.standby(3);
-            Operator.appointed(first);
+            Operator.createRole(first);
             Operator.execute(first, "ALTER ROLE postgres NOLOGIN");
             await("the lock on the standby")
-                    .atMost(BOUND)
+                    .atMost(TIMEOUT)
                     .ignoreExceptions()
                     .until(() -> Operator.query(third, "SELECT rolcanlogin FROM pg_roles WHERE rolname = 'postgres'")
                             .equals("f"));
-            Operator.endSessionsOf(third);
+            Operator.terminateAgentSessions(third);
             cluster.awaitEvent(3, EventKind.AGENT_TURNED_AWAY);
 
             cluster.cascades.put(third.id, second.id);
             cluster.change(1, 1, new Phase.Steady());
             await("the new upstream in the configuration")
-                    .atMost(BOUND)
+                    .atMost(TIMEOUT)
                     .until(() ->
                             Operator.query(third, "SHOW primary_conninfo").contains("port=" + second.server.port()));
             Operator.execute(first, "ALTER ROLE postgres LOGIN");
@@ -170,23 +170,23 @@ class TurnedAwayTest {
                 new Decision.Service(action, new RequestId(action.word()))));
     }
 
-    private static String service(TestCluster cluster, int count) {
-        await().atMost(BOUND)
+    private static String awaitServiceDetails(TestCluster cluster, int count) {
+        await().atMost(TIMEOUT)
                 .until(() -> cluster.events(2, EventKind.NODE_SERVICE).size() >= count);
         return cluster.events(2, EventKind.NODE_SERVICE).getLast().outcome().details();
     }
 
     /// Waits for exactly `count` rejection events and returns the details of the last one.
-    private static String words(TestCluster cluster, int count) {
-        await().atMost(BOUND)
+    private static String awaitRejectionDetails(TestCluster cluster, int count) {
+        await().atMost(TIMEOUT)
                 .until(() -> cluster.events(1, EventKind.AGENT_TURNED_AWAY).size() >= count);
-        List<ClusterEvent> told = cluster.events(1, EventKind.AGENT_TURNED_AWAY);
-        assertThat(told).hasSize(count);
-        return told.getLast().outcome().details();
+        List<ClusterEvent> events = cluster.events(1, EventKind.AGENT_TURNED_AWAY);
+        assertThat(events).hasSize(count);
+        return events.getLast().outcome().details();
     }
 
-    private static void restored(TestCluster cluster, int count) {
-        await().atMost(BOUND)
+    private static void awaitRestored(TestCluster cluster, int count) {
+        await().atMost(TIMEOUT)
                 .until(() -> cluster.events(1, EventKind.SERVER_RESTORED).size() == count);
     }
 }

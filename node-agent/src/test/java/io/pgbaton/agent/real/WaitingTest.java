@@ -20,13 +20,13 @@ import org.junit.jupiter.api.Test;
 @RealKafka
 class WaitingTest {
 
-    private static final Duration BOUND = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     @Test
     void recoveryContinuesWhenArchiveBecomesAvailable(KafkaBroker broker) throws Exception {
         try (TestCluster cluster = new TestCluster(broker)) {
             TestNode primary = cluster.node(1);
-            Path archive = RecloneTest.folder(primary, "archive");
+            Path archive = RecloneTest.directory(primary, "archive");
             primary.server.initdb(
                     "max_connections = 100",
                     "wal_keep_size = 0",
@@ -37,7 +37,7 @@ class WaitingTest {
 
             TestNode node = cluster.node(2);
             node.server.cloneFrom(primary.server);
-            withoutLog(node);
+            deleteWal(node);
             Path mounted = archive.resolveSibling("mounted");
             Files.writeString(
                     node.server.dataDirectory().resolve("postgresql.conf"),
@@ -48,7 +48,7 @@ class WaitingTest {
 
             node.startAgent();
             await("the wait")
-                    .atMost(BOUND)
+                    .atMost(TIMEOUT)
                     .until(() -> node.log().contains("and restore_command has not fetched it for "));
             Files.createSymbolicLink(mounted, archive);
             cluster.await(2, TestCluster::streams);
@@ -79,7 +79,7 @@ class WaitingTest {
             detach(first);
             second.server.execute("INSERT INTO t VALUES (2)");
             await("the row")
-                    .atMost(BOUND)
+                    .atMost(TIMEOUT)
                     .until(() -> third.server.query("SELECT count(*) FROM t").equals("2"));
             crash(cluster, second, new Term(2));
             first.startAgent();
@@ -88,7 +88,7 @@ class WaitingTest {
             cluster.promote(1, null);
 
             await("the wait")
-                    .atMost(BOUND)
+                    .atMost(TIMEOUT)
                     .until(() -> third.log().contains("waiting for a restartpoint on this server"));
             Signal.CONT.sendTo(checkpointer);
             assertThat(cluster.awaitEvent(3, EventKind.NODE_REJOIN).outcome().details())
@@ -110,13 +110,13 @@ class WaitingTest {
         node.server.execute("ALTER SYSTEM SET primary_conninfo = ''");
         node.server.execute("SELECT pg_reload_conf()");
         await("the WAL receiver to exit")
-                .atMost(BOUND)
+                .atMost(TIMEOUT)
                 .until(() -> node.server
                         .query("SELECT count(*) FROM pg_stat_wal_receiver")
                         .equals("0"));
     }
 
-    private static void withoutLog(TestNode node) throws IOException {
+    private static void deleteWal(TestNode node) throws IOException {
         List<Path> segments;
         try (Stream<Path> files = Files.list(node.server.dataDirectory().resolve("pg_wal"))) {
             segments = files.filter(Files::isRegularFile).toList();

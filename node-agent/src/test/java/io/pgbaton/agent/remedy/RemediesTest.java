@@ -13,100 +13,100 @@ class RemediesTest {
 
     private static final StandbyDiagnosis GONE =
             new StandbyDiagnosis.Lost("log gone at 0/3000000 on timeline 1", "n1 has no WAL");
-    private static final Remedies.Means ALL = new Remedies.Means(true, "/data", Long.MAX_VALUE);
-    private static final Remedies.Means NO_CLONE = new Remedies.Means(false, "/data", Long.MAX_VALUE);
+    private static final RepairPolicy.Options ALL = new RepairPolicy.Options(true, "/data", Long.MAX_VALUE);
+    private static final RepairPolicy.Options NO_CLONE = new RepairPolicy.Options(false, "/data", Long.MAX_VALUE);
 
     @Test
     void compatibleStandbyFollowsRegardlessOfEarlierAttempts() {
-        assertThat(Remedies.next(new StandbyDiagnosis.Fits(), TriedRemedies.NOTHING.anotherClone(), NO_CLONE))
-                .isEqualTo(new Remedy.Follow());
+        assertThat(RepairPolicy.next(new StandbyDiagnosis.Compatible(), RepairAttempts.NOTHING.withClone(), NO_CLONE))
+                .isEqualTo(new Repair.Follow());
     }
 
     @Test
     void rewindsSameDivergenceOnceAndThenClones() {
         StandbyDiagnosis found = diverged(2, 2, "0/5000060");
-        assertThat(Remedies.next(found, TriedRemedies.NOTHING, ALL)).isEqualTo(new Remedy.Rewind());
-        assertThat(Remedies.next(found, TriedRemedies.NOTHING.rewindOf(found), ALL))
-                .isInstanceOf(Remedy.CloneAnew.class);
+        assertThat(RepairPolicy.next(found, RepairAttempts.NOTHING, ALL)).isEqualTo(new Repair.Rewind());
+        assertThat(RepairPolicy.next(found, RepairAttempts.NOTHING.withRewind(found), ALL))
+                .isInstanceOf(Repair.Reclone.class);
     }
 
     @Test
     void rewindsAgainForDifferentDivergence() {
-        TriedRemedies before = TriedRemedies.NOTHING.rewindOf(diverged(2, 2, "0/5000060"));
-        assertThat(Remedies.next(diverged(2, 2, "0/7000060"), before, ALL)).isEqualTo(new Remedy.Rewind());
-        assertThat(Remedies.next(diverged(3, 3, "0/5000060"), before, ALL)).isEqualTo(new Remedy.Rewind());
+        RepairAttempts before = RepairAttempts.NOTHING.withRewind(diverged(2, 2, "0/5000060"));
+        assertThat(RepairPolicy.next(diverged(2, 2, "0/7000060"), before, ALL)).isEqualTo(new Repair.Rewind());
+        assertThat(RepairPolicy.next(diverged(3, 3, "0/5000060"), before, ALL)).isEqualTo(new Repair.Rewind());
     }
 
     @Test
     void neverRewindsPromotionMissingFromControlFile() {
-        assertThat(Remedies.next(diverged(2, 1, "0/5000060"), TriedRemedies.NOTHING, ALL))
+        assertThat(RepairPolicy.next(diverged(2, 1, "0/5000060"), RepairAttempts.NOTHING, ALL))
                 .isInstanceOfSatisfying(
-                        Remedy.CloneAnew.class,
-                        clone -> assertThat(clone.why()).contains("first checkpoint on timeline 2"));
+                        Repair.Reclone.class,
+                        clone -> assertThat(clone.reason()).contains("first checkpoint on timeline 2"));
     }
 
     @Test
     void requiresOperatorIfCloningIsDisabled() {
-        assertThat(Remedies.next(GONE, TriedRemedies.NOTHING, NO_CLONE))
-                .isEqualTo(new Remedy.AskPerson(
+        assertThat(RepairPolicy.next(GONE, RepairAttempts.NOTHING, NO_CLONE))
+                .isEqualTo(new Repair.NeedsOperator(
                         "n1 has no WAL; rejoin_by_clone is off, so empty /data and run" + " `pgbaton standby clone`"));
     }
 
     @Test
     void backsOffAfterUnsuccessfulClones() {
-        assertThat(Remedies.next(GONE, TriedRemedies.NOTHING, ALL)).isInstanceOf(Remedy.CloneAnew.class);
-        TriedRemedies once = TriedRemedies.NOTHING.anotherClone();
-        assertThat(Remedies.next(GONE, once, ago(4_000)))
+        assertThat(RepairPolicy.next(GONE, RepairAttempts.NOTHING, ALL)).isInstanceOf(Repair.Reclone.class);
+        RepairAttempts once = RepairAttempts.NOTHING.withClone();
+        assertThat(RepairPolicy.next(GONE, once, ago(4_000)))
                 .isInstanceOfSatisfying(
-                        Remedy.Wait.class, wait -> assertThat(wait.millis()).isEqualTo(6_000));
-        assertThat(Remedies.next(GONE, once, ago(10_000))).isInstanceOf(Remedy.CloneAnew.class);
-        TriedRemedies often = once;
+                        Repair.Wait.class, wait -> assertThat(wait.millis()).isEqualTo(6_000));
+        assertThat(RepairPolicy.next(GONE, once, ago(10_000))).isInstanceOf(Repair.Reclone.class);
+        RepairAttempts often = once;
         for (int i = 0; i < 20; i++) {
-            often = often.anotherClone();
+            often = often.withClone();
         }
-        assertThat(Remedies.next(GONE, often, ago(3_599_000))).isInstanceOf(Remedy.Wait.class);
-        assertThat(Remedies.next(GONE, often, ago(3_600_000))).isInstanceOf(Remedy.CloneAnew.class);
+        assertThat(RepairPolicy.next(GONE, often, ago(3_599_000))).isInstanceOf(Repair.Wait.class);
+        assertThat(RepairPolicy.next(GONE, often, ago(3_600_000))).isInstanceOf(Repair.Reclone.class);
         // under another term, or at an operator's request
-        assertThat(Remedies.next(GONE, often, ALL)).isInstanceOf(Remedy.CloneAnew.class);
+        assertThat(RepairPolicy.next(GONE, often, ALL)).isInstanceOf(Repair.Reclone.class);
     }
 
     @Test
     void backsOffAfterInterruptedBaseBackupsAndKeepsRewindHistory() {
-        TriedRemedies broken = new TriedRemedies("diverged", 0).brokenClone().brokenClone();
-        assertThat(broken).isEqualTo(new TriedRemedies("diverged", 2));
-        assertThat(Remedies.next(GONE, broken, ago(59_000))).isInstanceOf(Remedy.Wait.class);
+        RepairAttempts broken = new RepairAttempts("diverged", 0).withFailedClone().withFailedClone();
+        assertThat(broken).isEqualTo(new RepairAttempts("diverged", 2));
+        assertThat(RepairPolicy.next(GONE, broken, ago(59_000))).isInstanceOf(Repair.Wait.class);
     }
 
     @Test
     void waitsOneHourForArchiveBeforeTreatingWalAsLost() {
         StandbyDiagnosis.Lost lost = (StandbyDiagnosis.Lost) GONE;
-        assertThat(Remedies.next(new StandbyDiagnosis.InArchive(lost, 3_599_000), TriedRemedies.NOTHING, ALL))
-                .isInstanceOfSatisfying(Remedy.Wait.class, wait -> {
+        assertThat(RepairPolicy.next(new StandbyDiagnosis.InArchive(lost, 3_599_000), RepairAttempts.NOTHING, ALL))
+                .isInstanceOfSatisfying(Repair.Wait.class, wait -> {
                     assertThat(wait.millis()).isEqualTo(1_000);
-                    assertThat(wait.why())
+                    assertThat(wait.reason())
                             .startsWith("n1 has no WAL, and restore_command has not fetched it for 3599 s; check that");
                 });
-        assertThat(Remedies.next(new StandbyDiagnosis.InArchive(lost, 3_600_000), TriedRemedies.NOTHING, ALL))
-                .isInstanceOf(Remedy.CloneAnew.class);
+        assertThat(RepairPolicy.next(new StandbyDiagnosis.InArchive(lost, 3_600_000), RepairAttempts.NOTHING, ALL))
+                .isInstanceOf(Repair.Reclone.class);
     }
 
     @Test
     void streamsMissingWalFromPrimaryEvenIfCloningIsDisabled() {
-        assertThat(Remedies.next(
-                        new StandbyDiagnosis.AtPrimary(new NodeId(1), "n2 has no WAL"),
-                        TriedRemedies.NOTHING,
+        assertThat(RepairPolicy.next(
+                        new StandbyDiagnosis.OnlyOnPrimary(new NodeId(1), "n2 has no WAL"),
+                        RepairAttempts.NOTHING,
                         NO_CLONE))
-                .isEqualTo(new Remedy.FollowFirst(new NodeId(1), "n2 has no WAL"));
+                .isEqualTo(new Repair.FollowPrimaryFirst(new NodeId(1), "n2 has no WAL"));
     }
 
     @Test
     void waitsWhileDiagnosisIsInconclusive() {
-        assertThat(Remedies.next(new StandbyDiagnosis.Unsettled("a restartpoint"), TriedRemedies.NOTHING, ALL))
-                .isEqualTo(new Remedy.Wait(0, "a restartpoint"));
+        assertThat(RepairPolicy.next(new StandbyDiagnosis.Inconclusive("a restartpoint"), RepairAttempts.NOTHING, ALL))
+                .isEqualTo(new Repair.Wait(0, "a restartpoint"));
     }
 
-    private static Remedies.Means ago(long millis) {
-        return new Remedies.Means(true, "/data", millis);
+    private static RepairPolicy.Options ago(long millis) {
+        return new RepairPolicy.Options(true, "/data", millis);
     }
 
     private static StandbyDiagnosis diverged(int timeline, int seen, String fork) {

@@ -17,40 +17,40 @@ class GuardFactsTest {
 
     private boolean allSent;
 
-    private List<GuardFacts.Fact> look(GuardFacts facts) {
-        List<GuardFacts.Fact> told = new ArrayList<>();
-        facts.tell(told::add);
-        return told;
+    private List<GuardJournal.Entry> poll(GuardJournal facts) {
+        List<GuardJournal.Entry> reported = new ArrayList<>();
+        facts.publish(reported::add);
+        return reported;
     }
 
     @Test
     void reportsEachLineOnceAndDeletesItAfterAcknowledgement() throws IOException {
-        GuardFacts facts = new GuardFacts(state, () -> allSent);
-        assertThat(look(facts)).isEmpty();
+        GuardJournal facts = new GuardJournal(state, () -> allSent);
+        assertThat(poll(facts)).isEmpty();
         Files.writeString(state.resolve("facts"), "b:1 4 gave up term 4: so\nb:2 0 killed it\nb:3 ha");
 
-        assertThat(look(facts))
+        assertThat(poll(facts))
                 .containsExactly(
-                        new GuardFacts.Fact("b:1", 4, "The guard gave up term 4: so"),
-                        new GuardFacts.Fact("b:2", 0, "The guard killed it"));
-        assertThat(look(facts)).isEmpty();
+                        new GuardJournal.Entry("b:1", 4, "The guard gave up term 4: so"),
+                        new GuardJournal.Entry("b:2", 0, "The guard killed it"));
+        assertThat(poll(facts)).isEmpty();
         assertThat(state.resolve("facts.telling")).exists();
 
         allSent = true;
-        assertThat(look(facts)).isEmpty();
+        assertThat(poll(facts)).isEmpty();
         assertThat(state.resolve("facts.telling")).doesNotExist();
     }
 
     @Test
     void nextAgentResendsUnacknowledgedFactsBeforeNewOnes() throws IOException {
         Files.writeString(state.resolve("facts"), "b:1 4 gave up term 4: so\n");
-        assertThat(look(new GuardFacts(state, () -> allSent))).hasSize(1);
+        assertThat(poll(new GuardJournal(state, () -> allSent))).hasSize(1);
         Files.writeString(state.resolve("facts"), "b:9 5 gave up term 5: so\n");
 
-        GuardFacts next = new GuardFacts(state, () -> allSent);
-        assertThat(look(next)).extracting(GuardFacts.Fact::term).containsExactly(4L);
-        assertThat(look(next)).isEmpty();
+        GuardJournal next = new GuardJournal(state, () -> allSent);
+        assertThat(poll(next)).extracting(GuardJournal.Entry::term).containsExactly(4L);
+        assertThat(poll(next)).isEmpty();
         allSent = true;
-        assertThat(look(next)).extracting(GuardFacts.Fact::term).containsExactly(5L);
+        assertThat(poll(next)).extracting(GuardJournal.Entry::term).containsExactly(5L);
     }
 }

@@ -19,31 +19,31 @@ class ReportedStateTest {
 
     @Test
     void nextAgentRecallsReportedState() {
-        ReportedState told = new ReportedState(
+        ReportedState reported = new ReportedState(
                 ServerState.RUNNING, Set.of(Reason.WAL_DISK_FULL, Reason.STANDBY_DETACHED), Set.of("sub1", "sub2"));
 
-        ReportedState.in(state).keep(told);
+        ReportedState.storeIn(state).save(reported);
 
-        assertThat(ReportedState.in(state).recall()).isEqualTo(told);
+        assertThat(ReportedState.storeIn(state).load()).isEqualTo(reported);
     }
 
     @Test
     void recallsNothingIfFileIsMissingOrFromNewerVersion() throws IOException {
-        assertThat(ReportedState.in(state).recall()).isEqualTo(ReportedState.NOTHING);
-        ReportedState.in(state).keep(ReportedState.NOTHING);
-        assertThat(ReportedState.in(state).recall()).isEqualTo(ReportedState.NOTHING);
+        assertThat(ReportedState.storeIn(state).load()).isEqualTo(ReportedState.NOTHING);
+        ReportedState.storeIn(state).save(ReportedState.NOTHING);
+        assertThat(ReportedState.storeIn(state).load()).isEqualTo(ReportedState.NOTHING);
         Files.writeString(state.resolve("told"), "state=RUNNING\ntroubles=NEW_ONE_OF_LATER\n");
-        assertThat(ReportedState.in(state).recall()).isEqualTo(ReportedState.NOTHING);
+        assertThat(ReportedState.storeIn(state).load()).isEqualTo(ReportedState.NOTHING);
     }
 
     @Test
     void toleratesUnwritableDirectory() {
-        ReportedState.in(state.resolve("missing")).keep(ReportedState.NOTHING);
+        ReportedState.storeIn(state.resolve("missing")).save(ReportedState.NOTHING);
 
-        assertThat(ReportedState.in(state.resolve("missing")).lastKept()).isZero();
-        assertThat(new StateDirectoryCheck(state.resolve("missing")).look(0).orElseThrow())
+        assertThat(ReportedState.storeIn(state.resolve("missing")).lastSavedMillis()).isZero();
+        assertThat(new StateDirectoryCheck(state.resolve("missing")).check(0).orElseThrow())
                 .contains(state.resolve("missing").toString())
                 .contains("Cannot write");
-        assertThat(new StateDirectoryCheck(state).look(0)).isEmpty();
+        assertThat(new StateDirectoryCheck(state).check(0)).isEmpty();
     }
 }

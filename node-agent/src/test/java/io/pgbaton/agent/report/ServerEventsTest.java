@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pgbaton.agent.observe.Observation;
 import io.pgbaton.agent.observe.WriteProbe;
 import io.pgbaton.agent.postgres.status.ServerStatus;
-import io.pgbaton.agent.trouble.TroubleDetector;
+import io.pgbaton.agent.trouble.ServerProblemDetector;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.id.Lsn;
@@ -29,30 +29,30 @@ class ServerEventsTest {
     @TempDir
     private Path state;
 
-    private final List<String> told = new ArrayList<>();
+    private final List<String> emitted = new ArrayList<>();
     private Optional<WriteProbe.Refused> refused = Optional.empty();
     private Map<String, Long> unused = Map.of();
     private Map<String, NodeId> members = Map.of("n2", new NodeId(2), "n3", new NodeId(3));
     private Map<String, String> data = Map.of();
     private int described;
     private long now;
-    private boolean heeded = true;
+    private boolean active = true;
 
     private final Events events = new Events() {
         @Override
-        public void announce(EventKind kind, Said said) {
-            told.add(kind.wireName() + " " + said.details());
+        public void emit(EventKind kind, Content said) {
+            emitted.add(kind.wireName() + " " + said.details());
             data = said.data();
         }
 
         @Override
-        public void announce(EventKind kind, String occurrence, Said said) {
-            announce(kind, said);
+        public void emit(EventKind kind, String occurrence, Content said) {
+            emit(kind, said);
         }
     };
 
     private ServerEvents agent() {
-        TroubleDetector troubles = new TroubleDetector(new TroubleDetector.Sources(
+        ServerProblemDetector troubles = new ServerProblemDetector(new ServerProblemDetector.Sources(
                 Optional::empty,
                 Optional::empty,
                 () -> false,
@@ -65,18 +65,18 @@ class ServerEventsTest {
                 events,
                 troubles,
                 new ServerEvents.Sources(
-                        () -> heeded,
-                        ReportedState.in(state),
-                        new GuardFacts(state, () -> true),
+                        () -> active,
+                        ReportedState.storeIn(state),
+                        new GuardJournal(state, () -> true),
                         () -> members,
                         () -> unused,
                         () -> described++));
     }
 
-    private List<String> look(ServerEvents serverEvents, Observation seen) {
-        told.clear();
-        serverEvents.tell(seen, now);
-        return List.copyOf(told);
+    private List<String> observe(ServerEvents serverEvents, Observation seen) {
+        emitted.clear();
+        serverEvents.publish(seen, now);
+        return List.copyOf(emitted);
     }
 
     private static Observation primary(String... attached) {
@@ -97,71 +97,71 @@ class ServerEventsTest {
     @Test
     void restartedAgentDoesNotRepeatEvents() {
         refused = Optional.of(new WriteProbe.Refused("58030", "could not write"));
-        assertThat(look(agent(), primary()))
+        assertThat(observe(agent(), primary()))
                 .containsExactly("server_up PostgreSQL is running as PRIMARY", "server_degraded could not write");
 
-        assertThat(look(agent(), primary())).isEmpty();
-        assertThat(look(agent(), crashed())).singleElement().asString().startsWith("server_down ");
-        assertThat(look(agent(), crashed())).isEmpty();
+        assertThat(observe(agent(), primary())).isEmpty();
+        assertThat(observe(agent(), crashed())).singleElement().asString().startsWith("server_down ");
+        assertThat(observe(agent(), crashed())).isEmpty();
     }
 
     @Test
     void reportsServerUpOnlyAfterServerWasDown() {
         ServerEvents serverEvents = agent();
-        look(serverEvents, primary());
+        observe(serverEvents, primary());
         Observation starting = new Observation(ServerState.STARTING, Role.PRIMARY, null, null, null);
-        assertThat(look(serverEvents, starting)).isEmpty();
-        assertThat(look(serverEvents, primary())).isEmpty();
+        assertThat(observe(serverEvents, starting)).isEmpty();
+        assertThat(observe(serverEvents, primary())).isEmpty();
 
-        look(serverEvents, crashed());
-        look(serverEvents, starting);
-        assertThat(look(serverEvents, primary())).containsExactly("server_up PostgreSQL is running as PRIMARY");
+        observe(serverEvents, crashed());
+        observe(serverEvents, starting);
+        assertThat(observe(serverEvents, primary())).containsExactly("server_up PostgreSQL is running as PRIMARY");
     }
 
     @Test
     void reportsFlappingProblemOnceUntilItStaysResolved() {
         ServerEvents serverEvents = agent();
-        look(serverEvents, primary());
+        observe(serverEvents, primary());
         for (int time = 0; time < 5; time++) {
             refused = Optional.of(new WriteProbe.Refused("58030", "could not write"));
-            assertThat(look(serverEvents, primary())).hasSize(time == 0 ? 1 : 0);
+            assertThat(observe(serverEvents, primary())).hasSize(time == 0 ? 1 : 0);
             refused = Optional.empty();
-            now += ServerEvents.OVER_MILLIS / 2;
-            assertThat(look(serverEvents, primary())).isEmpty();
+            now += ServerEvents.RESOLVE_AFTER_MILLIS / 2;
+            assertThat(observe(serverEvents, primary())).isEmpty();
         }
-        now += ServerEvents.OVER_MILLIS;
-        assertThat(look(serverEvents, primary()))
+        now += ServerEvents.RESOLVE_AFTER_MILLIS;
+        assertThat(observe(serverEvents, primary()))
                 .containsExactly("server_restored Resolved: " + Reason.WRITE_REFUSED.meaning());
-        assertThat(look(serverEvents, primary())).isEmpty();
+        assertThat(observe(serverEvents, primary())).isEmpty();
     }
 
     @Test
     void secondAgentReportsNothingUntilItIsActive() throws Exception {
-        look(agent(), primary());
-        heeded = false;
+        observe(agent(), primary());
+        active = false;
         refused = Optional.of(new WriteProbe.Refused("58030", "could not write"));
         unused = Map.of("sub1", 48L << 20);
         Files.writeString(state.resolve("facts"), "b:1 0 killed the server (pid 9): it was writable without a lease\n");
         ServerEvents second = agent();
 
-        assertThat(look(second, primary("n2:streaming"))).isEmpty();
-        assertThat(look(second, primary("n3:streaming"))).isEmpty();
-        assertThat(look(second, crashed())).isEmpty();
+        assertThat(observe(second, primary("n2:streaming"))).isEmpty();
+        assertThat(observe(second, primary("n3:streaming"))).isEmpty();
+        assertThat(observe(second, crashed())).isEmpty();
         assertThat(second.condition()).isNotNull();
 
-        heeded = true;
-        assertThat(look(second, crashed()))
+        active = true;
+        assertThat(observe(second, crashed()))
                 .hasSize(3)
-                .anyMatch(told -> told.startsWith("node_fenced "))
-                .anyMatch(told -> told.startsWith("server_down "));
+                .anyMatch(emitted -> emitted.startsWith("node_fenced "))
+                .anyMatch(emitted -> emitted.startsWith("server_down "));
     }
 
     @Test
     void reportsOnlyClusterMembersAsChildNodes() {
         ServerEvents serverEvents = agent();
-        look(serverEvents, primary("n2:streaming"));
+        observe(serverEvents, primary("n2:streaming"));
 
-        assertThat(look(
+        assertThat(observe(
                         serverEvents,
                         primary(
                                 "n2:streaming",
@@ -171,51 +171,51 @@ class ServerEventsTest {
                                 "sub1:streaming",
                                 "pgbaton-backup:streaming")))
                 .isEmpty();
-        assertThat(look(serverEvents, primary("n2:streaming", "n3:streaming")))
+        assertThat(observe(serverEvents, primary("n2:streaming", "n3:streaming")))
                 .containsExactly("child_node_new_connect Standby n3 connected");
-        assertThat(look(serverEvents, primary("n3:streaming")))
+        assertThat(observe(serverEvents, primary("n3:streaming")))
                 .containsExactly("child_node_disconnect Standby n2 disconnected");
-        assertThat(look(serverEvents, primary("n2:streaming", "n3:streaming")))
+        assertThat(observe(serverEvents, primary("n2:streaming", "n3:streaming")))
                 .containsExactly("child_node_reconnect Standby n2 reconnected");
     }
 
     @Test
     void reportsChildNodeIdAndIgnoresUnregisteredNode() {
         ServerEvents serverEvents = agent();
-        look(serverEvents, primary("n2:streaming", "n3:streaming"));
+        observe(serverEvents, primary("n2:streaming", "n3:streaming"));
 
-        look(serverEvents, primary("n2:streaming"));
+        observe(serverEvents, primary("n2:streaming"));
         assertThat(data).containsEntry("standby_node", "3");
 
         members = Map.of("n3", new NodeId(3));
-        assertThat(look(serverEvents, primary())).isEmpty();
+        assertThat(observe(serverEvents, primary())).isEmpty();
     }
 
     @Test
     void reportsGuardActions() throws Exception {
         Files.writeString(state.resolve("facts"), "b:1 0 killed the server (pid 9): it was writable without a lease\n");
 
-        assertThat(look(agent(), crashed()))
+        assertThat(observe(agent(), crashed()))
                 .containsExactly("node_fenced The guard killed the server (pid 9): it was writable without a lease");
     }
 
     @Test
     void reportsUnusedSlotOnceWithSizeAndRemedy() {
         ServerEvents serverEvents = agent();
-        look(serverEvents, primary());
+        observe(serverEvents, primary());
         unused = Map.of("sub1", 48L << 20);
 
-        assertThat(look(serverEvents, primary()))
+        assertThat(observe(serverEvents, primary()))
                 .singleElement()
                 .asString()
                 .startsWith("server_degraded Unused replication slot sub1 retains 50331648 bytes of WAL on this standby")
                 .contains("SELECT pg_drop_replication_slot('sub1')");
         assertThat(described).isEqualTo(1);
         unused = Map.of("sub1", 64L << 20);
-        assertThat(look(agent(), primary())).isEmpty();
+        assertThat(observe(agent(), primary())).isEmpty();
         assertThat(serverEvents.condition()).isNotNull();
         unused = Map.of();
-        assertThat(look(agent(), primary()))
+        assertThat(observe(agent(), primary()))
                 .singleElement()
                 .asString()
                 .startsWith("server_restored Resolved: unused replication slot sub1");

@@ -26,27 +26,27 @@ import org.junit.jupiter.api.condition.EnabledIf;
 @RealPostgres
 class PrivilegeQueryTest {
 
-    private static PrivilegeQuery.Rights ask(PostgresServer server, String role, Optional<String> streaming)
+    private static PrivilegeQuery.Privileges queryRights(PostgresServer server, String role, Optional<String> streaming)
             throws SQLException {
         String url = "jdbc:postgresql://127.0.0.1:" + server.port() + "/postgres?user=" + role;
         try (Connection connection = DriverManager.getConnection(url)) {
-            return PrivilegeQuery.ask(connection, streaming);
+            return PrivilegeQuery.run(connection, streaming);
         }
     }
 
     @Test
     void superuserLacksNothing(PostgresServer server) throws SQLException {
-        assertThat(ask(server, "postgres", Optional.empty()))
-                .isEqualTo(new PrivilegeQuery.Rights("postgres", true, Set.of()));
+        assertThat(queryRights(server, "postgres", Optional.empty()))
+                .isEqualTo(new PrivilegeQuery.Privileges("postgres", true, Set.of()));
     }
 
     @Test
     void plainRoleLacksAllButNeedsReplicationOnlyIfItStreams(PostgresServer server) throws SQLException {
         server.execute("CREATE ROLE nobody_much LOGIN");
 
-        assertThat(ask(server, "nobody_much", Optional.empty()).lacking())
+        assertThat(queryRights(server, "nobody_much", Optional.empty()).missing())
                 .isEqualTo(EnumSet.allOf(RequiredPrivilege.class));
-        assertThat(ask(server, "nobody_much", Optional.of("streamer")).lacking())
+        assertThat(queryRights(server, "nobody_much", Optional.of("streamer")).missing())
                 .doesNotContain(RequiredPrivilege.REPLICATION);
     }
 
@@ -64,7 +64,7 @@ class PrivilegeQueryTest {
                 .collect(Collectors.toList());
         grants.forEach(server::execute);
 
-        assertThat(ask(server, "granted", Optional.empty()).lacking()).isEmpty();
+        assertThat(queryRights(server, "granted", Optional.empty()).missing()).isEmpty();
     }
 
     /// pgbaton's own sessions override `default_transaction_read_only`. The override must not hide the server's
@@ -86,7 +86,7 @@ class PrivilegeQueryTest {
     private static String readOnly(PostgresServer server) throws SQLException {
         try (Connection connection =
                 new Sessions(Optional.empty()).openReader(Conninfo.parse(server.conninfo()), Duration.ofSeconds(10))) {
-            return ServerQuery.ask(connection, new AdoptionFacts.Launch("", List.of(), null))
+            return ServerQuery.run(connection, new AdoptionFacts.StartCommand("", List.of(), null))
                     .settings()
                     .getOrDefault("default_transaction_read_only", "");
         }
@@ -95,7 +95,7 @@ class PrivilegeQueryTest {
     @Test
     void readsServerSettings(PostgresServer server) throws SQLException {
         try (Connection connection = DriverManager.getConnection(server.jdbcUrl())) {
-            AdoptionFacts.Server found = ServerQuery.ask(connection, new AdoptionFacts.Launch("", List.of(), null));
+            AdoptionFacts.Server found = ServerQuery.run(connection, new AdoptionFacts.StartCommand("", List.of(), null));
 
             assertThat(found.standby()).isFalse();
             assertThat(found.settings())

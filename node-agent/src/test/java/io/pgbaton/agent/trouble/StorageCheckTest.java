@@ -22,7 +22,7 @@ class StorageCheckTest {
     private boolean mounted;
 
     @BeforeEach
-    void mountOne() throws Exception {
+    void mountTmpfs() throws Exception {
         mounted = mount("-t", "tmpfs", "-o", "size=32m", "pgbaton", directory.toString());
         assumeTrue(mounted, "mounting a file system needs root");
         Files.createDirectory(directory.resolve("pg_wal"));
@@ -37,13 +37,13 @@ class StorageCheckTest {
 
     @Test
     void healthyDiskHasNoProblem() {
-        assertThat(new StorageCheck(directory).look()).isEmpty();
+        assertThat(new StorageCheck(directory).check()).isEmpty();
     }
 
     @Test
     void reportsFreeSpaceIfNextSegmentDoesNotFit() throws Exception {
         Files.write(directory.resolve("pg_wal/filler"), new byte[20 << 20]);
-        assertThat(new StorageCheck(directory).look()).hasValueSatisfying(trouble -> {
+        assertThat(new StorageCheck(directory).check()).hasValueSatisfying(trouble -> {
             assertThat(trouble.reason()).isEqualTo(Reason.WAL_DISK_FULL);
             assertThat(trouble.details()).contains(directory.toString()).contains("KiB free");
         });
@@ -52,7 +52,7 @@ class StorageCheckTest {
     @Test
     void reportsReadOnlyMount() throws Exception {
         assertThat(mount("-o", "remount,ro", directory.toString())).isTrue();
-        assertThat(new StorageCheck(directory).look())
+        assertThat(new StorageCheck(directory).check())
                 .hasValueSatisfying(trouble -> assertThat(trouble.reason()).isEqualTo(Reason.READ_ONLY_FILE_SYSTEM));
         assertThat(mount("-o", "remount,rw", directory.toString())).isTrue();
     }

@@ -19,15 +19,15 @@ import org.junit.jupiter.api.Test;
 
 class TroubleDetectorTest {
 
-    private static final Trouble FULL = new Trouble(Reason.WAL_DISK_FULL, "full");
+    private static final ServerProblem FULL = new ServerProblem(Reason.WAL_DISK_FULL, "full");
 
-    private Optional<StatusProbe.TurnedAway> refusal = Optional.empty();
+    private Optional<StatusProbe.Rejected> refusal = Optional.empty();
     private boolean stalled;
     private Optional<WriteProbe.Refused> refused = Optional.empty();
-    private Optional<Trouble> storage = Optional.empty();
+    private Optional<ServerProblem> storage = Optional.empty();
     private Optional<String> state = Optional.empty();
     private boolean readOnly;
-    private final TroubleDetector troubles = new TroubleDetector(new TroubleDetector.Sources(
+    private final ServerProblemDetector troubles = new ServerProblemDetector(new ServerProblemDetector.Sources(
             () -> refusal,
             Optional::empty,
             () -> readOnly,
@@ -53,13 +53,13 @@ class TroubleDetectorTest {
 
     @Test
     void distinguishesConnectionLimitFromRejectedLogin() {
-        refusal = Optional.of(new StatusProbe.TurnedAway("53300", "sorry, too many clients already"));
+        refusal = Optional.of(new StatusProbe.Rejected("53300", "sorry, too many clients already"));
         assertThat(reason(running(Role.PRIMARY, null, 0), 0)).contains(Reason.TOO_MANY_CONNECTIONS);
-        refusal = Optional.of(new StatusProbe.TurnedAway("28P01", "password authentication failed"));
+        refusal = Optional.of(new StatusProbe.Rejected("28P01", "password authentication failed"));
         assertThat(reason(running(Role.PRIMARY, null, 0), 1)).contains(Reason.AGENT_TURNED_AWAY);
-        refusal = Optional.of(new StatusProbe.TurnedAway("57014", "canceling statement due to statement timeout"));
+        refusal = Optional.of(new StatusProbe.Rejected("57014", "canceling statement due to statement timeout"));
         assertThat(reason(running(Role.PRIMARY, null, 0), 2)).isEmpty();
-        assertThat(reason(running(Role.PRIMARY, null, 0), 2 + TroubleDetector.CANCELLED_MILLIS))
+        assertThat(reason(running(Role.PRIMARY, null, 0), 2 + ServerProblemDetector.CANCELLED_MILLIS))
                 .contains(Reason.AGENT_TURNED_AWAY);
     }
 
@@ -90,7 +90,7 @@ class TroubleDetectorTest {
     @Test
     void reportsLongCrashRecovery() {
         assertThat(reason(down(ServerState.STARTING), 5)).isEmpty();
-        assertThat(reason(down(ServerState.STARTING), 5 + TroubleDetector.STARTING_MILLIS))
+        assertThat(reason(down(ServerState.STARTING), 5 + ServerProblemDetector.STARTING_MILLIS))
                 .contains(Reason.IN_CRASH_RECOVERY);
         assertThat(reason(running(Role.STANDBY, "streaming", 0), 20_000)).isEmpty();
         assertThat(reason(down(ServerState.STARTING), 20_001)).isEmpty();
@@ -99,11 +99,11 @@ class TroubleDetectorTest {
     @Test
     void reportsStallOnlyIfLaggingStandbyMakesNoProgress() {
         assertThat(reason(running(Role.STANDBY, "streaming", 4_096), 0)).isEmpty();
-        assertThat(reason(running(Role.STANDBY, "streaming", 8_192), ReplicationStall.PATIENCE_MILLIS))
+        assertThat(reason(running(Role.STANDBY, "streaming", 8_192), ReplicationStall.TIMEOUT_MILLIS))
                 .contains(Reason.REPLICATION_STALLED);
-        assertThat(reason(running(Role.STANDBY, "streaming", 0), ReplicationStall.PATIENCE_MILLIS + 1))
+        assertThat(reason(running(Role.STANDBY, "streaming", 0), ReplicationStall.TIMEOUT_MILLIS + 1))
                 .isEmpty();
-        assertThat(reason(running(Role.STANDBY, "streaming", 4_096), 2 * ReplicationStall.PATIENCE_MILLIS))
+        assertThat(reason(running(Role.STANDBY, "streaming", 4_096), 2 * ReplicationStall.TIMEOUT_MILLIS))
                 .isEmpty();
     }
 
@@ -113,7 +113,7 @@ class TroubleDetectorTest {
         Observation seen = running(
                 Role.STANDBY,
                 new ServerStatus.Receiver("host=n1", "streaming", 10L, 4_096L, 0L, false, null, low, true));
-        assertThat(troubles.behind(seen, 0)).hasValueSatisfying(trouble -> {
+        assertThat(troubles.detect(seen, 0)).hasValueSatisfying(trouble -> {
             assertThat(trouble.reason()).isEqualTo(Reason.REPLICATION_STALLED);
             assertThat(trouble.details()).contains(low);
         });
@@ -122,12 +122,12 @@ class TroubleDetectorTest {
     @Test
     void reportsDetachedStandbyAfterDelay() {
         assertThat(reason(running(Role.STANDBY, null, 0), 0)).isEmpty();
-        assertThat(reason(running(Role.STANDBY, null, 0), TroubleDetector.DETACHED_MILLIS))
+        assertThat(reason(running(Role.STANDBY, null, 0), ServerProblemDetector.DETACHED_MILLIS))
                 .contains(Reason.STANDBY_DETACHED);
     }
 
     private Optional<Reason> reason(Observation seen, long nowMillis) {
-        return troubles.behind(seen, nowMillis).map(Trouble::reason);
+        return troubles.detect(seen, nowMillis).map(ServerProblem::reason);
     }
 
     private static Observation down(ServerState state) {

@@ -11,7 +11,7 @@ class FailoverWarmUpTest {
 
     @Test
     void coversEveryFailoverStep() {
-        assertThat(FailoverWarmUp.play(LeaseRules.of(Duration.ofSeconds(3), Duration.ofMillis(500))))
+        assertThat(FailoverWarmUp.run(LeaseRules.of(Duration.ofSeconds(3), Duration.ofMillis(500))))
                 .contains("Fence", "Freeze", "Promote", "Follow", "Rejoin")
                 .containsSubsequence("FetchTail", "Accept", "Claim", "Arm", "Call", "Await", "Done");
     }

@@ -18,13 +18,13 @@ import org.junit.jupiter.api.Test;
 /// Tests the listener's limits on client resource usage, from the client's side.
 class ListenerTest {
 
-    private static final String ANSWERED = "HTTP/1.1 200";
-    private static final int PATIENCE_MILLIS = 30_000;
+    private static final String OK = "HTTP/1.1 200";
+    private static final int TIMEOUT_MILLIS = 30_000;
 
     private final List<Socket> clients = new ArrayList<>();
 
     @AfterEach
-    void hangUp() throws IOException {
+    void closeClients() throws IOException {
         for (Socket client : clients) {
             client.close();
         }
@@ -32,22 +32,22 @@ class ListenerTest {
 
     @Test
     void rejectsHeadersOverEightKilobytes() throws IOException {
-        try (Listener listener = listener()) {
-            assertThat(ask(connect(listener), 8_000)).startsWith(ANSWERED);
-            assertThat(ask(connect(listener), 8_200)).startsWith("HTTP/1.1 431");
+        try (HttpListener listener = listener()) {
+            assertThat(sendRequest(connect(listener), 8_000)).startsWith(OK);
+            assertThat(sendRequest(connect(listener), 8_200)).startsWith("HTTP/1.1 431");
         }
     }
 
     @Test
     void keepsAtMost64ConnectionsAndAcceptsNewOnes() throws IOException {
-        try (Listener listener = listener()) {
+        try (HttpListener listener = listener()) {
             for (int client = 0; client < 100; client++) {
-                assertThat(ask(connect(listener), 1)).startsWith(ANSWERED);
+                assertThat(sendRequest(connect(listener), 1)).startsWith(OK);
             }
 
             int kept = 0;
             for (Socket client : clients) {
-                if (ask(client, 1).startsWith(ANSWERED)) {
+                if (sendRequest(client, 1).startsWith(OK)) {
                     kept++;
                 }
             }
@@ -55,43 +55,43 @@ class ListenerTest {
         }
     }
 
-    private static Listener listener() throws IOException {
-        WebSite site = new WebSite() {
+    private static HttpListener listener() throws IOException {
+        WebRoutes site = new WebRoutes() {
             @Override
-            public boolean waits(WebRequest request) {
+            public boolean mayBlock(WebRequest request) {
                 return false;
             }
 
             @Override
-            public WebAnswer answer(WebRequest request) {
-                return WebAnswer.text(200, "here\n");
+            public WebResponse handle(WebRequest request) {
+                return WebResponse.text(200, "here\n");
             }
         };
-        InetSocketAddress anywhere = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-        return Listener.start(anywhere, new Listener.Access(Optional.empty(), false), site);
+        InetSocketAddress anyPort = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+        return HttpListener.start(anyPort, new HttpListener.Access(Optional.empty(), false), site);
     }
 
-    private Socket connect(Listener listener) throws IOException {
+    private Socket connect(HttpListener listener) throws IOException {
         Socket client = new Socket(InetAddress.getLoopbackAddress(), listener.port());
         clients.add(client);
-        client.setSoTimeout(PATIENCE_MILLIS);
+        client.setSoTimeout(TIMEOUT_MILLIS);
         return client;
     }
 
     /// Sends a request with a header of the given size and returns the response head, or an empty string if the
     /// listener closed the connection.
-    private static String ask(Socket client, int headerBytes) throws IOException {
+    private static String sendRequest(Socket client, int headerBytes) throws IOException {
         String request = "HEAD / HTTP/1.1\r\nHost: localhost\r\nX-Long: " + "x".repeat(headerBytes) + "\r\n\r\n";
         try {
             client.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
             InputStream answer = client.getInputStream();
             StringBuilder head = new StringBuilder();
             while (head.indexOf("\r\n\r\n") < 0) {
-                int letter = answer.read();
-                if (letter < 0) {
+                int next = answer.read();
+                if (next < 0) {
                     return "";
                 }
-                head.append((char) letter);
+                head.append((char) next);
             }
             return head.toString();
         } catch (SocketException e) {

@@ -14,16 +14,16 @@ class OpenConnectionsTest {
     /// Otherwise, two new connections per second would be enough to keep every slot occupied.
     @Test
     void closesAllOverdueConnectionsAtOnce() {
-        OpenConnections connections = new OpenConnections(10);
-        List<Channel> crowd = Stream.<Channel>generate(EmbeddedChannel::new)
+        ConnectionLimiter connections = new ConnectionLimiter(10);
+        List<Channel> channels = Stream.<Channel>generate(EmbeddedChannel::new)
                 .limit(5)
-                .peek(channel -> assertThat(connections.admits(channel)).isTrue())
+                .peek(channel -> assertThat(connections.admit(channel)).isTrue())
                 .toList();
-        connections.asked(crowd.getFirst());
+        connections.onRequest(channels.getFirst());
 
         connections.closeOverdue(System.nanoTime());
-        assertThat(crowd).allMatch(Channel::isOpen);
+        assertThat(channels).allMatch(Channel::isOpen);
         connections.closeOverdue(System.nanoTime() + Duration.ofSeconds(11).toNanos());
-        assertThat(crowd).noneMatch(Channel::isOpen);
+        assertThat(channels).noneMatch(Channel::isOpen);
     }
 }

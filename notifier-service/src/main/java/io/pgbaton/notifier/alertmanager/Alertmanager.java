@@ -1,15 +1,15 @@
 package io.pgbaton.notifier.alertmanager;
 
-import io.pgbaton.notifier.delivery.Target;
-import io.pgbaton.notifier.endpoint.Forgetful;
-import io.pgbaton.notifier.endpoint.HttpEndpoint;
-import io.pgbaton.notifier.endpoint.HttpEndpoint.Telling;
-import io.pgbaton.notifier.endpoint.Transport;
+import io.pgbaton.notifier.delivery.ReceiverId;
+import io.pgbaton.notifier.endpoint.ExpiringAlertReceiver;
+import io.pgbaton.notifier.endpoint.HttpReceiver;
+import io.pgbaton.notifier.endpoint.HttpReceiver.MessageContext;
+import io.pgbaton.notifier.endpoint.DeliveryTransport;
 import io.pgbaton.notifier.incident.Notice;
 import io.pgbaton.notifier.matching.AlertLabels;
 import io.pgbaton.notifier.post.HttpAddress;
-import io.pgbaton.notifier.post.Post;
-import io.pgbaton.notifier.wording.Wording;
+import io.pgbaton.notifier.post.PostRequest;
+import io.pgbaton.notifier.wording.EventMessage;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,36 +25,36 @@ import java.util.TreeMap;
 ///
 /// @param sharesSilences whether silences are synchronized in both directions
 public record Alertmanager(String name, HttpAddress address, Map<String, String> labels, boolean sharesSilences)
-        implements HttpEndpoint, Forgetful {
+        implements HttpReceiver, ExpiringAlertReceiver {
 
     /// How long an alert fires unless it is re-sent. Long enough that a notifier outage does not resolve it.
-    static final Duration FIRES_FOR = Duration.ofHours(1);
+    static final Duration FIRING_DURATION = Duration.ofHours(1);
 
     /// How long the alert for a one-off event fires before it resolves automatically.
-    private static final Duration PASSES_AFTER = Duration.ofMinutes(15);
+    private static final Duration ONE_OFF_ALERT_DURATION = Duration.ofMinutes(15);
 
-    private static final int MOST_AT_ONCE = 500;
-    private static final int MOST_ANNOTATIONS = 30;
-    private static final int LONGEST_ANNOTATION = 1_000;
+    private static final int MAX_ALERTS_PER_REQUEST = 500;
+    private static final int MAX_ANNOTATIONS = 30;
+    private static final int MAX_ANNOTATION_LENGTH = 1_000;
 
     public Alertmanager {
         labels = Map.copyOf(labels);
     }
 
     @Override
-    public Target target() {
-        return new Target("alertmanager", name);
+    public ReceiverId target() {
+        return new ReceiverId("alertmanager", name);
     }
 
     @Override
-    public Post post(Telling telling) {
-        return post(List.of(alert(telling.notice(), telling.at(), telling.link())));
+    public PostRequest post(MessageContext context) {
+        return post(List.of(alert(context.notice(), context.at(), context.link())));
     }
 
     @Override
-    public void remind(List<Notice> open, Transport transport) throws InterruptedException {
-        for (int from = 0; from < open.size(); from += MOST_AT_ONCE) {
-            List<Map<String, Object>> alerts = open.subList(from, Math.min(open.size(), from + MOST_AT_ONCE)).stream()
+    public void resend(List<Notice> open, DeliveryTransport transport) throws InterruptedException {
+        for (int from = 0; from < open.size(); from += MAX_ALERTS_PER_REQUEST) {
+            List<Map<String, Object>> alerts = open.subList(from, Math.min(open.size(), from + MAX_ALERTS_PER_REQUEST)).stream()
                     .map(notice -> alert(
                             notice,
                             transport.clock().instant(),
@@ -65,14 +65,14 @@ public record Alertmanager(String name, HttpAddress address, Map<String, String>
         }
     }
 
-    private Post post(List<Map<String, Object>> alerts) {
-        return Post.json(api("alerts"), alerts);
+    private PostRequest post(List<Map<String, Object>> alerts) {
+        return PostRequest.json(api("alerts"), alerts);
     }
 
     /// Returns the address of an API v2 resource.
-    HttpAddress api(String part) {
+    HttpAddress api(String path) {
         String base = address.url().getRawPath() == null ? "" : address.url().getRawPath();
-        return address.at((base.endsWith("/") ? base : base + "/") + "api/v2/" + part);
+        return address.at((base.endsWith("/") ? base : base + "/") + "api/v2/" + path);
     }
 
     private Map<String, Object> alert(Notice notice, Instant now, Optional<URI> link) {
@@ -80,15 +80,15 @@ public record Alertmanager(String name, HttpAddress address, Map<String, String>
         alert.put("labels", labelsOf(notice));
         alert.put("annotations", annotations(notice));
         Instant at = notice.event().at().isAfter(now) ? now : notice.event().at();
-        switch (notice.turn()) {
+        switch (notice.transition()) {
             case RESOLVES -> alert.put("endsAt", at.toString());
             case PASSES -> {
                 alert.put("startsAt", at.toString());
-                alert.put("endsAt", now.plus(PASSES_AFTER).toString());
+                alert.put("endsAt", now.plus(ONE_OFF_ALERT_DURATION).toString());
             }
             case OPENS, UPDATES, ESCALATES, ACKNOWLEDGES -> {
                 alert.put("startsAt", at.toString());
-                alert.put("endsAt", now.plus(FIRES_FOR).toString());
+                alert.put("endsAt", now.plus(FIRING_DURATION).toString());
             }
         }
         link.ifPresent(page -> alert.put("generatorURL", page.toString()));
@@ -107,11 +107,11 @@ public record Alertmanager(String name, HttpAddress address, Map<String, String>
     }
 
     private static Map<String, String> annotations(Notice notice) {
-        Wording said = Wording.of(notice.event());
+        EventMessage text = EventMessage.of(notice.event());
         Map<String, String> annotations = new LinkedHashMap<>();
-        annotations.put("summary", said.title());
-        annotations.put("description", said.sentence());
-        said.shortened(MOST_ANNOTATIONS, LONGEST_ANNOTATION)
+        annotations.put("summary", text.title());
+        annotations.put("description", text.sentence());
+        text.shortened(MAX_ANNOTATIONS, MAX_ANNOTATION_LENGTH)
                 .forEach((name, value) -> annotations.putIfAbsent(annotation(name), value));
         return annotations;
     }

@@ -17,10 +17,10 @@ import java.util.stream.Collectors;
 /// @param local the local silences, including recently expired ones
 /// @param remote Alertmanager's silences; read before `local`, so that the origin of every exported copy is known
 /// @param labels the labels that every pgbaton alert has in this Alertmanager
-record SilenceExchange(List<Silence> here, List<SharedSilence> there, Map<String, String> labels) {
+record SilenceDiff(List<Silence> local, List<AlertmanagerSilence> remote, Map<String, String> labels) {
 
     /// End times that differ by no more than this are considered equal.
-    private static final Duration SAME = Duration.ofSeconds(1);
+    private static final Duration END_TIME_TOLERANCE = Duration.ofSeconds(1);
 
     sealed interface Change {}
 
@@ -30,71 +30,71 @@ record SilenceExchange(List<Silence> here, List<SharedSilence> there, Map<String
     record Expire(String id) implements Change {}
 
     /// Imports a silence from Alertmanager or updates its end time.
-    record Adopt(Silence silence) implements Change {}
+    record Import(Silence silence) implements Change {}
 
     /// Expires a local silence.
     record End(String id) implements Change {}
 
     List<Change> changes(Instant now) {
-        Map<String, Silence> known = here.stream().collect(Collectors.toMap(Silence::id, Function.identity()));
+        Map<String, Silence> known = local.stream().collect(Collectors.toMap(Silence::id, Function.identity()));
         List<Change> changes = new ArrayList<>();
-        for (SharedSilence theirs : there) {
-            (theirs.madeFrom().isEmpty()
+        for (AlertmanagerSilence theirs : remote) {
+            (theirs.originId().isEmpty()
                             ? theirs(
                                     theirs,
                                     Optional.ofNullable(
                                             known.get(theirs.silence().id())),
                                     now)
-                            : copy(theirs, Optional.ofNullable(known.get(theirs.madeFrom())), now))
+                            : copy(theirs, Optional.ofNullable(known.get(theirs.originId())), now))
                     .ifPresent(changes::add);
         }
-        here.stream()
-                .filter(silence -> !silence.isOver(now) && !SharedSilence.isTheirs(silence))
+        local.stream()
+                .filter(silence -> !silence.isExpired(now) && !AlertmanagerSilence.isImported(silence))
                 .flatMap(silence -> ours(silence).stream())
                 .forEach(changes::add);
         return changes;
     }
 
-    private Optional<Change> theirs(SharedSilence theirs, Optional<Silence> known, Instant now) {
-        if (theirs.isOver()) {
-            return known.filter(silence -> !silence.isOver(now)).map(silence -> new End(silence.id()));
+    private Optional<Change> theirs(AlertmanagerSilence theirs, Optional<Silence> known, Instant now) {
+        if (theirs.isExpired()) {
+            return known.filter(silence -> !silence.isExpired(now)).map(silence -> new End(silence.id()));
         }
         if (known.isEmpty()) {
-            return theirs.concerns(labels) ? Optional.of(new Adopt(theirs.counting(labels))) : Optional.empty();
+            return theirs.appliesToOurAlerts(labels) ? Optional.of(new Import(theirs.toLocalSilence(labels))) : Optional.empty();
         }
         Instant until = theirs.silence().until();
-        if (known.get().isOver(now)) {
+        if (known.get().isExpired(now)) {
             return Optional.of(new Expire(theirs.id()));
         }
-        boolean isSame = Duration.between(known.get().until(), until).abs().compareTo(SAME) <= 0;
-        return isSame ? Optional.empty() : Optional.of(new Adopt(theirs.counting(labels)));
+        boolean isSame = Duration.between(known.get().until(), until).abs().compareTo(END_TIME_TOLERANCE) <= 0;
+        return isSame ? Optional.empty() : Optional.of(new Import(theirs.toLocalSilence(labels)));
     }
 
     /// Expires an exported copy if its original has expired or if it is a duplicate.
-    private Optional<Change> copy(SharedSilence copy, Optional<Silence> original, Instant now) {
-        if (copy.isOver()) {
+    private Optional<Change> copy(AlertmanagerSilence copy, Optional<Silence> original, Instant now) {
+        if (copy.isExpired()) {
             return Optional.empty();
         }
-        boolean isFirst = copiesOf(copy.madeFrom()).stream()
-                .filter(other -> !other.isOver())
-                .min(Comparator.comparing(SharedSilence::id))
+        boolean isFirst = copiesOf(copy.originId()).stream()
+                .filter(other -> !other.isExpired())
+                .min(Comparator.comparing(AlertmanagerSilence::id))
                 .filter(copy::equals)
                 .isPresent();
-        return original.filter(silence -> !silence.isOver(now)).isPresent() && isFirst
+        return original.filter(silence -> !silence.isExpired(now)).isPresent() && isFirst
                 ? Optional.empty()
                 : Optional.of(new Expire(copy.id()));
     }
 
     private Optional<Change> ours(Silence silence) {
-        List<SharedSilence> copies = copiesOf(silence.id());
+        List<AlertmanagerSilence> copies = copiesOf(silence.id());
         if (copies.isEmpty()) {
             return Optional.of(new Create(silence));
         }
         // All copies were expired early in Alertmanager.
-        return copies.stream().allMatch(SharedSilence::isOver) ? Optional.of(new End(silence.id())) : Optional.empty();
+        return copies.stream().allMatch(AlertmanagerSilence::isExpired) ? Optional.of(new End(silence.id())) : Optional.empty();
     }
 
-    private List<SharedSilence> copiesOf(String id) {
-        return there.stream().filter(theirs -> theirs.madeFrom().equals(id)).toList();
+    private List<AlertmanagerSilence> copiesOf(String id) {
+        return remote.stream().filter(theirs -> theirs.originId().equals(id)).toList();
     }
 }

@@ -22,11 +22,11 @@ final class SilenceMatchers {
         String clusters = scope.clusters().pattern();
         LabelMatcher cluster = isPlain(clusters)
                 ? LabelMatcher.equal(AlertLabels.CLUSTER, clusters)
-                : LabelMatcher.like(AlertLabels.CLUSTER, pattern(clusters, ".*", "."));
+                : LabelMatcher.regex(AlertLabels.CLUSTER, pattern(clusters, ".*", "."));
         Set<String> names = names(scope.what());
         LabelMatcher name = names.size() == 1 && isPlain(scope.what().pattern())
                 ? LabelMatcher.equal(AlertLabels.NAME, names.iterator().next())
-                : LabelMatcher.like(AlertLabels.NAME, "(?i)" + String.join("|", names));
+                : LabelMatcher.regex(AlertLabels.NAME, "(?i)" + String.join("|", names));
         return List.of(name, cluster);
     }
 
@@ -38,10 +38,10 @@ final class SilenceMatchers {
         names.add(
                 isPlain(glob)
                         ? AlertLabels.alertName(glob)
-                        : AlertLabels.OURS + pattern(glob.replace("_", ""), ".*", ".?"));
+                        : AlertLabels.NAME_PREFIX + pattern(glob.replace("_", ""), ".*", ".?"));
         Arrays.stream(IncidentKind.values())
                 .filter(kind -> !what.equals(Glob.ANY))
-                .filter(kind -> kind.begins().stream().anyMatch(begin -> what.matches(begin.wireName())))
+                .filter(kind -> kind.openingEvents().stream().anyMatch(begin -> what.matches(begin.wireName())))
                 .forEach(kind -> names.add(AlertLabels.alertName(kind.wireName())));
         return names;
     }

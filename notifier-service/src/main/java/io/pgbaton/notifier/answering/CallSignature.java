@@ -12,21 +12,21 @@ import javax.crypto.spec.SecretKeySpec;
 
 /// A callback signature in the format of paging and chat services: `v1=` followed by a hexadecimal HMAC-SHA256.
 /// During key rotation the header holds several, separated by commas.
-public record CallSignature(String version, String header) {
+public record CallbackSignature(String version, String header) {
 
     private static final String ALGORITHM = "HmacSHA256";
 
     /// Whether any of the signatures is valid for this text under any of the keys.
-    public boolean isBy(List<Secret> keys, String signed) {
+    public boolean verify(List<Secret> keys, String signed) {
         String prefix = version + "=";
-        List<byte[]> shown = Arrays.stream(header.split(",", -1))
+        List<byte[]> presented = Arrays.stream(header.split(",", -1))
                 .map(String::strip)
                 .filter(each -> each.startsWith(prefix))
                 .map(each -> each.substring(prefix.length()).getBytes(StandardCharsets.UTF_8))
                 .toList();
         return keys.stream()
                 .map(key -> HexFormat.of().formatHex(hash(key, signed)).getBytes(StandardCharsets.UTF_8))
-                .anyMatch(expected -> shown.stream().anyMatch(each -> MessageDigest.isEqual(expected, each)));
+                .anyMatch(expected -> presented.stream().anyMatch(each -> MessageDigest.isEqual(expected, each)));
     }
 
     private static byte[] hash(Secret key, String signed) {

@@ -9,17 +9,17 @@ import java.util.zip.CRC32;
 /// The entity tag of the subscriptions, such as `"17-5f0a11c3"`. It consists of the edition of the API-managed
 /// subscriptions and a checksum of the whole response, which also covers this instance's file. `If-Match` compares
 /// only the edition.
-final class EditionTag {
+final class SubscriptionsETag {
 
     private static final Pattern TAG = Pattern.compile("\"?(\\d{1,18})(-[0-9a-f]+)?\"?");
     private static final String ANY = "*";
 
-    private EditionTag() {}
+    private SubscriptionsETag() {}
 
-    static String of(long edition, byte[] answer) {
-        CRC32 sum = new CRC32();
-        sum.update(answer);
-        return "\"" + edition + "-" + Long.toHexString(sum.getValue()) + "\"";
+    static String of(long edition, byte[] body) {
+        CRC32 checksum = new CRC32();
+        checksum.update(body);
+        return "\"" + edition + "-" + Long.toHexString(checksum.getValue()) + "\"";
     }
 
     /// Parses a tag. Returns an empty edition for `*`, and an empty result for a malformed tag.

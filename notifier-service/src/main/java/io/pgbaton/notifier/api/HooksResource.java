@@ -1,8 +1,8 @@
 package io.pgbaton.notifier.api;
 
 import io.pgbaton.notifier.NotifierService;
-import io.pgbaton.notifier.answering.Answering;
-import io.pgbaton.notifier.operate.TakingOn;
+import io.pgbaton.notifier.answering.AcknowledgementWebhook;
+import io.pgbaton.notifier.operate.IncidentAcknowledger;
 import io.smallrye.common.annotation.Blocking;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 public class HooksResource {
 
     private static final Logger LOG = LoggerFactory.getLogger(HooksResource.class);
-    private static final int LONGEST = 256 * 1024;
+    private static final int MAX_BODY_BYTES = 256 * 1024;
     private static final int TOO_LARGE = 413;
 
     private final NotifierService service;
@@ -40,7 +40,7 @@ public class HooksResource {
     @Path("pagerduty")
     @Consumes(MediaType.APPLICATION_JSON)
     public Response pagerDuty(@Context HttpHeaders headers, byte[] body) {
-        return answer("pagerduty", headers, body);
+        return handle("pagerduty", headers, body);
     }
 
     /// Handles interactivity requests from a Slack app.
@@ -48,25 +48,25 @@ public class HooksResource {
     @Path("slack")
     @Consumes(MediaType.APPLICATION_FORM_URLENCODED)
     public Response slack(@Context HttpHeaders headers, byte[] body) {
-        return answer("slack", headers, body);
+        return handle("slack", headers, body);
     }
 
-    private Response answer(String kind, HttpHeaders headers, byte[] body) {
-        if (body.length > LONGEST) {
+    private Response handle(String kind, HttpHeaders headers, byte[] body) {
+        if (body.length > MAX_BODY_BYTES) {
             return Response.status(TOO_LARGE).build();
         }
-        Answering.Call call = new Answering.Call(
+        AcknowledgementWebhook.Callback call = new AcknowledgementWebhook.Callback(
                 name -> Objects.requireNonNullElse(headers.getHeaderString(name), ""),
                 new String(body, StandardCharsets.UTF_8));
-        return Answers.of(service, operations -> switch (new TakingOn(operations).hear(kind, call, Instant.now())) {
-            case TakingOn.Stranger _ -> {
+        return ApiResponses.of(service, operations -> switch (new IncidentAcknowledger(operations).handleCallback(kind, call, Instant.now())) {
+            case IncidentAcknowledger.InvalidSignature _ -> {
                 LOG.debug(
                         "Rejected a request to hooks/{} ({} bytes): invalid or expired signature", kind, body.length);
-                yield Answers.error(Response.Status.UNAUTHORIZED, "Invalid or expired signature");
+                yield ApiResponses.error(Response.Status.UNAUTHORIZED, "Invalid or expired signature");
             }
-            case TakingOn.Done(List<String> incidents) -> Answers.good(Map.of("acknowledged", incidents));
-            case TakingOn.NotNow(String why) ->
-                Answers.error(Response.Status.SERVICE_UNAVAILABLE, "Failed to publish to Kafka: " + why);
+            case IncidentAcknowledger.Acknowledged(List<String> incidents) -> ApiResponses.ok(Map.of("acknowledged", incidents));
+            case IncidentAcknowledger.TemporaryFailure(String why) ->
+                ApiResponses.error(Response.Status.SERVICE_UNAVAILABLE, "Failed to publish to Kafka: " + why);
         });
     }
 }

@@ -5,10 +5,10 @@ import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.notifier.NotifierService;
 import io.pgbaton.notifier.delivery.AttemptOutcome;
 import io.pgbaton.notifier.incident.Incident;
-import io.pgbaton.notifier.listing.ListAnswer;
-import io.pgbaton.notifier.listing.ListQuestion;
-import io.pgbaton.notifier.operate.Operations;
-import io.pgbaton.notifier.operate.TakingOn;
+import io.pgbaton.notifier.listing.PagedResponses;
+import io.pgbaton.notifier.listing.PageQuery;
+import io.pgbaton.notifier.operate.NotifierOperations;
+import io.pgbaton.notifier.operate.IncidentAcknowledger;
 import io.pgbaton.service.login.CurrentCaller;
 import io.smallrye.common.annotation.Blocking;
 import jakarta.ws.rs.Consumes;
@@ -44,7 +44,7 @@ public class IncidentsResource {
 
     /// `status` is open, acknowledged or resolved. `times` counts the recurrences before the incident was resolved.
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
-    record Listed(
+    record IncidentResponse(
             String id,
             String cluster,
             String what,
@@ -55,45 +55,45 @@ public class IncidentsResource {
             int times,
             String details) {
 
-        static Listed of(Incident incident) {
-            return new Listed(
+        static IncidentResponse of(Incident incident) {
+            return new IncidentResponse(
                     incident.id(),
                     incident.key().cluster().name(),
                     incident.key().what(),
                     incident.key().about(),
                     incident.status().wireName(),
-                    incident.course().since(),
-                    incident.course().over(),
-                    incident.course().times(),
+                    incident.timeline().since(),
+                    incident.timeline().resolvedAt(),
+                    incident.timeline().occurrences(),
                     incident.latest().outcome().details());
         }
     }
 
-    record Taken(String by) {}
+    record ActionRequest(String by) {}
 
     @GET
     public Response list(
             @QueryParam("all") @DefaultValue("false") boolean all,
-            @Context UriInfo asked,
+            @Context UriInfo uri,
             @Context HttpHeaders headers) {
-        ListQuestion page;
+        PageQuery page;
         try {
-            page = ListAnswer.question(asked, ListQuestion.MOST);
+            page = PagedResponses.pageQuery(uri, PageQuery.MAX_LIMIT);
         } catch (IllegalArgumentException e) {
-            return Answers.wrong(String.valueOf(e.getMessage()));
+            return ApiResponses.badRequest(String.valueOf(e.getMessage()));
         }
-        String cluster = ListAnswer.parameter(asked, "cluster");
-        return Answers.of(
+        String cluster = PagedResponses.parameter(uri, "cluster");
+        return ApiResponses.of(
                 service,
-                operations -> ListAnswer.of(
-                        operations.incidents().list(all, cluster, page).map(Listed::of), asked, headers));
+                operations -> PagedResponses.of(
+                        operations.incidents().list(all, cluster, page).map(IncidentResponse::of), uri, headers));
     }
 
     @POST
     @Path("{id}/acknowledge")
     @Consumes(MediaType.APPLICATION_JSON)
     public Response acknowledge(@PathParam("id") String id, byte[] body) {
-        return act(id, body, "acknowledged", operations -> new TakingOn(operations)::take);
+        return act(id, body, "acknowledged", operations -> new IncidentAcknowledger(operations)::acknowledge);
     }
 
     @POST
@@ -104,26 +104,26 @@ public class IncidentsResource {
     }
 
     /// An operator's action on an incident.
-    private interface Deed {
+    private interface IncidentAction {
         AttemptOutcome to(Incident incident, String by);
     }
 
-    private Response act(String id, byte[] body, String done, Function<Operations, Deed> deed) {
-        if (!(JsonCodec.read(body, Taken.class) instanceof JsonCodec.Known<Taken>(Taken taken))
-                || !Answers.isName(taken.by())) {
-            return Answers.wrong("The request body must name the user: {\"by\":\"…\"}");
+    private Response act(String id, byte[] body, String done, Function<NotifierOperations, IncidentAction> action) {
+        if (!(JsonCodec.read(body, ActionRequest.class) instanceof JsonCodec.Known<ActionRequest>(ActionRequest request))
+                || !ApiResponses.isValidUserName(request.by())) {
+            return ApiResponses.badRequest("The request body must name the user: {\"by\":\"…\"}");
         }
-        String who = callers.get().signed(taken.by());
-        return Answers.of(service, operations -> {
+        String user = callers.get().nameWithRemark(request.by());
+        return ApiResponses.of(service, operations -> {
             Optional<Incident> incident = operations.incidents().find(id);
             if (incident.isEmpty()) {
-                return Answers.missing("Incident not found: " + id);
+                return ApiResponses.notFound("Incident not found: " + id);
             }
-            return switch (deed.apply(operations).to(incident.get(), who)) {
-                case AttemptOutcome.Delivered _ -> Answers.good(Map.of(done, id));
-                case AttemptOutcome.Refused refused -> Answers.error(Response.Status.CONFLICT, refused.reply());
+            return switch (action.apply(operations).to(incident.get(), user)) {
+                case AttemptOutcome.Delivered _ -> ApiResponses.ok(Map.of(done, id));
+                case AttemptOutcome.Refused refused -> ApiResponses.error(Response.Status.CONFLICT, refused.reply());
                 case AttemptOutcome other ->
-                    Answers.error(Response.Status.SERVICE_UNAVAILABLE, "Failed to publish to Kafka: " + other.reply());
+                    ApiResponses.error(Response.Status.SERVICE_UNAVAILABLE, "Failed to publish to Kafka: " + other.reply());
             };
         });
     }

@@ -25,14 +25,14 @@ public class ReplayResource {
         this.service = service;
     }
 
-    record Wanted(
+    record ReplayRequest(
             @Nullable String id,
             @Nullable String target,
             @Nullable String cluster,
             @Nullable Instant since,
             @Nullable Boolean delivered) {
 
-        boolean isNarrow() {
+        boolean hasFilter() {
             return id != null || target != null || cluster != null || since != null;
         }
 
@@ -49,13 +49,13 @@ public class ReplayResource {
     @POST
     @Consumes(MediaType.APPLICATION_JSON)
     public Response replay(byte[] body) {
-        if (!(JsonCodec.read(body, Wanted.class) instanceof JsonCodec.Known<Wanted>(Wanted wanted))
-                || !wanted.isNarrow()) {
-            return Answers.wrong("Specify the deliveries to replay: {\"id\":\"…\"}, or any of \"target\", \"cluster\" and \"since\"");
+        if (!(JsonCodec.read(body, ReplayRequest.class) instanceof JsonCodec.Known<ReplayRequest>(ReplayRequest request))
+                || !request.hasFilter()) {
+            return ApiResponses.badRequest("Specify the deliveries to replay: {\"id\":\"…\"}, or any of \"target\", \"cluster\" and \"since\"");
         }
-        return Answers.of(
+        return ApiResponses.of(
                 service,
                 operations ->
-                        Answers.good(Map.of("replayed", operations.deliveryLog().replay(wanted.filter()))));
+                        ApiResponses.ok(Map.of("replayed", operations.deliveryLog().replay(request.filter()))));
     }
 }

@@ -6,13 +6,13 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.json.JsonCodec;
-import io.pgbaton.notifier.config.SharedSubscriptions;
-import io.pgbaton.notifier.config.SubmittedText;
-import io.pgbaton.notifier.config.section.InvalidSubscriptions;
-import io.pgbaton.notifier.deliverylog.LogUnavailable;
-import io.pgbaton.notifier.operate.Operations;
-import io.pgbaton.notifier.operate.Previews;
-import io.pgbaton.notifier.shared.SharedBook;
+import io.pgbaton.notifier.config.ManagedSubscriptions;
+import io.pgbaton.notifier.config.SubmittedSubscriptions;
+import io.pgbaton.notifier.config.section.InvalidSubscriptionsException;
+import io.pgbaton.notifier.deliverylog.DeliveryLogException;
+import io.pgbaton.notifier.operate.NotifierOperations;
+import io.pgbaton.notifier.operate.MessagePreviews;
+import io.pgbaton.notifier.shared.SubscriptionStore;
 import io.pgbaton.service.access.AccessRequest;
 import io.pgbaton.service.access.AccessVerdict;
 import io.pgbaton.service.login.CurrentCaller;
@@ -33,19 +33,19 @@ import org.jspecify.annotations.Nullable;
 
 /// Applies a change to the API-managed subscriptions, or previews it in a dry run.
 @ApplicationScoped
-class SharedChange {
+class SubscriptionUpdater {
 
     private static final int PRECONDITION_REQUIRED = 428;
 
     private final CurrentCaller callers;
 
-    SharedChange(CurrentCaller callers) {
+    SubscriptionUpdater(CurrentCaller callers) {
         this.callers = callers;
     }
 
     /// Request parameters. `by` names the user when authentication is disabled. `event` is the event type that a
     /// dry run previews.
-    public static class Terms {
+    public static class UpdateParameters {
 
         @HeaderParam("If-Match")
         @Nullable
@@ -65,7 +65,7 @@ class SharedChange {
 
     /// `edition` includes this change. `previews` is filled only in a dry run.
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
-    record Done(long edition, List<String> subscriptions, boolean dryRun, List<Previews.Told> previews) {}
+    record UpdateResponse(long edition, List<String> subscriptions, boolean dryRun, List<MessagePreviews.ReceiverPreview> previews) {}
 
     /// Parses the body without sanitizing it, because line breaks are significant in YAML and in templates.
     static JsonNode tree(byte[] body) {
@@ -82,67 +82,67 @@ class SharedChange {
         return yaml.isTextual() ? yaml.textValue() : new String(body, StandardCharsets.UTF_8);
     }
 
-    Response make(Operations operations, Terms terms, SubmittedText sent, UnaryOperator<SharedSubscriptions> change)
-            throws LogUnavailable, InvalidSubscriptions {
-        Optional<EventKind> event = EventKind.named(terms.event);
-        if (event.isEmpty() || !Answers.isName(terms.by)) {
-            return Answers.wrong("\"event\" must be an event type (see docs/reference/events.md) and \"by\" must be a user name");
+    Response update(NotifierOperations operations, UpdateParameters parameters, SubmittedSubscriptions submitted, UnaryOperator<ManagedSubscriptions> change)
+            throws DeliveryLogException, InvalidSubscriptionsException {
+        Optional<EventKind> event = EventKind.named(parameters.event);
+        if (event.isEmpty() || !ApiResponses.isValidUserName(parameters.by)) {
+            return ApiResponses.badRequest("\"event\" must be an event type (see docs/reference/events.md) and \"by\" must be a user name");
         }
-        String tag = terms.tag == null && terms.dryRun ? "*" : terms.tag;
+        String tag = parameters.tag == null && parameters.dryRun ? "*" : parameters.tag;
         if (tag == null) {
-            return Answers.error(
+            return ApiResponses.error(
                     PRECONDITION_REQUIRED,
                     "An If-Match header is required to prevent lost updates. Send the ETag of GET"
                             + " /api/v1/subscriptions, or * to overwrite any edition");
         }
-        Optional<OptionalLong> edition = EditionTag.read(tag);
+        Optional<OptionalLong> edition = SubscriptionsETag.read(tag);
         if (edition.isEmpty()) {
-            return Answers.wrong("If-Match must be the ETag of GET /api/v1/subscriptions, or *");
+            return ApiResponses.badRequest("If-Match must be the ETag of GET /api/v1/subscriptions, or *");
         }
-        Optional<Response> denied = refusal(terms, sent);
+        Optional<Response> denied = checkAccess(parameters, submitted);
         return denied.isPresent()
                 ? denied.get()
-                : answer(operations, new SharedBook.Wish(edition.get(), change, terms.dryRun), sent, terms);
+                : apply(operations, new SubscriptionStore.ChangeRequest(edition.get(), change, parameters.dryRun), submitted, parameters);
     }
 
-    private Optional<Response> refusal(Terms terms, SubmittedText sent) {
-        AccessVerdict verdict = callers.mayAsk(
-                new AccessRequest.Body(ClusterId.FLEET, null, terms.dryRun),
-                Map.of("subscriptions", String.join(", ", sent.places().keySet())));
+    private Optional<Response> checkAccess(UpdateParameters parameters, SubmittedSubscriptions submitted) {
+        AccessVerdict verdict = callers.authorize(
+                new AccessRequest.Body(ClusterId.FLEET, null, parameters.dryRun),
+                Map.of("subscriptions", String.join(", ", submitted.paths().keySet())));
         return switch (verdict) {
             case AccessVerdict.Allowed _ -> Optional.empty();
             case AccessVerdict.LoginNeeded _ ->
-                Optional.of(Answers.error(Response.Status.UNAUTHORIZED, "Authentication required"));
-            case AccessVerdict.Refused(String why) -> Optional.of(Answers.error(Response.Status.FORBIDDEN, why));
-            case AccessVerdict.Hidden(String why) -> Optional.of(Answers.missing(why));
+                Optional.of(ApiResponses.error(Response.Status.UNAUTHORIZED, "Authentication required"));
+            case AccessVerdict.Refused(String why) -> Optional.of(ApiResponses.error(Response.Status.FORBIDDEN, why));
+            case AccessVerdict.Hidden(String why) -> Optional.of(ApiResponses.notFound(why));
         };
     }
 
-    private Response answer(Operations operations, SharedBook.Wish wish, SubmittedText sent, Terms terms)
-            throws LogUnavailable, InvalidSubscriptions {
+    private Response apply(NotifierOperations operations, SubscriptionStore.ChangeRequest request, SubmittedSubscriptions submitted, UpdateParameters parameters)
+            throws DeliveryLogException, InvalidSubscriptionsException {
         try {
-            return switch (operations.shared().change(wish, callers.get().signed(terms.by))) {
-                case SharedBook.Outdated(long edition) ->
-                    Answers.error(
+            return switch (operations.shared().change(request, callers.get().nameWithRemark(parameters.by))) {
+                case SubscriptionStore.Conflict(long edition) ->
+                    ApiResponses.error(
                             Response.Status.PRECONDITION_FAILED,
                             "The subscriptions were modified concurrently: the current edition is " + edition
                                     + ". Fetch them again and reapply your change");
-                case SharedBook.Changed changed -> {
-                    List<Previews.Told> previews = terms.dryRun
-                            ? new Previews(
+                case SubscriptionStore.Changed changed -> {
+                    List<MessagePreviews.ReceiverPreview> previews = parameters.dryRun
+                            ? new MessagePreviews(
                                             changed.all(),
                                             operations.transport().clock().instant())
                                     .of(
-                                            sent.places().keySet(),
-                                            EventKind.named(terms.event).orElse(EventKind.FAILOVER_PROMOTE))
+                                            submitted.paths().keySet(),
+                                            EventKind.named(parameters.event).orElse(EventKind.FAILOVER_PROMOTE))
                             : List.of();
-                    long edition = changed.now().edition();
-                    yield Answers.good(new Done(
-                            edition, List.copyOf(new TreeSet<>(sent.places().keySet())), terms.dryRun, previews));
+                    long edition = changed.managed().edition();
+                    yield ApiResponses.ok(new UpdateResponse(
+                            edition, List.copyOf(new TreeSet<>(submitted.paths().keySet())), parameters.dryRun, previews));
                 }
             };
-        } catch (InvalidSubscriptions e) {
-            throw sent.explained(e);
+        } catch (InvalidSubscriptionsException e) {
+            throw submitted.withSourceLocation(e);
         }
     }
 }

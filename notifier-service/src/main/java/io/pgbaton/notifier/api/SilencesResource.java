@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
 public class SilencesResource {
 
     private static final String PATTERN = "[a-z0-9_*?-]{1,100}";
-    private static final int LONGEST_REASON = 500;
-    private static final Duration LONGEST = Duration.ofDays(90);
+    private static final int MAX_REASON_LENGTH = 500;
+    private static final Duration MAX_DURATION = Duration.ofDays(90);
 
     private final NotifierService service;
     private final CurrentCaller callers;
@@ -43,7 +43,7 @@ public class SilencesResource {
     /// `clusters` and `what` are glob patterns. `from` defaults to the current time. `labels` holds the matchers of
     /// a silence imported from Alertmanager.
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    record Listed(
+    record SilenceBody(
             @Nullable String id,
             String clusters,
             @Nullable String what,
@@ -53,15 +53,15 @@ public class SilencesResource {
             String reason,
             @Nullable String labels) {
 
-        static Listed of(Silence silence) {
-            return new Listed(
+        static SilenceBody of(Silence silence) {
+            return new SilenceBody(
                     silence.id(),
                     silence.scope().clusters().pattern(),
                     silence.scope().what().pattern(),
                     silence.from(),
                     silence.until(),
-                    silence.because().by(),
-                    silence.because().reason(),
+                    silence.origin().by(),
+                    silence.origin().reason(),
                     silence.scope().labels().isEmpty()
                             ? null
                             : silence.scope().labels().stream()
@@ -72,46 +72,46 @@ public class SilencesResource {
 
     @GET
     public Response list() {
-        return Answers.of(
+        return ApiResponses.of(
                 service,
-                operations -> Answers.good(operations.silences().list(Instant.now()).stream()
-                        .map(Listed::of)
+                operations -> ApiResponses.ok(operations.silences().list(Instant.now()).stream()
+                        .map(SilenceBody::of)
                         .toList()));
     }
 
     @POST
     @Consumes(MediaType.APPLICATION_JSON)
-    public Response begin(byte[] body) {
-        if (!(JsonCodec.read(body, Listed.class) instanceof JsonCodec.Known<Listed>(Listed wanted))) {
-            return Answers.wrong("Invalid silence. Expected:"
+    public Response create(byte[] body) {
+        if (!(JsonCodec.read(body, SilenceBody.class) instanceof JsonCodec.Known<SilenceBody>(SilenceBody request))) {
+            return ApiResponses.badRequest("Invalid silence. Expected:"
                     + " {\"clusters\":\"orders*\",\"until\":\"…\",\"by\":\"…\",\"reason\":\"…\"}");
         }
         Instant now = Instant.now();
-        String what = wanted.what() == null ? Glob.ANY.pattern() : wanted.what();
-        Instant from = wanted.from() == null ? now : wanted.from();
-        if (!wanted.clusters().matches(PATTERN) || !what.matches(PATTERN)) {
-            return Answers.wrong("\"clusters\" and \"what\" must be name patterns consisting of a-z, 0-9, _, -, * and ?");
+        String what = request.what() == null ? Glob.ANY.pattern() : request.what();
+        Instant from = request.from() == null ? now : request.from();
+        if (!request.clusters().matches(PATTERN) || !what.matches(PATTERN)) {
+            return ApiResponses.badRequest("\"clusters\" and \"what\" must be name patterns consisting of a-z, 0-9, _, -, * and ?");
         }
-        if (!Answers.isName(wanted.by())
-                || wanted.reason().isBlank()
-                || wanted.reason().length() > LONGEST_REASON) {
-            return Answers.wrong("A silence requires a user name in \"by\" and a \"reason\" of at most 500 characters");
+        if (!ApiResponses.isValidUserName(request.by())
+                || request.reason().isBlank()
+                || request.reason().length() > MAX_REASON_LENGTH) {
+            return ApiResponses.badRequest("A silence requires a user name in \"by\" and a \"reason\" of at most 500 characters");
         }
-        if (!wanted.until().isAfter(now)
-                || !wanted.until().isAfter(from)
-                || wanted.until().isAfter(now.plus(LONGEST))) {
-            return Answers.wrong("\"until\" " + wanted.until() + " is out of range: it must be in the future, after \"from\", and at most " + LONGEST.toDays()
+        if (!request.until().isAfter(now)
+                || !request.until().isAfter(from)
+                || request.until().isAfter(now.plus(MAX_DURATION))) {
+            return ApiResponses.badRequest("\"until\" " + request.until() + " is out of range: it must be in the future, after \"from\", and at most " + MAX_DURATION.toDays()
                     + " days from now");
         }
         Silence silence = new Silence(
                 UUID.randomUUID().toString(),
-                new Silence.Scope(new Glob(wanted.clusters()), new Glob(what), false),
+                new Silence.Scope(new Glob(request.clusters()), new Glob(what), false),
                 from,
-                wanted.until(),
-                new Silence.Because(callers.get().signed(wanted.by()), wanted.reason()));
-        return Answers.of(service, operations -> {
+                request.until(),
+                new Silence.Origin(callers.get().nameWithRemark(request.by()), request.reason()));
+        return ApiResponses.of(service, operations -> {
             operations.silences().save(List.of(silence));
-            return Answers.good(Listed.of(silence));
+            return ApiResponses.ok(SilenceBody.of(silence));
         });
     }
 
@@ -119,10 +119,10 @@ public class SilencesResource {
     @Path("{id}/end")
     @Consumes(MediaType.APPLICATION_JSON)
     public Response end(@PathParam("id") String id) {
-        return Answers.of(
+        return ApiResponses.of(
                 service,
-                operations -> operations.silences().end(id, Instant.now())
-                        ? Answers.good(Map.of("ended", id))
-                        : Answers.missing("Silence " + id + " does not exist or has expired"));
+                operations -> operations.silences().expire(id, Instant.now())
+                        ? ApiResponses.ok(Map.of("ended", id))
+                        : ApiResponses.notFound("Silence " + id + " does not exist or has expired"));
     }
 }

@@ -5,12 +5,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.notifier.NotifierService;
-import io.pgbaton.notifier.config.SharedSubscriptions;
-import io.pgbaton.notifier.config.SubmittedText;
+import io.pgbaton.notifier.config.ManagedSubscriptions;
+import io.pgbaton.notifier.config.SubmittedSubscriptions;
 import io.pgbaton.notifier.config.Subscriptions;
 import io.pgbaton.notifier.config.SubscriptionsSchema;
-import io.pgbaton.notifier.delivery.Target;
-import io.pgbaton.notifier.operate.Operations;
+import io.pgbaton.notifier.delivery.ReceiverId;
+import io.pgbaton.notifier.operate.NotifierOperations;
 import io.smallrye.common.annotation.Blocking;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
@@ -32,52 +32,52 @@ import org.jspecify.annotations.Nullable;
 public class SubscriptionsResource {
 
     private final NotifierService service;
-    private final SharedChange changes;
+    private final SubscriptionUpdater changes;
 
-    SubscriptionsResource(NotifierService service, SharedChange changes) {
+    SubscriptionsResource(NotifierService service, SubscriptionUpdater changes) {
         this.service = service;
         this.changes = changes;
     }
 
     /// `from` is `file` or `rest`. `subscription` is the definition of an API-managed subscription as submitted.
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    record Listed(
+    record SubscriptionEntry(
             String name,
             String from,
             List<String> to,
             @Nullable ObjectNode subscription) {}
 
     /// `edition` is the value for `If-Match`. `complaints` lists configuration that this instance could not apply.
-    record Listing(long edition, List<Listed> subscriptions, List<String> complaints) {}
+    record Listing(long edition, List<SubscriptionEntry> subscriptions, List<String> complaints) {}
 
     @GET
     public Response list() {
-        return Answers.of(service, operations -> {
+        return ApiResponses.of(service, operations -> {
             Listing listing = listing(operations);
-            byte[] answer = JsonCodec.write(listing);
-            return Response.ok(answer)
+            byte[] body = JsonCodec.write(listing);
+            return Response.ok(body)
                     .type(MediaType.APPLICATION_JSON)
-                    .header("ETag", EditionTag.of(listing.edition(), answer))
+                    .header("ETag", SubscriptionsETag.of(listing.edition(), body))
                     .build();
         });
     }
 
-    private static Listing listing(Operations operations) {
-        Subscriptions inForce = operations.subscriptions().get();
-        SharedSubscriptions shared = inForce.shared();
-        List<Listed> all = inForce.routing().subscriptions().stream()
-                .map(each -> new Listed(
+    private static Listing listing(NotifierOperations operations) {
+        Subscriptions current = operations.subscriptions().get();
+        ManagedSubscriptions shared = current.shared();
+        List<SubscriptionEntry> all = current.routing().subscriptions().stream()
+                .map(each -> new SubscriptionEntry(
                         each.name(),
                         shared.has(each.name()) ? "rest" : "file",
-                        each.to().stream().map(Target::toString).toList(),
-                        written(shared, each.name())))
+                        each.to().stream().map(ReceiverId::toString).toList(),
+                        definition(shared, each.name())))
                 .toList();
-        return new Listing(shared.edition(), all, operations.shared().watch().complaints());
+        return new Listing(shared.edition(), all, operations.shared().reloader().errors());
     }
 
-    private static @Nullable ObjectNode written(SharedSubscriptions shared, String name) {
+    private static @Nullable ObjectNode definition(ManagedSubscriptions shared, String name) {
         return shared.subscriptions().stream()
-                .filter(each -> SharedSubscriptions.nameOf(each).equals(name))
+                .filter(each -> ManagedSubscriptions.nameOf(each).equals(name))
                 .findFirst()
                 .orElse(null);
     }
@@ -95,19 +95,19 @@ public class SubscriptionsResource {
     @Path("check")
     @Consumes(MediaType.APPLICATION_JSON)
     public Response check(byte[] body) {
-        JsonNode yaml = SharedChange.tree(body).path("yaml");
+        JsonNode yaml = SubscriptionUpdater.tree(body).path("yaml");
         return yaml.isTextual()
-                ? Answers.of(service, operations -> Answers.good(operations.check(yaml.textValue())))
-                : Answers.wrong("The request body must contain the text of the file: {\"yaml\":\"…\"}");
+                ? ApiResponses.of(service, operations -> ApiResponses.ok(operations.check(yaml.textValue())))
+                : ApiResponses.badRequest("The request body must contain the text of the file: {\"yaml\":\"…\"}");
     }
 
     /// Replaces all API-managed subscriptions.
     @PUT
     @Consumes(MediaType.APPLICATION_JSON)
-    public Response replace(@BeanParam SharedChange.Terms terms, byte[] body) {
-        return Answers.of(service, operations -> {
-            SubmittedText sent = SubmittedText.all(SharedChange.textIn(body));
-            return changes.make(operations, terms, sent, known -> known.replaced(sent.subscriptions()));
+    public Response replace(@BeanParam SubscriptionUpdater.UpdateParameters terms, byte[] body) {
+        return ApiResponses.of(service, operations -> {
+            SubmittedSubscriptions submitted = SubmittedSubscriptions.all(SubscriptionUpdater.textIn(body));
+            return changes.update(operations, terms, submitted, existing -> existing.replaced(submitted.subscriptions()));
         });
     }
 
@@ -115,27 +115,27 @@ public class SubscriptionsResource {
     @PUT
     @Path("{name}")
     @Consumes(MediaType.APPLICATION_JSON)
-    public Response write(@PathParam("name") String name, @BeanParam SharedChange.Terms terms, byte[] body) {
-        return Answers.of(service, operations -> {
-            SubmittedText sent = SubmittedText.one(SharedChange.textIn(body), name);
-            return changes.make(
+    public Response write(@PathParam("name") String name, @BeanParam SubscriptionUpdater.UpdateParameters terms, byte[] body) {
+        return ApiResponses.of(service, operations -> {
+            SubmittedSubscriptions submitted = SubmittedSubscriptions.one(SubscriptionUpdater.textIn(body), name);
+            return changes.update(
                     operations,
                     terms,
-                    sent,
-                    known -> known.with(sent.subscriptions().getFirst()));
+                    submitted,
+                    existing -> existing.with(submitted.subscriptions().getFirst()));
         });
     }
 
     @DELETE
     @Path("{name}")
-    public Response remove(@PathParam("name") String name, @BeanParam SharedChange.Terms terms) {
-        return Answers.of(service, operations -> {
-            if (!operations.shared().watch().shared().has(name)) {
-                return Answers.missing("No API-managed subscription has this name. To remove a subscription that is defined in the"
+    public Response remove(@PathParam("name") String name, @BeanParam SubscriptionUpdater.UpdateParameters terms) {
+        return ApiResponses.of(service, operations -> {
+            if (!operations.shared().reloader().shared().has(name)) {
+                return ApiResponses.notFound("No API-managed subscription has this name. To remove a subscription that is defined in the"
                         + " subscriptions file, edit that file");
             }
-            SubmittedText gone = new SubmittedText("", Map.of(name, ""), List.of());
-            return changes.make(operations, terms, gone, known -> known.without(name));
+            SubmittedSubscriptions removed = new SubmittedSubscriptions("", Map.of(name, ""), List.of());
+            return changes.update(operations, terms, removed, existing -> existing.without(name));
         });
     }
 }

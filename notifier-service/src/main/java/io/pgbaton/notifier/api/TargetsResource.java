@@ -5,7 +5,7 @@ import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.contracts.text.PrintableText;
 import io.pgbaton.notifier.NotifierService;
 import io.pgbaton.notifier.delivery.AttemptOutcome;
-import io.pgbaton.notifier.operate.Operations;
+import io.pgbaton.notifier.operate.NotifierOperations;
 import io.pgbaton.service.login.CurrentCaller;
 import io.smallrye.common.annotation.Blocking;
 import jakarta.ws.rs.Consumes;
@@ -21,24 +21,24 @@ import java.util.Optional;
 /// Lists receivers, previews their messages and sends test notifications.
 @Path("/api/v1/targets")
 @Blocking
-public class TargetsResource {
+public class ReceiversResource {
 
     private final NotifierService service;
     private final CurrentCaller callers;
 
-    TargetsResource(NotifierService service, CurrentCaller callers) {
+    ReceiversResource(NotifierService service, CurrentCaller callers) {
         this.service = service;
         this.callers = callers;
     }
 
-    record Wanted(String target, String by) {}
+    record TestRequest(String target, String by) {}
 
     /// `result` is delivered, failed, refused or gone.
-    record Tried(String target, String result, String reply, long millis) {}
+    record TestResult(String target, String result, String reply, long millis) {}
 
     @GET
     public Response list() {
-        return Answers.of(service, operations -> Answers.good(operations.targets()));
+        return ApiResponses.of(service, operations -> ApiResponses.ok(operations.targets()));
     }
 
     /// Returns the message that a receiver would get for an event of this type.
@@ -49,18 +49,18 @@ public class TargetsResource {
             @QueryParam("event") @DefaultValue("failover_promote") String event) {
         Optional<EventKind> kind = EventKind.named(event);
         if (kind.isEmpty()) {
-            return Answers.wrong("\"" + PrintableText.of(event) + "\" is not an event type; see docs/reference/events.md");
+            return ApiResponses.badRequest("\"" + PrintableText.of(event) + "\" is not an event type; see docs/reference/events.md");
         }
-        return Answers.of(
+        return ApiResponses.of(
                 service,
                 operations -> operations
                         .preview(target, kind.get())
-                        .map(Answers::good)
+                        .map(ApiResponses::ok)
                         .orElseGet(() -> unknown(target, operations)));
     }
 
-    private static Response unknown(String target, Operations operations) {
-        return Answers.missing("Unknown receiver \"" + PrintableText.of(target) + "\". Configured receivers: "
+    private static Response unknown(String target, NotifierOperations operations) {
+        return ApiResponses.notFound("Unknown receiver \"" + PrintableText.of(target) + "\". Configured receivers: "
                 + String.join(", ", operations.targets()));
     }
 
@@ -68,21 +68,21 @@ public class TargetsResource {
     @Path("test")
     @Consumes(MediaType.APPLICATION_JSON)
     public Response test(byte[] body) {
-        if (!(JsonCodec.read(body, Wanted.class) instanceof JsonCodec.Known<Wanted>(Wanted wanted))
-                || !Answers.isName(wanted.by())) {
-            return Answers.wrong("The request body must name the receiver and the user: {\"target\":\"…\",\"by\":\"…\"}");
+        if (!(JsonCodec.read(body, TestRequest.class) instanceof JsonCodec.Known<TestRequest>(TestRequest request))
+                || !ApiResponses.isValidUserName(request.by())) {
+            return ApiResponses.badRequest("The request body must name the receiver and the user: {\"target\":\"…\",\"by\":\"…\"}");
         }
-        String who = callers.get().signed(wanted.by());
-        return Answers.of(service, operations -> {
-            long begun = System.nanoTime();
+        String user = callers.get().nameWithRemark(request.by());
+        return ApiResponses.of(service, operations -> {
+            long startNanos = System.nanoTime();
             try {
-                Optional<AttemptOutcome> outcome = operations.test(wanted.target(), who);
-                long millis = (System.nanoTime() - begun) / 1_000_000;
-                return outcome.map(one -> Answers.good(new Tried(wanted.target(), one.label(), one.reply(), millis)))
-                        .orElseGet(() -> unknown(wanted.target(), operations));
+                Optional<AttemptOutcome> outcome = operations.test(request.target(), user);
+                long millis = (System.nanoTime() - startNanos) / 1_000_000;
+                return outcome.map(one -> ApiResponses.ok(new TestResult(request.target(), one.label(), one.reply(), millis)))
+                        .orElseGet(() -> unknown(request.target(), operations));
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                return Answers.error(Response.Status.SERVICE_UNAVAILABLE, "The notifier is shutting down");
+                return ApiResponses.error(Response.Status.SERVICE_UNAVAILABLE, "The notifier is shutting down");
             }
         });
     }

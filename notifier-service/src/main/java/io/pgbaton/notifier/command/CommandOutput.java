@@ -10,10 +10,10 @@ import java.time.Duration;
 /// command never blocks on a full pipe.
 final class CommandOutput {
 
-    private static final int SHOWN = 200;
-    private static final Duration LAST_WORDS = Duration.ofMillis(200);
+    private static final int MAX_BYTES = 200;
+    private static final Duration DRAIN_TIMEOUT = Duration.ofMillis(200);
 
-    private final ByteArrayOutputStream kept = new ByteArrayOutputStream();
+    private final ByteArrayOutputStream captured = new ByteArrayOutputStream();
     private final Thread reader;
 
     private CommandOutput(Process process) {
@@ -28,25 +28,25 @@ final class CommandOutput {
 
     private void read(Process process) {
         byte[] chunk = new byte[8192];
-        try (InputStream written = process.getInputStream()) {
-            for (int length = written.read(chunk); length >= 0; length = written.read(chunk)) {
-                keep(chunk, length);
+        try (InputStream stream = process.getInputStream()) {
+            for (int length = stream.read(chunk); length >= 0; length = stream.read(chunk)) {
+                capture(chunk, length);
             }
         } catch (IOException e) {
             // The process was killed, so there is no more output.
         }
     }
 
-    private synchronized void keep(byte[] chunk, int length) {
-        kept.write(chunk, 0, Math.min(length, SHOWN - kept.size()));
+    private synchronized void capture(byte[] chunk, int length) {
+        captured.write(chunk, 0, Math.min(length, MAX_BYTES - captured.size()));
     }
 
     /// Returns the output as a single-line message suffix, or an empty string if there was none.
-    String inWords() throws InterruptedException {
+    String asSuffix() throws InterruptedException {
         // A background child process may keep the stream open.
-        reader.join(LAST_WORDS);
+        reader.join(DRAIN_TIMEOUT);
         synchronized (this) {
-            String text = kept.toString(StandardCharsets.UTF_8)
+            String text = captured.toString(StandardCharsets.UTF_8)
                     .replaceAll("[\\p{Cntrl}\\s]+", " ")
                     .strip();
             return text.isEmpty() ? "" : ": " + text;

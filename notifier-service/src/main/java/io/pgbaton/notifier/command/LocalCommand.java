@@ -6,10 +6,10 @@ import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.text.PrintableText;
 import io.pgbaton.notifier.delivery.AttemptOutcome;
 import io.pgbaton.notifier.delivery.Delivery;
-import io.pgbaton.notifier.delivery.Target;
-import io.pgbaton.notifier.endpoint.Endpoint;
-import io.pgbaton.notifier.endpoint.HttpEndpoint;
-import io.pgbaton.notifier.endpoint.Transport;
+import io.pgbaton.notifier.delivery.ReceiverId;
+import io.pgbaton.notifier.endpoint.NotificationReceiver;
+import io.pgbaton.notifier.endpoint.HttpReceiver;
+import io.pgbaton.notifier.endpoint.DeliveryTransport;
 import java.io.File;
 import java.io.IOException;
 import java.time.ZoneId;
@@ -24,7 +24,7 @@ import java.util.concurrent.TimeUnit;
 
 /// Runs a command on the notifier's host. Exit status 0 means success; any other status is retried like any failed
 /// delivery.
-record LocalCommand(String name, String command) implements Endpoint {
+record LocalCommand(String name, String command) implements NotificationReceiver {
 
     private static final Set<String> INHERITED = Set.of("PATH", "HOME", "LANG", "LC_ALL", "TZ");
     /// PostgreSQL's timestamp format, which is what repmgr passes.
@@ -32,8 +32,8 @@ record LocalCommand(String name, String command) implements Endpoint {
             DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSSSSSx", Locale.ROOT);
 
     @Override
-    public Target target() {
-        return new Target("command", name);
+    public ReceiverId target() {
+        return new ReceiverId("command", name);
     }
 
     @Override
@@ -43,16 +43,16 @@ record LocalCommand(String name, String command) implements Endpoint {
 
     /// Shows only the placeholder values, because the command itself may contain a password.
     @Override
-    public Preview preview(HttpEndpoint.Telling telling) {
+    public Preview preview(HttpReceiver.MessageContext context) {
         Map<String, String> head = new TreeMap<>();
-        values(telling.delivery().event()).forEach((placeholder, value) -> head.put("%" + placeholder, value));
+        values(context.delivery().event()).forEach((placeholder, value) -> head.put("%" + placeholder, value));
         return new Preview(head, "");
     }
 
     @Override
-    public AttemptOutcome deliver(Delivery delivery, Transport transport) throws InterruptedException {
+    public AttemptOutcome deliver(Delivery delivery, DeliveryTransport transport) throws InterruptedException {
         ProcessBuilder builder = new ProcessBuilder(
-                        "/bin/sh", "-c", ShellText.of(command).script())
+                        "/bin/sh", "-c", ShellCommandTemplate.of(command).script())
                 .redirectInput(new File("/dev/null"))
                 .redirectErrorStream(true);
         // The service's environment contains passwords.
@@ -65,7 +65,7 @@ record LocalCommand(String name, String command) implements Endpoint {
         }
     }
 
-    private static AttemptOutcome run(Process process, Transport transport) throws InterruptedException {
+    private static AttemptOutcome run(Process process, DeliveryTransport transport) throws InterruptedException {
         CommandOutput output = CommandOutput.of(process);
         try {
             if (!process.waitFor(transport.patience().toMillis(), TimeUnit.MILLISECONDS)) {
@@ -76,7 +76,7 @@ record LocalCommand(String name, String command) implements Endpoint {
             process.descendants().forEach(ProcessHandle::destroyForcibly);
             process.destroyForcibly();
         }
-        String reply = "exit code " + process.exitValue() + output.inWords();
+        String reply = "exit code " + process.exitValue() + output.asSuffix();
         return process.exitValue() == 0 ? new AttemptOutcome.Delivered(reply) : AttemptOutcome.Failed.because(reply);
     }
 
@@ -85,7 +85,7 @@ record LocalCommand(String name, String command) implements Endpoint {
         Map<String, String> variables = new HashMap<>();
         values(event)
                 .forEach((placeholder, value) ->
-                        variables.put(ShellText.variable(placeholder), PrintableText.of(value)));
+                        variables.put(ShellCommandTemplate.variable(placeholder), PrintableText.of(value)));
         return variables;
     }
 

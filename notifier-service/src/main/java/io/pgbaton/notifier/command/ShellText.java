@@ -4,7 +4,7 @@ import java.util.Locale;
 
 /// A shell command with repmgr's placeholders, such as `/usr/local/bin/notify %n %e %s "%t" "%d"`. Values are
 /// passed as environment variables and never interpolated, so event data cannot inject commands.
-record ShellText(String script) {
+record ShellCommandTemplate(String script) {
 
     static final String PLACEHOLDERS = "nestdpca";
     private static final String VARIABLE = "PGBATON_";
@@ -15,31 +15,31 @@ record ShellText(String script) {
         DOUBLE
     }
 
-    static ShellText of(String command) {
+    static ShellCommandTemplate of(String command) {
         StringBuilder script = new StringBuilder();
         Quotes quotes = Quotes.NONE;
         for (int at = 0; at < command.length(); at++) {
-            char letter = command.charAt(at);
+            char character = command.charAt(at);
             char next = at + 1 < command.length() ? command.charAt(at + 1) : ' ';
-            if (letter == '%' && (next == '%' || PLACEHOLDERS.indexOf(next) >= 0)) {
+            if (character == '%' && (next == '%' || PLACEHOLDERS.indexOf(next) >= 0)) {
                 script.append(next == '%' ? "%" : reference(next, quotes));
                 at++;
-            } else if (letter == '\\' && quotes != Quotes.SINGLE && at + 1 < command.length()) {
-                script.append(letter).append(next);
+            } else if (character == '\\' && quotes != Quotes.SINGLE && at + 1 < command.length()) {
+                script.append(character).append(next);
                 at++;
             } else {
-                script.append(letter);
-                quotes = after(letter, quotes);
+                script.append(character);
+                quotes = after(character, quotes);
             }
         }
-        return new ShellText(script.toString());
+        return new ShellCommandTemplate(script.toString());
     }
 
-    private static Quotes after(char letter, Quotes quotes) {
+    private static Quotes after(char character, Quotes quotes) {
         return switch (quotes) {
-            case NONE -> letter == '\'' ? Quotes.SINGLE : letter == '"' ? Quotes.DOUBLE : quotes;
-            case SINGLE -> letter == '\'' ? Quotes.NONE : quotes;
-            case DOUBLE -> letter == '"' ? Quotes.NONE : quotes;
+            case NONE -> character == '\'' ? Quotes.SINGLE : character == '"' ? Quotes.DOUBLE : quotes;
+            case SINGLE -> character == '\'' ? Quotes.NONE : quotes;
+            case DOUBLE -> character == '"' ? Quotes.NONE : quotes;
         };
     }
 

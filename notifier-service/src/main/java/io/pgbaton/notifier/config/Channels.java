@@ -2,9 +2,9 @@ package io.pgbaton.notifier.config;
 
 import io.pgbaton.notifier.alertmanager.AlertmanagerReader;
 import io.pgbaton.notifier.command.LocalCommandReader;
-import io.pgbaton.notifier.config.section.EndpointReader;
+import io.pgbaton.notifier.config.section.ReceiverReader;
 import io.pgbaton.notifier.config.section.SecretReader;
-import io.pgbaton.notifier.email.MailboxReader;
+import io.pgbaton.notifier.email.EmailReceiverReader;
 import io.pgbaton.notifier.opsgenie.OpsgenieReader;
 import io.pgbaton.notifier.pagerduty.PagerDutyReader;
 import io.pgbaton.notifier.slack.SlackReader;
@@ -15,13 +15,13 @@ import io.pgbaton.notifier.webhook.WebhookReader;
 import java.util.List;
 
 /// Lists the supported receiver types. To add a type, implement its reader and register it here.
-final class Channels {
+final class ReceiverTypes {
 
-    private Channels() {}
+    private ReceiverTypes() {}
 
-    static List<EndpointReader> readers(SecretReader secrets) {
+    static List<ReceiverReader> readers(SecretReader secrets) {
         return List.of(
-                new MailboxReader(secrets),
+                new EmailReceiverReader(secrets),
                 new WebhookReader(secrets),
                 new PagerDutyReader(secrets),
                 new OpsgenieReader(secrets),
@@ -34,14 +34,14 @@ final class Channels {
     }
 
     /// Returns the types allowed in API-managed subscriptions. Commands are excluded because they run on this host.
-    static List<EndpointReader> shared(SecretReader secrets) {
+    static List<ReceiverReader> allowedViaApi(SecretReader secrets) {
         return readers(secrets).stream()
                 .filter(reader -> !(reader instanceof LocalCommandReader))
                 .toList();
     }
 
     /// Returns the key that identifies the type of an entry under `to`.
-    static String nameOf(EndpointReader channel) {
+    static String nameOf(ReceiverReader channel) {
         return channel.keys().getFirst().name();
     }
 }

@@ -2,13 +2,13 @@ package io.pgbaton.notifier.config;
 
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Severity;
-import io.pgbaton.notifier.config.section.InvalidSubscriptions;
-import io.pgbaton.notifier.config.section.KnownKey;
-import io.pgbaton.notifier.config.section.Section;
-import io.pgbaton.notifier.config.section.Spelling;
+import io.pgbaton.notifier.config.section.InvalidSubscriptionsException;
+import io.pgbaton.notifier.config.section.KeyDefinition;
+import io.pgbaton.notifier.config.section.ConfigNode;
+import io.pgbaton.notifier.config.section.SpellingSuggester;
 import io.pgbaton.notifier.matching.Glob;
 import io.pgbaton.notifier.route.ClusterLabels;
-import io.pgbaton.notifier.route.Match;
+import io.pgbaton.notifier.route.EventMatcher;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -28,57 +28,57 @@ final class MatchReader {
 
     private MatchReader() {}
 
-    static final List<KnownKey> KEYS = List.of(
-            KnownKey.texts("events", "event types; * matches any text and ? matches one character (default *)"),
-            KnownKey.texts("clusters", "cluster names, with the same wildcards (default *)"),
-            KnownKey.text("severity", "minimum severity: " + SEVERITIES + " (default INFO)"),
-            KnownKey.map("labels", "labels that the cluster must all have, as assigned in the clusters section"));
+    static final List<KeyDefinition> KEYS = List.of(
+            KeyDefinition.texts("events", "event types; * matches any text and ? matches one character (default *)"),
+            KeyDefinition.texts("clusters", "cluster names, with the same wildcards (default *)"),
+            KeyDefinition.text("severity", "minimum severity: " + SEVERITIES + " (default INFO)"),
+            KeyDefinition.map("labels", "labels that the cluster must all have, as assigned in the clusters section"));
 
-    static Match read(Section section, ClusterLabels known) throws InvalidSubscriptions {
-        if (!section.isThere()) {
-            return Match.EVERYTHING;
+    static EventMatcher read(ConfigNode section, ClusterLabels known) throws InvalidSubscriptionsException {
+        if (!section.isPresent()) {
+            return EventMatcher.EVERYTHING;
         }
         section.allowOnly(KEYS);
         List<Glob> events = globs(section.at("events"));
         for (Glob glob : events) {
             if (KINDS.stream().noneMatch(glob::matches)) {
                 throw section.at("events")
-                        .wrong("\"" + glob + "\" matches no event type; valid types are " + String.join(", ", KINDS)
-                                + Spelling.meant(glob.pattern(), KINDS));
+                        .invalid("\"" + glob + "\" matches no event type; valid types are " + String.join(", ", KINDS)
+                                + SpellingSuggester.suggest(glob.pattern(), KINDS));
             }
         }
-        return new Match(
+        return new EventMatcher(
                 events,
                 globs(section.at("clusters")),
                 severity(section.at("severity")),
-                new Match.Labels(section.at("labels").texts(LABEL), known));
+                new EventMatcher.Labels(section.at("labels").texts(LABEL), known));
     }
 
     /// Parses the `clusters` section, which maps cluster name patterns to labels.
-    static ClusterLabels labels(Section clusters) throws InvalidSubscriptions {
-        List<ClusterLabels.Labelled> all = new ArrayList<>();
-        for (Section pattern : clusters.named()) {
-            all.add(new ClusterLabels.Labelled(glob(pattern, pattern.name()), pattern.texts(LABEL)));
+    static ClusterLabels labels(ConfigNode clusters) throws InvalidSubscriptionsException {
+        List<ClusterLabels.LabelRule> all = new ArrayList<>();
+        for (ConfigNode pattern : clusters.children()) {
+            all.add(new ClusterLabels.LabelRule(glob(pattern, pattern.name()), pattern.texts(LABEL)));
         }
         return new ClusterLabels(all);
     }
 
-    static List<Glob> globs(Section section) throws InvalidSubscriptions {
+    static List<Glob> globs(ConfigNode section) throws InvalidSubscriptionsException {
         List<Glob> globs = new ArrayList<>();
-        for (Section each : section.each()) {
+        for (ConfigNode each : section.elements()) {
             globs.add(glob(each, each.text()));
         }
         return globs.isEmpty() ? List.of(Glob.ANY) : globs;
     }
 
-    private static Glob glob(Section section, String pattern) throws InvalidSubscriptions {
+    private static Glob glob(ConfigNode section, String pattern) throws InvalidSubscriptionsException {
         if (!pattern.matches("[a-z0-9_*?-]+")) {
-            throw section.wrong("\"" + pattern + "\" is not a valid pattern: use a-z, 0-9, _, -, * and ?");
+            throw section.invalid("\"" + pattern + "\" is not a valid pattern: use a-z, 0-9, _, -, * and ?");
         }
         return new Glob(pattern);
     }
 
-    private static Severity severity(Section section) throws InvalidSubscriptions {
+    private static Severity severity(ConfigNode section) throws InvalidSubscriptionsException {
         Optional<String> text = section.optionalText();
         if (text.isEmpty()) {
             return Severity.INFO;
@@ -88,6 +88,6 @@ final class MatchReader {
                 return severity;
             }
         }
-        throw section.wrong("\"" + text.get() + "\" is not one of " + SEVERITIES);
+        throw section.invalid("\"" + text.get() + "\" is not one of " + SEVERITIES);
     }
 }

@@ -8,16 +8,16 @@ import java.util.Optional;
 
 /// The API-managed subscriptions, which all notifiers of a fleet share. Every change creates a new `edition` of the
 /// whole set. Each subscription has the same structure as in the file.
-public record SharedSubscriptions(long edition, List<ObjectNode> subscriptions) {
+public record ManagedSubscriptions(long edition, List<ObjectNode> subscriptions) {
 
-    public static final SharedSubscriptions NONE = new SharedSubscriptions(0, List.of());
+    public static final ManagedSubscriptions NONE = new ManagedSubscriptions(0, List.of());
 
     static final String NAME = "name";
 
     /// Prefix of the field paths in error messages.
-    private static final String PLACE = "shared.";
+    private static final String PATH_PREFIX = "shared.";
 
-    public SharedSubscriptions {
+    public ManagedSubscriptions {
         subscriptions = List.copyOf(subscriptions);
     }
 
@@ -25,15 +25,15 @@ public record SharedSubscriptions(long edition, List<ObjectNode> subscriptions) 
         return subscription.path(NAME).asText();
     }
 
-    static String placeOf(String name) {
-        return PLACE + name;
+    static String pathOf(String name) {
+        return PATH_PREFIX + name;
     }
 
     /// Returns the name of the subscription that contains the given field path.
     Optional<String> nameIn(String field) {
         return subscriptions.stream()
-                .map(SharedSubscriptions::nameOf)
-                .filter(name -> (field + ".").startsWith(placeOf(name) + "."))
+                .map(ManagedSubscriptions::nameOf)
+                .filter(name -> (field + ".").startsWith(pathOf(name) + "."))
                 .max(Comparator.comparingInt(String::length));
     }
 
@@ -42,12 +42,12 @@ public record SharedSubscriptions(long edition, List<ObjectNode> subscriptions) 
     }
 
     /// Returns the next edition, with all subscriptions replaced.
-    public SharedSubscriptions replaced(List<ObjectNode> all) {
-        return new SharedSubscriptions(edition + 1, all);
+    public ManagedSubscriptions replaced(List<ObjectNode> all) {
+        return new ManagedSubscriptions(edition + 1, all);
     }
 
     /// Returns the next edition, with this subscription added or replacing the one of the same name.
-    public SharedSubscriptions with(ObjectNode subscription) {
+    public ManagedSubscriptions with(ObjectNode subscription) {
         List<ObjectNode> all = new ArrayList<>(subscriptions);
         String name = nameOf(subscription);
         if (has(name)) {
@@ -59,16 +59,16 @@ public record SharedSubscriptions(long edition, List<ObjectNode> subscriptions) 
     }
 
     /// Returns the next edition, without the named subscription.
-    public SharedSubscriptions without(String name) {
-        return replaced(rest(name));
+    public ManagedSubscriptions without(String name) {
+        return replaced(allExcept(name));
     }
 
     /// Returns the same edition without the named subscription, which cannot be used.
-    SharedSubscriptions leavingOut(String name) {
-        return new SharedSubscriptions(edition, rest(name));
+    ManagedSubscriptions excluding(String name) {
+        return new ManagedSubscriptions(edition, allExcept(name));
     }
 
-    private List<ObjectNode> rest(String name) {
+    private List<ObjectNode> allExcept(String name) {
         return subscriptions.stream().filter(each -> !nameOf(each).equals(name)).toList();
     }
 }

@@ -2,9 +2,9 @@ package io.pgbaton.notifier.config;
 
 import io.pgbaton.notifier.delivery.AttemptOutcome;
 import io.pgbaton.notifier.delivery.Delivery;
-import io.pgbaton.notifier.endpoint.EndpointDirectory;
-import io.pgbaton.notifier.endpoint.KnownSecrets;
-import io.pgbaton.notifier.endpoint.Transport;
+import io.pgbaton.notifier.endpoint.ReceiverRegistry;
+import io.pgbaton.notifier.endpoint.SecretMasker;
+import io.pgbaton.notifier.endpoint.DeliveryTransport;
 import io.pgbaton.notifier.matching.Glob;
 import io.pgbaton.notifier.route.Routing;
 import java.util.List;
@@ -19,16 +19,16 @@ import java.util.concurrent.CompletionStage;
 /// @param shared the API-managed subscriptions
 public record Subscriptions(
         Routing routing,
-        EndpointDirectory directory,
+        ReceiverRegistry directory,
         List<Glob> acknowledgedFailovers,
-        KnownSecrets confidential,
-        SharedSubscriptions shared) {
+        SecretMasker confidential,
+        ManagedSubscriptions shared) {
 
     public Subscriptions {
         acknowledgedFailovers = List.copyOf(acknowledgedFailovers);
     }
 
-    String inWords() {
+    String summary() {
         int fromRest = shared.subscriptions().size();
         return routing.subscriptions().size() + " subscriptions"
                 + (fromRest == 0 ? "" : " (" + fromRest + " API-managed, edition " + shared.edition() + ")")
@@ -37,20 +37,20 @@ public record Subscriptions(
     }
 
     /// Makes one attempt to deliver a batch to a single receiver. Secrets are masked in the outcome.
-    public AttemptOutcome deliver(List<Delivery> all, Transport transport) throws InterruptedException {
+    public AttemptOutcome deliver(List<Delivery> all, DeliveryTransport transport) throws InterruptedException {
         return confidential.masked(directory.deliver(all, transport));
     }
 
     /// Makes one delivery attempt. Secrets are masked in the outcome.
-    public AttemptOutcome deliver(Delivery delivery, Transport transport) throws InterruptedException {
+    public AttemptOutcome deliver(Delivery delivery, DeliveryTransport transport) throws InterruptedException {
         return confidential.masked(directory.deliver(delivery, transport));
     }
 
     /// Starts a non-blocking attempt, or returns empty if the receiver does not support it.
-    public Optional<CompletionStage<AttemptOutcome>> begin(Delivery delivery, Transport transport) {
+    public Optional<CompletionStage<AttemptOutcome>> deliverAsync(Delivery delivery, DeliveryTransport transport) {
         return directory
                 .of(delivery.target())
-                .flatMap(endpoint -> endpoint.begin(delivery, transport))
-                .map(begun -> begun.thenApply(confidential::masked));
+                .flatMap(endpoint -> endpoint.deliverAsync(delivery, transport))
+                .map(pending -> pending.thenApply(confidential::masked));
     }
 }

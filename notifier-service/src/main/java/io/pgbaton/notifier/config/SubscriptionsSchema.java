@@ -2,8 +2,8 @@ package io.pgbaton.notifier.config;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.pgbaton.contracts.json.JsonCodec;
-import io.pgbaton.notifier.config.section.EndpointReader;
-import io.pgbaton.notifier.config.section.KnownKey;
+import io.pgbaton.notifier.config.section.ReceiverReader;
+import io.pgbaton.notifier.config.section.KeyDefinition;
 import io.pgbaton.notifier.config.section.SecretReader;
 import io.pgbaton.notifier.email.SmtpReader;
 import java.io.UncheckedIOException;
@@ -25,7 +25,7 @@ public final class SubscriptionsSchema {
         schema.putAll(object(
                 SubscriptionsFile.KEYS,
                 Map.of(
-                        "clusters", object(form(KnownKey.Form.MAP)),
+                        "clusters", object(form(KeyDefinition.ValueType.MAP)),
                         "smtp", object(SmtpReader.KEYS, Map.of(), "host", "from"),
                         "subscriptions", list(subscription()))));
         try {
@@ -50,19 +50,19 @@ public final class SubscriptionsSchema {
     }
 
     private static List<Map<String, Object>> targets() {
-        return Channels.readers(new SecretReader(_ -> null)).stream()
-                .map(EndpointReader::keys)
+        return ReceiverTypes.readers(new SecretReader(_ -> null)).stream()
+                .map(ReceiverReader::keys)
                 .map(keys -> object(keys, Map.of(), keys.getFirst().name()))
                 .toList();
     }
 
     private static Map<String, Object> object(
-            List<KnownKey> keys, Map<String, Map<String, Object>> parts, String... required) {
+            List<KeyDefinition> keys, Map<String, Map<String, Object>> nested, String... required) {
         Map<String, Object> properties = new LinkedHashMap<>();
-        for (KnownKey key : keys) {
+        for (KeyDefinition key : keys) {
             Map<String, Object> property = new LinkedHashMap<>();
-            property.put("description", key.meaning());
-            property.putAll(parts.getOrDefault(key.name(), form(key.form())));
+            property.put("description", key.description());
+            property.putAll(nested.getOrDefault(key.name(), form(key.form())));
             properties.put(key.name(), property);
         }
         Map<String, Object> object = new LinkedHashMap<>();
@@ -83,7 +83,7 @@ public final class SubscriptionsSchema {
         return Map.of("anyOf", List.of(element, list));
     }
 
-    private static Map<String, Object> form(KnownKey.Form form) {
+    private static Map<String, Object> form(KeyDefinition.ValueType form) {
         Map<String, Object> text = Map.of("type", "string");
         return switch (form) {
             case TEXT -> text;

@@ -1,6 +1,6 @@
 package io.pgbaton.notifier.config;
 
-import io.pgbaton.notifier.config.section.InvalidSubscriptions;
+import io.pgbaton.notifier.config.section.InvalidSubscriptionsException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -11,24 +11,24 @@ import org.slf4j.LoggerFactory;
 /// Holds the active subscriptions, both from the file and API-managed, and polls the file and the files that it
 /// references. A valid change is applied. An invalid change is logged once and the previous configuration stays
 /// active.
-public final class SubscriptionsWatch {
+public final class SubscriptionsReloader {
 
-    private static final Logger LOG = LoggerFactory.getLogger(SubscriptionsWatch.class);
+    private static final Logger LOG = LoggerFactory.getLogger(SubscriptionsReloader.class);
 
     private final SubscriptionsFile file;
-    private final AtomicReference<Subscriptions> inForce;
-    private SharedSubscriptions shared = SharedSubscriptions.NONE;
-    private List<String> complaints = List.of();
+    private final AtomicReference<Subscriptions> current;
+    private ManagedSubscriptions shared = ManagedSubscriptions.NONE;
+    private List<String> errors = List.of();
 
-    public SubscriptionsWatch(SubscriptionsFile file) throws InvalidSubscriptions {
+    public SubscriptionsReloader(SubscriptionsFile file) throws InvalidSubscriptionsException {
         this.file = file;
-        this.inForce = new AtomicReference<>(file.read());
-        LOG.info("{}: {}", file.file(), inForce.get().inWords());
-        warnOfPlainText(inForce.get());
+        this.current = new AtomicReference<>(file.read());
+        LOG.info("{}: {}", file.file(), current.get().summary());
+        warnIfUnencrypted(current.get());
     }
 
-    private static void warnOfPlainText(Subscriptions now) {
-        List<String> unprotected = now.directory().unprotected();
+    private static void warnIfUnencrypted(Subscriptions updated) {
+        List<String> unprotected = updated.directory().unencrypted();
         if (!unprotected.isEmpty()) {
             LOG.warn(
                     "These receivers do not use TLS, so notifications can be read or modified in transit: {}. Use https,"
@@ -41,58 +41,58 @@ public final class SubscriptionsWatch {
         return file;
     }
 
-    public Subscriptions inForce() {
-        return inForce.get();
+    public Subscriptions current() {
+        return current.get();
     }
 
     /// Returns the API-managed subscriptions known to this instance. Some of them may not be active here.
-    public synchronized SharedSubscriptions shared() {
+    public synchronized ManagedSubscriptions shared() {
         return shared;
     }
 
     /// Replaces the API-managed subscriptions and reloads.
-    public synchronized void share(SharedSubscriptions now) {
-        shared = now;
-        look();
+    public synchronized void updateManaged(ManagedSubscriptions updated) {
+        shared = updated;
+        reload();
     }
 
     /// Returns one message for each change that could not be applied.
-    public synchronized List<String> complaints() {
-        return complaints;
+    public synchronized List<String> errors() {
+        return errors;
     }
 
-    public synchronized void look() {
-        List<String> wrong = new ArrayList<>();
+    public synchronized void reload() {
+        List<String> problems = new ArrayList<>();
         try {
-            Subscriptions now = read(wrong);
-            if (!now.equals(inForce.getAndSet(now))) {
-                LOG.info("Reloaded {}: {}", file.file(), now.inWords());
-                warnOfPlainText(now);
+            Subscriptions updated = read(problems);
+            if (!updated.equals(current.getAndSet(updated))) {
+                LOG.info("Reloaded {}: {}", file.file(), updated.summary());
+                warnIfUnencrypted(updated);
             }
-        } catch (InvalidSubscriptions e) {
-            wrong.add("Failed to reload the subscriptions; still using the previous ones: " + e.getMessage());
+        } catch (InvalidSubscriptionsException e) {
+            problems.add("Failed to reload the subscriptions; still using the previous ones: " + e.getMessage());
         }
-        if (!wrong.equals(complaints)) {
-            complaints = List.copyOf(wrong);
-            wrong.forEach(LOG::error);
+        if (!problems.equals(errors)) {
+            errors = List.copyOf(problems);
+            problems.forEach(LOG::error);
         }
     }
 
     /// An API-managed subscription was validated by the instance that accepted it, but may need a secret that this
     /// host lacks. Only that subscription is skipped, unless it is already active here.
-    private Subscriptions read(List<String> wrong) throws InvalidSubscriptions {
-        SharedSubscriptions usable = shared;
+    private Subscriptions read(List<String> problems) throws InvalidSubscriptionsException {
+        ManagedSubscriptions usable = shared;
         while (true) {
             try {
                 return file.read(usable);
-            } catch (InvalidSubscriptions e) {
-                Optional<String> odd = usable.nameIn(e.field())
-                        .filter(name -> !inForce.get().shared().has(name));
-                if (odd.isEmpty()) {
+            } catch (InvalidSubscriptionsException e) {
+                Optional<String> invalid = usable.nameIn(e.field())
+                        .filter(name -> !current.get().shared().has(name));
+                if (invalid.isEmpty()) {
                     throw e;
                 }
-                wrong.add("Skipping an API-managed subscription that is invalid on this instance: " + e.getMessage());
-                usable = usable.leavingOut(odd.get());
+                problems.add("Skipping an API-managed subscription that is invalid on this instance: " + e.getMessage());
+                usable = usable.excluding(invalid.get());
             }
         }
     }

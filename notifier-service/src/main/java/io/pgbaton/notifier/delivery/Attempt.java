@@ -4,4 +4,4 @@ import java.time.Duration;
 import java.time.Instant;
 
 /// One delivery attempt. `number` starts at 1.
-public record Attempt(int number, Instant at, AttemptOutcome outcome, Duration took) {}
+public record Attempt(int number, Instant at, AttemptOutcome outcome, Duration duration) {}

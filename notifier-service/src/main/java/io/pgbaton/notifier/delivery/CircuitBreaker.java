@@ -7,7 +7,7 @@ import java.time.Instant;
 /// This protects the receiver and preserves the retry attempts of queued deliveries.
 public sealed interface CircuitBreaker {
 
-    static CircuitBreaker fresh() {
+    static CircuitBreaker closed() {
         return new Closed(0);
     }
 
@@ -18,24 +18,24 @@ public sealed interface CircuitBreaker {
     record Open(Instant until, Duration pause) implements CircuitBreaker {}
 
     /// The number of consecutive failures that opens the breaker, and the initial and maximum pause.
-    record Rules(int failures, Duration pause, Duration longest) {
+    record Rules(int failures, Duration pause, Duration maxPause) {
         public static final Rules DEFAULT = new Rules(5, Duration.ofSeconds(15), Duration.ofMinutes(5));
     }
 
     /// Returns how many deliveries may be in flight.
-    default int allows(int normally, Instant now) {
+    default int allowedConcurrency(int limit, Instant now) {
         return switch (this) {
-            case Closed _ -> normally;
+            case Closed _ -> limit;
             case Open open -> now.isBefore(open.until) ? 0 : 1;
         };
     }
 
     default boolean isOpen(Instant now) {
-        return allows(1, now) == 0;
+        return allowedConcurrency(1, now) == 0;
     }
 
     default CircuitBreaker succeeded() {
-        return fresh();
+        return closed();
     }
 
     default CircuitBreaker failed(Rules rules, Instant now) {
@@ -49,13 +49,13 @@ public sealed interface CircuitBreaker {
     }
 
     /// Opens the breaker for the delay that the receiver requested with `Retry-After`.
-    default CircuitBreaker asked(Duration pause, Instant now) {
+    default CircuitBreaker openFor(Duration pause, Instant now) {
         return new Open(now.plus(pause), pause);
     }
 
     private static CircuitBreaker reopened(Open open, Rules rules, Instant now) {
         Duration doubled = open.pause.multipliedBy(2);
-        Duration pause = doubled.compareTo(rules.longest) > 0 ? rules.longest : doubled;
+        Duration pause = doubled.compareTo(rules.maxPause) > 0 ? rules.maxPause : doubled;
         return new Open(now.plus(pause), pause);
     }
 

@@ -5,28 +5,28 @@ import org.jspecify.annotations.Nullable;
 
 /// The progress of a delivery. `since` is when it was queued and `due` is the time of the next attempt. `last` is
 /// the latest attempt by this process. `abandoned` is the reason why no further attempt will be made.
-public record Progress(
+public record DeliveryProgress(
         int attempts,
         Instant since,
         Instant due,
         @Nullable Attempt last,
-        @Nullable String givenUp) {
+        @Nullable String abandoned) {
 
-    public static Progress fresh(Instant now) {
-        return new Progress(0, now, now, null, null);
+    public static DeliveryProgress initial(Instant now) {
+        return new DeliveryProgress(0, now, now, null, null);
     }
 
-    public Progress tried(Attempt attempt, Instant due) {
-        return new Progress(attempt.number(), since, due, attempt, givenUp);
+    public DeliveryProgress withAttempt(Attempt attempt, Instant due) {
+        return new DeliveryProgress(attempt.number(), since, due, attempt, abandoned);
     }
 
     /// Restarts the retry schedule at `until`, without counting an attempt.
-    public Progress postponed(Instant until) {
-        return new Progress(attempts, until, until, last, givenUp);
+    public DeliveryProgress postponed(Instant until) {
+        return new DeliveryProgress(attempts, until, until, last, abandoned);
     }
 
     /// Abandons the delivery. `due` is when to retry writing the dead letter if that fails.
-    public Progress givenUp(String why, Instant due) {
-        return new Progress(attempts, since, due, last, why);
+    public DeliveryProgress abandoned(String reason, Instant due) {
+        return new DeliveryProgress(attempts, since, due, last, reason);
     }
 }

@@ -4,7 +4,7 @@ import io.pgbaton.notifier.incident.EventPosition;
 import java.time.Instant;
 
 /// A delivery with its event's position and its progress.
-public record QueuedDelivery(Delivery delivery, EventPosition position, Progress progress) {
+public record QueuedDelivery(Delivery delivery, EventPosition position, DeliveryProgress progress) {
 
     public String id() {
         return delivery.id();
@@ -14,7 +14,7 @@ public record QueuedDelivery(Delivery delivery, EventPosition position, Progress
         return !progress.due().isAfter(now);
     }
 
-    public QueuedDelivery with(Progress changed) {
+    public QueuedDelivery with(DeliveryProgress changed) {
         return new QueuedDelivery(delivery, position, changed);
     }
 }

@@ -36,36 +36,36 @@ public record RetrySchedule(List<Duration> waits, double jitter) {
     }
 
     /// What to do after a failed attempt.
-    public sealed interface Next {}
+    public sealed interface Decision {}
 
-    public record Again(Duration in) implements Next {}
+    public record Retry(Duration in) implements Decision {}
 
-    public record Never(String why) implements Next {}
+    public record GiveUp(String reason) implements Decision {}
 
     /// A delivery after a failed attempt: the number of attempts, when it was queued, and the delay that the
     /// receiver requested (zero if none).
-    public record Failed(int attempts, Instant since, Duration asked) {}
+    public record Failed(int attempts, Instant since, Duration retryAfter) {}
 
     /// Decides whether to retry. `random` is between 0 (inclusive) and 1 (exclusive).
-    public Next after(Failed failed, Instant now, double chance) {
+    public Decision after(Failed failed, Instant now, double random) {
         if (failed.attempts() >= waits.size()) {
-            return new Never("gave up after " + failed.attempts() + " attempts");
+            return new GiveUp("gave up after " + failed.attempts() + " attempts");
         }
         Duration age = Duration.between(failed.since(), now);
         // A delivery that was blocked by an open circuit breaker has attempts left, but must still expire.
-        if (age.compareTo(span()) > 0) {
-            return new Never("gave up after " + age.toMinutes() + " minutes");
+        if (age.compareTo(maxAge()) > 0) {
+            return new GiveUp("gave up after " + age.toMinutes() + " minutes");
         }
-        Duration wait = jittered(waits.get(failed.attempts()), chance);
-        return new Again(wait.compareTo(failed.asked()) >= 0 ? wait : failed.asked());
+        Duration wait = jittered(waits.get(failed.attempts()), random);
+        return new Retry(wait.compareTo(failed.retryAfter()) >= 0 ? wait : failed.retryAfter());
     }
 
     /// Returns how long a delivery is retried at most.
-    public Duration span() {
+    public Duration maxAge() {
         return jittered(waits.stream().reduce(Duration.ZERO, Duration::plus), 1);
     }
 
-    private Duration jittered(Duration wait, double chance) {
-        return wait.plusMillis(Math.round(wait.toMillis() * jitter * chance));
+    private Duration jittered(Duration wait, double random) {
+        return wait.plusMillis(Math.round(wait.toMillis() * jitter * random));
     }
 }

@@ -4,44 +4,44 @@ import java.util.Set;
 
 /// Identifies a receiver by its type and its email address or configured name. It appears in logs and metrics, so
 /// it never contains a secret URL.
-public record Target(String kind, String name) {
+public record ReceiverId(String kind, String name) {
 
     /// Webhooks that accept many events per request.
     private static final String BATCH = "batch";
 
     /// Services that keep an alert open until it is resolved. Resolving an alert does not page anyone.
-    private static final Set<String> KEEPING_ALERTS = Set.of("pagerduty", "opsgenie");
+    private static final Set<String> PAGING_KINDS = Set.of("pagerduty", "opsgenie");
 
     /// Receiver types that may display a problem until they are notified that it is resolved.
-    public static final Set<String> SHOWING_STATE = Set.of("pagerduty", "opsgenie", "alertmanager", "post");
+    public static final Set<String> STATEFUL_KINDS = Set.of("pagerduty", "opsgenie", "alertmanager", "post");
 
-    private static final Set<String> READ_BY_PEOPLE = Set.of("mail", "slack", "teams", "post");
+    private static final Set<String> MESSAGE_KINDS = Set.of("mail", "slack", "teams", "post");
 
-    public static Target mail(String address) {
-        return new Target("mail", address);
+    public static ReceiverId mail(String address) {
+        return new ReceiverId("mail", address);
     }
 
-    public static Target webhook(String name) {
-        return new Target("webhook", name);
+    public static ReceiverId webhook(String name) {
+        return new ReceiverId("webhook", name);
     }
 
-    public static Target batch(String name) {
-        return new Target(BATCH, name);
+    public static ReceiverId batch(String name) {
+        return new ReceiverId(BATCH, name);
     }
 
     /// Whether deliveries that are due together are sent as one message, so that concurrency needs no limit.
-    public boolean gathers() {
+    public boolean supportsBatching() {
         return isForPeople() || kind.equals(BATCH);
     }
 
     /// Whether the receiver notifies people. Such receivers get deduplicated, grouped messages; automated receivers
     /// get every event immediately.
     public boolean isForPeople() {
-        return READ_BY_PEOPLE.contains(kind) || keepsAlerts();
+        return MESSAGE_KINDS.contains(kind) || keepsAlerts();
     }
 
     public boolean keepsAlerts() {
-        return KEEPING_ALERTS.contains(kind);
+        return PAGING_KINDS.contains(kind);
     }
 
     /// Whether a receiver that was notified of an incident also gets its resolution, regardless of its event

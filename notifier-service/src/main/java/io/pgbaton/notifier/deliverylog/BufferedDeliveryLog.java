@@ -2,8 +2,8 @@ package io.pgbaton.notifier.deliverylog;
 
 import io.pgbaton.notifier.delivery.DeliveryStatus;
 import io.pgbaton.notifier.delivery.QueuedDelivery;
-import io.pgbaton.notifier.delivery.Target;
-import io.pgbaton.notifier.incident.Turn;
+import io.pgbaton.notifier.delivery.ReceiverId;
+import io.pgbaton.notifier.incident.IncidentTransition;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -24,21 +24,21 @@ import org.slf4j.LoggerFactory;
 public final class BufferedDeliveryLog {
 
     /// The oldest rows are dropped when the buffer is full. They record past attempts, so no delivery is lost.
-    private static final int MOST_NOTES = 10_000;
+    private static final int MAX_BUFFERED_ROWS = 10_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(BufferedDeliveryLog.class);
 
     private final DeliveryLog log;
-    private final DisabledEndpoints disabled;
+    private final DisabledReceivers disabled;
     private final Runnable migration;
-    private final Deque<DeliveryRows.Row> notes = new ArrayDeque<>();
+    private final Deque<DeliveryRows.Row> buffer = new ArrayDeque<>();
     private boolean available;
     private boolean everAvailable;
-    private boolean complained;
+    private boolean outageLogged;
     private long lost;
     private volatile boolean behind;
 
-    public BufferedDeliveryLog(DeliveryLog log, DisabledEndpoints disabled, Runnable migration) {
+    public BufferedDeliveryLog(DeliveryLog log, DisabledReceivers disabled, Runnable migration) {
         this.log = log;
         this.disabled = disabled;
         this.migration = migration;
@@ -46,8 +46,8 @@ public final class BufferedDeliveryLog {
 
     /// An operation that fails if the database is unavailable.
     @FunctionalInterface
-    private interface Writing {
-        void run() throws LogUnavailable;
+    private interface LogOperation {
+        void run() throws DeliveryLogException;
     }
 
     public synchronized boolean isAvailable() {
@@ -56,7 +56,7 @@ public final class BufferedDeliveryLog {
 
     /// True until the first attempt to connect has succeeded or failed.
     public synchronized boolean isConnecting() {
-        return !everAvailable && !complained;
+        return !everAvailable && !outageLogged;
     }
 
     /// Whether the database is available but cannot keep up with the writes.
@@ -77,26 +77,26 @@ public final class BufferedDeliveryLog {
     }
 
     /// Records new deliveries. Returns false if the database is unavailable.
-    public boolean open(Collection<QueuedDelivery> here, Collection<QueuedDelivery> anywhere) {
-        return attempt(() -> log.open(here, anywhere));
+    public boolean open(Collection<QueuedDelivery> claimed, Collection<QueuedDelivery> unclaimed) {
+        return attempt(() -> log.open(claimed, unclaimed));
     }
 
     /// Returns the IDs of the deliveries that must wait for an earlier delivery of the same incident that this
     /// instance has not claimed. Returns an empty set if the database is unavailable.
-    public Set<String> elsewhere(Collection<QueuedDelivery> queuedDeliveries) {
+    public Set<String> blockedByOtherInstance(Collection<QueuedDelivery> queuedDeliveries) {
         List<QueuedDelivery> following = queuedDeliveries.stream()
                 .filter(queued -> !queued.delivery().notice().incident().isEmpty()
-                        && queued.delivery().notice().turn() != Turn.OPENS)
+                        && queued.delivery().notice().transition() != IncidentTransition.OPENS)
                 .toList();
-        AtomicReference<Set<DeliveryLog.Owed>> owed = new AtomicReference<>(Set.of());
+        AtomicReference<Set<DeliveryLog.PendingNotification>> pending = new AtomicReference<>(Set.of());
         if (!following.isEmpty()) {
-            attempt(() -> owed.set(log.elsewhere(following.stream()
+            attempt(() -> pending.set(log.pendingElsewhere(following.stream()
                     .map(queued -> queued.delivery().notice().incident())
                     .collect(Collectors.toSet()))));
         }
         return following.stream()
-                .filter(queued -> owed.get()
-                        .contains(new DeliveryLog.Owed(
+                .filter(queued -> pending.get()
+                        .contains(new DeliveryLog.PendingNotification(
                                 queued.delivery().notice().incident(),
                                 queued.delivery().target())))
                 .map(QueuedDelivery::id)
@@ -104,17 +104,17 @@ public final class BufferedDeliveryLog {
     }
 
     /// Records the rows, buffering them if necessary.
-    void note(Collection<DeliveryRows.Row> ended) {
+    void note(Collection<DeliveryRows.Row> completed) {
         Map<String, DeliveryRows.Row> rows = new LinkedHashMap<>();
-        ended.forEach(row -> rows.put(row.queued().id(), row));
+        completed.forEach(row -> rows.put(row.queued().id(), row));
         try {
             if (isAvailable()) {
                 log.note(rows.values());
                 return;
             }
-        } catch (LogUnavailable e) {
-            if (!e.isRefusal()) {
-                away(e);
+        } catch (DeliveryLogException e) {
+            if (!e.isRowRejected()) {
+                markUnavailable(e);
             }
         }
         // Retry row by row, because the database may have rejected only one of them.
@@ -124,18 +124,18 @@ public final class BufferedDeliveryLog {
     /// Records a delivery's status. Returns false if the row was buffered or rejected.
     public boolean note(QueuedDelivery queued, DeliveryStatus status) {
         DeliveryRows.Row note = new DeliveryRows.Row(queued, status);
-        if (keptWhileAway(note)) {
+        if (bufferIfUnavailable(note)) {
             return false;
         }
         try {
             log.note(List.of(note));
             return true;
-        } catch (LogUnavailable e) {
-            if (e.isRefusal()) {
+        } catch (DeliveryLogException e) {
+            if (e.isRowRejected()) {
                 refused(e);
             } else {
-                away(e);
-                keep(note);
+                markUnavailable(e);
+                bufferRow(note);
             }
             return false;
         }
@@ -157,23 +157,23 @@ public final class BufferedDeliveryLog {
     }
 
     /// Deletes a batch of completed deliveries that are older than `retention`.
-    public void prune(Duration kept, int most) {
-        attempt(() -> log.prune(kept, most));
+    public void prune(Duration retention, int limit) {
+        attempt(() -> log.prune(retention, limit));
     }
 
-    public void rememberDisabled() {
+    public void saveDisabledReceivers() {
         attempt(disabled::synchronize);
     }
 
     /// Claims due deliveries. Returns an empty list if the database is unavailable.
-    public List<QueuedDelivery> claim(int most, Instant horizon, Set<Target> except) {
+    public List<QueuedDelivery> claim(int limit, Instant horizon, Set<ReceiverId> except) {
         if (!isAvailable()) {
             return List.of();
         }
         try {
-            return log.claim(most, horizon, except);
-        } catch (LogUnavailable e) {
-            away(e);
+            return log.claim(limit, horizon, except);
+        } catch (DeliveryLogException e) {
+            markUnavailable(e);
             return List.of();
         }
     }
@@ -181,32 +181,32 @@ public final class BufferedDeliveryLog {
     /// Tries to reconnect. Returns true once the database is available and the buffer has been flushed.
     public boolean reconnect() {
         try {
-            if (!everReached()) {
+            if (!wasEverAvailable()) {
                 migration.run();
                 // Release the claims left by a previous run of this instance.
                 log.releaseAll();
             }
             disabled.synchronize();
-            int written = writeNotes();
+            int written = flushBuffer();
             LOG.info("Connected to the history database; wrote {} buffered rows to the delivery log", written);
             return true;
-        } catch (LogUnavailable e) {
-            away(e);
+        } catch (DeliveryLogException e) {
+            markUnavailable(e);
         } catch (RuntimeException e) {
             // Flyway and the pool throw unchecked exceptions, which must not kill the reconnecting thread.
-            away(new LogUnavailable(e));
+            markUnavailable(new DeliveryLogException(e));
         }
         return false;
     }
 
-    private int writeNotes() throws LogUnavailable {
+    private int flushBuffer() throws DeliveryLogException {
         int written = 0;
         for (DeliveryRows.Row note = next(); note != null; note = next()) {
             try {
                 log.note(List.of(note));
                 written++;
-            } catch (LogUnavailable e) {
-                if (!e.isRefusal()) {
+            } catch (DeliveryLogException e) {
+                if (!e.isRowRejected()) {
                     throw e;
                 }
                 refused(e);
@@ -218,68 +218,68 @@ public final class BufferedDeliveryLog {
 
     /// Returns the oldest buffered row. If there is none, atomically marks the database as available.
     private synchronized DeliveryRows.@Nullable Row next() {
-        DeliveryRows.Row first = notes.peekFirst();
+        DeliveryRows.Row first = buffer.peekFirst();
         if (first == null) {
             available = true;
             everAvailable = true;
-            complained = false;
+            outageLogged = false;
         }
         return first;
     }
 
     private synchronized void drop(DeliveryRows.Row note) {
-        notes.remove(note);
+        buffer.remove(note);
     }
 
-    private synchronized boolean everReached() {
+    private synchronized boolean wasEverAvailable() {
         return everAvailable;
     }
 
-    private boolean attempt(Writing writing) {
+    private boolean attempt(LogOperation operation) {
         if (!isAvailable()) {
             return false;
         }
         try {
-            writing.run();
+            operation.run();
             return true;
-        } catch (LogUnavailable e) {
-            if (e.isRefusal()) {
+        } catch (DeliveryLogException e) {
+            if (e.isRowRejected()) {
                 refused(e);
             } else {
-                away(e);
+                markUnavailable(e);
             }
             return false;
         }
     }
 
-    private synchronized boolean keptWhileAway(DeliveryRows.Row note) {
+    private synchronized boolean bufferIfUnavailable(DeliveryRows.Row note) {
         if (!available) {
-            keep(note);
+            bufferRow(note);
         }
         return !available;
     }
 
-    private synchronized void refused(LogUnavailable why) {
+    private synchronized void refused(DeliveryLogException cause) {
         lost++;
-        LOG.error("Failed to write a row to the delivery log: {}", why.getMessage());
+        LOG.error("Failed to write a row to the delivery log: {}", cause.getMessage());
     }
 
-    private synchronized void keep(DeliveryRows.Row note) {
-        if (notes.size() >= MOST_NOTES) {
-            notes.removeFirst();
+    private synchronized void bufferRow(DeliveryRows.Row note) {
+        if (buffer.size() >= MAX_BUFFERED_ROWS) {
+            buffer.removeFirst();
             lost++;
         }
         // The delivery stays in memory, so no other instance may claim it.
         DeliveryStatus status = note.status() == DeliveryStatus.ANYWHERE ? DeliveryStatus.HERE : note.status();
-        notes.addLast(new DeliveryRows.Row(note.queued(), status));
+        buffer.addLast(new DeliveryRows.Row(note.queued(), status));
     }
 
     /// Marks the database as unavailable, which stops all queries until the next successful reconnect.
-    public synchronized void away(LogUnavailable why) {
+    public synchronized void markUnavailable(DeliveryLogException cause) {
         available = false;
-        if (!complained) {
-            complained = true;
-            LOG.warn("Cannot reach the history database; delivering from memory until it is available: {}", why.getMessage());
+        if (!outageLogged) {
+            outageLogged = true;
+            LOG.warn("Cannot reach the history database; delivering from memory until it is available: {}", cause.getMessage());
         }
     }
 }

@@ -35,7 +35,7 @@ record Columns<T>(List<Column<T>> all) {
         return new Columns<>(List.of(all));
     }
 
-    String places() {
+    String placeholders() {
         return all.stream().map(column -> "?::" + column.type + "[]").collect(Collectors.joining(", "));
     }
 

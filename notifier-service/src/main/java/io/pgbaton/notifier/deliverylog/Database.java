@@ -11,43 +11,43 @@ import org.jspecify.annotations.Nullable;
 /// exhaust the pool. After a connection failure, other callers briefly fail fast.
 public final class Database {
 
-    private static final int AT_ONCE = 4;
-    private static final Duration AWAY = Duration.ofMillis(500);
+    private static final int MAX_CONCURRENCY = 4;
+    private static final Duration FAIL_FAST_PERIOD = Duration.ofMillis(500);
 
     private final DataSource source;
-    private final Semaphore room = new Semaphore(AT_ONCE, true);
-    private volatile @Nullable Absence absence;
+    private final Semaphore permits = new Semaphore(MAX_CONCURRENCY, true);
+    private volatile @Nullable Outage outage;
 
     public Database(DataSource source) {
         this.source = source;
     }
 
-    private record Absence(LogUnavailable why, long nanoTime) {}
+    private record Outage(DeliveryLogException cause, long nanoTime) {}
 
     @FunctionalInterface
     public interface Work<T> {
         T on(Connection connection) throws SQLException;
     }
 
-    public <T> T inTransaction(Work<T> work) throws LogUnavailable {
-        room.acquireUninterruptibly();
+    public <T> T inTransaction(Work<T> work) throws DeliveryLogException {
+        permits.acquireUninterruptibly();
         try {
-            Absence known = absence;
-            if (known != null && System.nanoTime() - known.nanoTime < AWAY.toNanos()) {
-                throw known.why;
+            Outage known = outage;
+            if (known != null && System.nanoTime() - known.nanoTime < FAIL_FAST_PERIOD.toNanos()) {
+                throw known.cause;
             }
             return run(work);
-        } catch (LogUnavailable e) {
-            if (!e.isRefusal() && (absence == null || !e.equals(absence.why))) {
-                absence = new Absence(e, System.nanoTime());
+        } catch (DeliveryLogException e) {
+            if (!e.isRowRejected() && (outage == null || !e.equals(outage.cause))) {
+                outage = new Outage(e, System.nanoTime());
             }
             throw e;
         } finally {
-            room.release();
+            permits.release();
         }
     }
 
-    private <T> T run(Work<T> work) throws LogUnavailable {
+    private <T> T run(Work<T> work) throws DeliveryLogException {
         try (Connection connection = source.getConnection()) {
             connection.setAutoCommit(false);
             try {
@@ -61,15 +61,15 @@ public final class Database {
                 restore(connection);
             }
         } catch (SQLException e) {
-            throw new LogUnavailable(e);
+            throw new DeliveryLogException(e);
         }
     }
 
-    private static void rollBack(Connection connection, SQLException because) {
+    private static void rollBack(Connection connection, SQLException failure) {
         try {
             connection.rollback();
         } catch (SQLException e) {
-            because.addSuppressed(e);
+            failure.addSuppressed(e);
         }
     }
 

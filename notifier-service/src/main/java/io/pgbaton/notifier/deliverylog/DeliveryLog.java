@@ -2,7 +2,7 @@ package io.pgbaton.notifier.deliverylog;
 
 import io.pgbaton.notifier.delivery.DeliveryStatus;
 import io.pgbaton.notifier.delivery.QueuedDelivery;
-import io.pgbaton.notifier.delivery.Target;
+import io.pgbaton.notifier.delivery.ReceiverId;
 import java.sql.Array;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -52,7 +52,7 @@ public final class DeliveryLog {
             """;
     /// Serializes claims across instances. Otherwise an uncommitted claim would be invisible and could be
     /// overtaken.
-    private static final String ONE_AT_A_TIME =
+    private static final String CLAIM_LOCK =
             "SELECT pg_catalog.pg_advisory_xact_lock(pg_catalog.hashtext('pgbaton notifier claims'))";
 
     private static final String ELSEWHERE = """
@@ -63,7 +63,7 @@ public final class DeliveryLog {
                 AND due > now() + interval '10 seconds')
             """;
 
-    private static final int REPLAYED_AT_ONCE = 10_000;
+    private static final int REPLAY_BATCH_SIZE = 10_000;
 
     private final Database database;
     private final String instance;
@@ -74,10 +74,10 @@ public final class DeliveryLog {
     }
 
     /// Atomically inserts new deliveries. Existing rows are left unchanged.
-    public void open(Collection<QueuedDelivery> here, Collection<QueuedDelivery> anywhere) throws LogUnavailable {
-        List<DeliveryRows.Row> rows = new ArrayList<>(here.size() + anywhere.size());
-        here.forEach(queued -> rows.add(new DeliveryRows.Row(queued, DeliveryStatus.HERE)));
-        anywhere.forEach(queued -> rows.add(new DeliveryRows.Row(queued, DeliveryStatus.ANYWHERE)));
+    public void open(Collection<QueuedDelivery> claimed, Collection<QueuedDelivery> unclaimed) throws DeliveryLogException {
+        List<DeliveryRows.Row> rows = new ArrayList<>(claimed.size() + unclaimed.size());
+        claimed.forEach(queued -> rows.add(new DeliveryRows.Row(queued, DeliveryStatus.HERE)));
+        unclaimed.forEach(queued -> rows.add(new DeliveryRows.Row(queued, DeliveryStatus.ANYWHERE)));
         if (!rows.isEmpty()) {
             database.inTransaction(connection -> {
                 DeliveryRows.insert(connection, rows, "ON CONFLICT DO NOTHING", instance);
@@ -87,7 +87,7 @@ public final class DeliveryLog {
     }
 
     /// Records the status and latest attempt of each delivery. `rows` must not contain a delivery twice.
-    void note(Collection<DeliveryRows.Row> rows) throws LogUnavailable {
+    void note(Collection<DeliveryRows.Row> rows) throws DeliveryLogException {
         database.inTransaction(connection -> {
             DeliveryRows.insert(connection, rows, UPDATE, instance);
             DeliveryRows.insertAttempts(connection, rows);
@@ -96,19 +96,19 @@ public final class DeliveryLog {
     }
 
     /// Claims unclaimed deliveries that are due before `horizon`, except those for the given receivers.
-    public List<QueuedDelivery> claim(int most, Instant horizon, Set<Target> except) throws LogUnavailable {
+    public List<QueuedDelivery> claim(int limit, Instant horizon, Set<ReceiverId> except) throws DeliveryLogException {
         return database.inTransaction(connection -> {
-            try (PreparedStatement lock = connection.prepareStatement(ONE_AT_A_TIME);
+            try (PreparedStatement lock = connection.prepareStatement(CLAIM_LOCK);
                     PreparedStatement claim = connection.prepareStatement(CLAIM)) {
                 lock.execute();
                 claim.setObject(1, DeliveryRows.utc(horizon));
                 claim.setArray(
                         2,
                         connection.createArrayOf(
-                                "text", except.stream().map(Target::toString).toArray()));
+                                "text", except.stream().map(ReceiverId::toString).toArray()));
                 claim.setObject(3, DeliveryRows.utc(horizon));
                 claim.setString(4, instance);
-                claim.setInt(5, most);
+                claim.setInt(5, limit);
                 claim.setString(6, instance);
                 List<QueuedDelivery> claimed = new ArrayList<>();
                 try (ResultSet rows = claim.executeQuery()) {
@@ -122,26 +122,26 @@ public final class DeliveryLog {
     }
 
     /// Returns the pending notifications for these incidents that are unclaimed or claimed by another instance.
-    Set<Owed> elsewhere(Collection<String> incidents) throws LogUnavailable {
+    Set<PendingNotification> pendingElsewhere(Collection<String> incidents) throws DeliveryLogException {
         return database.inTransaction(connection -> {
             try (PreparedStatement select = connection.prepareStatement(ELSEWHERE)) {
                 select.setArray(1, connection.createArrayOf("text", incidents.toArray()));
                 select.setString(2, instance);
-                Set<Owed> elsewhere = new HashSet<>();
+                Set<PendingNotification> pendingElsewhere = new HashSet<>();
                 try (ResultSet row = select.executeQuery()) {
                     while (row.next()) {
-                        elsewhere.add(new Owed(row.getString(1), new Target(row.getString(2), row.getString(3))));
+                        pendingElsewhere.add(new PendingNotification(row.getString(1), new ReceiverId(row.getString(2), row.getString(3))));
                     }
                 }
-                return elsewhere;
+                return pendingElsewhere;
             }
         });
     }
 
-    record Owed(String incident, Target target) {}
+    record PendingNotification(String incident, ReceiverId target) {}
 
     /// Renews this instance's claims on the given deliveries.
-    public void renew(Collection<String> ids) throws LogUnavailable {
+    public void renew(Collection<String> ids) throws DeliveryLogException {
         update(
                 "UPDATE notifier.deliveries SET claimed_until = now() + interval '30 seconds'"
                         + " WHERE claimed_by = ? AND state = 'pending' AND id = ANY (?)",
@@ -149,14 +149,14 @@ public final class DeliveryLog {
     }
 
     /// Releases the claims on the given deliveries.
-    public void release(Collection<String> ids) throws LogUnavailable {
+    public void release(Collection<String> ids) throws DeliveryLogException {
         update(
                 "UPDATE notifier.deliveries SET claimed_by = NULL, claimed_until = NULL"
                         + " WHERE claimed_by = ? AND state = 'pending' AND id = ANY (?)",
                 ids);
     }
 
-    private void update(String sql, Collection<String> ids) throws LogUnavailable {
+    private void update(String sql, Collection<String> ids) throws DeliveryLogException {
         database.inTransaction(connection -> {
             try (PreparedStatement update = connection.prepareStatement(sql)) {
                 update.setString(1, instance);
@@ -169,8 +169,8 @@ public final class DeliveryLog {
     /// Requeues deliveries under their original IDs and returns their number. Stateful receivers are not sent an
     /// outdated state, because no later message would correct it. Other receivers get the replay regardless of the
     /// incident's state.
-    public int replay(ReplayFilter wanted) throws LogUnavailable {
-        OffsetDateTime begun = database.inTransaction(connection -> {
+    public int replay(ReplayFilter filter) throws DeliveryLogException {
+        OffsetDateTime startedAt = database.inTransaction(connection -> {
             try (PreparedStatement now = connection.prepareStatement("SELECT now()");
                     ResultSet row = now.executeQuery()) {
                 row.next();
@@ -178,17 +178,17 @@ public final class DeliveryLog {
             }
         });
         int all = 0;
-        int some;
+        int batch;
         do {
-            some = replay(wanted, all == 0 ? OffsetDateTime.MAX : begun);
-            all += some;
-        } while (some == REPLAYED_AT_ONCE);
+            batch = replay(filter, all == 0 ? OffsetDateTime.MAX : startedAt);
+            all += batch;
+        } while (batch == REPLAY_BATCH_SIZE);
         return all;
     }
 
     /// Replays one batch of deliveries queued before `before`. Replayed rows get a later time and are not selected
     /// again.
-    private int replay(ReplayFilter wanted, OffsetDateTime before) throws LogUnavailable {
+    private int replay(ReplayFilter filter, OffsetDateTime before) throws DeliveryLogException {
         return database.inTransaction(connection -> {
             try (PreparedStatement update = connection.prepareStatement("""
                     WITH again AS MATERIALIZED (
@@ -217,24 +217,24 @@ public final class DeliveryLog {
                         event = coalesce(d.event, (SELECT e.event FROM notifier.events e WHERE e.id = d.event_id))
                     FROM again WHERE d.id = again.id
                     """)) {
-                Array showingState = connection.createArrayOf("text", Target.SHOWING_STATE.toArray());
+                Array showingState = connection.createArrayOf("text", ReceiverId.STATEFUL_KINDS.toArray());
                 update.setArray(1, showingState);
-                update.setString(2, wanted.id());
-                update.setBoolean(3, wanted.delivered());
-                update.setString(4, wanted.id());
-                update.setString(5, wanted.target());
-                update.setString(6, wanted.cluster());
-                update.setObject(7, DeliveryRows.utc(wanted.since()));
+                update.setString(2, filter.id());
+                update.setBoolean(3, filter.delivered());
+                update.setString(4, filter.id());
+                update.setString(5, filter.target());
+                update.setString(6, filter.cluster());
+                update.setObject(7, DeliveryRows.utc(filter.since()));
                 update.setObject(8, before);
                 update.setArray(9, showingState);
-                update.setInt(10, REPLAYED_AT_ONCE);
+                update.setInt(10, REPLAY_BATCH_SIZE);
                 return update.executeUpdate();
             }
         });
     }
 
     /// Releases all claims of this instance, including those of a previous run.
-    public void releaseAll() throws LogUnavailable {
+    public void releaseAll() throws DeliveryLogException {
         database.inTransaction(connection -> {
             try (PreparedStatement release = connection.prepareStatement("UPDATE notifier.deliveries"
                     + " SET claimed_by = NULL, claimed_until = NULL WHERE claimed_by = ? AND state = 'pending'")) {
@@ -245,7 +245,7 @@ public final class DeliveryLog {
     }
 
     /// Deletes a batch of completed deliveries older than `retention`, their attempts, and unreferenced events.
-    public void prune(Duration kept, int most) throws LogUnavailable {
+    public void prune(Duration retention, int limit) throws DeliveryLogException {
         database.inTransaction(connection -> {
             try (PreparedStatement events = connection.prepareStatement("""
                     DELETE FROM notifier.events WHERE id IN (
@@ -253,8 +253,8 @@ public final class DeliveryLog {
                           AND NOT EXISTS (SELECT 1 FROM notifier.deliveries d WHERE d.event_id = e.id)
                         LIMIT ?)
                     """)) {
-                events.setDouble(1, (double) kept.toSeconds());
-                events.setInt(2, most);
+                events.setDouble(1, (double) retention.toSeconds());
+                events.setInt(2, limit);
                 events.executeUpdate();
             }
             try (PreparedStatement delete = connection.prepareStatement("""
@@ -265,8 +265,8 @@ public final class DeliveryLog {
                         RETURNING id)
                     DELETE FROM notifier.attempts WHERE delivery_id IN (SELECT id FROM old)
                     """)) {
-                delete.setDouble(1, (double) kept.toSeconds());
-                delete.setInt(2, most);
+                delete.setDouble(1, (double) retention.toSeconds());
+                delete.setInt(2, limit);
                 return delete.executeUpdate();
             }
         });

@@ -1,7 +1,7 @@
 package io.pgbaton.notifier.deliverylog;
 
 import io.pgbaton.notifier.listing.ListPage;
-import io.pgbaton.notifier.listing.ListQuestion;
+import io.pgbaton.notifier.listing.PageQuery;
 import java.sql.Array;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -31,25 +31,25 @@ public final class DeliveryLogReader {
     /// everything.
     public record Filter(String event, String cluster, String state, String target) {}
 
-    public ListPage<LoggedDelivery> find(Filter filter, ListQuestion page) throws LogUnavailable {
+    public ListPage<LoggedDelivery> find(Filter filter, PageQuery page) throws DeliveryLogException {
         StringBuilder select = new StringBuilder("SELECT *, bus_offset AS place FROM notifier.deliveries WHERE true");
         List<String> values = new ArrayList<>();
-        BiConsumer<String, String> narrow = (condition, value) -> {
+        BiConsumer<String, String> addCondition = (condition, value) -> {
             if (!value.isEmpty()) {
                 select.append(" AND ").append(condition);
-                condition.chars().filter(letter -> letter == '?').forEach(_ -> values.add(value));
+                condition.chars().filter(character -> character == '?').forEach(_ -> values.add(value));
             }
         };
         // Filter through the events table, which is smaller and indexed.
-        narrow.accept(
+        addCondition.accept(
                 "event_id IN (SELECT ?::text UNION ALL SELECT id FROM notifier.events WHERE kind = ?)", filter.event());
-        narrow.accept("event_id IN (SELECT id FROM notifier.events WHERE event ->> 'cluster' = ?)", filter.cluster());
-        narrow.accept("state = ?", filter.state());
-        narrow.accept("? IN (target_kind || ':' || target, target)", filter.target());
+        addCondition.accept("event_id IN (SELECT id FROM notifier.events WHERE event ->> 'cluster' = ?)", filter.cluster());
+        addCondition.accept("state = ?", filter.state());
+        addCondition.accept("? IN (target_kind || ':' || target, target)", filter.target());
         return database.inTransaction(connection -> read(connection, page, select.toString(), values));
     }
 
-    public Backlog backlog() throws LogUnavailable {
+    public Backlog backlog() throws DeliveryLogException {
         return database.inTransaction(connection -> {
             try (PreparedStatement count = connection.prepareStatement("""
                             SELECT count(*), greatest(coalesce(extract(epoch FROM now() - min(since)), 0), 0)
@@ -62,40 +62,40 @@ public final class DeliveryLogReader {
     }
 
     private static ListPage<LoggedDelivery> read(
-            Connection connection, ListQuestion page, String select, List<String> values) throws SQLException {
-        Map<String, LoggedDelivery.Tried> only = new HashMap<>();
+            Connection connection, PageQuery page, String select, List<String> values) throws SQLException {
+        Map<String, LoggedDelivery.AttemptInfo> inlineAttempts = new HashMap<>();
         ListPage<LoggedDelivery> deliveries = page.find(connection, select, values, row -> {
             if (row.getString("result") != null) {
-                only.put(row.getString("id"), attempt(row, "attempts", "finished_at"));
+                inlineAttempts.put(row.getString("id"), attempt(row, "attempts", "finished_at"));
             }
             return Optional.of(delivery(row));
         });
-        Map<String, List<LoggedDelivery.Tried>> tried = new HashMap<>();
-        deliveries.rows().forEach(each -> tried.put(each.id(), new ArrayList<>()));
-        addAttempts(connection, tried);
-        only.forEach((id, attempt) ->
-                tried.computeIfAbsent(id, _ -> new ArrayList<>()).add(attempt));
+        Map<String, List<LoggedDelivery.AttemptInfo>> attempts = new HashMap<>();
+        deliveries.rows().forEach(each -> attempts.put(each.id(), new ArrayList<>()));
+        addAttempts(connection, attempts);
+        inlineAttempts.forEach((id, attempt) ->
+                attempts.computeIfAbsent(id, _ -> new ArrayList<>()).add(attempt));
         return deliveries.map(each -> new LoggedDelivery(
-                each.id(), each.about(), each.addressed(), each.state(), tried.getOrDefault(each.id(), List.of())));
+                each.id(), each.about(), each.addressed(), each.state(), attempts.getOrDefault(each.id(), List.of())));
     }
 
-    private static void addAttempts(Connection connection, Map<String, List<LoggedDelivery.Tried>> tried)
+    private static void addAttempts(Connection connection, Map<String, List<LoggedDelivery.AttemptInfo>> attempts)
             throws SQLException {
-        Array ids = connection.createArrayOf("text", tried.keySet().toArray());
+        Array ids = connection.createArrayOf("text", attempts.keySet().toArray());
         try (PreparedStatement select = connection.prepareStatement(
                 "SELECT * FROM notifier.attempts WHERE delivery_id = ANY (?) ORDER BY delivery_id, replay, number")) {
             select.setArray(1, ids);
             try (ResultSet row = select.executeQuery()) {
                 while (row.next()) {
-                    tried.computeIfAbsent(row.getString("delivery_id"), _ -> new ArrayList<>())
+                    attempts.computeIfAbsent(row.getString("delivery_id"), _ -> new ArrayList<>())
                             .add(attempt(row, "number", "at"));
                 }
             }
         }
     }
 
-    private static LoggedDelivery.Tried attempt(ResultSet row, String number, String at) throws SQLException {
-        return new LoggedDelivery.Tried(
+    private static LoggedDelivery.AttemptInfo attempt(ResultSet row, String number, String at) throws SQLException {
+        return new LoggedDelivery.AttemptInfo(
                 row.getInt(number),
                 row.getObject(at, OffsetDateTime.class).toInstant(),
                 row.getString("result"),
@@ -107,7 +107,7 @@ public final class DeliveryLogReader {
         String state = row.getString("state");
         return new LoggedDelivery(
                 row.getString("id"),
-                new LoggedDelivery.About(
+                new LoggedDelivery.EventInfo(
                         row.getString("event_id"),
                         row.getString("event_kind"),
                         row.getString("cluster"),
@@ -115,7 +115,7 @@ public final class DeliveryLogReader {
                         row.getObject("occurred_at", OffsetDateTime.class).toInstant(),
                         row.getString("incident"),
                         row.getString("turn")),
-                new LoggedDelivery.Addressed(
+                new LoggedDelivery.RecipientInfo(
                         row.getString("subscription"), row.getString("target_kind"), row.getString("target")),
                 new LoggedDelivery.State(
                         state,

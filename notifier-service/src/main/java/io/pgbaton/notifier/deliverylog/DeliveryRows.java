@@ -5,12 +5,12 @@ import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.notifier.delivery.Attempt;
 import io.pgbaton.notifier.delivery.Delivery;
 import io.pgbaton.notifier.delivery.DeliveryStatus;
-import io.pgbaton.notifier.delivery.Progress;
+import io.pgbaton.notifier.delivery.DeliveryProgress;
 import io.pgbaton.notifier.delivery.QueuedDelivery;
-import io.pgbaton.notifier.delivery.Target;
+import io.pgbaton.notifier.delivery.ReceiverId;
 import io.pgbaton.notifier.incident.EventPosition;
 import io.pgbaton.notifier.incident.Notice;
-import io.pgbaton.notifier.incident.Turn;
+import io.pgbaton.notifier.incident.IncidentTransition;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -37,48 +37,48 @@ final class DeliveryRows {
             Columns.text(event -> event.subject().kind()),
             Columns.text(event -> new String(JsonCodec.write(event), StandardCharsets.UTF_8).replace("\\u0000", "")));
 
-    private static final Columns<Said> SAID = Columns.of(
-            Columns.text(said -> said.notice.event().id()),
-            Columns.text(said -> said.notice.event().subject().kind()),
-            Columns.text(said -> said.notice.event().cluster().name()),
-            Columns.text(said -> said.notice.event().outcome().severity().name()),
-            Columns.time(said -> said.notice.event().at()),
-            Columns.text(said -> said.notice.incident()),
-            Columns.text(said -> said.notice.turn().wireName()),
-            Columns.number(said -> (long) said.position.partition()),
-            Columns.number(said -> said.position.offset()));
+    private static final Columns<PositionedNotice> NOTICE = Columns.of(
+            Columns.text(positioned -> positioned.notice.event().id()),
+            Columns.text(positioned -> positioned.notice.event().subject().kind()),
+            Columns.text(positioned -> positioned.notice.event().cluster().name()),
+            Columns.text(positioned -> positioned.notice.event().outcome().severity().name()),
+            Columns.time(positioned -> positioned.notice.event().at()),
+            Columns.text(positioned -> positioned.notice.incident()),
+            Columns.text(positioned -> positioned.notice.transition().wireName()),
+            Columns.number(positioned -> (long) positioned.position.partition()),
+            Columns.number(positioned -> positioned.position.offset()));
 
-    private static final Columns<Addressee> ADDRESSEE = Columns.of(
-            Columns.text(Addressee::subscription),
+    private static final Columns<Recipient> RECIPIENT = Columns.of(
+            Columns.text(Recipient::subscription),
             Columns.text(to -> to.target.kind()),
             Columns.text(to -> to.target.name()),
             Columns.number(to -> to.target.followsIncidents() ? 1L : 0L));
 
-    private static final Columns<Numbered> DELIVERY = Columns.of(
+    private static final Columns<IndexedRow> DELIVERY = Columns.of(
             Columns.text(each -> each.row.queued.id()),
-            Columns.number(each -> (long) each.said),
+            Columns.number(each -> (long) each.positioned),
             Columns.number(each -> (long) each.to),
             Columns.time(each -> each.row.queued.progress().since()),
             Columns.time(each -> each.row.queued.progress().due()),
             Columns.number(each -> (long) each.row.queued.progress().attempts()),
             Columns.text(each -> each.row.status.state()),
             Columns.time(each -> each.row.finishedAt()),
-            Columns.text(each -> each.row.queued.progress().givenUp()),
+            Columns.text(each -> each.row.queued.progress().abandoned()),
             Columns.text(each -> each.row.status == DeliveryStatus.HERE ? each.instance : null),
             Columns.text(
-                    each -> each.row.only().map(only -> only.outcome().label()).orElse(null)),
+                    each -> each.row.inlineAttempt().map(inlineAttempt -> inlineAttempt.outcome().label()).orElse(null)),
             Columns.text(
-                    each -> each.row.only().map(only -> only.outcome().reply()).orElse(null)),
+                    each -> each.row.inlineAttempt().map(inlineAttempt -> inlineAttempt.outcome().reply()).orElse(null)),
             Columns.number(
-                    each -> each.row.only().map(only -> only.took().toMillis()).orElse(null)));
+                    each -> each.row.inlineAttempt().map(inlineAttempt -> inlineAttempt.duration().toMillis()).orElse(null)));
 
-    private static final Columns<Tried> ATTEMPT = Columns.of(
+    private static final Columns<AttemptRow> ATTEMPT = Columns.of(
             Columns.text(each -> each.row.queued.id()),
             Columns.number(each -> (long) each.attempt.number()),
             Columns.time(each -> each.attempt.at()),
             Columns.text(each -> each.attempt.outcome().label()),
             Columns.text(each -> each.attempt.outcome().reply()),
-            Columns.number(each -> each.attempt.took().toMillis()),
+            Columns.number(each -> each.attempt.duration().toMillis()),
             Columns.time(
                     each -> each.row.isPending() ? each.row.queued.progress().due() : null));
 
@@ -87,7 +87,7 @@ final class DeliveryRows {
             INSERT INTO notifier.events (id, kind, since, event)
             SELECT id, kind, now(), document::jsonb FROM unnest(%s) AS v (id, kind, document) ORDER BY id
             ON CONFLICT DO NOTHING
-            """.formatted(EVENT.places());
+            """.formatted(EVENT.placeholders());
 
     private static final String INSERT = """
             WITH said AS MATERIALIZED (
@@ -109,13 +109,13 @@ final class DeliveryRows {
             JOIN said e ON e.n = v.said JOIN addressees t ON t.n = v.addressee
             ORDER BY v.id
             """.formatted(
-                    SAID.places(),
-                    ADDRESSEE.places(),
+                    NOTICE.placeholders(),
+                    RECIPIENT.placeholders(),
                     time("e.at"),
                     time("v.since"),
                     time("v.due"),
                     time("v.finished_at"),
-                    DELIVERY.places());
+                    DELIVERY.placeholders());
 
     private static final String INSERT_ATTEMPTS = """
             INSERT INTO notifier.attempts (delivery_id, replay, number, at, result, reply, millis, next_at)
@@ -124,7 +124,7 @@ final class DeliveryRows {
             JOIN notifier.deliveries d ON d.id = v.id
             ORDER BY d.id
             ON CONFLICT DO NOTHING
-            """.formatted(time("v.at"), time("v.next_at"), ATTEMPT.places());
+            """.formatted(time("v.at"), time("v.next_at"), ATTEMPT.placeholders());
 
     private DeliveryRows() {}
 
@@ -149,61 +149,61 @@ final class DeliveryRows {
 
         /// Returns the attempt of a delivery that completed on its first attempt. This common case is stored
         /// inline.
-        private Optional<Attempt> only() {
+        private Optional<Attempt> inlineAttempt() {
             return Optional.ofNullable(queued.progress().last()).filter(last -> !isPending() && last.number() == 1);
         }
     }
 
     /// A notice, which is shared by the deliveries to all of its receivers.
-    private record Said(Notice notice, EventPosition position) {}
+    private record PositionedNotice(Notice notice, EventPosition position) {}
 
-    private record Addressee(String subscription, Target target) {}
+    private record Recipient(String subscription, ReceiverId target) {}
 
-    private record Numbered(Row row, int said, int to, String instance) {}
+    private record IndexedRow(Row row, int positioned, int to, String instance) {}
 
-    private record Tried(Row row, Attempt attempt) {}
+    private record AttemptRow(Row row, Attempt attempt) {}
 
     /// Inserts the rows. If `onConflict` updates, `rows` must not contain a delivery twice.
     static void insert(Connection connection, Collection<Row> rows, String onConflict, String instance)
             throws SQLException {
         Map<String, ClusterEvent> events = new LinkedHashMap<>();
-        List<Said> said = new ArrayList<>();
+        List<PositionedNotice> positioned = new ArrayList<>();
         IdentityHashMap<Notice, Integer> notices = new IdentityHashMap<>();
-        Map<Addressee, Integer> addressees = new LinkedHashMap<>();
-        List<Numbered> numbered = new ArrayList<>(rows.size());
+        Map<Recipient, Integer> recipients = new LinkedHashMap<>();
+        List<IndexedRow> indexed = new ArrayList<>(rows.size());
         for (Row row : rows) {
             Delivery delivery = row.queued.delivery();
             int notice = notices.computeIfAbsent(delivery.notice(), one -> {
                 events.putIfAbsent(one.event().id(), one.event());
-                said.add(new Said(one, row.queued.position()));
-                return said.size();
+                positioned.add(new PositionedNotice(one, row.queued.position()));
+                return positioned.size();
             });
-            int to = addressees.computeIfAbsent(
-                    new Addressee(delivery.subscription(), delivery.target()), _ -> addressees.size() + 1);
-            numbered.add(new Numbered(row, notice, to, instance));
+            int to = recipients.computeIfAbsent(
+                    new Recipient(delivery.subscription(), delivery.target()), _ -> recipients.size() + 1);
+            indexed.add(new IndexedRow(row, notice, to, instance));
         }
         try (PreparedStatement first = connection.prepareStatement(INSERT_EVENTS);
                 PreparedStatement insert = connection.prepareStatement(INSERT + onConflict)) {
             EVENT.bind(first, 0, List.copyOf(events.values()));
             first.executeUpdate();
-            int bound = ADDRESSEE.bind(insert, SAID.bind(insert, 0, said), List.copyOf(addressees.keySet()));
-            DELIVERY.bind(insert, bound, numbered);
+            int bound = RECIPIENT.bind(insert, NOTICE.bind(insert, 0, positioned), List.copyOf(recipients.keySet()));
+            DELIVERY.bind(insert, bound, indexed);
             insert.executeUpdate();
         }
     }
 
     /// Inserts each delivery's latest attempt unless it is stored inline. The deliveries must already exist.
     static void insertAttempts(Connection connection, Collection<Row> rows) throws SQLException {
-        List<Tried> tried = new ArrayList<>();
+        List<AttemptRow> attempts = new ArrayList<>();
         for (Row row : rows) {
             Attempt last = row.queued.progress().last();
-            if (last != null && row.only().isEmpty()) {
-                tried.add(new Tried(row, last));
+            if (last != null && row.inlineAttempt().isEmpty()) {
+                attempts.add(new AttemptRow(row, last));
             }
         }
-        if (!tried.isEmpty()) {
+        if (!attempts.isEmpty()) {
             try (PreparedStatement insert = connection.prepareStatement(INSERT_ATTEMPTS)) {
-                ATTEMPT.bind(insert, 0, tried);
+                ATTEMPT.bind(insert, 0, attempts);
                 insert.executeUpdate();
             }
         }
@@ -215,14 +215,14 @@ final class DeliveryRows {
         if (!(JsonCodec.read(json, ClusterEvent.class) instanceof JsonCodec.Known<ClusterEvent>(ClusterEvent event))) {
             return Optional.empty();
         }
-        Target target = new Target(row.getString("target_kind"), row.getString("target"));
-        Notice notice = Notice.of(event).as(Turn.named(row.getString("turn")), row.getString("incident"));
+        ReceiverId target = new ReceiverId(row.getString("target_kind"), row.getString("target"));
+        Notice notice = Notice.of(event).withTransition(IncidentTransition.named(row.getString("turn")), row.getString("incident"));
         Delivery delivery = new Delivery(row.getString("id"), notice, row.getString("subscription"), target);
         EventPosition position = new EventPosition(row.getInt("bus_partition"), row.getLong("bus_offset"));
         return Optional.of(new QueuedDelivery(
                 delivery,
                 position,
-                new Progress(row.getInt("attempts"), instant(row, "since"), instant(row, "due"), null, null)));
+                new DeliveryProgress(row.getInt("attempts"), instant(row, "since"), instant(row, "due"), null, null)));
     }
 
     static OffsetDateTime utc(Instant instant) {

@@ -1,7 +1,7 @@
 package io.pgbaton.notifier.deliverylog;
 
-import io.pgbaton.notifier.delivery.Target;
-import io.pgbaton.notifier.endpoint.Endpoint;
+import io.pgbaton.notifier.delivery.ReceiverId;
+import io.pgbaton.notifier.endpoint.NotificationReceiver;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -11,34 +11,34 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /// Tracks receivers that responded with 410 Gone. The set is held in memory and persisted when the database is
 /// available.
-public final class DisabledEndpoints {
+public final class DisabledReceivers {
 
     private final Database database;
     private final Map<String, Gone> gone = new ConcurrentHashMap<>();
 
-    public DisabledEndpoints(Database database) {
+    public DisabledReceivers(Database database) {
         this.database = database;
     }
 
-    private record Gone(String fingerprint, Instant since, String why) {}
+    private record Gone(String fingerprint, Instant since, String reason) {}
 
-    public boolean contains(Endpoint endpoint) {
+    public boolean contains(NotificationReceiver endpoint) {
         Gone known = gone.get(endpoint.target().toString());
         return known != null && known.fingerprint.equals(endpoint.fingerprint());
     }
 
-    public void add(Endpoint endpoint, Instant since, String why) {
-        gone.put(endpoint.target().toString(), new Gone(endpoint.fingerprint(), since, why));
+    public void add(NotificationReceiver endpoint, Instant since, String reason) {
+        gone.put(endpoint.target().toString(), new Gone(endpoint.fingerprint(), since, reason));
     }
 
     /// Whether the receiver was disabled at any address. Used for a gauge.
-    public boolean contains(Target target) {
+    public boolean contains(ReceiverId target) {
         return gone.containsKey(target.toString());
     }
 
     /// Merges the in-memory set and the table in both directions.
-    public void synchronize() throws LogUnavailable {
-        Map<String, Gone> here = Map.copyOf(gone);
+    public void synchronize() throws DeliveryLogException {
+        Map<String, Gone> snapshot = Map.copyOf(gone);
         database.inTransaction(connection -> {
             try (PreparedStatement upsert = connection.prepareStatement("""
                     INSERT INTO notifier.disabled_endpoints (target, fingerprint, since, why) VALUES (?, ?, ?, ?)
@@ -46,11 +46,11 @@ public final class DisabledEndpoints {
                         fingerprint = excluded.fingerprint, since = excluded.since, why = excluded.why
                     WHERE disabled_endpoints.fingerprint <> excluded.fingerprint
                     """)) {
-                for (Map.Entry<String, Gone> each : here.entrySet()) {
+                for (Map.Entry<String, Gone> each : snapshot.entrySet()) {
                     upsert.setString(1, each.getKey());
                     upsert.setString(2, each.getValue().fingerprint);
                     upsert.setObject(3, DeliveryRows.utc(each.getValue().since));
-                    upsert.setString(4, each.getValue().why);
+                    upsert.setString(4, each.getValue().reason);
                     upsert.addBatch();
                 }
                 upsert.executeBatch();

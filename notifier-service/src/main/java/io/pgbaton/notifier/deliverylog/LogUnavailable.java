@@ -3,16 +3,16 @@ package io.pgbaton.notifier.deliverylog;
 import java.sql.SQLException;
 
 /// Thrown when a query on the history database fails. Deliveries continue regardless.
-public final class LogUnavailable extends Exception {
+public final class DeliveryLogException extends Exception {
 
     private static final long serialVersionUID = 1L;
 
-    LogUnavailable(Exception cause) {
+    DeliveryLogException(Exception cause) {
         super(firstLine(cause), cause);
     }
 
     /// Whether the database is available but rejected the row (SQLSTATE classes 22 and 23).
-    public boolean isRefusal() {
+    public boolean isRowRejected() {
         return getCause() instanceof SQLException e
                 && e.getSQLState() != null
                 && (e.getSQLState().startsWith("22") || e.getSQLState().startsWith("23"));

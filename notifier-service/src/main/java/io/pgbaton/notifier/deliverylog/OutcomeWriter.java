@@ -20,18 +20,18 @@ import org.slf4j.LoggerFactory;
 public final class OutcomeWriter {
 
     private static final Logger LOG = LoggerFactory.getLogger(OutcomeWriter.class);
-    private static final int AT_ONCE = 1_000;
-    private static final Duration GATHER = Duration.ofMillis(20);
-    private static final Duration LOOK = Duration.ofMillis(200);
-    private static final Duration JOIN = Duration.ofSeconds(4);
+    private static final int MAX_BATCH_SIZE = 1_000;
+    private static final Duration LINGER = Duration.ofMillis(20);
+    private static final Duration POLL_TIMEOUT = Duration.ofMillis(200);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(4);
 
     private final BufferedDeliveryLog deliveryLog;
     private final Bounds bounds;
-    private final Semaphore room;
-    private final BlockingQueue<Ended> waiting = new LinkedBlockingQueue<>();
+    private final Semaphore permits;
+    private final BlockingQueue<PendingWrite> waiting = new LinkedBlockingQueue<>();
     private final Thread loop =
             Thread.ofPlatform().name("outcome-writer").daemon().unstarted(this::run);
-    private volatile boolean open = true;
+    private volatile boolean running = true;
 
     public OutcomeWriter(BufferedDeliveryLog deliveryLog) {
         this(deliveryLog, new Bounds(2_000, Duration.ofSeconds(10)));
@@ -40,13 +40,13 @@ public final class OutcomeWriter {
     OutcomeWriter(BufferedDeliveryLog deliveryLog, Bounds bounds) {
         this.deliveryLog = deliveryLog;
         this.bounds = bounds;
-        this.room = new Semaphore(bounds.most());
+        this.permits = new Semaphore(bounds.capacity());
     }
 
     /// The normal buffer capacity, and the timeout for acquiring space or waiting for a write.
-    record Bounds(int most, Duration patience) {}
+    record Bounds(int capacity, Duration timeout) {}
 
-    private record Ended(DeliveryRows.Row row, Runnable written, boolean hadRoom) {}
+    private record PendingWrite(DeliveryRows.Row row, Runnable written, boolean holdsPermit) {}
 
     public void start() {
         loop.start();
@@ -58,24 +58,24 @@ public final class OutcomeWriter {
 
     /// Queues a write. `written` runs once the row is stored or buffered for later.
     public void write(QueuedDelivery queued, DeliveryStatus status, Runnable written) {
-        waiting.add(new Ended(new DeliveryRows.Row(queued, status), written, awaitRoom()));
+        waiting.add(new PendingWrite(new DeliveryRows.Row(queued, status), written, acquirePermit()));
     }
 
     /// Reserves buffer space for one row without blocking. Returns false if there is none.
     public boolean reserve() {
-        return room.tryAcquire();
+        return permits.tryAcquire();
     }
 
     /// Queues a write after a successful [#reserve].
-    public void writeInReserved(QueuedDelivery queued, DeliveryStatus status, Runnable written) {
-        waiting.add(new Ended(new DeliveryRows.Row(queued, status), written, true));
+    public void writeReserved(QueuedDelivery queued, DeliveryStatus status, Runnable written) {
+        waiting.add(new PendingWrite(new DeliveryRows.Row(queued, status), written, true));
     }
 
     /// Returns false on timeout. The overflow is bounded by the deliveries that are already in memory.
-    private boolean awaitRoom() {
+    private boolean acquirePermit() {
         try {
-            long patience = deliveryLog.isBehind() ? 0 : bounds.patience().toMillis();
-            if (room.tryAcquire(patience, TimeUnit.MILLISECONDS)) {
+            long timeout = deliveryLog.isBehind() ? 0 : bounds.timeout().toMillis();
+            if (permits.tryAcquire(timeout, TimeUnit.MILLISECONDS)) {
                 return true;
             }
             if (deliveryLog.behind(true)) {
@@ -96,7 +96,7 @@ public final class OutcomeWriter {
         CountDownLatch written = new CountDownLatch(1);
         write(queued, status, written::countDown);
         try {
-            if (!written.await(bounds.patience().toMillis(), TimeUnit.MILLISECONDS)) {
+            if (!written.await(bounds.timeout().toMillis(), TimeUnit.MILLISECONDS)) {
                 LOG.warn("Timed out waiting to record delivery {}; continuing", queued.id());
             }
         } catch (InterruptedException e) {
@@ -105,19 +105,19 @@ public final class OutcomeWriter {
     }
 
     private void run() {
-        List<Ended> group = new ArrayList<>(AT_ONCE);
+        List<PendingWrite> batch = new ArrayList<>(MAX_BATCH_SIZE);
         try {
-            while (open || !waiting.isEmpty()) {
-                Ended first = waiting.poll(LOOK.toMillis(), TimeUnit.MILLISECONDS);
+            while (running || !waiting.isEmpty()) {
+                PendingWrite first = waiting.poll(POLL_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
                 if (first != null) {
-                    group.add(first);
-                    if (waiting.size() < AT_ONCE / 4) {
-                        Thread.sleep(GATHER);
+                    batch.add(first);
+                    if (waiting.size() < MAX_BATCH_SIZE / 4) {
+                        Thread.sleep(LINGER);
                     }
-                    waiting.drainTo(group, AT_ONCE - 1);
-                    write(group);
-                    leave(group);
-                    group.clear();
+                    waiting.drainTo(batch, MAX_BATCH_SIZE - 1);
+                    write(batch);
+                    releasePermits(batch);
+                    batch.clear();
                 }
             }
         } catch (InterruptedException e) {
@@ -125,35 +125,35 @@ public final class OutcomeWriter {
         }
     }
 
-    private void leave(List<Ended> group) {
-        room.release((int) group.stream().filter(Ended::hadRoom).count());
-        if (waiting.size() <= bounds.most() / 2 && deliveryLog.behind(false)) {
+    private void releasePermits(List<PendingWrite> batch) {
+        permits.release((int) batch.stream().filter(PendingWrite::holdsPermit).count());
+        if (waiting.size() <= bounds.capacity() / 2 && deliveryLog.behind(false)) {
             LOG.info("The history database has caught up");
         }
     }
 
-    private void write(List<Ended> group) {
+    private void write(List<PendingWrite> batch) {
         try {
-            deliveryLog.note(group.stream().map(Ended::row).toList());
-            group.forEach(each -> each.written.run());
+            deliveryLog.note(batch.stream().map(PendingWrite::row).toList());
+            batch.forEach(each -> each.written.run());
         } catch (RuntimeException e) {
-            if (group.size() > 1) {
+            if (batch.size() > 1) {
                 // Retry row by row, so that one invalid row does not block the others.
-                group.forEach(each -> write(List.of(each)));
+                batch.forEach(each -> write(List.of(each)));
                 return;
             }
-            Ended odd = group.getFirst();
+            PendingWrite failed = batch.getFirst();
             LOG.error(
                     "Failed to record the outcome of delivery {}",
-                    odd.row.queued().id(),
+                    failed.row.queued().id(),
                     e);
-            odd.written.run();
+            failed.written.run();
         }
     }
 
     /// Flushes the remaining rows and stops.
     public void stop() throws InterruptedException {
-        open = false;
-        loop.join(JOIN);
+        running = false;
+        loop.join(STOP_TIMEOUT);
     }
 }

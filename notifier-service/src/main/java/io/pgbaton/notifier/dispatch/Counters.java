@@ -10,16 +10,16 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /// Prometheus counters and timers for events and deliveries. Labels have low cardinality.
-public final class Counters {
+public final class DeliveryMetrics {
 
     private final MeterRegistry registry;
     private final Map<String, Counter> deliveries = new ConcurrentHashMap<>();
     private final Map<String, Timer> latencies = new ConcurrentHashMap<>();
 
-    public Counters(MeterRegistry registry) {
+    public DeliveryMetrics(MeterRegistry registry) {
         this.registry = registry;
         // Register at startup, so that an alert on an increase sees the first increment.
-        buried();
+        deadLetters();
         for (String result : new String[] {"known", "unknown-kind", "malformed"}) {
             events(result);
         }
@@ -53,7 +53,7 @@ public final class Counters {
                 .record(TimeUnit.NANOSECONDS.convert(sinceEvent), TimeUnit.NANOSECONDS);
     }
 
-    Counter buried() {
+    Counter deadLetters() {
         return Counter.builder("notifier.dead.letters")
                 .description("Deliveries that failed permanently")
                 .register(registry);

@@ -6,8 +6,8 @@ import io.pgbaton.notifier.delivery.QueuedDelivery;
 public interface DeadLetterQueue {
 
     /// Returns true once the delivery is stored durably. The same delivery may be stored twice.
-    boolean bury(QueuedDelivery queued, String why);
+    boolean store(QueuedDelivery queued, String reason);
 
     /// Publishes an event that reports the failed delivery.
-    void announce(QueuedDelivery queued, String why);
+    void publishFailureEvent(QueuedDelivery queued, String reason);
 }

@@ -4,7 +4,7 @@ import io.pgbaton.notifier.delivery.AttemptOutcome;
 import io.pgbaton.notifier.delivery.CircuitBreaker;
 import io.pgbaton.notifier.delivery.OrderingKey;
 import io.pgbaton.notifier.delivery.QueuedDelivery;
-import io.pgbaton.notifier.delivery.Target;
+import io.pgbaton.notifier.delivery.ReceiverId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -29,40 +29,40 @@ import java.util.stream.Collectors;
 /// There may be thousands of lanes, so only those that changed or whose timer fired are examined.
 public final class DeliveryQueue {
 
-    private static final Duration LONGEST_NAP = Duration.ofSeconds(1);
-    private static final Duration SHORTEST_NAP = Duration.ofMillis(50);
+    private static final Duration MAX_WAIT = Duration.ofSeconds(1);
+    private static final Duration MIN_WAIT = Duration.ofMillis(50);
 
-    private static final Duration GATHER = Duration.ofMillis(2);
-    private static final int MANY = 50;
+    private static final Duration LINGER = Duration.ofMillis(2);
+    private static final int LINGER_THRESHOLD = 50;
 
-    private final Duration patience;
+    private final Duration holdBack;
     private final CircuitBreakers breakers;
     private final Map<String, QueuedDelivery> queuedDeliveries = new HashMap<>();
-    private final Map<Target, Integer> sizes = new HashMap<>();
-    private int people;
+    private final Map<ReceiverId, Integer> sizes = new HashMap<>();
+    private int humanFacingCount;
     private final Map<OrderingKey, Lane> lanes = new HashMap<>();
-    private final Map<Target, Set<OrderingKey>> awake = new LinkedHashMap<>();
-    private final PriorityQueue<Alarm> asleep = new PriorityQueue<>(Comparator.comparing(Alarm::at));
-    private final Set<String> underWay = new HashSet<>();
+    private final Map<ReceiverId, Set<OrderingKey>> readyLanes = new LinkedHashMap<>();
+    private final PriorityQueue<LaneTimer> timers = new PriorityQueue<>(Comparator.comparing(LaneTimer::at));
+    private final Set<String> inFlight = new HashSet<>();
     private final Semaphore changes = new Semaphore(0);
-    private final OlderInLog older = new OlderInLog();
+    private final BackloggedReceivers older = new BackloggedReceivers();
 
-    private record Alarm(Instant at, OrderingKey lane) {}
+    private record LaneTimer(Instant at, OrderingKey lane) {}
 
     /// Creates a queue that allows `maxInFlight` concurrent deliveries per receiver.
-    public DeliveryQueue(Duration patience, CircuitBreaker.Rules rules, int width) {
-        this.patience = patience;
-        this.breakers = new CircuitBreakers(rules, width);
+    public DeliveryQueue(Duration holdBack, CircuitBreaker.Rules rules, int maxInFlight) {
+        this.holdBack = holdBack;
+        this.breakers = new CircuitBreakers(rules, maxInFlight);
     }
 
     /// Returns the receivers that have older deliveries in the delivery log than in this queue.
-    OlderInLog older() {
+    BackloggedReceivers older() {
         return older;
     }
 
     /// Sets the per-second rate limits.
-    public synchronized void pace(Map<Target, Integer> perSecond, Instant now) {
-        breakers.pace(perSecond, now);
+    public synchronized void setRateLimits(Map<ReceiverId, Integer> perSecond, Instant now) {
+        breakers.setRateLimits(perSecond, now);
     }
 
     /// Returns false if the delivery is already queued.
@@ -77,90 +77,90 @@ public final class DeliveryQueue {
 
     /// Returns the deliveries that can be attempted now and marks them as in flight.
     synchronized List<QueuedDelivery> takeDue(Instant now) {
-        while (!asleep.isEmpty() && !asleep.element().at.isAfter(now)) {
-            Alarm alarm = asleep.remove();
-            Lane lane = lanes.get(alarm.lane);
+        while (!timers.isEmpty() && !timers.element().at.isAfter(now)) {
+            LaneTimer timer = timers.remove();
+            Lane lane = lanes.get(timer.lane);
             if (lane != null) {
-                lane.rang(alarm.at);
-                wake(alarm.lane);
+                lane.timerFired(timer.at);
+                markReady(timer.lane);
             }
         }
         List<QueuedDelivery> due = new ArrayList<>();
-        awake.entrySet().removeIf(each -> {
+        readyLanes.entrySet().removeIf(each -> {
             take(each.getKey(), each.getValue().iterator(), due, now);
             return each.getValue().isEmpty();
         });
         return due;
     }
 
-    private void take(Target target, Iterator<OrderingKey> candidates, List<QueuedDelivery> due, Instant now) {
-        while (candidates.hasNext() && breakers.lets(target, now)) {
+    private void take(ReceiverId target, Iterator<OrderingKey> candidates, List<QueuedDelivery> due, Instant now) {
+        while (candidates.hasNext() && breakers.permits(target, now)) {
             OrderingKey key = candidates.next();
             candidates.remove();
             Lane lane = lanes.get(key);
             if (lane != null) {
-                lane.next(now, patience)
+                lane.next(now, holdBack)
                         .ifPresentOrElse(
                                 next -> {
-                                    breakers.entered(target, now);
-                                    underWay.add(next.id());
+                                    breakers.attemptStarted(target, now);
+                                    inFlight.add(next.id());
                                     lane.busy(true);
                                     due.add(next);
                                 },
-                                () -> lane.alarm().ifPresent(at -> asleep.add(new Alarm(at, key))));
+                                () -> lane.wakeUp().ifPresent(at -> timers.add(new LaneTimer(at, key))));
             }
         }
     }
 
-    private void wake(OrderingKey lane) {
-        awake.computeIfAbsent(lane.target(), _ -> new LinkedHashSet<>()).add(lane);
+    private void markReady(OrderingKey lane) {
+        readyLanes.computeIfAbsent(lane.target(), _ -> new LinkedHashSet<>()).add(lane);
     }
 
     /// Reports an attempt's outcome to the receiver's circuit breaker.
     synchronized void attempted(QueuedDelivery queued, AttemptOutcome outcome, Instant now) {
-        breakers.judge(queued.delivery().target(), outcome, now);
+        breakers.recordOutcome(queued.delivery().target(), outcome, now);
     }
 
     /// Removes a delivery that this instance has finished with.
     synchronized void done(QueuedDelivery queued) {
-        leave(queued);
+        finishAttempt(queued);
         remove(queued);
         changes.release();
     }
 
     /// Requeues a delivery for its next attempt.
-    synchronized void back(QueuedDelivery queued) {
-        leave(queued);
+    synchronized void requeue(QueuedDelivery queued) {
+        finishAttempt(queued);
         remove(queued);
         put(queued);
         changes.release();
     }
 
     /// Removes and returns all of a receiver's deliveries that are not in flight.
-    synchronized List<QueuedDelivery> withdraw(Target target) {
+    synchronized List<QueuedDelivery> withdraw(ReceiverId target) {
         List<QueuedDelivery> waiting = queuedDeliveries.values().stream()
-                .filter(queued -> queued.delivery().target().equals(target) && !underWay.contains(queued.id()))
+                .filter(queued -> queued.delivery().target().equals(target) && !inFlight.contains(queued.id()))
                 .toList();
         waiting.forEach(this::remove);
         return waiting;
     }
 
     /// Removes the given deliveries unless they are in flight.
-    synchronized void forget(List<QueuedDelivery> gone) {
-        gone.stream().filter(queued -> !underWay.contains(queued.id())).forEach(this::remove);
+    synchronized void discard(List<QueuedDelivery> deliveries) {
+        deliveries.stream().filter(queued -> !inFlight.contains(queued.id())).forEach(this::remove);
     }
 
     /// Wakes up [#awaitWork].
-    void changed() {
+    void signal() {
         changes.release();
     }
 
     /// Blocks until the queue changes or the next delivery is due. Under load it lingers to collect several
     /// completions, because one wakeup costs as much as handling several.
     void awaitWork(Instant now) throws InterruptedException {
-        if (changes.tryAcquire(nap(now).toMillis(), TimeUnit.MILLISECONDS)) {
-            if (busy() > MANY) {
-                Thread.sleep(GATHER);
+        if (changes.tryAcquire(waitTime(now).toMillis(), TimeUnit.MILLISECONDS)) {
+            if (inFlightCount() > LINGER_THRESHOLD) {
+                Thread.sleep(LINGER);
             }
             changes.drainPermits();
         }
@@ -175,54 +175,54 @@ public final class DeliveryQueue {
     }
 
     /// Returns the number of deliveries to human-facing receivers. Most of them wait for the next grouped message.
-    synchronized int forPeople() {
-        return people;
+    synchronized int humanFacingSize() {
+        return humanFacingCount;
     }
 
-    synchronized int forPrograms() {
-        return queuedDeliveries.size() - people;
+    synchronized int automatedSize() {
+        return queuedDeliveries.size() - humanFacingCount;
     }
 
     /// Returns the human-facing or automated receivers that have more than `share` queued deliveries.
-    synchronized Set<Target> crowded(int share, boolean ofPeople) {
+    synchronized Set<ReceiverId> receiversOver(int share, boolean humanFacing) {
         return sizes.entrySet().stream()
-                .filter(each -> each.getKey().isForPeople() == ofPeople && each.getValue() > share)
+                .filter(each -> each.getKey().isForPeople() == humanFacing && each.getValue() > share)
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
     }
 
-    synchronized int busy() {
-        return underWay.size();
+    synchronized int inFlightCount() {
+        return inFlight.size();
     }
 
-    synchronized boolean isOpen(Target target, Instant now) {
+    synchronized boolean isOpen(ReceiverId target, Instant now) {
         return breakers.isOpen(target, now);
     }
 
-    synchronized boolean isClosed(Target target, Instant now) {
+    synchronized boolean isClosed(ReceiverId target, Instant now) {
         return breakers.isClosed(target, now);
     }
 
-    synchronized Set<Target> open(Instant now) {
+    synchronized Set<ReceiverId> open(Instant now) {
         return breakers.open(now);
     }
 
-    synchronized int level(Target target, Instant now) {
+    synchronized int level(ReceiverId target, Instant now) {
         return breakers.level(target, now);
     }
 
-    private synchronized Duration nap(Instant now) {
-        Duration nap = asleep.isEmpty() ? LONGEST_NAP : Duration.between(now, asleep.element().at);
+    private synchronized Duration waitTime(Instant now) {
+        Duration waitTime = timers.isEmpty() ? MAX_WAIT : Duration.between(now, timers.element().at);
         // A lane that is still ready is waiting for its receiver's capacity, so poll instead of spinning.
-        if (!awake.isEmpty() || nap.compareTo(SHORTEST_NAP) < 0) {
-            return SHORTEST_NAP;
+        if (!readyLanes.isEmpty() || waitTime.compareTo(MIN_WAIT) < 0) {
+            return MIN_WAIT;
         }
-        return nap.compareTo(LONGEST_NAP) > 0 ? LONGEST_NAP : nap;
+        return waitTime.compareTo(MAX_WAIT) > 0 ? MAX_WAIT : waitTime;
     }
 
-    private void leave(QueuedDelivery queued) {
-        if (underWay.remove(queued.id())) {
-            breakers.left(queued.delivery().target());
+    private void finishAttempt(QueuedDelivery queued) {
+        if (inFlight.remove(queued.id())) {
+            breakers.attemptFinished(queued.delivery().target());
             Lane lane = lanes.get(queued.delivery().lane());
             if (lane != null) {
                 lane.busy(false);
@@ -233,23 +233,23 @@ public final class DeliveryQueue {
     private void put(QueuedDelivery queued) {
         queuedDeliveries.put(queued.id(), queued);
         sizes.merge(queued.delivery().target(), 1, Integer::sum);
-        people += queued.delivery().target().isForPeople() ? 1 : 0;
+        humanFacingCount += queued.delivery().target().isForPeople() ? 1 : 0;
         OrderingKey key = queued.delivery().lane();
         lanes.computeIfAbsent(key, _ -> new Lane()).add(queued);
-        wake(key);
+        markReady(key);
     }
 
     private void remove(QueuedDelivery queued) {
         OrderingKey key = queued.delivery().lane();
         Lane lane = lanes.get(key);
         if (queuedDeliveries.remove(queued.id()) != null && lane != null) {
-            people -= key.target().isForPeople() ? 1 : 0;
+            humanFacingCount -= key.target().isForPeople() ? 1 : 0;
             sizes.computeIfPresent(key.target(), (_, size) -> size > 1 ? size - 1 : null);
             lane.remove(queued);
             if (lane.isEmpty()) {
                 lanes.remove(key);
             } else {
-                wake(key);
+                markReady(key);
             }
         }
     }

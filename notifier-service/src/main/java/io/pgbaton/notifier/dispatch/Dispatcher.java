@@ -24,30 +24,30 @@ import org.slf4j.LoggerFactory;
 /// on I/O. It handles non-blocking attempts, which covers most webhooks, and runs all others on virtual threads.
 public final class Dispatcher {
 
-    private static final Duration LAST_ATTEMPTS = Duration.ofSeconds(5);
-    private static final Duration JOIN = Duration.ofSeconds(2);
+    private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(2);
     private static final Logger LOG = LoggerFactory.getLogger(Dispatcher.class);
 
     private final DeliveryQueue queue;
-    private final Courier courier;
+    private final DeliverySender sender;
     private final OutcomeRecorder recorder;
     private final RetrySchedule schedule;
     private final Clock clock;
     private final ExecutorService attempts = Executors.newThreadPerTaskExecutor(
             Thread.ofVirtual().name("delivery-", 0).factory());
     private final Thread loop = Thread.ofPlatform().name("dispatcher").daemon().unstarted(this::run);
-    private final BlockingQueue<Ended> ended = new LinkedBlockingQueue<>();
+    private final BlockingQueue<CompletedAttempt> completions = new LinkedBlockingQueue<>();
     /// Non-blocking attempts in flight. Accessed by the dispatcher thread, and by [#stop] after that thread has
     /// exited.
-    private int withoutThread;
-    private volatile boolean open = true;
+    private int asyncInFlight;
+    private volatile boolean running = true;
 
-    private record Ended(QueuedDelivery queued, Attempt attempt) {}
+    private record CompletedAttempt(QueuedDelivery queued, Attempt attempt) {}
 
     public Dispatcher(
-            DeliveryQueue queue, Courier courier, OutcomeRecorder recorder, RetrySchedule schedule, Clock clock) {
+            DeliveryQueue queue, DeliverySender sender, OutcomeRecorder recorder, RetrySchedule schedule, Clock clock) {
         this.queue = queue;
-        this.courier = courier;
+        this.sender = sender;
         this.recorder = recorder;
         this.schedule = schedule;
         this.clock = clock;
@@ -63,8 +63,8 @@ public final class Dispatcher {
 
     private void run() {
         try {
-            while (open) {
-                begin();
+            while (running) {
+                dispatch();
                 queue.awaitWork(clock.instant());
             }
         } catch (InterruptedException e) {
@@ -73,58 +73,58 @@ public final class Dispatcher {
     }
 
     /// Processes completed attempts and starts those that are due.
-    void begin() {
-        for (Ended over = ended.poll(); over != null; over = ended.poll()) {
-            concludeWithoutWaiting(over);
+    void dispatch() {
+        for (CompletedAttempt completed = completions.poll(); completed != null; completed = completions.poll()) {
+            completeAsync(completed);
         }
         for (QueuedDelivery queued : queue.takeDue(clock.instant())) {
-            if (!beginWithoutThread(queued)) {
-                onThread(queued, () -> handle(queued));
+            if (!startAsync(queued)) {
+                runOnVirtualThread(queued, () -> handle(queued));
             }
         }
     }
 
-    private boolean beginWithoutThread(QueuedDelivery queued) {
+    private boolean startAsync(QueuedDelivery queued) {
         Function<AttemptOutcome, Attempt> attempt = timed(queued);
-        Optional<CompletionStage<AttemptOutcome>> begun;
+        Optional<CompletionStage<AttemptOutcome>> started;
         try {
-            begun = recorder.isOver(queued) ? Optional.empty() : courier.begin(queued.delivery());
+            started = recorder.isAbandoned(queued) ? Optional.empty() : sender.deliverAsync(queued.delivery());
         } catch (RuntimeException e) {
-            begun = Optional.of(CompletableFuture.failedFuture(e));
+            started = Optional.of(CompletableFuture.failedFuture(e));
         }
-        begun.ifPresent(coming -> {
-            withoutThread++;
-            var _ = coming.whenComplete((outcome, fault) -> {
-                ended.add(new Ended(queued, attempt.apply(fault == null ? outcome : ourFault(queued, fault))));
-                queue.changed();
+        started.ifPresent(stage -> {
+            asyncInFlight++;
+            var _ = stage.whenComplete((outcome, fault) -> {
+                completions.add(new CompletedAttempt(queued, attempt.apply(fault == null ? outcome : internalError(queued, fault))));
+                queue.signal();
             });
         });
-        return begun.isPresent();
+        return started.isPresent();
     }
 
-    private void concludeWithoutWaiting(Ended over) {
-        withoutThread--;
-        AttemptOutcome outcome = over.attempt.outcome();
+    private void completeAsync(CompletedAttempt completed) {
+        asyncInFlight--;
+        AttemptOutcome outcome = completed.attempt.outcome();
         Instant now = clock.instant();
         if (outcome instanceof AttemptOutcome.Delivered && recorder.reserve()) {
-            queue.attempted(over.queued, outcome, now);
+            queue.attempted(completed.queued, outcome, now);
             try {
-                recorder.deliveredInReserved(tried(over.queued, over.attempt, now));
+                recorder.deliveredReserved(withAttempt(completed.queued, completed.attempt, now));
             } catch (RuntimeException e) {
                 // The delivery succeeded, and an exception must not kill the shared dispatcher thread.
-                LOG.error("Failed to finish processing delivery {}: {}", over.queued.id(), e, e);
+                LOG.error("Failed to finish processing delivery {}: {}", completed.queued.id(), e, e);
             }
         } else {
-            onThread(over.queued, () -> conclude(over.queued, over.attempt));
+            runOnVirtualThread(completed.queued, () -> complete(completed.queued, completed.attempt));
         }
     }
 
     @FunctionalInterface
-    private interface Waiting {
+    private interface BlockingTask {
         void run() throws InterruptedException;
     }
 
-    private void onThread(QueuedDelivery queued, Waiting work) {
+    private void runOnVirtualThread(QueuedDelivery queued, BlockingTask work) {
         attempts.execute(() -> {
             try {
                 work.run();
@@ -132,76 +132,76 @@ public final class Dispatcher {
                 // The service is stopping. The outcome is unknown, so the attempt is repeated after the restart.
                 Thread.currentThread().interrupt();
             } catch (RuntimeException e) {
-                conclude(queued, timed(queued).apply(ourFault(queued, e)));
+                complete(queued, timed(queued).apply(internalError(queued, e)));
             }
         });
     }
 
     /// Converts a bug to a failed attempt, so that it neither stops other deliveries nor blocks the lane forever.
-    private static AttemptOutcome ourFault(QueuedDelivery queued, Throwable fault) {
+    private static AttemptOutcome internalError(QueuedDelivery queued, Throwable fault) {
         LOG.error("Failed to process delivery {} to {}: {}", queued.id(), queued.delivery().target(), fault, fault);
         return AttemptOutcome.Failed.because("internal error: " + fault);
     }
 
     private void handle(QueuedDelivery queued) throws InterruptedException {
-        if (recorder.isOver(queued)) {
-            recorder.bury(queued);
+        if (recorder.isAbandoned(queued)) {
+            recorder.deadLetter(queued);
         } else {
             Function<AttemptOutcome, Attempt> attempt = timed(queued);
-            conclude(queued, attempt.apply(courier.deliver(queued.delivery())));
+            complete(queued, attempt.apply(sender.deliver(queued.delivery())));
         }
     }
 
     /// Starts timing an attempt and returns a function that completes it with the outcome.
     private Function<AttemptOutcome, Attempt> timed(QueuedDelivery queued) {
         Instant at = clock.instant();
-        long begun = System.nanoTime();
+        long started = System.nanoTime();
         return outcome ->
-                new Attempt(queued.progress().attempts() + 1, at, outcome, Duration.ofNanos(System.nanoTime() - begun));
+                new Attempt(queued.progress().attempts() + 1, at, outcome, Duration.ofNanos(System.nanoTime() - started));
     }
 
-    private void conclude(QueuedDelivery queued, Attempt attempt) {
+    private void complete(QueuedDelivery queued, Attempt attempt) {
         Instant now = clock.instant();
         queue.attempted(queued, attempt.outcome(), now);
         // Fast path: nearly all attempts succeed, and a type switch costs as much as recording the success.
         if (!(attempt.outcome() instanceof AttemptOutcome.Undelivered undelivered)) {
-            recorder.delivered(tried(queued, attempt, now));
+            recorder.delivered(withAttempt(queued, attempt, now));
             return;
         }
         switch (undelivered) {
-            case AttemptOutcome.Refused refused -> recorder.giveUp(tried(queued, attempt, now), refused.reply());
-            case AttemptOutcome.Gone gone -> recorder.gone(tried(queued, attempt, now), gone.reply());
-            case AttemptOutcome.Failed failed -> followUp(queued, attempt, failed);
+            case AttemptOutcome.Refused refused -> recorder.giveUp(withAttempt(queued, attempt, now), refused.reply());
+            case AttemptOutcome.Gone gone -> recorder.gone(withAttempt(queued, attempt, now), gone.reply());
+            case AttemptOutcome.Failed failed -> retryOrGiveUp(queued, attempt, failed);
             case AttemptOutcome.Postponed postponed -> recorder.postpone(queued, postponed.until());
             case AttemptOutcome.Withheld withheld -> recorder.withhold(queued, withheld.reply());
         }
     }
 
-    private void followUp(QueuedDelivery queued, Attempt attempt, AttemptOutcome.Failed failed) {
+    private void retryOrGiveUp(QueuedDelivery queued, Attempt attempt, AttemptOutcome.Failed failed) {
         Instant now = clock.instant();
-        RetrySchedule.Failed so =
+        RetrySchedule.Failed history =
                 new RetrySchedule.Failed(attempt.number(), queued.progress().since(), failed.pause());
-        switch (schedule.after(so, now, RandomGenerator.getDefault().nextDouble())) {
-            case RetrySchedule.Again again -> recorder.again(tried(queued, attempt, now.plus(again.in())));
-            case RetrySchedule.Never never ->
-                recorder.giveUp(tried(queued, attempt, now), never.why() + "; last error: " + failed.reply());
+        switch (schedule.after(history, now, RandomGenerator.getDefault().nextDouble())) {
+            case RetrySchedule.Retry again -> recorder.scheduleRetry(withAttempt(queued, attempt, now.plus(again.in())));
+            case RetrySchedule.GiveUp never ->
+                recorder.giveUp(withAttempt(queued, attempt, now), never.reason() + "; last error: " + failed.reply());
         }
     }
 
-    private static QueuedDelivery tried(QueuedDelivery queued, Attempt attempt, Instant due) {
-        return queued.with(queued.progress().tried(attempt, due));
+    private static QueuedDelivery withAttempt(QueuedDelivery queued, Attempt attempt, Instant due) {
+        return queued.with(queued.progress().withAttempt(attempt, due));
     }
 
     /// Stops starting attempts and waits briefly for those in flight.
     public void stop() throws InterruptedException {
-        open = false;
+        running = false;
         loop.interrupt();
-        loop.join(JOIN);
-        long end = System.nanoTime() + LAST_ATTEMPTS.toNanos();
-        while (withoutThread > 0 && System.nanoTime() < end) {
-            Ended over = ended.poll(end - System.nanoTime(), TimeUnit.NANOSECONDS);
-            if (over != null) {
-                concludeWithoutWaiting(over);
+        loop.join(STOP_TIMEOUT);
+        long end = System.nanoTime() + DRAIN_TIMEOUT.toNanos();
+        while (asyncInFlight > 0 && System.nanoTime() < end) {
+            CompletedAttempt completed = completions.poll(end - System.nanoTime(), TimeUnit.NANOSECONDS);
+            if (completed != null) {
+                completeAsync(completed);
             }
         }
         attempts.shutdown();

@@ -4,11 +4,11 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
-import io.pgbaton.notifier.delivery.Target;
+import io.pgbaton.notifier.delivery.ReceiverId;
 import io.pgbaton.notifier.deliverylog.Backlog;
 import io.pgbaton.notifier.deliverylog.BufferedDeliveryLog;
 import io.pgbaton.notifier.deliverylog.DeliveryLogReader;
-import io.pgbaton.notifier.deliverylog.LogUnavailable;
+import io.pgbaton.notifier.deliverylog.DeliveryLogException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,14 +17,14 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /// Prometheus gauges for the queue and the delivery log. The database is queried periodically, not on each scrape.
-public final class Gauges {
+public final class DeliveryGauges {
 
     private final DeliveryQueue queue;
     private final Clock clock;
     private final MultiGauge breakers;
     private volatile Backlog backlog = Backlog.NONE;
 
-    public Gauges(MeterRegistry registry, DeliveryQueue queue, BufferedDeliveryLog deliveryLog, Clock clock) {
+    public DeliveryGauges(MeterRegistry registry, DeliveryQueue queue, BufferedDeliveryLog deliveryLog, Clock clock) {
         this.queue = queue;
         this.clock = clock;
         this.breakers = MultiGauge.builder("notifier.breaker.state")
@@ -32,7 +32,7 @@ public final class Gauges {
                 .register(registry);
         backlog(registry, "memory", () -> queue.size());
         backlog(registry, "log", () -> backlog.pending());
-        Gauge.builder("notifier.retry.age.seconds", this, Gauges::oldestSeconds)
+        Gauge.builder("notifier.retry.age.seconds", this, DeliveryGauges::oldestSeconds)
                 .description("Age of the oldest pending delivery")
                 .register(registry);
         Gauge.builder("notifier.log.available", deliveryLog, it -> it.isAvailable() ? 1 : 0)
@@ -53,24 +53,24 @@ public final class Gauges {
     /// Returns the age of the oldest pending delivery, in memory or in the delivery log.
     private double oldestSeconds() {
         Instant now = clock.instant();
-        double here = queue.all().stream()
+        double inMemory = queue.all().stream()
                 .mapToDouble(queued ->
                         Duration.between(queued.progress().since(), now).toMillis() / 1000.0)
                 .max()
                 .orElse(0);
-        return Math.max(0, Math.max(here, backlog.oldestSeconds()));
+        return Math.max(0, Math.max(inMemory, backlog.oldestSeconds()));
     }
 
-    public void look(DeliveryLogReader log, BufferedDeliveryLog deliveryLog) {
+    public void refreshBacklog(DeliveryLogReader log, BufferedDeliveryLog deliveryLog) {
         try {
             backlog = deliveryLog.isAvailable() ? log.backlog() : backlog;
-        } catch (LogUnavailable e) {
+        } catch (DeliveryLogException e) {
             // The delivery log reports the outage on its next write. Keep the last value until then.
             return;
         }
     }
 
-    public void breakers(Collection<Target> targets) {
+    public void breakers(Collection<ReceiverId> targets) {
         List<MultiGauge.Row<?>> rows = List.copyOf(targets.stream()
                 .map(target -> MultiGauge.Row.of(
                         Tags.of("target", target.toString()), () -> queue.level(target, clock.instant())))

@@ -1,7 +1,7 @@
 package io.pgbaton.notifier.dispatch;
 
 import io.pgbaton.notifier.delivery.QueuedDelivery;
-import io.pgbaton.notifier.incident.Turn;
+import io.pgbaton.notifier.incident.IncidentTransition;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -20,9 +20,9 @@ final class Lane {
     private final TreeSet<QueuedDelivery> waiting = new TreeSet<>(IN_ORDER);
     private boolean busy;
     /// When to examine the lane again if nothing changes earlier.
-    private Instant alarm = Instant.MAX;
+    private Instant wakeUp = Instant.MAX;
     /// The earliest scheduled timer, or `MAX` if there is none.
-    private Instant set = Instant.MAX;
+    private Instant scheduled = Instant.MAX;
 
     void add(QueuedDelivery queued) {
         waiting.add(queued);
@@ -44,29 +44,29 @@ final class Lane {
     /// and later ones of the same incident until it completes, so a resolution never overtakes the alert. A
     /// postponed delivery blocks only its own incident, even if it failed earlier. An escalation that is not due
     /// blocks nothing.
-    Optional<QueuedDelivery> next(Instant now, Duration patience) {
-        alarm = Instant.MAX;
+    Optional<QueuedDelivery> next(Instant now, Duration holdBack) {
+        wakeUp = Instant.MAX;
         if (busy) {
             return Optional.empty();
         }
-        Set<String> passed = new HashSet<>(0);
+        Set<String> blockedIncidents = new HashSet<>(0);
         for (QueuedDelivery queued : waiting) {
             String incident = queued.delivery().notice().incident();
-            if (!passed.contains(incident)) {
+            if (!blockedIncidents.contains(incident)) {
                 if (queued.isDue(now)) {
                     return Optional.of(queued);
                 }
                 wakeAt(queued.progress().due());
             }
             boolean failed = queued.progress().attempts() > 0;
-            boolean escalates = queued.delivery().notice().turn() == Turn.ESCALATES;
+            boolean escalates = queued.delivery().notice().transition() == IncidentTransition.ESCALATES;
             if (!incident.isEmpty() && (failed || !escalates)) {
-                passed.add(incident);
+                blockedIncidents.add(incident);
             }
             Instant since = queued.progress().since();
-            Instant over = since.plus(patience);
-            if (failed && !since.isAfter(now) && now.isBefore(over)) {
-                wakeAt(over);
+            Instant holdBackEnd = since.plus(holdBack);
+            if (failed && !since.isAfter(now) && now.isBefore(holdBackEnd)) {
+                wakeAt(holdBackEnd);
                 return Optional.empty();
             }
         }
@@ -74,23 +74,23 @@ final class Lane {
     }
 
     private void wakeAt(Instant at) {
-        alarm = at.isBefore(alarm) ? at : alarm;
+        wakeUp = at.isBefore(wakeUp) ? at : wakeUp;
     }
 
     /// Call this after `next` returned empty. Returns the time for which the caller must schedule a timer, or empty
     /// if an earlier timer is already scheduled.
-    Optional<Instant> alarm() {
-        if (!alarm.isBefore(set)) {
+    Optional<Instant> wakeUp() {
+        if (!wakeUp.isBefore(scheduled)) {
             return Optional.empty();
         }
-        set = alarm;
-        return Optional.of(alarm);
+        scheduled = wakeUp;
+        return Optional.of(wakeUp);
     }
 
     /// Records that the timer scheduled for `at` has fired.
-    void rang(Instant at) {
-        if (!at.isBefore(set)) {
-            set = Instant.MAX;
+    void timerFired(Instant at) {
+        if (!at.isBefore(scheduled)) {
+            scheduled = Instant.MAX;
         }
     }
 }

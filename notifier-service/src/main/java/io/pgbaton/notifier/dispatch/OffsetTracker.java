@@ -12,10 +12,10 @@ import java.util.TreeMap;
 /// neither completed nor recorded. Later events are read again after a restart and produce the same delivery IDs.
 public final class OffsetTracker {
 
-    private final Map<Integer, Page> pages = new HashMap<>();
+    private final Map<Integer, PartitionState> partitions = new HashMap<>();
 
     /// The next offset to read and the unsettled deliveries before it.
-    private static final class Page {
+    private static final class PartitionState {
         private final TreeMap<Long, Unsettled> open = new TreeMap<>();
         private long next;
     }
@@ -23,34 +23,34 @@ public final class OffsetTracker {
     private record Unsettled(Set<String> ids, Instant since) {}
 
     /// Starts tracking a newly assigned partition, discarding any previous state.
-    public synchronized void begin(int partition, long offset) {
-        Page page = new Page();
-        page.next = offset;
-        pages.put(partition, page);
+    public synchronized void assign(int partition, long offset) {
+        PartitionState state = new PartitionState();
+        state.next = offset;
+        partitions.put(partition, state);
     }
 
-    public synchronized void forget(int partition) {
-        pages.remove(partition);
+    public synchronized void revoke(int partition) {
+        partitions.remove(partition);
     }
 
     /// Records that an event was read. Its offset is not committed until the deliveries in `ids` are settled.
     public synchronized void read(EventPosition position, Set<String> ids, Instant now) {
-        Page page = pages.get(position.partition());
-        if (page == null) {
+        PartitionState state = partitions.get(position.partition());
+        if (state == null) {
             return;
         }
         // Use the last offset read, not the highest: some records are read again after a rebalance.
-        page.next = position.offset() + 1;
+        state.next = position.offset() + 1;
         if (!ids.isEmpty()) {
-            page.open.put(position.offset(), new Unsettled(new HashSet<>(ids), now));
+            state.open.put(position.offset(), new Unsettled(new HashSet<>(ids), now));
         }
     }
 
     public synchronized void settled(EventPosition position, String id) {
-        Page page = pages.get(position.partition());
-        Unsettled open = page == null ? null : page.open.get(position.offset());
-        if (page != null && open != null && open.ids.remove(id) && open.ids.isEmpty()) {
-            page.open.remove(position.offset());
+        PartitionState state = partitions.get(position.partition());
+        Unsettled open = state == null ? null : state.open.get(position.offset());
+        if (state != null && open != null && open.ids.remove(id) && open.ids.isEmpty()) {
+            state.open.remove(position.offset());
         }
     }
 
@@ -60,16 +60,16 @@ public final class OffsetTracker {
 
     /// Whether the delivery has been unsettled since `before` or earlier.
     synchronized boolean isOpen(EventPosition position, String id, Instant before) {
-        Page page = pages.get(position.partition());
-        Unsettled open = page == null ? null : page.open.get(position.offset());
+        PartitionState state = partitions.get(position.partition());
+        Unsettled open = state == null ? null : state.open.get(position.offset());
         return open != null && open.ids.contains(id) && !open.since.isAfter(before);
     }
 
     /// Returns the offset at which a new consumer can safely start, for each partition.
-    public synchronized Map<Integer, Long> marks() {
-        Map<Integer, Long> marks = new HashMap<>();
-        pages.forEach(
-                (partition, page) -> marks.put(partition, page.open.isEmpty() ? page.next : page.open.firstKey()));
-        return marks;
+    public synchronized Map<Integer, Long> committableOffsets() {
+        Map<Integer, Long> committableOffsets = new HashMap<>();
+        partitions.forEach(
+                (partition, state) -> committableOffsets.put(partition, state.open.isEmpty() ? state.next : state.open.firstKey()));
+        return committableOffsets;
     }
 }

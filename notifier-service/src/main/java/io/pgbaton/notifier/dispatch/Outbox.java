@@ -2,7 +2,7 @@ package io.pgbaton.notifier.dispatch;
 
 import io.pgbaton.notifier.delivery.QueuedDelivery;
 import io.pgbaton.notifier.delivery.ReceivedRecord;
-import io.pgbaton.notifier.delivery.Target;
+import io.pgbaton.notifier.delivery.ReceiverId;
 import io.pgbaton.notifier.deliverylog.BufferedDeliveryLog;
 import java.time.Clock;
 import java.time.Duration;
@@ -25,30 +25,30 @@ public final class Outbox {
 
     /// A delivery that has been in memory this long is recorded before it is sent. With a shorter time, a busy
     /// notifier would write every delivery twice.
-    private static final Duration UNWRITTEN = Duration.ofSeconds(3);
+    private static final Duration MAX_UNRECORDED_AGE = Duration.ofSeconds(3);
     /// How long events wait in Kafka while the queue is full. After that, deliveries go to the delivery log, so
     /// that a slow receiver does not delay the others.
-    private static final Duration FULL = Duration.ofSeconds(2);
+    private static final Duration MAX_BACKPRESSURE = Duration.ofSeconds(2);
     /// A notifier that accepts events at least this often is busy, not stalled. Spilling would only add load.
-    private static final Duration SLOW = Duration.ofMillis(500);
+    private static final Duration STALL_THRESHOLD = Duration.ofMillis(500);
 
-    private static final int AT_ONCE = 50;
+    private static final int MAX_BATCH_SIZE = 50;
 
-    private final Plan plan;
+    private final DeliveryPlanner plan;
     private final BufferedDeliveryLog deliveryLog;
     private final DeliveryQueue queue;
     private final OffsetTracker offsetTracker;
     private final Limits limits;
 
     /// Until the delivery log has been scanned, any receiver may have a backlog in it.
-    private boolean unsure = true;
+    private boolean backlogUnknown = true;
     private Optional<Instant> fullSince = Optional.empty();
     private Instant lastTaken = Instant.MIN;
     /// Whether the last scan left due deliveries in the delivery log.
-    private boolean more;
+    private boolean hasMoreInLog;
 
     public Outbox(
-            Plan plan,
+            DeliveryPlanner plan,
             BufferedDeliveryLog deliveryLog,
             DeliveryQueue queue,
             OffsetTracker offsetTracker,
@@ -62,7 +62,7 @@ public final class Outbox {
 
     /// Plans the deliveries for events. It may be called again with the same events.
     @FunctionalInterface
-    public interface Plan {
+    public interface DeliveryPlanner {
 
         /// Returns one list of deliveries per record, in the same order.
         List<List<QueuedDelivery>> of(List<ReceivedRecord> records, Instant now);
@@ -73,18 +73,18 @@ public final class Outbox {
     public record Limits(int queue, Clock clock) {
 
         /// The other half is reserved for events that arrive during a database outage.
-        int usual() {
+        int highWatermark() {
             return queue / 2;
         }
 
         /// At or below this size there is space for a batch of events, which costs little more than one event.
-        int low() {
-            return usual() / 2;
+        int lowWatermark() {
+            return highWatermark() / 2;
         }
 
         /// The number of deliveries that one receiver may keep in a full queue.
-        int share() {
-            return usual() / 4;
+        int perReceiverShare() {
+            return highWatermark() / 4;
         }
     }
 
@@ -94,12 +94,12 @@ public final class Outbox {
             return 0;
         }
         Instant now = limits.clock.instant();
-        boolean late = isLate(now);
+        boolean stalled = isStalled(now);
         int taken = 0;
-        if (late || !deliveryLog.isAvailable() || queue.forPrograms() <= limits.low()) {
-            List<ReceivedRecord> first = records.subList(0, Math.min(records.size(), AT_ONCE));
+        if (stalled || !deliveryLog.isAvailable() || queue.automatedSize() <= limits.lowWatermark()) {
+            List<ReceivedRecord> first = records.subList(0, Math.min(records.size(), MAX_BATCH_SIZE));
             List<List<QueuedDelivery>> planned = plan.of(first, now);
-            taken = deliveryLog.isAvailable() ? take(first, planned, late) : hold(first, planned, limits.queue);
+            taken = deliveryLog.isAvailable() ? take(first, planned, stalled) : hold(first, planned, limits.queue);
         }
         lastTaken = taken > 0 ? now : lastTaken;
         fullSince = taken == records.size() ? Optional.empty() : fullSince.or(() -> Optional.of(now));
@@ -108,65 +108,65 @@ public final class Outbox {
 
     /// Whether events have waited in Kafka too long because of a slow receiver or a lack of progress, not merely
     /// load.
-    private boolean isLate(Instant now) {
-        return fullSince.filter(since -> since.isBefore(now.minus(FULL))).isPresent()
-                && (lastTaken.isBefore(now.minus(SLOW))
-                        || !queue.crowded(limits.share(), false).isEmpty());
+    private boolean isStalled(Instant now) {
+        return fullSince.filter(since -> since.isBefore(now.minus(MAX_BACKPRESSURE))).isPresent()
+                && (lastTaken.isBefore(now.minus(STALL_THRESHOLD))
+                        || !queue.receiversOver(limits.perReceiverShare(), false).isEmpty());
     }
 
-    private int take(List<ReceivedRecord> records, List<List<QueuedDelivery>> planned, boolean late) {
-        if (late) {
-            queue.crowded(limits.share(), false).forEach(this::setAside);
+    private int take(List<ReceivedRecord> records, List<List<QueuedDelivery>> planned, boolean stalled) {
+        if (stalled) {
+            queue.receiversOver(limits.perReceiverShare(), false).forEach(this::spillToLog);
         }
         Set<String> elsewhere =
-                deliveryLog.elsewhere(planned.stream().flatMap(List::stream).toList());
+                deliveryLog.blockedByOtherInstance(planned.stream().flatMap(List::stream).toList());
         Instant now = limits.clock.instant();
-        List<QueuedDelivery> here = new ArrayList<>();
-        List<QueuedDelivery> later = new ArrayList<>();
+        List<QueuedDelivery> immediate = new ArrayList<>();
+        List<QueuedDelivery> deferred = new ArrayList<>();
         int taken = 0;
-        while (taken < records.size() && (late || hasRoom(here))) {
+        while (taken < records.size() && (stalled || hasCapacity(immediate))) {
             for (QueuedDelivery queued : planned.get(taken)) {
-                boolean mine = (!late || hasRoom(here)) && isForNow(queued, now) && !elsewhere.contains(queued.id());
-                (mine ? here : later).add(queued);
+                boolean mine = (!stalled || hasCapacity(immediate)) && canSendNow(queued, now) && !elsewhere.contains(queued.id());
+                (mine ? immediate : deferred).add(queued);
             }
             taken++;
         }
-        if (later.isEmpty()) {
+        if (deferred.isEmpty()) {
             return hold(records.subList(0, taken), planned, Integer.MAX_VALUE);
         }
         // A delivery may be recorded only together with the deliveries that precede it.
         List<QueuedDelivery> unwritten = unwritten(now);
         List<QueuedDelivery> mine = new ArrayList<>(unwritten);
-        mine.addAll(here);
-        if (!deliveryLog.open(mine, later)) {
+        mine.addAll(immediate);
+        if (!deliveryLog.open(mine, deferred)) {
             return hold(records, planned, limits.queue);
         }
         unwritten.forEach(this::settle);
-        later.stream()
+        deferred.stream()
                 .filter(queued -> queued.isDue(now.plus(HORIZON)))
-                .forEach(queued -> queue.older().note(queued.delivery().target()));
-        here.forEach(queue::add);
+                .forEach(queued -> queue.older().mark(queued.delivery().target()));
+        immediate.forEach(queue::add);
         records.subList(0, taken).forEach(received -> offsetTracker.read(received.position(), Set.of(), now));
         return taken;
     }
 
-    private boolean hasRoom(List<QueuedDelivery> here) {
-        return queue.forPrograms() + here.size() < limits.usual();
+    private boolean hasCapacity(List<QueuedDelivery> immediate) {
+        return queue.automatedSize() + immediate.size() < limits.highWatermark();
     }
 
-    private boolean isForNow(QueuedDelivery queued, Instant now) {
-        Target target = queued.delivery().target();
-        return !unsure
+    private boolean canSendNow(QueuedDelivery queued, Instant now) {
+        ReceiverId target = queued.delivery().target();
+        return !backlogUnknown
                 && !queue.older().has(target)
                 && queue.isClosed(target, now)
                 && queued.isDue(now.plus(HORIZON))
-                && (!target.isForPeople() || queue.forPeople() < limits.queue);
+                && (!target.isForPeople() || queue.humanFacingSize() < limits.queue);
     }
 
-    private int hold(List<ReceivedRecord> records, List<List<QueuedDelivery>> planned, int most) {
+    private int hold(List<ReceivedRecord> records, List<List<QueuedDelivery>> planned, int limit) {
         Instant now = limits.clock.instant();
         int held = 0;
-        while (held < records.size() && queue.size() < most) {
+        while (held < records.size() && queue.size() < limit) {
             List<QueuedDelivery> queuedDeliveries = planned.get(held);
             offsetTracker.read(
                     records.get(held).position(),
@@ -179,10 +179,10 @@ public final class Outbox {
     }
 
     /// Moves all of a receiver's waiting deliveries to the delivery log.
-    private void setAside(Target target) {
+    private void spillToLog(ReceiverId target) {
         List<QueuedDelivery> waiting = queue.withdraw(target);
         // Some are already recorded and claimed by this instance, so release those as well.
-        queue.older().note(target);
+        queue.older().mark(target);
         if (deliveryLog.open(List.of(), waiting) && deliveryLog.release(waiting)) {
             waiting.forEach(this::settle);
         } else {
@@ -193,43 +193,43 @@ public final class Outbox {
     /// Records deliveries that have been in memory too long, and loads due deliveries from the delivery log.
     public synchronized void sweep() {
         Instant now = limits.clock.instant();
-        write(unwritten(now.minus(UNWRITTEN)));
-        int room = limits.usual() - queue.forPrograms();
-        if (room <= 0) {
+        write(unwritten(now.minus(MAX_UNRECORDED_AGE)));
+        int capacity = limits.highWatermark() - queue.automatedSize();
+        if (capacity <= 0) {
             return;
         }
-        Set<Target> left = new HashSet<>(queue.open(now));
-        left.addAll(queue.crowded(limits.share(), false));
-        if (queue.forPeople() >= limits.queue) {
-            left.addAll(queue.crowded(0, true));
+        Set<ReceiverId> skipped = new HashSet<>(queue.open(now));
+        skipped.addAll(queue.receiversOver(limits.perReceiverShare(), false));
+        if (queue.humanFacingSize() >= limits.queue) {
+            skipped.addAll(queue.receiversOver(0, true));
         }
-        Map<Target, Long> known = queue.older().known();
-        List<QueuedDelivery> claimed = deliveryLog.claim(room, now.plus(HORIZON), left);
+        Map<ReceiverId, Long> known = queue.older().snapshot();
+        List<QueuedDelivery> claimed = deliveryLog.claim(capacity, now.plus(HORIZON), skipped);
         claimed.forEach(queue::add);
-        more = claimed.size() == room;
-        if (more) {
-            claimed.forEach(queued -> queue.older().note(queued.delivery().target()));
+        hasMoreInLog = claimed.size() == capacity;
+        if (hasMoreInLog) {
+            claimed.forEach(queued -> queue.older().mark(queued.delivery().target()));
         } else {
-            unsure = !deliveryLog.isAvailable();
-            queue.older().fetched(known, left);
+            backlogUnknown = !deliveryLog.isAvailable();
+            queue.older().fetched(known, skipped);
         }
     }
 
     /// Loads more of the backlog between regular sweeps, as soon as the queue has space for a large batch.
-    public synchronized void sweepOn() {
-        if (more && queue.forPrograms() <= limits.low()) {
+    public synchronized void continueSweep() {
+        if (hasMoreInLog && queue.automatedSize() <= limits.lowWatermark()) {
             sweep();
         }
     }
 
     /// Handles revoked partitions. Deliveries that exist only in memory are recorded, or else discarded, because
     /// the new owner reads their events again.
-    public synchronized void leave(Set<Integer> partitions) {
+    public synchronized void revoke(Set<Integer> partitions) {
         List<QueuedDelivery> unwritten = unwritten(limits.clock.instant()).stream()
                 .filter(queued -> partitions.contains(queued.position().partition()))
                 .toList();
         if (!write(unwritten)) {
-            queue.forget(unwritten);
+            queue.discard(unwritten);
         }
     }
 

@@ -2,14 +2,14 @@ package io.pgbaton.notifier.dispatch;
 
 import io.pgbaton.notifier.delivery.Delivery;
 import io.pgbaton.notifier.delivery.DeliveryStatus;
-import io.pgbaton.notifier.delivery.Progress;
+import io.pgbaton.notifier.delivery.DeliveryProgress;
 import io.pgbaton.notifier.delivery.QueuedDelivery;
-import io.pgbaton.notifier.delivery.Target;
+import io.pgbaton.notifier.delivery.ReceiverId;
 import io.pgbaton.notifier.deliverylog.BufferedDeliveryLog;
-import io.pgbaton.notifier.deliverylog.DisabledEndpoints;
+import io.pgbaton.notifier.deliverylog.DisabledReceivers;
 import io.pgbaton.notifier.deliverylog.OutcomeWriter;
-import io.pgbaton.notifier.endpoint.Endpoint;
-import io.pgbaton.notifier.endpoint.EndpointDirectory;
+import io.pgbaton.notifier.endpoint.NotificationReceiver;
+import io.pgbaton.notifier.endpoint.ReceiverRegistry;
 import io.pgbaton.notifier.route.Routing;
 import java.time.Clock;
 import java.time.Duration;
@@ -24,18 +24,18 @@ import org.slf4j.LoggerFactory;
 /// and a permanently failed one only when it is in the dead-letter topic.
 public final class OutcomeRecorder {
 
-    private static final Duration BURY_AGAIN = Duration.ofSeconds(10);
+    private static final Duration DEAD_LETTER_RETRY_DELAY = Duration.ofSeconds(10);
     private static final Logger LOG = LoggerFactory.getLogger(OutcomeRecorder.class);
 
     private final Stores stores;
     private final DeliveryQueue queue;
-    private final Others others;
-    private final Counters counters;
+    private final FailureRouting failureRouting;
+    private final DeliveryMetrics counters;
 
-    public OutcomeRecorder(Stores stores, DeliveryQueue queue, Others others, Counters counters) {
+    public OutcomeRecorder(Stores stores, DeliveryQueue queue, FailureRouting failureRouting, DeliveryMetrics counters) {
         this.stores = stores;
         this.queue = queue;
-        this.others = others;
+        this.failureRouting = failureRouting;
         this.counters = counters;
     }
 
@@ -43,28 +43,28 @@ public final class OutcomeRecorder {
     public record Stores(
             BufferedDeliveryLog deliveryLog,
             OutcomeWriter writer,
-            DisabledEndpoints disabled,
+            DisabledReceivers disabled,
             OffsetTracker offsetTracker,
             Clock clock) {}
 
     /// Where failed deliveries go: the dead-letter topic and the fallback receivers in `routing`.
-    public record Others(
-            DeadLetterQueue deadLetters, Supplier<EndpointDirectory> directory, Supplier<Routing> routing) {}
+    public record FailureRouting(
+            DeadLetterQueue deadLetters, Supplier<ReceiverRegistry> directory, Supplier<Routing> routing) {}
 
     /// Whether the delivery needs no further attempt and only has to be dead-lettered.
-    boolean isOver(QueuedDelivery queued) {
-        return queued.progress().givenUp() != null || isDisabled(queued);
+    boolean isAbandoned(QueuedDelivery queued) {
+        return queued.progress().abandoned() != null || isDisabled(queued);
     }
 
     private boolean isDisabled(QueuedDelivery queued) {
-        Optional<Endpoint> endpoint =
-                others.directory.get().of(queued.delivery().target());
+        Optional<NotificationReceiver> endpoint =
+                failureRouting.directory.get().of(queued.delivery().target());
         return endpoint.isPresent() && stores.disabled.contains(endpoint.get());
     }
 
     void delivered(QueuedDelivery queued) {
         count(queued);
-        end(queued, DeliveryStatus.DELIVERED);
+        complete(queued, DeliveryStatus.DELIVERED);
     }
 
     /// Reserves space for one outcome without blocking. On success the caller must call [#deliveredInReserved].
@@ -73,8 +73,8 @@ public final class OutcomeRecorder {
     }
 
     /// Records a success without blocking. Only for receivers that do not follow incidents.
-    void deliveredInReserved(QueuedDelivery queued) {
-        stores.writer.writeInReserved(queued, DeliveryStatus.DELIVERED, () -> settle(queued));
+    void deliveredReserved(QueuedDelivery queued) {
+        stores.writer.writeReserved(queued, DeliveryStatus.DELIVERED, () -> settle(queued));
         queue.done(queued);
         count(queued);
     }
@@ -88,38 +88,38 @@ public final class OutcomeRecorder {
 
     /// Requeues a failed delivery. It moves to the delivery log if the next attempt is far off. If the receiver's
     /// circuit breaker is open, all of that receiver's deliveries move there, in order.
-    void again(QueuedDelivery queued) {
+    void scheduleRetry(QueuedDelivery queued) {
         counters.delivery(queued, "failed");
         Instant now = stores.clock.instant();
-        Target target = queued.delivery().target();
-        LOG.info("Failed to deliver {}", inWords(queued));
-        if (queued.progress().attempts() == others.routing.get().patience(queued.delivery())) {
-            tellOthers(queued);
+        ReceiverId target = queued.delivery().target();
+        LOG.info("Failed to deliver {}", describe(queued));
+        if (queued.progress().attempts() == failureRouting.routing.get().fallbackThreshold(queued.delivery())) {
+            notifyFallbacks(queued);
         }
-        boolean far = queued.progress().due().isAfter(now.plus(Outbox.HORIZON));
-        boolean away = queue.isOpen(target, now);
-        if (away) {
-            queue.older().note(target);
+        boolean beyondHorizon = queued.progress().due().isAfter(now.plus(Outbox.HORIZON));
+        boolean breakerOpen = queue.isOpen(target, now);
+        if (breakerOpen) {
+            queue.older().mark(target);
         }
-        boolean recorded = stores.deliveryLog.note(queued, far || away ? DeliveryStatus.ANYWHERE : DeliveryStatus.HERE);
-        if (recorded && (far || away)) {
+        boolean recorded = stores.deliveryLog.note(queued, beyondHorizon || breakerOpen ? DeliveryStatus.ANYWHERE : DeliveryStatus.HERE);
+        if (recorded && (beyondHorizon || breakerOpen)) {
             done(queued);
         } else {
-            queue.back(queued);
+            queue.requeue(queued);
         }
-        if (recorded && away) {
-            setAside(target);
+        if (recorded && breakerOpen) {
+            spillToLog(target);
         }
     }
 
     /// Queues deliveries to the fallback receivers under new IDs. The original delivery keeps its retry schedule.
-    private void tellOthers(QueuedDelivery failed) {
-        for (Delivery instead : others.routing.get().instead(failed.delivery())) {
+    private void notifyFallbacks(QueuedDelivery failed) {
+        for (Delivery fallback : failureRouting.routing.get().fallbackDeliveries(failed.delivery())) {
             QueuedDelivery queued =
-                    new QueuedDelivery(instead, failed.position(), Progress.fresh(stores.clock.instant()));
+                    new QueuedDelivery(fallback, failed.position(), DeliveryProgress.initial(stores.clock.instant()));
             LOG.info(
                     "Notifying {} as a fallback for {}",
-                    instead.target(),
+                    fallback.target(),
                     failed.delivery().target());
             stores.deliveryLog.note(queued, DeliveryStatus.HERE);
             queue.add(queued);
@@ -129,26 +129,26 @@ public final class OutcomeRecorder {
     /// Postpones a delivery. If the wait is long, it moves to the delivery log.
     void postpone(QueuedDelivery queued, Instant until) {
         QueuedDelivery later = queued.with(queued.progress().postponed(until));
-        boolean far = until.isAfter(stores.clock.instant().plus(Outbox.HORIZON));
-        if (far && stores.deliveryLog.note(later, DeliveryStatus.ANYWHERE)) {
+        boolean beyondHorizon = until.isAfter(stores.clock.instant().plus(Outbox.HORIZON));
+        if (beyondHorizon && stores.deliveryLog.note(later, DeliveryStatus.ANYWHERE)) {
             done(later);
         } else {
-            queue.back(later);
+            queue.requeue(later);
         }
     }
 
-    void withhold(QueuedDelivery queued, String why) {
+    void withhold(QueuedDelivery queued, String reason) {
         LOG.info(
                 "Notification suppressed ({}): {} to {}",
-                why,
+                reason,
                 queued.delivery().event().subject().kind(),
                 queued.delivery().target());
         counters.delivery(queued, "withheld");
-        end(queued.with(queued.progress().givenUp(why, stores.clock.instant())), DeliveryStatus.WITHHELD);
+        complete(queued.with(queued.progress().abandoned(reason, stores.clock.instant())), DeliveryStatus.WITHHELD);
     }
 
     /// Includes deliveries that exist only in memory, which would otherwise overtake those in the delivery log.
-    private void setAside(Target target) {
+    private void spillToLog(ReceiverId target) {
         List<QueuedDelivery> waiting = queue.withdraw(target);
         if (stores.deliveryLog.open(List.of(), waiting) && stores.deliveryLog.release(waiting)) {
             waiting.forEach(this::settle);
@@ -157,17 +157,17 @@ public final class OutcomeRecorder {
         }
     }
 
-    void giveUp(QueuedDelivery queued, String why) {
-        if (queued.progress().attempts() <= others.routing.get().patience(queued.delivery())) {
-            tellOthers(queued);
+    void giveUp(QueuedDelivery queued, String reason) {
+        if (queued.progress().attempts() <= failureRouting.routing.get().fallbackThreshold(queued.delivery())) {
+            notifyFallbacks(queued);
         }
-        bury(queued.with(queued.progress().givenUp(why, stores.clock.instant().plus(BURY_AGAIN))));
+        deadLetter(queued.with(queued.progress().abandoned(reason, stores.clock.instant().plus(DEAD_LETTER_RETRY_DELAY))));
     }
 
     void gone(QueuedDelivery queued, String reply) {
-        others.directory.get().of(queued.delivery().target()).ifPresent(endpoint -> {
+        failureRouting.directory.get().of(queued.delivery().target()).ifPresent(endpoint -> {
             stores.disabled.add(endpoint, stores.clock.instant(), reply);
-            stores.deliveryLog.rememberDisabled();
+            stores.deliveryLog.saveDisabledReceivers();
         });
         LOG.warn(
                 "Disabled receiver {} because it responded with {}. Change its URL in the subscriptions to re-enable it",
@@ -177,31 +177,31 @@ public final class OutcomeRecorder {
     }
 
     /// Writes the delivery to the dead-letter topic, retrying indefinitely while Kafka is unavailable.
-    void bury(QueuedDelivery queued) {
-        boolean known = queued.progress().givenUp() != null;
-        String why = known ? String.valueOf(queued.progress().givenUp()) : "the receiver is disabled (410 Gone)";
-        if (!known) {
-            tellOthers(queued);
+    void deadLetter(QueuedDelivery queued) {
+        boolean hasReason = queued.progress().abandoned() != null;
+        String reason = hasReason ? String.valueOf(queued.progress().abandoned()) : "the receiver is disabled (410 Gone)";
+        if (!hasReason) {
+            notifyFallbacks(queued);
         }
-        QueuedDelivery over = queued.with(
-                queued.progress().givenUp(why, stores.clock.instant().plus(BURY_AGAIN)));
-        if (!others.deadLetters.bury(over, why)) {
-            queue.back(over);
+        QueuedDelivery abandoned = queued.with(
+                queued.progress().abandoned(reason, stores.clock.instant().plus(DEAD_LETTER_RETRY_DELAY)));
+        if (!failureRouting.deadLetters.store(abandoned, reason)) {
+            queue.requeue(abandoned);
             return;
         }
-        LOG.error("Permanently failed to deliver {}", inWords(over));
-        counters.delivery(over, "dead");
-        counters.buried().increment();
+        LOG.error("Permanently failed to deliver {}", describe(abandoned));
+        counters.delivery(abandoned, "dead");
+        counters.deadLetters().increment();
         // Emit one event when a receiver is disabled, not one per later delivery, and none for a failed report of
         // a failure.
-        if (known && !Routing.isAboutDeliveries(over.delivery().event())) {
-            others.deadLetters.announce(over, why);
+        if (hasReason && !Routing.isAboutDeliveries(abandoned.delivery().event())) {
+            failureRouting.deadLetters.publishFailureEvent(abandoned, reason);
         }
-        end(over, DeliveryStatus.DEAD);
+        complete(abandoned, DeliveryStatus.DEAD);
     }
 
     /// Frees the queue slot only once there is space to record the outcome, which applies backpressure to Kafka.
-    private void end(QueuedDelivery queued, DeliveryStatus status) {
+    private void complete(QueuedDelivery queued, DeliveryStatus status) {
         if (queued.delivery().target().followsIncidents()) {
             // Wait for the write: the next message depends on what this receiver has already been sent.
             stores.writer.write(queued, status);
@@ -221,13 +221,13 @@ public final class OutcomeRecorder {
         stores.offsetTracker.settled(queued.position(), queued.id());
     }
 
-    private static String inWords(QueuedDelivery queued) {
+    private static String describe(QueuedDelivery queued) {
         var last = queued.progress().last();
         return queued.delivery().event().subject().kind() + " of "
                 + queued.delivery().event().cluster() + " to "
                 + queued.delivery().target() + ", attempt " + queued.progress().attempts() + ": "
-                + (queued.progress().givenUp() != null
-                        ? queued.progress().givenUp()
+                + (queued.progress().abandoned() != null
+                        ? queued.progress().abandoned()
                         : last == null ? "" : last.outcome().reply());
     }
 }

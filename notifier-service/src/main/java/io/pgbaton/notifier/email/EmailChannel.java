@@ -2,8 +2,8 @@ package io.pgbaton.notifier.email;
 
 import io.pgbaton.notifier.delivery.AttemptOutcome;
 import io.pgbaton.notifier.delivery.Delivery;
-import io.pgbaton.notifier.endpoint.PemAuthorities;
-import io.pgbaton.notifier.endpoint.Smtp;
+import io.pgbaton.notifier.endpoint.PemTrustStore;
+import io.pgbaton.notifier.endpoint.SmtpConfig;
 import jakarta.mail.Address;
 import jakarta.mail.AuthenticationFailedException;
 import jakarta.mail.MessagingException;
@@ -23,18 +23,18 @@ import org.slf4j.LoggerFactory;
 
 /// Sends each email over a new SMTP connection. This costs a handshake but avoids idle connections that break
 /// between incidents.
-final class EmailChannel {
+final class SmtpSender {
 
-    private static final Logger LOG = LoggerFactory.getLogger(EmailChannel.class);
-    private static final Duration CONNECT = Duration.ofSeconds(5);
+    private static final Logger LOG = LoggerFactory.getLogger(SmtpSender.class);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
 
-    private final Duration patience;
+    private final Duration timeout;
 
-    EmailChannel(Duration patience) {
-        this.patience = patience;
+    SmtpSender(Duration timeout) {
+        this.timeout = timeout;
     }
 
-    AttemptOutcome deliver(Delivery delivery, EmailText text, Smtp smtp) {
+    AttemptOutcome deliver(Delivery delivery, EmailText text, SmtpConfig smtp) {
         try {
             Session session = Session.getInstance(properties(smtp.server()));
             MimeMessage message = EmailMessage.write(
@@ -50,12 +50,12 @@ final class EmailChannel {
         }
     }
 
-    private static AttemptOutcome send(Session session, MimeMessage message, Smtp smtp) throws MessagingException {
-        String protocol = smtp.server().tls() == Smtp.Tls.IMPLICIT ? "smtps" : "smtp";
+    private static AttemptOutcome send(Session session, MimeMessage message, SmtpConfig smtp) throws MessagingException {
+        String protocol = smtp.server().tls() == SmtpConfig.Tls.IMPLICIT ? "smtps" : "smtp";
         Address[] to = message.getAllRecipients();
         SMTPTransport transport = (SMTPTransport) session.getTransport(protocol);
         try {
-            Smtp.Login login = smtp.login().orElse(null);
+            SmtpConfig.Login login = smtp.login().orElse(null);
             transport.connect(
                     smtp.server().host(),
                     smtp.server().port(),
@@ -64,13 +64,13 @@ final class EmailChannel {
             transport.sendMessage(message, to);
             return new AttemptOutcome.Delivered(oneLine(transport.getLastServerResponse()));
         } finally {
-            leave(transport);
+            closeQuietly(transport);
         }
     }
 
     /// A server may drop the connection after accepting the message. Treating that as a failure would send a
     /// duplicate.
-    private static void leave(SMTPTransport transport) {
+    private static void closeQuietly(SMTPTransport transport) {
         try {
             transport.close();
         } catch (MessagingException e) {
@@ -78,20 +78,20 @@ final class EmailChannel {
         }
     }
 
-    private Properties properties(Smtp.Server server) throws GeneralSecurityException {
+    private Properties properties(SmtpConfig.Server server) throws GeneralSecurityException {
         Properties properties = new Properties();
         for (String prefix : new String[] {"mail.smtp.", "mail.smtps."}) {
-            properties.put(prefix + "connectiontimeout", millis(CONNECT));
-            properties.put(prefix + "timeout", millis(patience));
-            properties.put(prefix + "writetimeout", millis(patience));
+            properties.put(prefix + "connectiontimeout", millis(CONNECT_TIMEOUT));
+            properties.put(prefix + "timeout", millis(timeout));
+            properties.put(prefix + "writetimeout", millis(timeout));
             properties.put(prefix + "ssl.checkserveridentity", "true");
             if (!server.trusted().isEmpty()) {
-                properties.put(prefix + "ssl.socketFactory", PemAuthorities.sockets(server.trusted()));
+                properties.put(prefix + "ssl.socketFactory", PemTrustStore.socketFactory(server.trusted()));
             }
         }
-        boolean startTls = server.tls() == Smtp.Tls.REQUIRED || server.tls() == Smtp.Tls.OPTIONAL;
+        boolean startTls = server.tls() == SmtpConfig.Tls.REQUIRED || server.tls() == SmtpConfig.Tls.OPTIONAL;
         properties.put("mail.smtp.starttls.enable", Boolean.toString(startTls));
-        properties.put("mail.smtp.starttls.required", Boolean.toString(server.tls() == Smtp.Tls.REQUIRED));
+        properties.put("mail.smtp.starttls.required", Boolean.toString(server.tls() == SmtpConfig.Tls.REQUIRED));
         return properties;
     }
 

@@ -40,14 +40,14 @@ final class EmailMessage extends MimeMessage {
         // Suppresses automatic replies and mail loops (RFC 3834).
         message.setHeader("Auto-Submitted", "auto-generated");
         message.setHeader("X-Pgbaton-Event", event.id());
-        message.thread(delivery.notice());
+        message.setThreadHeaders(delivery.notice());
         message.saveChanges();
         return message;
     }
 
     /// Makes all emails of an incident reply to the same synthetic message, so that clients show them as one
     /// thread. Without an incident, emails are threaded by cluster and term.
-    private void thread(Notice notice) throws MessagingException {
+    private void setThreadHeaders(Notice notice) throws MessagingException {
         ClusterEvent event = notice.event();
         boolean hasTerm = event.subject().term().isAbove(Term.NONE);
         if (notice.incident().isEmpty() && !hasTerm) {

@@ -7,13 +7,13 @@ import java.util.Optional;
 
 /// Renders the HTML body of an email. It sets no text or background color, so it stays readable in dark mode. The
 /// severity bar's color works on both backgrounds.
-final class HtmlText {
+final class HtmlEmailRenderer {
 
-    private HtmlText() {}
+    private HtmlEmailRenderer() {}
 
-    record Page(Severity severity, String what, Map<String, String> facts, Map<String, String> data, String footer) {}
+    record Content(Severity severity, String summary, Map<String, String> facts, Map<String, String> data, String footer) {}
 
-    static String render(Page page, Optional<URI> link) {
+    static String render(Content content, Optional<URI> link) {
         return """
                 <!doctype html>
                 <html lang="en">
@@ -32,14 +32,14 @@ final class HtmlText {
                 </body>
                 </html>
                 """.formatted(
-                        colour(page.severity),
-                        escaped(page.what),
-                        table(page.facts),
-                        page.data.isEmpty() ? "" : heading() + table(page.data),
-                        link.map(more -> "<p style=\"margin:16px 0 0\"><a href=\"" + escaped(more.toString())
+                        color(content.severity),
+                        escaped(content.summary),
+                        table(content.facts),
+                        content.data.isEmpty() ? "" : heading() + table(content.data),
+                        link.map(url -> "<p style=\"margin:16px 0 0\"><a href=\"" + escaped(url.toString())
                                         + "\">View in pgbaton</a></p>\n")
                                 .orElse(""),
-                        escaped(page.footer));
+                        escaped(content.footer));
     }
 
     /// Wraps plain text in HTML, preserving its line breaks.
@@ -64,7 +64,7 @@ final class HtmlText {
         return table.append("</table>\n").toString();
     }
 
-    private static String colour(Severity severity) {
+    private static String color(Severity severity) {
         return switch (severity) {
             case CRITICAL, ERROR -> "#d93838";
             case WARNING -> "#d98a00";

@@ -2,10 +2,10 @@ package io.pgbaton.notifier.email;
 
 import io.pgbaton.notifier.delivery.AttemptOutcome;
 import io.pgbaton.notifier.delivery.Delivery;
-import io.pgbaton.notifier.delivery.Target;
-import io.pgbaton.notifier.endpoint.Endpoint;
-import io.pgbaton.notifier.endpoint.HttpEndpoint;
-import io.pgbaton.notifier.endpoint.Transport;
+import io.pgbaton.notifier.delivery.ReceiverId;
+import io.pgbaton.notifier.endpoint.NotificationReceiver;
+import io.pgbaton.notifier.endpoint.HttpReceiver;
+import io.pgbaton.notifier.endpoint.DeliveryTransport;
 import io.pgbaton.notifier.template.Template;
 import java.net.URI;
 import java.util.LinkedHashMap;
@@ -13,15 +13,15 @@ import java.util.Map;
 import java.util.Optional;
 
 /// An email receiver. `subject` and `text` are optional templates that replace the default message.
-public record Mailbox(String address, Optional<Template> subject, Optional<Template> text) implements Endpoint {
+public record EmailReceiver(String address, Optional<Template> subject, Optional<Template> text) implements NotificationReceiver {
 
-    public Mailbox(String address) {
+    public EmailReceiver(String address) {
         this(address, Optional.empty(), Optional.empty());
     }
 
     @Override
-    public Target target() {
-        return Target.mail(address);
+    public ReceiverId target() {
+        return ReceiverId.mail(address);
     }
 
     @Override
@@ -29,30 +29,30 @@ public record Mailbox(String address, Optional<Template> subject, Optional<Templ
         return address;
     }
 
-    EmailText written(HttpEndpoint.Telling telling) {
-        EmailText usual = EmailText.of(telling.delivery(), telling.link());
-        EmailText own = text.map(template -> EmailText.plain(usual.subject(), template.filledIn(telling)))
-                .orElse(usual);
-        return subject.map(template -> own.under(template.filledIn(telling))).orElse(own);
+    EmailText render(HttpReceiver.MessageContext context) {
+        EmailText standard = EmailText.of(context.delivery(), context.link());
+        EmailText custom = text.map(template -> EmailText.plain(standard.subject(), template.render(context)))
+                .orElse(standard);
+        return subject.map(template -> custom.withSubject(template.render(context))).orElse(custom);
     }
 
     @Override
-    public Preview preview(HttpEndpoint.Telling telling) {
-        EmailText written = written(telling);
+    public Preview preview(HttpReceiver.MessageContext context) {
+        EmailText render = render(context);
         Map<String, String> head = new LinkedHashMap<>();
         head.put("To", address);
-        head.put("Subject", written.subject());
-        return new Preview(head, written.plain());
+        head.put("Subject", render.subject());
+        return new Preview(head, render.plain());
     }
 
     @Override
-    public AttemptOutcome deliver(Delivery delivery, Transport transport) {
+    public AttemptOutcome deliver(Delivery delivery, DeliveryTransport transport) {
         Optional<URI> link = transport.link(delivery.event().cluster());
-        EmailText written =
-                written(new HttpEndpoint.Telling(delivery, transport.clock().instant(), link));
+        EmailText render =
+                render(new HttpReceiver.MessageContext(delivery, transport.clock().instant(), link));
         return transport
                 .smtp()
-                .map(smtp -> new EmailChannel(transport.patience()).deliver(delivery, written, smtp))
+                .map(smtp -> new SmtpSender(transport.patience()).deliver(delivery, render, smtp))
                 .orElse(new AttemptOutcome.Refused("the subscriptions file has no smtp section"));
     }
 }

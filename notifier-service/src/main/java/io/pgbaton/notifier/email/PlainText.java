@@ -3,15 +3,15 @@ package io.pgbaton.notifier.email;
 import java.util.Map;
 
 /// Renders the plain-text body of an email: a summary followed by a two-column table.
-final class PlainText {
+final class PlainTextEmailRenderer {
 
     private static final int WIDTH = 76;
 
-    private PlainText() {}
+    private PlainTextEmailRenderer() {}
 
-    static String render(String what, Map<String, String> facts, Map<String, String> data, String footer) {
+    static String render(String summary, Map<String, String> facts, Map<String, String> data, String footer) {
         StringBuilder text = new StringBuilder();
-        text.append(wrapped(what)).append("\n\n");
+        text.append(wrapped(summary)).append("\n\n");
         columns(facts, text);
         if (!data.isEmpty()) {
             text.append("\nDetails\n");

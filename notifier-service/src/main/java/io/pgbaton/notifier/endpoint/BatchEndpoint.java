@@ -5,8 +5,8 @@ import io.pgbaton.notifier.delivery.Delivery;
 import java.util.List;
 
 /// A receiver that accepts several deliveries in one request.
-public interface BatchEndpoint extends Endpoint {
+public interface BatchReceiver extends NotificationReceiver {
 
     /// Makes one attempt for the whole batch. The outcome applies to every delivery.
-    AttemptOutcome deliver(List<Delivery> all, Transport transport) throws InterruptedException;
+    AttemptOutcome deliver(List<Delivery> all, DeliveryTransport transport) throws InterruptedException;
 }

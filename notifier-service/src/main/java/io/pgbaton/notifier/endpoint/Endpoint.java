@@ -2,15 +2,15 @@ package io.pgbaton.notifier.endpoint;
 
 import io.pgbaton.notifier.delivery.AttemptOutcome;
 import io.pgbaton.notifier.delivery.Delivery;
-import io.pgbaton.notifier.delivery.Target;
+import io.pgbaton.notifier.delivery.ReceiverId;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /// A configured destination for notifications. Implementations must keep secrets out of `toString`.
-public interface Endpoint {
+public interface NotificationReceiver {
 
-    Target target();
+    ReceiverId target();
 
     /// Returns an opaque identifier of the destination. A disabled receiver is re-enabled when it changes.
     String fingerprint();
@@ -24,13 +24,13 @@ public interface Endpoint {
     record Preview(Map<String, String> head, String body) {}
 
     /// Renders the message without sending it. The result may contain secrets.
-    Preview preview(HttpEndpoint.Telling telling);
+    Preview preview(HttpReceiver.MessageContext context);
 
     /// Makes one attempt, limited by the transport's timeout. The caller handles retries.
-    AttemptOutcome deliver(Delivery delivery, Transport transport) throws InterruptedException;
+    AttemptOutcome deliver(Delivery delivery, DeliveryTransport transport) throws InterruptedException;
 
     /// Starts a non-blocking attempt. Returns empty if that is not possible.
-    default Optional<CompletionStage<AttemptOutcome>> begin(Delivery delivery, Transport transport) {
+    default Optional<CompletionStage<AttemptOutcome>> deliverAsync(Delivery delivery, DeliveryTransport transport) {
         return Optional.empty();
     }
 }

@@ -4,7 +4,7 @@ import io.pgbaton.notifier.delivery.AttemptOutcome;
 import io.pgbaton.notifier.delivery.Delivery;
 import io.pgbaton.notifier.incident.Notice;
 import io.pgbaton.notifier.post.HttpAddress;
-import io.pgbaton.notifier.post.Post;
+import io.pgbaton.notifier.post.PostRequest;
 import java.net.URI;
 import java.time.Instant;
 import java.util.Map;
@@ -13,14 +13,14 @@ import java.util.TreeMap;
 
 /// A receiver that gets one HTTP request per delivery. The request is a pure function of the delivery, so it can be
 /// previewed.
-public interface HttpEndpoint extends Endpoint {
+public interface HttpReceiver extends NotificationReceiver {
 
     HttpAddress address();
 
-    Post post(Telling telling);
+    PostRequest post(MessageContext context);
 
     /// The input for rendering one attempt. `at` is the wall-clock time and `link` points to the web UI.
-    record Telling(Delivery delivery, Instant at, Optional<URI> link) {
+    record MessageContext(Delivery delivery, Instant at, Optional<URI> link) {
 
         public Notice notice() {
             return delivery.notice();
@@ -28,8 +28,8 @@ public interface HttpEndpoint extends Endpoint {
     }
 
     @Override
-    default Preview preview(Telling telling) {
-        Post post = post(telling);
+    default Preview preview(MessageContext context) {
+        PostRequest post = post(context);
         Map<String, String> head = new TreeMap<>(post.headers());
         head.put("post", post.to().toString());
         return new Preview(head, post.body());
@@ -41,11 +41,11 @@ public interface HttpEndpoint extends Endpoint {
     }
 
     @Override
-    default AttemptOutcome deliver(Delivery delivery, Transport transport) throws InterruptedException {
-        Telling telling = new Telling(
+    default AttemptOutcome deliver(Delivery delivery, DeliveryTransport transport) throws InterruptedException {
+        MessageContext context = new MessageContext(
                 delivery,
                 transport.clock().instant(),
                 transport.link(delivery.event().cluster()));
-        return transport.ways().http().send(post(telling));
+        return transport.ways().http().send(post(context));
     }
 }

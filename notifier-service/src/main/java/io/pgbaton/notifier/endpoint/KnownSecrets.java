@@ -9,26 +9,26 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
 
 /// Masks all secrets that the subscriptions reference. A receiver may echo a secret in its response.
-public final class KnownSecrets {
+public final class SecretMasker {
 
-    private static final String STARS = "***";
+    private static final String MASK = "***";
     /// Shorter values would match unrelated text.
-    private static final int SHORTEST = 6;
+    private static final int MIN_LENGTH = 6;
 
     /// A URL path segment of at least this length may itself be a secret.
-    private static final int SHORTEST_PART = 16;
+    private static final int MIN_SEGMENT_LENGTH = 16;
 
     private final Set<String> secrets = new CopyOnWriteArraySet<>();
     private volatile List<String> longestFirst = List.of();
 
     public synchronized void add(String secret) {
-        if (secret.length() < SHORTEST || !secrets.add(secret)) {
+        if (secret.length() < MIN_LENGTH || !secrets.add(secret)) {
             return;
         }
         if (secret.matches("https?://\\S+")) {
             String path = URI.create(secret).getRawPath();
             Arrays.stream((path == null ? "" : path).split("/", -1))
-                    .filter(part -> part.length() >= SHORTEST_PART)
+                    .filter(segment -> segment.length() >= MIN_SEGMENT_LENGTH)
                     .forEach(secrets::add);
         } else if (secret.matches("wh(sec|sk)_.*")) {
             secrets.add(secret.substring(secret.indexOf('_') + 1));
@@ -42,7 +42,7 @@ public final class KnownSecrets {
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof KnownSecrets known && secrets.equals(known.secrets);
+        return other instanceof SecretMasker known && secrets.equals(known.secrets);
     }
 
     @Override
@@ -52,22 +52,22 @@ public final class KnownSecrets {
 
     @Override
     public String toString() {
-        return STARS;
+        return MASK;
     }
 
     /// Replaces every secret with asterisks, including one that is truncated at the end of the text.
     public String masked(String text) {
         String masked = text;
         for (String secret : longestFirst) {
-            masked = withoutBeginning(masked.replace(secret, STARS), secret);
+            masked = maskTruncated(masked.replace(secret, MASK), secret);
         }
         return masked;
     }
 
-    private static String withoutBeginning(String text, String secret) {
-        for (int length = Math.min(secret.length() - 1, text.length()); length >= SHORTEST; length--) {
+    private static String maskTruncated(String text, String secret) {
+        for (int length = Math.min(secret.length() - 1, text.length()); length >= MIN_LENGTH; length--) {
             if (text.regionMatches(text.length() - length, secret, 0, length)) {
-                return text.substring(0, text.length() - length) + STARS;
+                return text.substring(0, text.length() - length) + MASK;
             }
         }
         return text;

@@ -12,11 +12,11 @@ import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManagerFactory;
 
 /// Creates TLS sockets that trust only the certificates in a PEM file.
-public final class PemAuthorities {
+public final class PemTrustStore {
 
-    private PemAuthorities() {}
+    private PemTrustStore() {}
 
-    public static SSLSocketFactory sockets(String pem) throws GeneralSecurityException {
+    public static SSLSocketFactory socketFactory(String pem) throws GeneralSecurityException {
         TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
         trust.init(store(pem));
         SSLContext context = SSLContext.getInstance("TLS");

@@ -11,7 +11,7 @@ public interface RecordWriter {
     AttemptOutcome write(String topic, ClusterEvent event);
 
     /// Submits an operator request to the failover service.
-    default AttemptOutcome ask(Request request) {
+    default AttemptOutcome submit(Request request) {
         return new AttemptOutcome.Refused("this writer does not support operator requests");
     }
 }

@@ -3,7 +3,7 @@ package io.pgbaton.notifier.endpoint;
 import java.util.Optional;
 
 /// The settings of the outgoing SMTP server.
-public record Smtp(Server server, Optional<Login> login, String from) {
+public record SmtpConfig(Server server, Optional<Login> login, String from) {
 
     /// `trusted` holds CA certificates in PEM format. If it is empty, the JVM's trust store is used.
     public record Server(String host, int port, Tls tls, String trusted) {}

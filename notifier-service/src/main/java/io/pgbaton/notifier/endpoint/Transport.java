@@ -9,16 +9,16 @@ import java.util.Optional;
 
 /// Resources shared by all attempts: the timeout, the wall clock, the HTTP and Kafka clients, and the current SMTP
 /// settings and web UI URL.
-public record Transport(Duration patience, Clock clock, Ways ways, Optional<Smtp> smtp, Optional<URI> page) {
+public record DeliveryTransport(Duration patience, Clock clock, Clients ways, Optional<SmtpConfig> smtp, Optional<URI> page) {
 
-    public record Ways(HttpSender http, RecordWriter records) {}
+    public record Clients(HttpSender http, RecordWriter records) {}
 
-    public static Transport of(Duration patience, Clock clock, Ways ways) {
-        return new Transport(patience, clock, ways, Optional.empty(), Optional.empty());
+    public static DeliveryTransport of(Duration timeout, Clock clock, Clients clients) {
+        return new DeliveryTransport(timeout, clock, clients, Optional.empty(), Optional.empty());
     }
 
-    Transport as(EndpointDirectory directory) {
-        return new Transport(patience, clock, ways, directory.smtp(), directory.page());
+    DeliveryTransport configuredBy(ReceiverRegistry directory) {
+        return new DeliveryTransport(patience, clock, ways, directory.smtp(), directory.page());
     }
 
     /// Returns the link to a cluster in the web UI, or empty if `page` is not configured.

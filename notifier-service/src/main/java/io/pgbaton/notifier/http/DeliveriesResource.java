@@ -2,9 +2,9 @@ package io.pgbaton.notifier.http;
 
 import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.notifier.deliverylog.DeliveryLogReader;
-import io.pgbaton.notifier.deliverylog.LogUnavailable;
-import io.pgbaton.notifier.listing.ListAnswer;
-import io.pgbaton.notifier.listing.ListQuestion;
+import io.pgbaton.notifier.deliverylog.DeliveryLogException;
+import io.pgbaton.notifier.listing.PagedResponses;
+import io.pgbaton.notifier.listing.PageQuery;
 import io.smallrye.common.annotation.Blocking;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
@@ -22,7 +22,7 @@ import javax.sql.DataSource;
 @Path("/api/v1/deliveries")
 public class DeliveriesResource {
 
-    private static final int USUAL = 20;
+    private static final int DEFAULT_LIMIT = 20;
     private static final List<String> STATES = List.of("pending", "delivered", "dead", "withheld");
 
     private final DeliveryLogReader log;
@@ -34,25 +34,25 @@ public class DeliveriesResource {
     @GET
     @Blocking
     @Produces(MediaType.APPLICATION_JSON)
-    public Response deliveries(@Context UriInfo asked, @Context HttpHeaders headers) {
-        String state = ListAnswer.parameter(asked, "state");
+    public Response deliveries(@Context UriInfo uri, @Context HttpHeaders headers) {
+        String state = PagedResponses.parameter(uri, "state");
         if (!state.isEmpty() && !STATES.contains(state)) {
             return error(Response.Status.BAD_REQUEST, "Invalid state=" + state + "; allowed values are " + String.join(", ", STATES));
         }
-        ListQuestion page;
+        PageQuery page;
         try {
-            page = ListAnswer.question(asked, USUAL);
+            page = PagedResponses.pageQuery(uri, DEFAULT_LIMIT);
         } catch (IllegalArgumentException e) {
             return error(Response.Status.BAD_REQUEST, String.valueOf(e.getMessage()));
         }
         DeliveryLogReader.Filter filter = new DeliveryLogReader.Filter(
-                ListAnswer.parameter(asked, "event"),
-                ListAnswer.parameter(asked, "cluster"),
+                PagedResponses.parameter(uri, "event"),
+                PagedResponses.parameter(uri, "cluster"),
                 state,
-                ListAnswer.parameter(asked, "target"));
+                PagedResponses.parameter(uri, "target"));
         try {
-            return ListAnswer.of(log.find(filter, page), asked, headers);
-        } catch (LogUnavailable e) {
+            return PagedResponses.of(log.find(filter, page), uri, headers);
+        } catch (DeliveryLogException e) {
             return error(
                     Response.Status.SERVICE_UNAVAILABLE,
                     "The history database is unavailable; deliveries continue without it: " + e.getMessage());

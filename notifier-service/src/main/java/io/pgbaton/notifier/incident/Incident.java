@@ -10,7 +10,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// A problem in a cluster, tracked from its start to its resolution. `latest` is the most recent event about it.
-public record Incident(String id, IncidentKey key, Status status, Course course, ClusterEvent latest) {
+public record Incident(String id, IncidentKey key, Status status, Timeline timeline, ClusterEvent latest) {
 
     /// The data field in which an upstream's event identifies the standby.
     static final String STANDBY = "standby_node";
@@ -27,9 +27,9 @@ public record Incident(String id, IncidentKey key, Status status, Course course,
 
     /// When the incident started and was last resolved, how often it occurred, its initial state, and the position
     /// of the last event applied to it.
-    public record Course(Instant since, @Nullable Instant over, int times, Outset outset, EventPosition known) {}
+    public record Timeline(Instant since, @Nullable Instant resolvedAt, int occurrences, InitialIncidentState initialState, EventPosition lastPosition) {}
 
-    public boolean isOver() {
+    public boolean isResolved() {
         return status == Status.RESOLVED;
     }
 
@@ -40,7 +40,7 @@ public record Incident(String id, IncidentKey key, Status status, Course course,
     /// Creates an acknowledgment or resolution event that references this incident.
     public ClusterEvent event(EventKind kind, String eventId, Instant at, String details, Map<String, String> facts) {
         Map<String, String> data = new HashMap<>(facts);
-        data.putAll(key.facts());
+        data.putAll(key.toEventData());
         return new ClusterEvent(
                         eventId,
                         at,
@@ -56,9 +56,9 @@ public record Incident(String id, IncidentKey key, Status status, Course course,
         return IncidentKind.named(key.what())
                 .map(kind -> switch (kind) {
                     case PRIMARY_LOST, NO_SYNCHRONOUS_STANDBY -> "";
-                    case NODE_DOWN, SERVER_DEGRADED -> key.part(0);
-                    case FINDING -> key.part(1);
-                    case STANDBY_DETACHED -> IncidentKey.fact(latest, STANDBY);
+                    case NODE_DOWN, SERVER_DEGRADED -> key.segment(0);
+                    case FINDING -> key.segment(1);
+                    case STANDBY_DETACHED -> IncidentKey.dataField(latest, STANDBY);
                 })
                 .orElse("");
     }

@@ -17,13 +17,13 @@ public record IncidentKey(ClusterId cluster, String what, String about) {
 
     private static final String WHAT = "incident_what";
     private static final String ABOUT = "incident_about";
-    private static final int LONGEST = 120;
+    private static final int MAX_ABOUT_LENGTH = 120;
 
     /// Matches the details text of the agent's `child_node_*` events, in either capitalization.
     private static final Pattern STANDBY = Pattern.compile("[Ss]tandby (\\S+) .*");
 
     public IncidentKey {
-        about = PrintableText.shortened(about, LONGEST);
+        about = PrintableText.shortened(about, MAX_ABOUT_LENGTH);
     }
 
     static IncidentKey of(IncidentKind kind, ClusterEvent event) {
@@ -32,32 +32,32 @@ public record IncidentKey(ClusterId cluster, String what, String about) {
             case NODE_DOWN -> node(event);
             case STANDBY_DETACHED -> standby(event);
             case SERVER_DEGRADED ->
-                String.join("/", node(event), fact(event, "reason"), fact(event, "slot"))
+                String.join("/", node(event), dataField(event, "reason"), dataField(event, "slot"))
                         .replaceFirst("/+$", "");
             case FINDING ->
-                String.join("/", fact(event, "finding"), node(event), fact(event, "thing"))
+                String.join("/", dataField(event, "finding"), node(event), dataField(event, "thing"))
                         .replaceFirst("/+$", "");
         };
         return new IncidentKey(event.cluster(), kind.wireName(), about);
     }
 
-    static IncidentKey passing(ClusterEvent event) {
+    static IncidentKey ofOneOffEvent(ClusterEvent event) {
         return new IncidentKey(event.cluster(), event.subject().kind(), node(event));
     }
 
     /// Returns the key that an acknowledgment or resolution event references.
     static IncidentKey named(ClusterEvent event) {
-        return new IncidentKey(event.cluster(), fact(event, WHAT), fact(event, ABOUT));
+        return new IncidentKey(event.cluster(), dataField(event, WHAT), dataField(event, ABOUT));
     }
 
     /// Returns a slash-separated segment of `about`.
-    String part(int index) {
+    String segment(int index) {
         String[] parts = about.split("/", -1);
         return index < parts.length ? parts[index] : "";
     }
 
     /// Returns the data fields with which an event references this key.
-    public Map<String, String> facts() {
+    public Map<String, String> toEventData() {
         return Map.of(WHAT, what, ABOUT, about);
     }
 
@@ -66,7 +66,7 @@ public record IncidentKey(ClusterId cluster, String what, String about) {
         return node == null ? "" : node.toString();
     }
 
-    static String fact(ClusterEvent event, String name) {
+    static String dataField(ClusterEvent event, String name) {
         return event.outcome().data().getOrDefault(name, "");
     }
 

@@ -16,7 +16,7 @@ public enum IncidentKind {
     PRIMARY_LOST(
             Severity.CRITICAL,
             "the cluster has lost its primary",
-            new Signs(
+            new Triggers(
                     EnumSet.of(
                             EventKind.FAILOVER_STARTED,
                             EventKind.FAILOVER_REFUSED,
@@ -31,49 +31,49 @@ public enum IncidentKind {
     NODE_DOWN(
             Severity.ERROR,
             "a server is down or fenced",
-            new Signs(
+            new Triggers(
                     EnumSet.of(EventKind.SERVER_DOWN, EventKind.STANDBY_FAILURE, EventKind.NODE_FENCED),
                     EnumSet.of(EventKind.SERVER_UP, EventKind.STANDBY_RECOVERY, EventKind.NODE_REJOIN))),
     STANDBY_DETACHED(
             Severity.WARNING,
             "a standby is not streaming from its upstream",
-            new Signs(
+            new Triggers(
                     EnumSet.of(EventKind.CHILD_NODE_DISCONNECT),
                     EnumSet.of(EventKind.CHILD_NODE_RECONNECT, EventKind.CHILD_NODE_NEW_CONNECT))),
     SERVER_DEGRADED(
             Severity.WARNING,
             "a server is running but degraded",
-            new Signs(
+            new Triggers(
                     EnumSet.of(EventKind.SERVER_DEGRADED, EventKind.AGENT_TURNED_AWAY),
                     EnumSet.of(EventKind.SERVER_RESTORED))),
     NO_SYNCHRONOUS_STANDBY(
             Severity.WARNING,
             "no synchronous standby is available, so commits are asynchronous or blocked",
-            new Signs(EnumSet.of(EventKind.SYNCHRONOUS_DEGRADED), EnumSet.of(EventKind.SYNCHRONOUS_CHANGED))),
+            new Triggers(EnumSet.of(EventKind.SYNCHRONOUS_DEGRADED), EnumSet.of(EventKind.SYNCHRONOUS_CHANGED))),
     /// Any finding of the monitor. It has the severity of the event that opened it.
     FINDING(
             Severity.WARNING,
             "the monitor reported a persistent or impending problem",
-            new Signs(EnumSet.of(EventKind.FINDING_OPENED), EnumSet.of(EventKind.FINDING_RESOLVED)));
+            new Triggers(EnumSet.of(EventKind.FINDING_OPENED), EnumSet.of(EventKind.FINDING_RESOLVED)));
 
     private final String wireName = name().toLowerCase(Locale.ROOT);
     private final Severity severity;
-    private final String meaning;
-    private final Signs signs;
+    private final String description;
+    private final Triggers triggers;
 
     /// The events that open and resolve an incident.
-    private record Signs(Set<EventKind> begins, Set<EventKind> ends) {
+    private record Triggers(Set<EventKind> openingEvents, Set<EventKind> resolvingEvents) {
 
-        private Signs {
-            begins = Collections.unmodifiableSet(begins);
-            ends = Collections.unmodifiableSet(ends);
+        private Triggers {
+            openingEvents = Collections.unmodifiableSet(openingEvents);
+            resolvingEvents = Collections.unmodifiableSet(resolvingEvents);
         }
     }
 
-    IncidentKind(Severity severity, String meaning, Signs signs) {
+    IncidentKind(Severity severity, String description, Triggers triggers) {
         this.severity = severity;
-        this.meaning = meaning;
-        this.signs = signs;
+        this.description = description;
+        this.triggers = triggers;
     }
 
     /// Whether every event is notified immediately, without a grace or settle period.
@@ -85,13 +85,13 @@ public enum IncidentKind {
         return severity;
     }
 
-    public String meaning() {
-        return meaning;
+    public String description() {
+        return description;
     }
 
     /// Returns the events that indicate this problem. The first one to occur opens an incident.
-    public Set<EventKind> begins() {
-        return signs.begins();
+    public Set<EventKind> openingEvents() {
+        return triggers.openingEvents();
     }
 
     /// Returns the name that receivers see, in lower case with underscores.
@@ -105,15 +105,15 @@ public enum IncidentKind {
                 .findFirst();
     }
 
-    static Optional<IncidentKind> begunBy(EventKind event) {
+    static Optional<IncidentKind> openedBy(EventKind event) {
         return Arrays.stream(values())
-                .filter(kind -> kind.signs.begins().contains(event))
+                .filter(kind -> kind.triggers.openingEvents().contains(event))
                 .findFirst();
     }
 
-    static Optional<IncidentKind> endedBy(EventKind event) {
+    static Optional<IncidentKind> resolvedBy(EventKind event) {
         return Arrays.stream(values())
-                .filter(kind -> kind.signs.ends().contains(event))
+                .filter(kind -> kind.triggers.resolvingEvents().contains(event))
                 .findFirst();
     }
 }

@@ -12,64 +12,64 @@ import org.jspecify.annotations.Nullable;
 /// the open incidents are unknown. `initialState` is null until the incident has been looked up.
 public record Notice(
         ClusterEvent event,
-        Turn turn,
+        IncidentTransition transition,
         IncidentKey key,
         String incident,
-        @Nullable Outset outset) {
+        @Nullable InitialIncidentState initialState) {
 
-    public Notice(ClusterEvent event, Turn turn, IncidentKey key, String incident) {
-        this(event, turn, key, incident, null);
+    public Notice(ClusterEvent event, IncidentTransition transition, IncidentKey key, String incident) {
+        this(event, transition, key, incident, null);
     }
 
     /// Classifies an event without considering open incidents.
     public static Notice of(ClusterEvent event) {
-        return event.knownKind().map(kind -> of(event, kind)).orElseGet(() -> passing(event));
+        return event.knownKind().map(kind -> of(event, kind)).orElseGet(() -> oneOff(event));
     }
 
     private static Notice of(ClusterEvent event, EventKind kind) {
         if (kind == EventKind.INCIDENT_ACKNOWLEDGED) {
-            return new Notice(event, Turn.ACKNOWLEDGES, IncidentKey.named(event), "");
+            return new Notice(event, IncidentTransition.ACKNOWLEDGES, IncidentKey.named(event), "");
         }
         if (kind == EventKind.INCIDENT_RESOLVED) {
-            return new Notice(event, Turn.RESOLVES, IncidentKey.named(event), "");
+            return new Notice(event, IncidentTransition.RESOLVES, IncidentKey.named(event), "");
         }
         if (kind == EventKind.FAILOVER_ACKNOWLEDGED) {
-            return new Notice(event, Turn.ACKNOWLEDGES, IncidentKey.of(IncidentKind.PRIMARY_LOST, event), "");
+            return new Notice(event, IncidentTransition.ACKNOWLEDGES, IncidentKey.of(IncidentKind.PRIMARY_LOST, event), "");
         }
         if (kind == EventKind.NODE_REJOIN && !event.outcome().successful()) {
             // A failed rejoin leaves the node down.
-            return passing(event);
+            return oneOff(event);
         }
-        return IncidentKind.begunBy(kind)
-                .map(begun -> new Notice(event, Turn.OPENS, IncidentKey.of(begun, event), ""))
-                .or(() -> IncidentKind.endedBy(kind)
-                        .map(ended -> new Notice(event, Turn.RESOLVES, IncidentKey.of(ended, event), "")))
-                .orElseGet(() -> passing(event));
+        return IncidentKind.openedBy(kind)
+                .map(opened -> new Notice(event, IncidentTransition.OPENS, IncidentKey.of(opened, event), ""))
+                .or(() -> IncidentKind.resolvedBy(kind)
+                        .map(resolved -> new Notice(event, IncidentTransition.RESOLVES, IncidentKey.of(resolved, event), "")))
+                .orElseGet(() -> oneOff(event));
     }
 
-    private static Notice passing(ClusterEvent event) {
-        return new Notice(event, Turn.PASSES, IncidentKey.passing(event), "");
+    private static Notice oneOff(ClusterEvent event) {
+        return new Notice(event, IncidentTransition.PASSES, IncidentKey.ofOneOffEvent(event), "");
     }
 
     /// Returns a copy with the transition and incident ID that the open incidents imply.
-    public Notice as(Turn known, String of) {
-        return known == Turn.PASSES ? passing(event) : new Notice(event, known, key, of, outset);
+    public Notice withTransition(IncidentTransition known, String of) {
+        return known == IncidentTransition.PASSES ? oneOff(event) : new Notice(event, known, key, of, initialState);
     }
 
     /// Returns a copy with the incident's initial state.
-    public Notice from(Outset known) {
-        return new Notice(event, turn, key, incident, known);
+    public Notice withInitialState(InitialIncidentState known) {
+        return new Notice(event, transition, key, incident, known);
     }
 
     /// Adds the labels of the incident's earlier events, so that a route that matched the alert also matches its
     /// resolution, whichever component emits it.
-    Notice labelled(Map<String, String> before) {
+    Notice withLabels(Map<String, String> before) {
         if (event.labels().entrySet().containsAll(before.entrySet())) {
             return this;
         }
         Map<String, String> labels = new HashMap<>(before);
         labels.putAll(event.labels());
-        return new Notice(event.labelled(labels), turn, key, incident, outset);
+        return new Notice(event.labelled(labels), transition, key, incident, initialState);
     }
 
     public Optional<IncidentKind> kind() {
@@ -79,7 +79,7 @@ public record Notice(
     /// Returns the incident's severity, or the event's own if it has no incident.
     public Severity severity() {
         if (isFinding()) {
-            return outset == null ? event.outcome().severity() : outset.severity();
+            return initialState == null ? event.outcome().severity() : initialState.severity();
         }
         return kind().map(IncidentKind::severity).orElse(event.outcome().severity());
     }
@@ -90,6 +90,6 @@ public record Notice(
 
     /// Returns the cluster's labels, which are fixed for the duration of an incident.
     public Map<String, String> labels() {
-        return outset == null ? event.labels() : outset.labels();
+        return initialState == null ? event.labels() : initialState.labels();
     }
 }

@@ -3,7 +3,7 @@ package io.pgbaton.notifier.incident;
 import java.util.Locale;
 
 /// The effect of an event on its incident.
-public enum Turn {
+public enum IncidentTransition {
     OPENS,
     UPDATES,
     RESOLVES,
@@ -20,17 +20,17 @@ public enum Turn {
     }
 
     /// Parses a stored value. Unknown values map to `PASSES`.
-    public static Turn named(String wireName) {
-        for (Turn turn : values()) {
-            if (turn.wireName().equals(wireName)) {
-                return turn;
+    public static IncidentTransition named(String wireName) {
+        for (IncidentTransition transition : values()) {
+            if (transition.wireName().equals(wireName)) {
+                return transition;
             }
         }
         return PASSES;
     }
 
     /// Whether this is an acknowledgment or a resolution.
-    public boolean calms() {
+    public boolean isAcknowledgedOrResolved() {
         return this == RESOLVES || this == ACKNOWLEDGES;
     }
 }

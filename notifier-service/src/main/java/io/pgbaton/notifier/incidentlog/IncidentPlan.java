@@ -1,7 +1,7 @@
 package io.pgbaton.notifier.incidentlog;
 
 import io.pgbaton.notifier.delivery.Delivery;
-import io.pgbaton.notifier.delivery.Progress;
+import io.pgbaton.notifier.delivery.DeliveryProgress;
 import io.pgbaton.notifier.delivery.QueuedDelivery;
 import io.pgbaton.notifier.delivery.ReceivedRecord;
 import io.pgbaton.notifier.dispatch.Outbox;
@@ -18,12 +18,12 @@ import java.util.stream.Stream;
 
 /// Plans deliveries from events and their incidents. Automated receivers are notified immediately, and people after
 /// the grace or settle period.
-public record IncidentPlan(IncidentBook incidents, SilenceBook silences, IncidentRules rules, Supplier<Routing> routing)
-        implements Outbox.Plan {
+public record IncidentDeliveryPlanner(IncidentTracker incidents, SilenceTracker silences, IncidentRules rules, Supplier<Routing> routing)
+        implements Outbox.DeliveryPlanner {
 
     @Override
     public List<List<QueuedDelivery>> of(List<ReceivedRecord> records, Instant now) {
-        Iterator<IncidentBook.Meaning> meanings =
+        Iterator<IncidentTracker.ClassifiedEvent> classified =
                 incidents.read(records, routing.get().labels(), now).iterator();
         List<List<QueuedDelivery>> planned = new ArrayList<>();
         for (ReceivedRecord received : records) {
@@ -31,18 +31,18 @@ public record IncidentPlan(IncidentBook incidents, SilenceBook silences, Inciden
             planned.add(
                     received.event().isEmpty()
                             ? List.of()
-                            : queuedDeliveries(meanings.next(), received.position(), now));
+                            : queuedDeliveries(classified.next(), received.position(), now));
         }
         return planned;
     }
 
-    private List<QueuedDelivery> queuedDeliveries(IncidentBook.Meaning meaning, EventPosition position, Instant now) {
+    private List<QueuedDelivery> queuedDeliveries(IncidentTracker.ClassifiedEvent classifiedEvent, EventPosition position, Instant now) {
         // Synthetic resolutions go only to receivers that follow incidents. Others get only real Kafka events.
-        Stream<Delivery> endings = meaning.endings().stream()
-                .flatMap(ending -> routing.get().deliveries(ending).stream())
+        Stream<Delivery> resolutions = classifiedEvent.resolutions().stream()
+                .flatMap(resolution -> routing.get().deliveries(resolution).stream())
                 .filter(delivery -> delivery.target().followsIncidents());
-        return Stream.concat(routing.get().deliveries(meaning.notice()).stream(), endings)
-                .map(delivery -> new QueuedDelivery(delivery, position, Progress.fresh(now.plus(delay(delivery)))))
+        return Stream.concat(routing.get().deliveries(classifiedEvent.notice()).stream(), resolutions)
+                .map(delivery -> new QueuedDelivery(delivery, position, DeliveryProgress.initial(now.plus(delay(delivery)))))
                 .toList();
     }
 

@@ -8,7 +8,7 @@ import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.notifier.incident.EventPosition;
 import io.pgbaton.notifier.incident.Incident;
 import io.pgbaton.notifier.incident.IncidentKey;
-import io.pgbaton.notifier.incident.Outset;
+import io.pgbaton.notifier.incident.InitialIncidentState;
 import java.nio.charset.StandardCharsets;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -30,24 +30,24 @@ final class IncidentRows {
     private IncidentRows() {}
 
     static void bind(PreparedStatement row, Incident incident) throws SQLException {
-        Incident.Course course = incident.course();
+        Incident.Timeline timeline = incident.timeline();
         row.setString(1, incident.id());
         row.setString(2, incident.key().cluster().name());
         row.setString(3, incident.key().what());
         row.setString(4, incident.key().about());
         row.setString(5, incident.status().wireName());
-        row.setObject(6, course.since().atOffset(ZoneOffset.UTC));
-        row.setObject(7, course.over() == null ? null : course.over().atOffset(ZoneOffset.UTC));
-        row.setInt(8, course.times());
-        row.setString(9, course.outset().event());
-        row.setInt(10, course.known().partition());
-        row.setLong(11, course.known().offset());
+        row.setObject(6, timeline.since().atOffset(ZoneOffset.UTC));
+        row.setObject(7, timeline.resolvedAt() == null ? null : timeline.resolvedAt().atOffset(ZoneOffset.UTC));
+        row.setInt(8, timeline.occurrences());
+        row.setString(9, timeline.initialState().event());
+        row.setInt(10, timeline.lastPosition().partition());
+        row.setLong(11, timeline.lastPosition().offset());
         row.setString(
                 12, new String(JsonCodec.write(incident.latest()), StandardCharsets.UTF_8).replace("\\u0000", ""));
-        row.setString(13, course.outset().severity().name());
+        row.setString(13, timeline.initialState().severity().name());
         row.setString(
                 14,
-                new String(JsonCodec.write(course.outset().labels()), StandardCharsets.UTF_8).replace("\\u0000", ""));
+                new String(JsonCodec.write(timeline.initialState().labels()), StandardCharsets.UTF_8).replace("\\u0000", ""));
     }
 
     static List<Incident> read(PreparedStatement select) throws SQLException {
@@ -70,16 +70,16 @@ final class IncidentRows {
                 row.getString("id"),
                 new IncidentKey(new ClusterId(row.getString("cluster")), row.getString("what"), row.getString("about")),
                 Incident.Status.valueOf(row.getString("status").toUpperCase(Locale.ROOT)),
-                new Incident.Course(
+                new Incident.Timeline(
                         row.getObject("since", OffsetDateTime.class).toInstant(),
                         time(row, "over"),
                         row.getInt("times"),
-                        outset(row),
+                        initialState(row),
                         new EventPosition(row.getInt("bus_partition"), row.getLong("bus_offset"))),
                 event));
     }
 
-    private static Outset outset(ResultSet row) throws SQLException {
+    private static InitialIncidentState initialState(ResultSet row) throws SQLException {
         Map<String, String> labels = new HashMap<>();
         try {
             JsonCodec.mapper()
@@ -90,7 +90,7 @@ final class IncidentRows {
         } catch (JsonProcessingException e) {
             throw new SQLException("Invalid JSON in the labels column", e);
         }
-        return new Outset(row.getString("begun_by"), Severity.valueOf(row.getString("severity")), labels);
+        return new InitialIncidentState(row.getString("begun_by"), Severity.valueOf(row.getString("severity")), labels);
     }
 
     static @Nullable Instant time(ResultSet row, String column) throws SQLException {

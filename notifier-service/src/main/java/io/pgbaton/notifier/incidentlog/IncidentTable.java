@@ -1,12 +1,12 @@
 package io.pgbaton.notifier.incidentlog;
 
 import io.pgbaton.contracts.id.ClusterId;
-import io.pgbaton.notifier.delivery.Target;
+import io.pgbaton.notifier.delivery.ReceiverId;
 import io.pgbaton.notifier.deliverylog.Database;
-import io.pgbaton.notifier.deliverylog.LogUnavailable;
+import io.pgbaton.notifier.deliverylog.DeliveryLogException;
 import io.pgbaton.notifier.incident.Incident;
 import io.pgbaton.notifier.listing.ListPage;
-import io.pgbaton.notifier.listing.ListQuestion;
+import io.pgbaton.notifier.listing.PageQuery;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.time.Duration;
@@ -33,7 +33,7 @@ public final class IncidentTable {
             """;
 
     /// Five minutes is longer than a resolved incident can inhibit another.
-    private static final String LATELY = "(status <> 'resolved' OR changed > now() - interval '5 minutes')";
+    private static final String OPEN_OR_RECENT = "(status <> 'resolved' OR changed > now() - interval '5 minutes')";
 
     private final Database database;
 
@@ -42,12 +42,12 @@ public final class IncidentTable {
     }
 
     /// Returns the latest incident for each key in these clusters.
-    List<Incident> latest(Collection<ClusterId> clusters) throws LogUnavailable {
+    List<Incident> latest(Collection<ClusterId> clusters) throws DeliveryLogException {
         return latest(clusters.stream().map(ClusterId::name).toArray(String[]::new));
     }
 
     /// Returns the latest incident for each key in the clusters with these unvalidated names.
-    public List<Incident> latest(String... clusters) throws LogUnavailable {
+    public List<Incident> latest(String... clusters) throws DeliveryLogException {
         return database.inTransaction(connection -> {
             try (PreparedStatement select = connection.prepareStatement("""
                     SELECT DISTINCT ON (cluster, what, about) * FROM notifier.incidents WHERE cluster = ANY (?)
@@ -60,7 +60,7 @@ public final class IncidentTable {
     }
 
     /// Returns the unacknowledged open incidents that this receiver was notified of.
-    public List<Incident> toldTo(Target target) throws LogUnavailable {
+    public List<Incident> unacknowledgedSentTo(ReceiverId target) throws DeliveryLogException {
         return database.inTransaction(connection -> {
             try (PreparedStatement select = connection.prepareStatement("""
                     SELECT * FROM notifier.incidents i WHERE status = 'open' AND EXISTS (
@@ -75,16 +75,16 @@ public final class IncidentTable {
     }
 
     /// Lists unresolved incidents, and optionally resolved ones. An empty `cluster` matches all clusters.
-    public ListPage<Incident> list(boolean also, String cluster, ListQuestion page) throws LogUnavailable {
+    public ListPage<Incident> list(boolean includeResolved, String cluster, PageQuery page) throws DeliveryLogException {
         // Do not order by offset, which changes with every event of an incident.
         String select = "SELECT *, 0::bigint AS place FROM notifier.incidents WHERE "
                 + (cluster.isEmpty() ? "? = ''" : "cluster = ?")
-                + (also ? "" : " AND status <> 'resolved'");
+                + (includeResolved ? "" : " AND status <> 'resolved'");
         return database.inTransaction(
                 connection -> page.find(connection, select, List.of(cluster), IncidentRows::read));
     }
 
-    public Optional<Incident> find(String id) throws LogUnavailable {
+    public Optional<Incident> find(String id) throws DeliveryLogException {
         return database.inTransaction(connection -> {
             try (PreparedStatement select =
                     connection.prepareStatement("SELECT * FROM notifier.incidents WHERE id = ?")) {
@@ -95,19 +95,19 @@ public final class IncidentTable {
     }
 
     /// Open and recently resolved incidents, and the IDs of those that the receiver was alerted to.
-    record Known(List<Incident> incidents, Set<String> heard) {}
+    record IncidentsForReceiver(List<Incident> incidents, Set<String> notified) {}
 
     /// Returns a cluster's open and recent incidents, plus the given incident regardless of its status.
-    Known around(String incident, ClusterId cluster, Target target) throws LogUnavailable {
-        return known(target, "cluster = ? AND (" + LATELY + " OR id = ?)", cluster.name(), incident);
+    IncidentsForReceiver forCluster(String incident, ClusterId cluster, ReceiverId target) throws DeliveryLogException {
+        return query(target, "cluster = ? AND (" + OPEN_OR_RECENT + " OR id = ?)", cluster.name(), incident);
     }
 
     /// Returns the fleet's open and recent incidents: open ones first, then newest first.
-    Known all(Target target, int most) throws LogUnavailable {
-        return known(target, LATELY + " ORDER BY status = 'resolved', since DESC LIMIT " + most);
+    IncidentsForReceiver all(ReceiverId target, int limit) throws DeliveryLogException {
+        return query(target, OPEN_OR_RECENT + " ORDER BY status = 'resolved', since DESC LIMIT " + limit);
     }
 
-    private Known known(Target target, String which, String... values) throws LogUnavailable {
+    private IncidentsForReceiver query(ReceiverId target, String condition, String... values) throws DeliveryLogException {
         return database.inTransaction(connection -> {
             try (PreparedStatement select = connection.prepareStatement("""
                     SELECT *, EXISTS (
@@ -118,23 +118,23 @@ public final class IncidentTable {
                             SELECT 1 FROM notifier.attempts a
                             WHERE a.delivery_id = d.id AND a.result = 'delivered')))) AS heard
                     FROM notifier.incidents i WHERE %s
-                    """.formatted(which))) {
+                    """.formatted(condition))) {
                 select.setString(1, target.kind());
                 select.setString(2, target.name());
                 for (int i = 0; i < values.length; i++) {
                     select.setString(3 + i, values[i]);
                 }
                 List<Incident> incidents = new ArrayList<>();
-                Set<String> heard = new HashSet<>();
+                Set<String> notified = new HashSet<>();
                 try (ResultSet row = select.executeQuery()) {
                     while (row.next()) {
                         if (row.getBoolean("heard")) {
-                            heard.add(row.getString("id"));
+                            notified.add(row.getString("id"));
                         }
                         IncidentRows.read(row).ifPresent(incidents::add);
                     }
                 }
-                return new Known(incidents, heard);
+                return new IncidentsForReceiver(incidents, notified);
             }
         });
     }
@@ -142,7 +142,7 @@ public final class IncidentTable {
     /// Returns when the subscription first delivered or attempted a notification for this incident. The escalation
     /// delay starts then, because users cannot acknowledge an incident earlier. Returns `MAX` if no delivery was
     /// attempted yet, and empty if there are no deliveries.
-    Optional<Instant> told(String incident, String subscription) throws LogUnavailable {
+    Optional<Instant> firstNotifiedAt(String incident, String subscription) throws DeliveryLogException {
         return database.inTransaction(connection -> {
             try (PreparedStatement select = connection.prepareStatement("""
                     SELECT min(coalesce(finished_at, since)) FILTER (WHERE state <> 'pending' OR attempts > 0) AS told
@@ -162,12 +162,12 @@ public final class IncidentTable {
         });
     }
 
-    void save(Collection<Incident> incidents) throws LogUnavailable {
+    void save(Collection<Incident> incidents) throws DeliveryLogException {
         database.inTransaction(connection -> {
-            try (PreparedStatement soon = connection.prepareStatement("SET LOCAL synchronous_commit = off");
+            try (PreparedStatement asyncCommit = connection.prepareStatement("SET LOCAL synchronous_commit = off");
                     PreparedStatement upsert = connection.prepareStatement(UPSERT)) {
                 // Skip the WAL flush: if the server crashes, this instance still has the incidents in memory.
-                soon.execute();
+                asyncCommit.execute();
                 for (Incident incident : incidents) {
                     IncidentRows.bind(upsert, incident);
                     upsert.addBatch();
@@ -178,13 +178,13 @@ public final class IncidentTable {
     }
 
     /// Deletes a batch of incidents resolved more than `retention` ago, and orphaned grouped-alert rows.
-    void prune(Duration kept, int most) throws LogUnavailable {
+    void prune(Duration retention, int limit) throws DeliveryLogException {
         database.inTransaction(connection -> {
             try (PreparedStatement shared = connection.prepareStatement("""
                     DELETE FROM notifier.shared_alerts s WHERE since < now() - make_interval(secs => ?)
                       AND NOT EXISTS (SELECT 1 FROM notifier.incidents i WHERE i.id = s.incident)
                     """)) {
-                shared.setDouble(1, (double) kept.toSeconds());
+                shared.setDouble(1, (double) retention.toSeconds());
                 shared.executeUpdate();
             }
             try (PreparedStatement delete = connection.prepareStatement("""
@@ -192,8 +192,8 @@ public final class IncidentTable {
                         SELECT id FROM notifier.incidents
                         WHERE status = 'resolved' AND changed < now() - make_interval(secs => ?) LIMIT ?)
                     """)) {
-                delete.setDouble(1, (double) kept.toSeconds());
-                delete.setInt(2, most);
+                delete.setDouble(1, (double) retention.toSeconds());
+                delete.setInt(2, limit);
                 return delete.executeUpdate();
             }
         });

@@ -1,9 +1,9 @@
 package io.pgbaton.notifier.incidentlog;
 
-import io.pgbaton.notifier.delivery.Target;
+import io.pgbaton.notifier.delivery.ReceiverId;
 import io.pgbaton.notifier.deliverylog.BufferedDeliveryLog;
 import io.pgbaton.notifier.deliverylog.Database;
-import io.pgbaton.notifier.deliverylog.LogUnavailable;
+import io.pgbaton.notifier.deliverylog.DeliveryLogException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -16,35 +16,35 @@ import java.util.Set;
 /// Tracks the open incidents that each receiver was sent in grouped messages. They share one alert, which another
 /// instance or a later run may resolve, so the table is authoritative. During a database outage changes are kept in
 /// memory and saved afterwards. State is persisted only for paging services.
-public final class SharedAlerts {
+public final class GroupedAlertStore {
 
     private final Database database;
     private final BufferedDeliveryLog deliveryLog;
-    private final Map<Target, Set<String>> known = new HashMap<>();
+    private final Map<ReceiverId, Set<String>> cache = new HashMap<>();
     /// Unsaved changes: whether each incident is open.
-    private final Map<Target, Map<String, Boolean>> unsaved = new HashMap<>();
+    private final Map<ReceiverId, Map<String, Boolean>> unsaved = new HashMap<>();
 
-    public SharedAlerts(Database database, BufferedDeliveryLog deliveryLog) {
+    public GroupedAlertStore(Database database, BufferedDeliveryLog deliveryLog) {
         this.database = database;
         this.deliveryLog = deliveryLog;
     }
 
     /// Returns the IDs of the incidents that keep the receiver's grouped alert open.
-    public synchronized Set<String> open(Target target) {
+    public synchronized Set<String> open(ReceiverId target) {
         if (target.keepsAlerts() && deliveryLog.isAvailable()) {
             try {
                 save(target);
-                known.put(target, database.inTransaction(connection -> stored(connection, target, "")));
-            } catch (LogUnavailable e) {
-                deliveryLog.away(e);
+                cache.put(target, database.inTransaction(connection -> stored(connection, target, "")));
+            } catch (DeliveryLogException e) {
+                deliveryLog.markUnavailable(e);
             }
         }
-        return Set.copyOf(known.getOrDefault(target, Set.of()));
+        return Set.copyOf(cache.getOrDefault(target, Set.of()));
     }
 
     /// Whether the grouped alert covers this incident. It reads one row, because it runs for every grouped
     /// delivery.
-    public synchronized boolean isOpen(Target target, String incident) {
+    public synchronized boolean isOpen(ReceiverId target, String incident) {
         Boolean changed = unsaved.getOrDefault(target, Map.of()).get(incident);
         if (changed != null) {
             return changed;
@@ -53,16 +53,16 @@ public final class SharedAlerts {
             try {
                 return !database.inTransaction(connection -> stored(connection, target, incident))
                         .isEmpty();
-            } catch (LogUnavailable e) {
-                deliveryLog.away(e);
+            } catch (DeliveryLogException e) {
+                deliveryLog.markUnavailable(e);
             }
         }
-        return known.getOrDefault(target, Set.of()).contains(incident);
+        return cache.getOrDefault(target, Set.of()).contains(incident);
     }
 
     /// Records that the receiver was sent these incidents. The values specify whether each one is open.
-    public synchronized void told(Target target, Map<String, Boolean> incidents) {
-        apply(incidents, known.computeIfAbsent(target, _ -> new HashSet<>()));
+    public synchronized void recordSent(ReceiverId target, Map<String, Boolean> incidents) {
+        apply(incidents, cache.computeIfAbsent(target, _ -> new HashSet<>()));
         if (!target.keepsAlerts()) {
             return;
         }
@@ -70,13 +70,13 @@ public final class SharedAlerts {
         if (deliveryLog.isAvailable()) {
             try {
                 save(target);
-            } catch (LogUnavailable e) {
-                deliveryLog.away(e);
+            } catch (DeliveryLogException e) {
+                deliveryLog.markUnavailable(e);
             }
         }
     }
 
-    private void save(Target target) throws LogUnavailable {
+    private void save(ReceiverId target) throws DeliveryLogException {
         Map<String, Boolean> changes = unsaved.getOrDefault(target, Map.of());
         if (!changes.isEmpty()) {
             database.inTransaction(connection -> save(connection, target, changes));
@@ -96,7 +96,7 @@ public final class SharedAlerts {
 
     /// Loads one incident, or all if `incident` is empty. It ignores incidents that were resolved long ago and have
     /// no pending delivery, because the receiver may have rejected the resolution.
-    private static Set<String> stored(Connection connection, Target target, String incident) throws SQLException {
+    private static Set<String> stored(Connection connection, ReceiverId target, String incident) throws SQLException {
         try (PreparedStatement select = connection.prepareStatement("""
                 SELECT incident FROM notifier.shared_alerts s
                 WHERE target_kind = ? AND target = ? AND ? IN ('', incident)
@@ -118,7 +118,7 @@ public final class SharedAlerts {
         }
     }
 
-    private static int save(Connection connection, Target target, Map<String, Boolean> changes) throws SQLException {
+    private static int save(Connection connection, ReceiverId target, Map<String, Boolean> changes) throws SQLException {
         return write(connection, target, changes, true, """
                         INSERT INTO notifier.shared_alerts (target_kind, target, incident)
                         SELECT ?, ?, unnest(?) ON CONFLICT DO NOTHING
@@ -128,7 +128,7 @@ public final class SharedAlerts {
     }
 
     private static int write(
-            Connection connection, Target target, Map<String, Boolean> changes, boolean open, String sql)
+            Connection connection, ReceiverId target, Map<String, Boolean> changes, boolean open, String sql)
             throws SQLException {
         Object[] incidents = changes.entrySet().stream()
                 .filter(change -> change.getValue() == open)

@@ -2,7 +2,7 @@ package io.pgbaton.notifier.incidentlog;
 
 import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.notifier.deliverylog.Database;
-import io.pgbaton.notifier.deliverylog.LogUnavailable;
+import io.pgbaton.notifier.deliverylog.DeliveryLogException;
 import io.pgbaton.notifier.matching.Glob;
 import io.pgbaton.notifier.matching.LabelMatcher;
 import io.pgbaton.notifier.route.Silence;
@@ -26,16 +26,16 @@ public final class SilenceTable {
     }
 
     /// Returns the unexpired silences, ordered by end time.
-    public List<Silence> list(Instant now) throws LogUnavailable {
+    public List<Silence> list(Instant now) throws DeliveryLogException {
         return list("SELECT * FROM notifier.silences WHERE ends > ? ORDER BY ends", now);
     }
 
     /// Returns the user-created silences that end after `since`.
-    public List<Silence> made(Instant since) throws LogUnavailable {
+    public List<Silence> listUserCreated(Instant since) throws DeliveryLogException {
         return list("SELECT * FROM notifier.silences WHERE ends > ? AND NOT side_effects ORDER BY ends", since);
     }
 
-    private List<Silence> list(String query, Instant after) throws LogUnavailable {
+    private List<Silence> list(String query, Instant after) throws DeliveryLogException {
         return database.inTransaction(connection -> {
             try (PreparedStatement select = connection.prepareStatement(query)) {
                 select.setObject(1, after.atOffset(ZoneOffset.UTC));
@@ -51,7 +51,7 @@ public final class SilenceTable {
                                         labels(row.getString("labels"))),
                                 row.getObject("begins", OffsetDateTime.class).toInstant(),
                                 row.getObject("ends", OffsetDateTime.class).toInstant(),
-                                new Silence.Because(row.getString("created_by"), row.getString("reason"))));
+                                new Silence.Origin(row.getString("created_by"), row.getString("reason"))));
                     }
                 }
                 return silences;
@@ -67,7 +67,7 @@ public final class SilenceTable {
     }
 
     /// Inserts the silences, or updates the end time of existing ones.
-    public void save(Collection<Silence> silences) throws LogUnavailable {
+    public void save(Collection<Silence> silences) throws DeliveryLogException {
         database.inTransaction(connection -> {
             try (PreparedStatement upsert = connection.prepareStatement("""
                     INSERT INTO notifier.silences (id, clusters, what, side_effects, begins, ends, created_by, reason,
@@ -81,8 +81,8 @@ public final class SilenceTable {
                     upsert.setBoolean(4, silence.scope().sideEffects());
                     upsert.setObject(5, silence.from().atOffset(ZoneOffset.UTC));
                     upsert.setObject(6, silence.until().atOffset(ZoneOffset.UTC));
-                    upsert.setString(7, silence.because().by());
-                    upsert.setString(8, silence.because().reason());
+                    upsert.setString(7, silence.origin().by());
+                    upsert.setString(8, silence.origin().reason());
                     upsert.setString(
                             9, new String(JsonCodec.write(silence.scope().labels()), StandardCharsets.UTF_8));
                     upsert.addBatch();
@@ -93,7 +93,7 @@ public final class SilenceTable {
     }
 
     /// Expires a silence. Returns false if it does not exist or has already expired.
-    public boolean end(String id, Instant now) throws LogUnavailable {
+    public boolean expire(String id, Instant now) throws DeliveryLogException {
         return database.inTransaction(connection -> {
             try (PreparedStatement update =
                     connection.prepareStatement("UPDATE notifier.silences SET ends = ? WHERE id = ? AND ends > ?")) {

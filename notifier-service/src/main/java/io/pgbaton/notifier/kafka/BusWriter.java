@@ -5,7 +5,7 @@ import io.pgbaton.contracts.Topic;
 import io.pgbaton.contracts.json.CloudEvents;
 import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.contracts.request.Request;
-import io.pgbaton.kafka.BusProblem;
+import io.pgbaton.kafka.KafkaErrors;
 import io.pgbaton.notifier.delivery.AttemptOutcome;
 import io.pgbaton.notifier.endpoint.RecordWriter;
 import java.nio.charset.StandardCharsets;
@@ -19,27 +19,27 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
 
 /// Writes records to Kafka and waits for the acknowledgment.
-public final class BusWriter implements RecordWriter, AutoCloseable {
+public final class KafkaRecordWriter implements RecordWriter, AutoCloseable {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration SEND_TIMEOUT = Duration.ofSeconds(5);
 
     private final KafkaProducer<byte[], byte[]> producer;
 
-    public BusWriter(KafkaConnection bus) {
-        this.producer = bus.producer();
+    public KafkaRecordWriter(KafkaConnection kafka) {
+        this.producer = kafka.producer();
     }
 
     @Override
     public AttemptOutcome write(String topic, ClusterEvent event) {
-        return problem(record(topic, event))
+        return trySend(record(topic, event))
                 .<AttemptOutcome>map(AttemptOutcome.Failed::because)
                 .orElse(new AttemptOutcome.Delivered("written to the topic"));
     }
 
     @Override
-    public AttemptOutcome ask(Request request) {
+    public AttemptOutcome submit(Request request) {
         byte[] key = request.cluster().name().getBytes(StandardCharsets.UTF_8);
-        return problem(new ProducerRecord<>(Topic.REQUESTS.topicName(), key, JsonCodec.write(request)))
+        return trySend(new ProducerRecord<>(Topic.REQUESTS.topicName(), key, JsonCodec.write(request)))
                 .<AttemptOutcome>map(AttemptOutcome.Failed::because)
                 .orElse(new AttemptOutcome.Delivered("request submitted"));
     }
@@ -54,20 +54,20 @@ public final class BusWriter implements RecordWriter, AutoCloseable {
     }
 
     /// Sends the record and returns the error, or empty on success.
-    Optional<String> problem(ProducerRecord<byte[], byte[]> record) {
+    Optional<String> trySend(ProducerRecord<byte[], byte[]> record) {
         try {
-            producer.send(record).get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+            producer.send(record).get(SEND_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
             return Optional.empty();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return Optional.of("interrupted");
         } catch (ExecutionException | TimeoutException | KafkaException e) {
-            return Optional.of(BusProblem.of(e));
+            return Optional.of(KafkaErrors.describe(e));
         }
     }
 
     @Override
     public void close() {
-        producer.close(PATIENCE);
+        producer.close(SEND_TIMEOUT);
     }
 }

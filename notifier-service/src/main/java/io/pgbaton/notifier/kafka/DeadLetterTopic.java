@@ -21,55 +21,55 @@ public final class DeadLetterTopic implements DeadLetterQueue {
     private static final Logger LOG = LoggerFactory.getLogger(DeadLetterTopic.class);
 
     private final Clock clock;
-    private final BusWriter writer;
+    private final KafkaRecordWriter writer;
 
-    public DeadLetterTopic(Clock clock, BusWriter writer) {
+    public DeadLetterTopic(Clock clock, KafkaRecordWriter writer) {
         this.clock = clock;
         this.writer = writer;
     }
 
     @Override
-    public boolean bury(QueuedDelivery queued, String why) {
-        byte[] value = JsonCodec.write(DeadLetter.of(queued, why, clock.instant()));
+    public boolean store(QueuedDelivery queued, String reason) {
+        byte[] value = JsonCodec.write(DeadLetter.of(queued, reason, clock.instant()));
         byte[] key = queued.delivery().event().cluster().name().getBytes(StandardCharsets.UTF_8);
         return send(new ProducerRecord<>(Topic.DEAD_LETTERS.topicName(), key, value));
     }
 
     /// The event ID is derived from the delivery ID, so duplicates can be detected.
     @Override
-    public void announce(QueuedDelivery queued, String why) {
+    public void publishFailureEvent(QueuedDelivery queued, String reason) {
         String target = queued.delivery().target().toString();
-        ClusterEvent about = queued.delivery().event();
+        ClusterEvent original = queued.delivery().event();
         EventKind kind = EventKind.DELIVERY_EXHAUSTED;
         ClusterEvent event = new ClusterEvent(
                         "exhausted-" + queued.id(),
                         clock.instant(),
-                        about.cluster(),
+                        original.cluster(),
                         new ClusterEvent.Subject(
                                 kind.wireName(),
-                                about.subject().node(),
-                                about.subject().term(),
-                                about.subject().request()),
+                                original.subject().node(),
+                                original.subject().term(),
+                                original.subject().request()),
                         new ClusterEvent.Outcome(
                                 true,
                                 kind.severity(),
-                                about.subject().kind() + " was not delivered to " + target + ": " + why,
+                                original.subject().kind() + " was not delivered to " + target + ": " + reason,
                                 Map.of(
                                         Routing.FAILED_TARGET,
                                         target,
                                         "event",
-                                        about.id(),
+                                        original.id(),
                                         "event_kind",
-                                        about.subject().kind(),
+                                        original.subject().kind(),
                                         "delivery",
                                         queued.id())))
-                .labelled(about.labels());
-        send(BusWriter.record(Topic.EVENTS.topicName(), event));
+                .labelled(original.labels());
+        send(KafkaRecordWriter.record(Topic.EVENTS.topicName(), event));
     }
 
     private boolean send(ProducerRecord<byte[], byte[]> record) {
-        Optional<String> problem = writer.problem(record);
-        problem.ifPresent(why -> LOG.warn("Failed to write a record to {}: {}", record.topic(), why));
+        Optional<String> problem = writer.trySend(record);
+        problem.ifPresent(reason -> LOG.warn("Failed to write a record to {}: {}", record.topic(), reason));
         return problem.isEmpty();
     }
 }

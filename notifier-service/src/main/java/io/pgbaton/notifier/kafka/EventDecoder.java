@@ -4,7 +4,7 @@ import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.contracts.json.Placement;
 import io.pgbaton.notifier.delivery.ReceivedRecord;
-import io.pgbaton.notifier.dispatch.Counters;
+import io.pgbaton.notifier.dispatch.DeliveryMetrics;
 import io.pgbaton.notifier.incident.EventPosition;
 import java.time.Instant;
 import java.util.Objects;
@@ -23,7 +23,7 @@ final class EventDecoder {
 
     /// Decodes and counts a record from the log of this generation. The result has no event if the record is
     /// invalid.
-    static ReceivedRecord receive(ConsumerRecord<byte[], byte[]> record, long generation, Counters counters) {
+    static ReceivedRecord receive(ConsumerRecord<byte[], byte[]> record, long generation, DeliveryMetrics counters) {
         EventPosition position = EventPosition.of(generation, record.partition(), record.offset());
         return switch (read(record)) {
             case JsonCodec.Known<ClusterEvent>(ClusterEvent event) -> {
@@ -31,30 +31,30 @@ final class EventDecoder {
                 yield new ReceivedRecord(position, Optional.of(event));
             }
             case JsonCodec.Unknown<ClusterEvent> _ -> skipped(counters, position, "unknown-kind");
-            case JsonCodec.Malformed<ClusterEvent>(String why) -> {
-                complain(record, "is not a valid event", why);
+            case JsonCodec.Malformed<ClusterEvent>(String reason) -> {
+                logSkipped(record, "is not a valid event", reason);
                 yield skipped(counters, position, "malformed");
             }
-            case JsonCodec.Misplaced<ClusterEvent>(String why) -> {
-                complain(record, "has a missing or mismatched key", why);
+            case JsonCodec.Misplaced<ClusterEvent>(String reason) -> {
+                logSkipped(record, "has a missing or mismatched key", reason);
                 yield skipped(counters, position, "misplaced");
             }
         };
     }
 
-    private static ReceivedRecord skipped(Counters counters, EventPosition position, String result) {
+    private static ReceivedRecord skipped(DeliveryMetrics counters, EventPosition position, String result) {
         counters.event(result);
         return new ReceivedRecord(position, Optional.empty());
     }
 
-    private static void complain(ConsumerRecord<byte[], byte[]> record, String what, String why) {
+    private static void logSkipped(ConsumerRecord<byte[], byte[]> record, String problem, String reason) {
         LOG.warn(
                 "Skipping the record at {}-{} offset {} because it {}: {}",
                 record.topic(),
                 record.partition(),
                 record.offset(),
-                what,
-                why);
+                problem,
+                reason);
     }
 
     static JsonCodec.Read<ClusterEvent> read(ConsumerRecord<byte[], byte[]> record) {
@@ -62,13 +62,13 @@ final class EventDecoder {
         if (!(read instanceof JsonCodec.Known<ClusterEvent>(ClusterEvent event))) {
             return read;
         }
-        return isWhole(event)
+        return isComplete(event)
                 ? new JsonCodec.Known<>(event.datedBy(Instant.ofEpochMilli(record.timestamp())))
                 : new JsonCodec.Malformed<>("id, at, cluster, subject, outcome or one of their required fields is missing");
     }
 
     /// Missing JSON fields are deserialized as null, even where the type does not allow it.
-    private static boolean isWhole(ClusterEvent event) {
+    private static boolean isComplete(ClusterEvent event) {
         return Stream.of(event.id(), event.at(), event.cluster(), event.subject(), event.outcome())
                         .allMatch(Objects::nonNull)
                 && Stream.of(

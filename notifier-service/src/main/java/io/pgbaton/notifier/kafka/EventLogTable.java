@@ -2,7 +2,7 @@ package io.pgbaton.notifier.kafka;
 
 import io.pgbaton.notifier.deliverylog.BufferedDeliveryLog;
 import io.pgbaton.notifier.deliverylog.Database;
-import io.pgbaton.notifier.deliverylog.LogUnavailable;
+import io.pgbaton.notifier.deliverylog.DeliveryLogException;
 import io.pgbaton.notifier.incident.EventPosition;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -107,8 +107,8 @@ public record EventLogTable(Database database, BufferedDeliveryLog deliveryLog) 
         }
         try {
             return Optional.of(database.inTransaction(work));
-        } catch (LogUnavailable e) {
-            deliveryLog.away(e);
+        } catch (DeliveryLogException e) {
+            deliveryLog.markUnavailable(e);
             return Optional.empty();
         }
     }

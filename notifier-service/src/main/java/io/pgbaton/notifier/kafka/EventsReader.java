@@ -2,9 +2,9 @@ package io.pgbaton.notifier.kafka;
 
 import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.Topic;
-import io.pgbaton.kafka.BusProblem;
+import io.pgbaton.kafka.KafkaErrors;
 import io.pgbaton.notifier.delivery.ReceivedRecord;
-import io.pgbaton.notifier.dispatch.Counters;
+import io.pgbaton.notifier.dispatch.DeliveryMetrics;
 import io.pgbaton.notifier.dispatch.OffsetTracker;
 import io.pgbaton.notifier.dispatch.Outbox;
 import java.time.Duration;
@@ -31,47 +31,47 @@ import org.slf4j.LoggerFactory;
 public final class EventsReader {
 
     private static final Logger LOG = LoggerFactory.getLogger(EventsReader.class);
-    private static final Duration ROOM = Duration.ofMillis(20);
-    private static final Duration REST = Duration.ofMillis(100);
-    private static final Duration AGAIN = Duration.ofSeconds(1);
-    private static final Duration ALIVE = Duration.ofSeconds(30);
+    private static final Duration OFFER_INTERVAL = Duration.ofMillis(20);
+    private static final Duration IDLE_PAUSE = Duration.ofMillis(100);
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
+    private static final Duration LIVENESS_TIMEOUT = Duration.ofSeconds(30);
 
     private static final Duration TOPIC_CHECK_INTERVAL = Duration.ofSeconds(2);
 
-    private final KafkaConnection bus;
+    private final KafkaConnection kafka;
     private final EventLogTracker logs;
     private final Outbox outbox;
-    private final Counters counters;
+    private final DeliveryMetrics counters;
     private final OffsetCommitter committer;
-    private final AtomicBoolean asked = new AtomicBoolean();
-    private final AtomicBoolean resting = new AtomicBoolean();
+    private final AtomicBoolean commitRequested = new AtomicBoolean();
+    private final AtomicBoolean idling = new AtomicBoolean();
     /// The records of the current batch that the outbox has not accepted yet. Guarded by `this`.
     private final List<ReceivedRecord> waiting = new ArrayList<>();
 
     private volatile Optional<EventsSource> source = Optional.empty();
-    private volatile boolean open = true;
+    private volatile boolean running = true;
     private volatile boolean joined;
-    private volatile boolean refused;
-    private volatile boolean holding;
-    private volatile long lastRound = System.nanoTime();
+    private volatile boolean accessDenied;
+    private volatile boolean backpressured;
+    private volatile long lastActivity = System.nanoTime();
 
     public EventsReader(
-            KafkaConnection bus,
+            KafkaConnection kafka,
             Outbox outbox,
             OffsetTracker offsetTracker,
             EventLogTable logTable,
-            Counters counters) {
-        this.bus = bus;
+            DeliveryMetrics counters) {
+        this.kafka = kafka;
         this.outbox = outbox;
         this.counters = counters;
-        this.logs = new EventLogTracker(bus.topicInspector(), logTable, bus.clock());
-        this.committer = new OffsetCommitter(offsetTracker, logs, bus.firstLook());
+        this.logs = new EventLogTracker(kafka.topicInspector(), logTable, kafka.clock());
+        this.committer = new OffsetCommitter(offsetTracker, logs, kafka.earliestEventTime());
     }
 
     /// Waits in the background until the events topic exists, then opens the channel.
     public void start(EventsSource channel) {
         Thread.ofPlatform().name("events-reader").daemon().start(() -> {
-            if (bus.awaitTopic(this::goOn)) {
+            if (kafka.awaitTopic(this::heartbeat)) {
                 logs.awaitDatabase();
                 source = Optional.of(channel);
                 channel.open(this);
@@ -82,10 +82,10 @@ public final class EventsReader {
 
     /// A rebalance discards the batches that the channel has buffered, and [#assigned] then seeks in the new log.
     private void watchTopic(EventsSource channel) {
-        while (open) {
+        while (running) {
             logs.synchronize();
             if (logs.checkGone() && logs.isReplaced()) {
-                channel.ask(consumer -> {
+                channel.runOnPollingThread(consumer -> {
                     if (logs.isReplaced() && !consumer.assignment().isEmpty()) {
                         consumer.enforceRebalance("the topic was replaced");
                     }
@@ -95,28 +95,28 @@ public final class EventsReader {
         }
     }
 
-    private boolean goOn() {
-        lastRound = System.nanoTime();
-        return open;
+    private boolean heartbeat() {
+        lastActivity = System.nanoTime();
+        return running;
     }
 
     /// Whether the reader has been active recently, regardless of Kafka's availability.
     public boolean isAlive() {
-        return System.nanoTime() - lastRound < ALIVE.toNanos();
+        return System.nanoTime() - lastActivity < LIVENESS_TIMEOUT.toNanos();
     }
 
     /// Whether the consumer has joined its group and is authorized to read the topic.
     public boolean isReady() {
-        return joined && !refused;
+        return joined && !accessDenied;
     }
 
     /// Whether consumption is paused because the outbox is full.
     public boolean isHolding() {
-        return holding;
+        return backpressured;
     }
 
     /// Accepts a batch without blocking. The stage completes when the outbox has accepted all of it.
-    public CompletionStage<Void> take(ConsumerRecords<byte[], byte[]> records) {
+    public CompletionStage<Void> consume(ConsumerRecords<byte[], byte[]> records) {
         CompletableFuture<Void> taken = new CompletableFuture<>();
         List<ReceivedRecord> batch = new ArrayList<>(records.count());
         long generation = logs.current().generation();
@@ -126,7 +126,7 @@ public final class EventsReader {
         }
         Thread.ofVirtual().name("events-intake").start(() -> {
             try {
-                screen(batch);
+                filter(batch);
                 handOver();
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
@@ -139,7 +139,7 @@ public final class EventsReader {
 
     /// A consumer follows a replaced topic silently, from a wrong offset. Such a batch is dropped and read again
     /// after the rebalance. Events that were notified from an earlier log are skipped.
-    private void screen(List<ReceivedRecord> batch) {
+    private void filter(List<ReceivedRecord> batch) {
         boolean replaced = logs.isReplaced() || (logs.checkGone() && logs.isReplaced());
         Set<String> notified = logs.notifiedBefore(batch.stream()
                 .flatMap(received -> received.event().stream())
@@ -155,20 +155,20 @@ public final class EventsReader {
     }
 
     private void handOver() throws InterruptedException {
-        while (open && !offer()) {
-            rest();
-            Thread.sleep(ROOM);
+        while (running && !offer()) {
+            idlePollingThread();
+            Thread.sleep(OFFER_INTERVAL);
         }
-        look();
+        commitOffsets();
     }
 
     /// A paused channel polls every two milliseconds, which uses 10% of a core, so park its thread briefly.
-    private void rest() {
+    private void idlePollingThread() {
         source.ifPresent(channel -> {
-            if (resting.compareAndSet(false, true)) {
-                channel.ask(_ -> {
-                    LockSupport.parkNanos(REST.toNanos());
-                    resting.set(false);
+            if (idling.compareAndSet(false, true)) {
+                channel.runOnPollingThread(_ -> {
+                    LockSupport.parkNanos(IDLE_PAUSE.toNanos());
+                    idling.set(false);
                 });
             }
         });
@@ -182,22 +182,22 @@ public final class EventsReader {
                     taken = outbox.accept(waiting);
                     waiting.subList(0, taken).clear();
                 }
-                holding = !waiting.isEmpty();
-                return !holding;
+                backpressured = !waiting.isEmpty();
+                return !backpressured;
             }
         } catch (RuntimeException e) {
             // The records are not marked as read, and later ones must not overtake them.
             LOG.error("Failed to process events, will retry: {}", e, e);
-            Thread.sleep(AGAIN);
+            Thread.sleep(RETRY_DELAY);
             return false;
         }
     }
 
     /// Handles a partition assignment. Runs on the polling thread.
     public synchronized void assigned(Consumer<?, ?> consumer) {
-        while (open) {
+        while (running) {
             try {
-                committer.begin(consumer);
+                committer.seekAssigned(consumer);
                 joined = joined || !consumer.assignment().isEmpty();
                 return;
             } catch (WakeupException e) {
@@ -205,7 +205,7 @@ public final class EventsReader {
             } catch (KafkaException e) {
                 // Without a start position, the channel would notify every event in the topic.
                 LOG.warn(
-                        "Failed to determine the start offsets in {}, will retry: {}", Topic.EVENTS.topicName(), BusProblem.of(e));
+                        "Failed to determine the start offsets in {}, will retry: {}", Topic.EVENTS.topicName(), KafkaErrors.describe(e));
                 pause();
             }
         }
@@ -213,51 +213,51 @@ public final class EventsReader {
 
     private void pause() {
         try {
-            Thread.sleep(AGAIN);
+            Thread.sleep(RETRY_DELAY);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            open = false;
+            running = false;
         }
     }
 
     /// Handles revoked partitions; the new owner resumes from the committed offsets. Runs on the polling thread.
     public synchronized void revoked(Consumer<?, ?> consumer, Collection<TopicPartition> partitions) {
-        Set<Integer> gone = new HashSet<>();
-        partitions.forEach(each -> gone.add(each.partition()));
-        waiting.removeIf(received -> gone.contains(received.position().partition()));
+        Set<Integer> revokedPartitions = new HashSet<>();
+        partitions.forEach(each -> revokedPartitions.add(each.partition()));
+        waiting.removeIf(received -> revokedPartitions.contains(received.position().partition()));
         if (logs.checkGone()) {
             outbox.recordAll();
             committer.forget(partitions);
         } else {
-            outbox.leave(gone);
-            committer.end(consumer, partitions);
+            outbox.revoke(revokedPartitions);
+            committer.commitAndRelease(consumer, partitions);
         }
     }
 
     /// Asks the polling thread to commit offsets, which also serves as its liveness check. Called periodically.
-    public void look() {
+    public void commitOffsets() {
         source.ifPresent(channel -> {
-            if (asked.compareAndSet(false, true)) {
-                channel.ask(this::look);
+            if (commitRequested.compareAndSet(false, true)) {
+                channel.runOnPollingThread(this::commitOffsets);
             }
         });
     }
 
-    private void look(Consumer<?, ?> consumer) {
-        asked.set(false);
-        lastRound = System.nanoTime();
+    private void commitOffsets(Consumer<?, ?> consumer) {
+        commitRequested.set(false);
+        lastActivity = System.nanoTime();
         committer.commit(consumer);
-        Optional<String> refusal = committer.refusal(consumer);
-        if (refusal.isPresent() && !refused) {
+        Optional<String> refusal = committer.accessError(consumer);
+        if (refusal.isPresent() && !accessDenied) {
             LOG.error("Cannot read {} because access was denied, will retry: {}", Topic.EVENTS.topicName(), refusal.get());
         }
-        refused = refusal.isPresent();
+        accessDenied = refusal.isPresent();
     }
 
     /// Stops accepting events. The channel commits once more when it closes.
     public void stop() {
-        open = false;
+        running = false;
         logs.close();
-        look();
+        commitOffsets();
     }
 }

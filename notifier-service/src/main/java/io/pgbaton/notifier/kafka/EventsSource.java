@@ -9,5 +9,5 @@ public interface EventsSource {
     void open(EventsReader reader);
 
     /// Runs `work` asynchronously on the consumer's polling thread. It does not run once the channel is closed.
-    void ask(java.util.function.Consumer<Consumer<?, ?>> work);
+    void runOnPollingThread(java.util.function.Consumer<Consumer<?, ?>> work);
 }

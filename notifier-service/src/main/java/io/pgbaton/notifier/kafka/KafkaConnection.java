@@ -1,8 +1,8 @@
 package io.pgbaton.notifier.kafka;
 
 import io.pgbaton.contracts.Topic;
-import io.pgbaton.kafka.BusAddress;
-import io.pgbaton.kafka.BusProblem;
+import io.pgbaton.kafka.KafkaEndpoint;
+import io.pgbaton.kafka.KafkaErrors;
 import io.pgbaton.kafka.ClientSettings;
 import io.pgbaton.kafka.Producers;
 import io.pgbaton.messaging.TopicInspector;
@@ -22,15 +22,15 @@ import org.slf4j.LoggerFactory;
 
 /// Creates the Kafka clients other than the events channel. `lookBack` is the maximum age of events that are
 /// notified on the very first start.
-public record KafkaConnection(BusAddress bus, Duration lookBack, Clock clock) {
+public record KafkaConnection(KafkaEndpoint bus, Duration lookBack, Clock clock) {
 
     private static final Logger LOG = LoggerFactory.getLogger(KafkaConnection.class);
     private static final String CLIENT = "pgbaton-notifier";
     private static final String TOPIC = "topic " + Topic.EVENTS.topicName();
-    private static final Duration LOOK = Duration.ofSeconds(1);
-    private static final Duration SAY = Duration.ofSeconds(10);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration LOG_INTERVAL = Duration.ofSeconds(10);
 
-    Supplier<Instant> firstLook() {
+    Supplier<Instant> earliestEventTime() {
         return () -> clock.instant().minus(lookBack);
     }
 
@@ -45,16 +45,16 @@ public record KafkaConnection(BusAddress bus, Duration lookBack, Clock clock) {
     }
 
     /// Waits until Kafka is available and the events topic exists. Returns false if the wait is canceled.
-    boolean awaitTopic(BooleanSupplier goOn) {
-        long said = System.nanoTime() - SAY.toNanos();
-        while (goOn.getAsBoolean()) {
+    boolean awaitTopic(BooleanSupplier keepWaiting) {
+        long lastLogged = System.nanoTime() - LOG_INTERVAL.toNanos();
+        while (keepWaiting.getAsBoolean()) {
             String missing = missing();
             if (missing.isEmpty()) {
                 return true;
             }
-            if (System.nanoTime() - said >= SAY.toNanos()) {
+            if (System.nanoTime() - lastLogged >= LOG_INTERVAL.toNanos()) {
                 LOG.warn("Waiting for {} at {}", missing, bus.bootstrapServers());
-                said = System.nanoTime();
+                lastLogged = System.nanoTime();
             }
             pause();
         }
@@ -63,23 +63,23 @@ public record KafkaConnection(BusAddress bus, Duration lookBack, Clock clock) {
 
     /// Returns what is missing, or an empty string. An unresolvable host name is treated as an outage.
     private String missing() {
-        try (KafkaConsumer<byte[], byte[]> asking = new KafkaConsumer<>(ClientSettings.consumer(bus, CLIENT))) {
-            boolean there =
-                    !asking.partitionsFor(Topic.EVENTS.topicName(), LOOK).isEmpty();
-            return there ? "" : TOPIC;
+        try (KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(ClientSettings.consumer(bus, CLIENT))) {
+            boolean exists =
+                    !consumer.partitionsFor(Topic.EVENTS.topicName(), POLL_INTERVAL).isEmpty();
+            return exists ? "" : TOPIC;
         } catch (UnknownTopicOrPartitionException e) {
             // Kafka is up, but the failover service has not created the topics yet.
             return TOPIC;
         } catch (TimeoutException e) {
             return "Kafka";
         } catch (KafkaException e) {
-            return "Kafka (" + BusProblem.of(e) + ")";
+            return "Kafka (" + KafkaErrors.describe(e) + ")";
         }
     }
 
     private static void pause() {
         try {
-            Thread.sleep(LOOK);
+            Thread.sleep(POLL_INTERVAL);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -1,8 +1,8 @@
 package io.pgbaton.notifier.kafka;
 
 import io.pgbaton.contracts.Topic;
-import io.pgbaton.kafka.BusProblem;
-import io.pgbaton.kafka.LogStart;
+import io.pgbaton.kafka.KafkaErrors;
+import io.pgbaton.kafka.StartOffsets;
 import io.pgbaton.messaging.TopicInspector;
 import io.pgbaton.notifier.dispatch.OffsetTracker;
 import io.pgbaton.notifier.incident.EventPosition;
@@ -33,61 +33,61 @@ import org.slf4j.LoggerFactory;
 final class OffsetCommitter {
 
     private static final Logger LOG = LoggerFactory.getLogger(OffsetCommitter.class);
-    private static final Duration PATIENCE = Duration.ofSeconds(3);
-    private static final Duration ASK = Duration.ofSeconds(10);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration ACCESS_CHECK_INTERVAL = Duration.ofSeconds(10);
 
     private final OffsetTracker offsetTracker;
     private final EventLogTracker logs;
-    private final Supplier<Instant> firstLook;
+    private final Supplier<Instant> earliestEventTime;
     private final Map<TopicPartition, Long> committed = new HashMap<>();
-    private final Set<TopicPartition> begun = new HashSet<>();
+    private final Set<TopicPartition> positioned = new HashSet<>();
     /// The number of partitions when consumption started.
     private int partitions;
-    private long askedAt = System.nanoTime();
-    private Optional<String> refusal = Optional.empty();
+    private long lastAccessCheck = System.nanoTime();
+    private Optional<String> accessError = Optional.empty();
 
     /// Creates a committer that skips events before `earliestEventTime` on the first start.
-    OffsetCommitter(OffsetTracker offsetTracker, EventLogTracker logs, Supplier<Instant> firstLook) {
+    OffsetCommitter(OffsetTracker offsetTracker, EventLogTracker logs, Supplier<Instant> earliestEventTime) {
         this.logs = logs;
         this.offsetTracker = offsetTracker;
-        this.firstLook = firstLook;
+        this.earliestEventTime = earliestEventTime;
     }
 
     /// Seeks all newly assigned partitions to their start offsets. Call it again if it throws.
-    void begin(Consumer<?, ?> consumer) {
+    void seekAssigned(Consumer<?, ?> consumer) {
         if (consumer.assignment().isEmpty()) {
             return;
         }
         TopicInspector.TopicLog topic = logs.describe();
         if (!logs.isCurrent(topic.id())) {
-            forget(Set.copyOf(begun));
+            forget(Set.copyOf(positioned));
             partitions = topic.partitions();
         }
         Set<TopicPartition> assigned = new HashSet<>(consumer.assignment());
-        assigned.removeAll(begun);
-        Map<TopicPartition, OffsetAndMetadata> commits = new HashMap<>(consumer.committed(assigned, PATIENCE));
+        assigned.removeAll(positioned);
+        Map<TopicPartition, OffsetAndMetadata> commits = new HashMap<>(consumer.committed(assigned, REQUEST_TIMEOUT));
         commits.values().removeIf(Objects::isNull);
         EventLog log = logs.open(topic.id(), commits);
         if (log.replacement()) {
             // The assignment may still list partitions of the old topic. The next rebalance removes them.
             assigned.removeIf(partition -> partition.partition() >= topic.partitions());
         }
-        Map<TopicPartition, Long> places = new HashMap<>();
+        Map<TopicPartition, Long> offsets = new HashMap<>();
         commits.forEach((partition, commit) -> {
             if (assigned.contains(partition) && belongsTo(log, commit)) {
-                places.put(partition, commit.offset());
+                offsets.put(partition, commit.offset());
             }
         });
-        Set<TopicPartition> fresh = new HashSet<>(assigned);
-        fresh.removeAll(places.keySet());
-        places.putAll(log.replacement() ? consumer.beginningOffsets(fresh, PATIENCE) : firstPlaces(consumer, fresh));
-        places.forEach((partition, offset) -> {
+        Set<TopicPartition> uncommitted = new HashSet<>(assigned);
+        uncommitted.removeAll(offsets.keySet());
+        offsets.putAll(log.replacement() ? consumer.beginningOffsets(uncommitted, REQUEST_TIMEOUT) : initialOffsets(consumer, uncommitted));
+        offsets.forEach((partition, offset) -> {
             consumer.seek(partition, offset);
-            offsetTracker.begin(partition.partition(), offset);
+            offsetTracker.assign(partition.partition(), offset);
         });
-        begun.addAll(assigned);
-        if (!fresh.isEmpty()) {
-            commitLast(consumer);
+        positioned.addAll(assigned);
+        if (!uncommitted.isEmpty()) {
+            commitSync(consumer);
         }
     }
 
@@ -98,35 +98,35 @@ final class OffsetCommitter {
                 .orElse(!log.replacement());
     }
 
-    private Map<TopicPartition, Long> firstPlaces(Consumer<?, ?> consumer, Set<TopicPartition> fresh) {
-        Set<TopicPartition> added = new HashSet<>(fresh);
+    private Map<TopicPartition, Long> initialOffsets(Consumer<?, ?> consumer, Set<TopicPartition> uncommitted) {
+        Set<TopicPartition> added = new HashSet<>(uncommitted);
         added.removeIf(partition -> partition.partition() < partitions);
-        Set<TopicPartition> known = new HashSet<>(fresh);
+        Set<TopicPartition> known = new HashSet<>(uncommitted);
         known.removeAll(added);
-        Map<TopicPartition, Long> places = new HashMap<>();
+        Map<TopicPartition, Long> offsets = new HashMap<>();
         if (!added.isEmpty()) {
-            places.putAll(consumer.beginningOffsets(added, PATIENCE));
+            offsets.putAll(consumer.beginningOffsets(added, REQUEST_TIMEOUT));
         }
         if (!known.isEmpty()) {
-            Instant from = firstLook.get();
+            Instant from = earliestEventTime.get();
             LOG.info("No committed offsets; notifying events since {} in {} partitions", from, known.size());
-            places.putAll(LogStart.since(consumer, known, from, PATIENCE));
+            offsets.putAll(StartOffsets.since(consumer, known, from, REQUEST_TIMEOUT));
         }
-        return places;
+        return offsets;
     }
 
     /// Commits and releases revoked partitions.
-    void end(Consumer<?, ?> consumer, Collection<TopicPartition> gone) {
-        commitLast(consumer);
-        forget(gone);
+    void commitAndRelease(Consumer<?, ?> consumer, Collection<TopicPartition> revoked) {
+        commitSync(consumer);
+        forget(revoked);
     }
 
     /// Releases partitions without a commit.
-    void forget(Collection<TopicPartition> gone) {
-        for (TopicPartition partition : gone) {
-            offsetTracker.forget(partition.partition());
+    void forget(Collection<TopicPartition> revoked) {
+        for (TopicPartition partition : revoked) {
+            offsetTracker.revoke(partition.partition());
             committed.remove(partition);
-            begun.remove(partition);
+            positioned.remove(partition);
         }
     }
 
@@ -143,24 +143,24 @@ final class OffsetCommitter {
         }
     }
 
-    private void commitLast(Consumer<?, ?> consumer) {
-        Map<TopicPartition, OffsetAndMetadata> marks = changed();
-        if (marks.isEmpty()) {
+    private void commitSync(Consumer<?, ?> consumer) {
+        Map<TopicPartition, OffsetAndMetadata> pending = changed();
+        if (pending.isEmpty()) {
             return;
         }
         try {
-            consumer.commitSync(marks, PATIENCE);
-            marks.forEach((partition, offset) -> committed.put(partition, offset.offset()));
+            consumer.commitSync(pending, REQUEST_TIMEOUT);
+            pending.forEach((partition, offset) -> committed.put(partition, offset.offset()));
         } catch (WakeupException e) {
             throw e;
         } catch (KafkaException e) {
-            LOG.warn("Failed to commit offsets; some events will be read again: {}", BusProblem.of(e));
+            LOG.warn("Failed to commit offsets; some events will be read again: {}", KafkaErrors.describe(e));
         }
     }
 
     private Map<TopicPartition, OffsetAndMetadata> changed() {
         Map<TopicPartition, OffsetAndMetadata> changed = new HashMap<>();
-        offsetTracker.marks().forEach((partition, mark) -> {
+        offsetTracker.committableOffsets().forEach((partition, mark) -> {
             Long offset = EventPosition.kafkaOffsetOf(mark);
             TopicPartition at = new TopicPartition(Topic.EVENTS.topicName(), partition);
             if (!offset.equals(committed.get(at))) {
@@ -172,24 +172,24 @@ final class OffsetCommitter {
 
     /// Returns the error if Kafka denies access. It probes periodically, because the channel does not expose poll
     /// errors. An outage does not count as a denial.
-    Optional<String> refusal(Consumer<?, ?> consumer) {
-        if (System.nanoTime() - askedAt >= ASK.toNanos()) {
-            askedAt = System.nanoTime();
-            refusal = ask(consumer);
+    Optional<String> accessError(Consumer<?, ?> consumer) {
+        if (System.nanoTime() - lastAccessCheck >= ACCESS_CHECK_INTERVAL.toNanos()) {
+            lastAccessCheck = System.nanoTime();
+            accessError = checkAccess(consumer);
         }
-        return refusal;
+        return accessError;
     }
 
-    private static Optional<String> ask(Consumer<?, ?> consumer) {
+    private static Optional<String> checkAccess(Consumer<?, ?> consumer) {
         try {
-            consumer.committed(consumer.assignment(), PATIENCE);
+            consumer.committed(consumer.assignment(), REQUEST_TIMEOUT);
             return Optional.empty();
         } catch (RetriableException e) {
             return Optional.empty();
         } catch (WakeupException e) {
             throw e;
         } catch (KafkaException e) {
-            return Optional.of(BusProblem.of(e));
+            return Optional.of(KafkaErrors.describe(e));
         }
     }
 }

@@ -16,56 +16,56 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Builds JSON list responses with a `Link` to the next page (RFC 8288) and an `ETag` for conditional requests.
-public final class ListAnswer {
+public final class PagedResponses {
 
     private static final String BEFORE = "before";
 
-    private ListAnswer() {}
+    private PagedResponses() {}
 
     /// Returns a query parameter, or an empty string if it is absent.
-    public static String parameter(UriInfo asked, String name) {
+    public static String parameter(UriInfo uri, String name) {
         return PrintableText.of(
-                Objects.requireNonNullElse(asked.getQueryParameters().getFirst(name), ""));
+                Objects.requireNonNullElse(uri.getQueryParameters().getFirst(name), ""));
     }
 
     /// Parses the paging parameters. Throws the same exceptions as [ListQuestion#of].
-    public static ListQuestion question(UriInfo asked, int usual) {
-        String limit = parameter(asked, "limit");
-        return ListQuestion.of(
-                limit.isEmpty() ? Integer.toString(usual) : limit, parameter(asked, BEFORE), parameter(asked, "since"));
+    public static PageQuery pageQuery(UriInfo uri, int defaultLimit) {
+        String limit = parameter(uri, "limit");
+        return PageQuery.of(
+                limit.isEmpty() ? Integer.toString(defaultLimit) : limit, parameter(uri, BEFORE), parameter(uri, "since"));
     }
 
-    public static Response of(ListPage<?> page, UriInfo asked, HttpHeaders headers) {
+    public static Response of(ListPage<?> page, UriInfo uri, HttpHeaders headers) {
         byte[] json = JsonCodec.write(page.rows());
-        Optional<String> link = page.next().map(next -> link(asked, next));
+        Optional<String> link = page.next().map(next -> link(uri, next));
         // Include the link, so that the tag changes when an unchanged page gains a next page.
         String tag = '"' + StableId.of("", new String(json, StandardCharsets.UTF_8), link.orElse("")) + '"';
-        Response.ResponseBuilder answer = isKnown(tag, headers.getHeaderString(HttpHeaders.IF_NONE_MATCH))
+        Response.ResponseBuilder response = matchesIfNoneMatch(tag, headers.getHeaderString(HttpHeaders.IF_NONE_MATCH))
                 ? Response.notModified()
                 : Response.ok(json, MediaType.APPLICATION_JSON_TYPE);
-        link.ifPresent(next -> answer.header(HttpHeaders.LINK, next));
-        return answer.header(HttpHeaders.ETAG, tag).build();
+        link.ifPresent(next -> response.header(HttpHeaders.LINK, next));
+        return response.header(HttpHeaders.ETAG, tag).build();
     }
 
     /// Uses weak comparison (RFC 9110, section 13.1.2).
-    private static boolean isKnown(String tag, @Nullable String tags) {
+    private static boolean matchesIfNoneMatch(String tag, @Nullable String tags) {
         return tags != null
                 && Stream.of(tags.split(",", -1))
-                        .map(known -> known.strip().replaceFirst("^W/", ""))
-                        .anyMatch(known -> known.equals("*") || known.equals(tag));
+                        .map(candidate -> candidate.strip().replaceFirst("^W/", ""))
+                        .anyMatch(candidate -> candidate.equals("*") || candidate.equals(tag));
     }
 
     /// Repeats the request's query with a cursor. The link has no host, because the monitor may have proxied the
     /// request.
-    private static String link(UriInfo asked, ListCursor next) {
+    private static String link(UriInfo uri, ListCursor next) {
         StringJoiner query = new StringJoiner("&");
-        asked.getQueryParameters().forEach((name, values) -> {
+        uri.getQueryParameters().forEach((name, values) -> {
             if (!name.equals(BEFORE)) {
                 values.forEach(value -> query.add(encoded(name) + "=" + encoded(value)));
             }
         });
         query.add(BEFORE + "=" + next.text());
-        return "</" + asked.getPath().replaceFirst("^/+", "") + "?" + query + ">; rel=\"next\"";
+        return "</" + uri.getPath().replaceFirst("^/+", "") + "?" + query + ">; rel=\"next\"";
     }
 
     private static String encoded(String text) {

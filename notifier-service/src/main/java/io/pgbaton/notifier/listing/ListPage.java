@@ -11,7 +11,7 @@ public record ListPage<T>(List<T> rows, Optional<ListCursor> next) {
         rows = List.copyOf(rows);
     }
 
-    public <U> ListPage<U> map(Function<T, U> each) {
-        return new ListPage<>(rows.stream().map(each).toList(), next);
+    public <U> ListPage<U> map(Function<T, U> mapper) {
+        return new ListPage<>(rows.stream().map(mapper).toList(), next);
     }
 }

@@ -14,27 +14,27 @@ import java.util.List;
 import java.util.Optional;
 
 /// A request for at most `limit` rows that follow the cursor `before` and are not older than `since`.
-public record ListQuestion(int limit, ListCursor before, Instant since) {
+public record PageQuery(int limit, ListCursor before, Instant since) {
 
-    public static final int MOST = 1_000;
+    public static final int MAX_LIMIT = 1_000;
 
     /// Maps a row, or returns empty if this version cannot parse it.
     @FunctionalInterface
-    public interface Reader<T> {
+    public interface RowMapper<T> {
         Optional<T> read(ResultSet row) throws SQLException;
     }
 
     /// Parses request parameters. Throws `IllegalArgumentException` with a message for the client.
-    public static ListQuestion of(String limit, String before, String since) {
-        if (!limit.matches("[1-9]\\d{0,3}") || Integer.parseInt(limit) > MOST) {
-            throw new IllegalArgumentException("limit=" + PrintableText.of(limit) + " must be between 1 and " + MOST);
+    public static PageQuery of(String limit, String before, String since) {
+        if (!limit.matches("[1-9]\\d{0,3}") || Integer.parseInt(limit) > MAX_LIMIT) {
+            throw new IllegalArgumentException("limit=" + PrintableText.of(limit) + " must be between 1 and " + MAX_LIMIT);
         }
         ListCursor cursor = before.isEmpty()
                 ? ListCursor.TOP
                 : ListCursor.read(before)
                         .orElseThrow(() -> new IllegalArgumentException("before=" + PrintableText.of(before)
                                 + " is not a valid cursor; use the Link header of the previous page"));
-        return new ListQuestion(Integer.parseInt(limit), cursor, since.isEmpty() ? Instant.EPOCH : time(since));
+        return new PageQuery(Integer.parseInt(limit), cursor, since.isEmpty() ? Instant.EPOCH : time(since));
     }
 
     private static Instant time(String text) {
@@ -52,7 +52,7 @@ public record ListQuestion(int limit, ListCursor before, Instant since) {
 
     /// Returns this page of the result of `select`, which must have the columns `since`, `place` and `id`. `values`
     /// are its bind parameters.
-    public <T> ListPage<T> find(Connection connection, String select, List<String> values, Reader<T> reader)
+    public <T> ListPage<T> find(Connection connection, String select, List<String> values, RowMapper<T> reader)
             throws SQLException {
         try (PreparedStatement page = connection.prepareStatement("""
                 SELECT * FROM (%s) AS listed WHERE since >= ? AND since <= ? AND (since, place, id) < (?, ?, ?)
@@ -76,7 +76,7 @@ public record ListQuestion(int limit, ListCursor before, Instant since) {
         }
     }
 
-    private <T> ListPage<T> read(ResultSet row, Reader<T> reader) throws SQLException {
+    private <T> ListPage<T> read(ResultSet row, RowMapper<T> reader) throws SQLException {
         List<T> rows = new ArrayList<>();
         ListCursor last = before;
         for (int seen = 0; row.next(); seen++) {

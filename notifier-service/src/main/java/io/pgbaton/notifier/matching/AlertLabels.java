@@ -1,7 +1,7 @@
 package io.pgbaton.notifier.matching;
 
 import io.pgbaton.notifier.incident.Notice;
-import io.pgbaton.notifier.wording.Wording;
+import io.pgbaton.notifier.wording.EventMessage;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Map;
@@ -21,7 +21,7 @@ public final class AlertLabels {
     public static final Set<String> NAMES = Set.of(NAME, CLUSTER, SEVERITY, ABOUT);
 
     /// The prefix of all pgbaton alert names, including those of the Prometheus alerting rules.
-    public static final String OURS = "Pgbaton";
+    public static final String NAME_PREFIX = "Pgbaton";
 
     private AlertLabels() {}
 
@@ -30,7 +30,7 @@ public final class AlertLabels {
         labels.keySet().removeAll(NAMES);
         labels.put(NAME, alertName(notice.key().what()));
         labels.put(CLUSTER, notice.event().cluster().name());
-        labels.put(SEVERITY, Wording.level(notice.severity()));
+        labels.put(SEVERITY, EventMessage.level(notice.severity()));
         if (!notice.key().about().isEmpty()) {
             labels.put(ABOUT, notice.key().about());
         }
@@ -42,6 +42,6 @@ public final class AlertLabels {
         return Arrays.stream(what.split("[^A-Za-z0-9]+"))
                 .filter(word -> !word.isEmpty())
                 .map(word -> word.substring(0, 1).toUpperCase(Locale.ROOT) + word.substring(1))
-                .collect(Collectors.joining("", OURS, ""));
+                .collect(Collectors.joining("", NAME_PREFIX, ""));
     }
 }

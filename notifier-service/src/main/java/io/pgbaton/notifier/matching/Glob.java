@@ -7,28 +7,28 @@ public record Glob(String pattern) {
 
     /// Backtracks only to the last `*`, so no pattern causes exponential matching time.
     public boolean matches(String text) {
-        int at = 0;
-        int in = 0;
+        int patternIndex = 0;
+        int textIndex = 0;
         int star = -1;
         int resume = 0;
-        while (in < text.length()) {
-            if (at < pattern.length() && pattern.charAt(at) == '*') {
-                star = at++;
-                resume = in;
-            } else if (at < pattern.length() && (pattern.charAt(at) == '?' || pattern.charAt(at) == text.charAt(in))) {
-                at++;
-                in++;
+        while (textIndex < text.length()) {
+            if (patternIndex < pattern.length() && pattern.charAt(patternIndex) == '*') {
+                star = patternIndex++;
+                resume = textIndex;
+            } else if (patternIndex < pattern.length() && (pattern.charAt(patternIndex) == '?' || pattern.charAt(patternIndex) == text.charAt(textIndex))) {
+                patternIndex++;
+                textIndex++;
             } else if (star >= 0) {
-                at = star + 1;
-                in = ++resume;
+                patternIndex = star + 1;
+                textIndex = ++resume;
             } else {
                 return false;
             }
         }
-        while (at < pattern.length() && pattern.charAt(at) == '*') {
-            at++;
+        while (patternIndex < pattern.length() && pattern.charAt(patternIndex) == '*') {
+            patternIndex++;
         }
-        return at == pattern.length();
+        return patternIndex == pattern.length();
     }
 
     @Override

@@ -12,7 +12,7 @@ public record LabelMatcher(String name, String value, boolean isRegex, boolean i
         return new LabelMatcher(name, value, false, true);
     }
 
-    public static LabelMatcher like(String name, String pattern) {
+    public static LabelMatcher regex(String name, String pattern) {
         return new LabelMatcher(name, pattern, true, true);
     }
 
@@ -25,7 +25,7 @@ public record LabelMatcher(String name, String value, boolean isRegex, boolean i
         }
         try {
             return Pattern.compile(value).matcher(new CountedText(label)).matches() == isEqual;
-        } catch (PatternSyntaxException | TooManyLooks e) {
+        } catch (PatternSyntaxException | MatchLimitExceeded e) {
             return false;
         }
     }
@@ -36,17 +36,17 @@ public record LabelMatcher(String name, String value, boolean isRegex, boolean i
         return name + operator + "\"" + value + "\"";
     }
 
-    private static final class TooManyLooks extends RuntimeException {
+    private static final class MatchLimitExceeded extends RuntimeException {
         private static final long serialVersionUID = 1L;
     }
 
     /// Counts character reads to abort catastrophic backtracking.
     private static final class CountedText implements CharSequence {
 
-        private static final int MOST_LOOKS = 100_000;
+        private static final int MAX_READS = 100_000;
 
         private final String text;
-        private int looks;
+        private int reads;
 
         CountedText(String text) {
             this.text = text;
@@ -54,8 +54,8 @@ public record LabelMatcher(String name, String value, boolean isRegex, boolean i
 
         @Override
         public char charAt(int index) {
-            if (++looks > MOST_LOOKS) {
-                throw new TooManyLooks();
+            if (++reads > MAX_READS) {
+                throw new MatchLimitExceeded();
             }
             return text.charAt(index);
         }

@@ -7,18 +7,18 @@ import io.pgbaton.contracts.Topic;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.notifier.config.Subscriptions;
-import io.pgbaton.notifier.config.section.InvalidSubscriptions;
+import io.pgbaton.notifier.config.section.InvalidSubscriptionsException;
 import io.pgbaton.notifier.delivery.AttemptOutcome;
 import io.pgbaton.notifier.delivery.Delivery;
-import io.pgbaton.notifier.delivery.Target;
+import io.pgbaton.notifier.delivery.ReceiverId;
 import io.pgbaton.notifier.deliverylog.DeliveryLog;
-import io.pgbaton.notifier.endpoint.Endpoint;
-import io.pgbaton.notifier.endpoint.Transport;
+import io.pgbaton.notifier.endpoint.NotificationReceiver;
+import io.pgbaton.notifier.endpoint.DeliveryTransport;
 import io.pgbaton.notifier.incident.Incident;
 import io.pgbaton.notifier.incident.Notice;
 import io.pgbaton.notifier.incidentlog.IncidentTable;
 import io.pgbaton.notifier.incidentlog.SilenceTable;
-import io.pgbaton.notifier.shared.SharedBook;
+import io.pgbaton.notifier.shared.SubscriptionStore;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -27,10 +27,10 @@ import java.util.UUID;
 import java.util.function.Supplier;
 
 /// The components and operations that the REST API uses.
-public record Operations(
-        SharedBook shared,
+public record NotifierOperations(
+        SubscriptionStore shared,
         Supplier<Subscriptions> subscriptions,
-        Transport transport,
+        DeliveryTransport transport,
         DeliveryLog deliveryLog,
         IncidentTable incidents,
         SilenceTable silences) {
@@ -38,24 +38,24 @@ public record Operations(
     private static final String TEST = "notifier_test";
 
     /// The number of subscriptions and receivers in a valid file.
-    public record Checked(int subscriptions, int receivers) {}
+    public record ValidationResult(int subscriptions, int receivers) {}
 
     /// Validates `yaml` as a subscriptions file. Errors omit the file name, because the text is the client's.
-    public Checked check(String yaml) throws InvalidSubscriptions {
+    public ValidationResult check(String yaml) throws InvalidSubscriptionsException {
         try {
-            Subscriptions read = shared.watch().file().check(yaml);
-            return new Checked(
+            Subscriptions read = shared.reloader().file().check(yaml);
+            return new ValidationResult(
                     read.routing().subscriptions().size(),
                     read.directory().endpoints().size());
-        } catch (InvalidSubscriptions e) {
-            throw new InvalidSubscriptions("", e.line(), e.field(), e.what());
+        } catch (InvalidSubscriptionsException e) {
+            throw new InvalidSubscriptionsException("", e.line(), e.field(), e.problem());
         }
     }
 
     /// Returns all receivers as `kind:name`.
     public List<String> targets() {
         return subscriptions.get().directory().endpoints().keySet().stream()
-                .map(Target::toString)
+                .map(ReceiverId::toString)
                 .sorted()
                 .toList();
     }
@@ -63,8 +63,8 @@ public record Operations(
     /// Sends a test notification immediately, bypassing grouping and silences. Returns empty if the receiver does
     /// not exist.
     public Optional<AttemptOutcome> test(String target, String by) throws InterruptedException {
-        Optional<Target> known = endpoint(target).map(Endpoint::target);
-        if (known.isEmpty()) {
+        Optional<ReceiverId> receiverId = endpoint(target).map(NotificationReceiver::target);
+        if (receiverId.isEmpty()) {
             return Optional.empty();
         }
         ClusterEvent event = event(
@@ -73,13 +73,13 @@ public record Operations(
                 new ClusterEvent.Outcome(
                         true, Severity.NOTICE, "test notification sent by " + by + "; no action is needed", Map.of()));
         return Optional.of(
-                subscriptions.get().deliver(Delivery.of(Notice.of(event), "test", known.get()), transport));
+                subscriptions.get().deliver(Delivery.of(Notice.of(event), "test", receiverId.get()), transport));
     }
 
     /// Resolves an incident manually. It publishes an event, which the instance that owns the cluster's partition
     /// applies.
     public AttemptOutcome resolve(Incident incident, String by) {
-        if (incident.isOver()) {
+        if (incident.isResolved()) {
             return new AttemptOutcome.Refused("The incident is already resolved");
         }
         ClusterEvent event = incident.event(
@@ -93,13 +93,13 @@ public record Operations(
 
     /// Renders a receiver's message for an event, with secrets masked. Returns empty if the receiver does not
     /// exist.
-    public Optional<Endpoint.Preview> preview(String target, EventKind kind) {
-        Previews previews = new Previews(subscriptions.get(), transport.clock().instant());
+    public Optional<NotificationReceiver.Preview> preview(String target, EventKind kind) {
+        MessagePreviews previews = new MessagePreviews(subscriptions.get(), transport.clock().instant());
         return endpoint(target).map(endpoint -> previews.of(endpoint, kind));
     }
 
     /// Finds a receiver by name or by `kind:name`.
-    private Optional<Endpoint> endpoint(String target) {
+    private Optional<NotificationReceiver> endpoint(String target) {
         return subscriptions.get().directory().endpoints().values().stream()
                 .filter(each -> each.target().toString().equals(target)
                         || each.target().name().equals(target))

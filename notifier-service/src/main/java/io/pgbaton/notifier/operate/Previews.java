@@ -6,9 +6,9 @@ import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.notifier.config.Subscriptions;
 import io.pgbaton.notifier.delivery.Delivery;
-import io.pgbaton.notifier.delivery.Target;
-import io.pgbaton.notifier.endpoint.Endpoint;
-import io.pgbaton.notifier.endpoint.HttpEndpoint;
+import io.pgbaton.notifier.delivery.ReceiverId;
+import io.pgbaton.notifier.endpoint.NotificationReceiver;
+import io.pgbaton.notifier.endpoint.HttpReceiver;
 import io.pgbaton.notifier.incident.Notice;
 import io.pgbaton.notifier.route.Subscription;
 import java.time.Instant;
@@ -18,35 +18,35 @@ import java.util.List;
 import java.util.Map;
 
 /// Renders the messages that receivers would get for an event, without sending them and with secrets masked.
-public record Previews(Subscriptions subscriptions, Instant now) {
+public record MessagePreviews(Subscriptions subscriptions, Instant now) {
 
     /// Keeps the response short enough to read.
-    private static final int MOST = 20;
+    private static final int MAX_PREVIEWS = 20;
 
-    public record Told(String target, Map<String, String> head, String body) {}
+    public record ReceiverPreview(String target, Map<String, String> head, String body) {}
 
     /// Renders previews for the `to` receivers of the named subscriptions.
-    public List<Told> of(Collection<String> names, EventKind kind) {
+    public List<ReceiverPreview> of(Collection<String> names, EventKind kind) {
         return subscriptions.routing().subscriptions().stream()
                 .filter(subscription -> names.contains(subscription.name()))
                 .map(Subscription::to)
                 .flatMap(List::stream)
                 .distinct()
-                .limit(MOST)
+                .limit(MAX_PREVIEWS)
                 .flatMap(target -> subscriptions.directory().of(target).stream())
-                .map(endpoint -> told(endpoint, kind))
+                .map(endpoint -> preview(endpoint, kind))
                 .toList();
     }
 
-    private Told told(Endpoint endpoint, EventKind kind) {
-        Target target = endpoint.target();
-        Endpoint.Preview preview = of(endpoint, kind);
-        return new Told(target.toString(), preview.head(), preview.body());
+    private ReceiverPreview preview(NotificationReceiver endpoint, EventKind kind) {
+        ReceiverId target = endpoint.target();
+        NotificationReceiver.Preview preview = of(endpoint, kind);
+        return new ReceiverPreview(target.toString(), preview.head(), preview.body());
     }
 
-    Endpoint.Preview of(Endpoint endpoint, EventKind kind) {
+    NotificationReceiver.Preview of(NotificationReceiver endpoint, EventKind kind) {
         Notice notice = SampleEvent.of(kind, now);
-        Endpoint.Preview preview = endpoint.preview(new HttpEndpoint.Telling(
+        NotificationReceiver.Preview preview = endpoint.preview(new HttpReceiver.MessageContext(
                 Delivery.of(notice, "preview", endpoint.target()),
                 now,
                 subscriptions.directory().link(notice.event().cluster())));
@@ -54,7 +54,7 @@ public record Previews(Subscriptions subscriptions, Instant now) {
         preview.head()
                 .forEach((name, value) ->
                         head.put(name, subscriptions.confidential().masked(value)));
-        return new Endpoint.Preview(head, subscriptions.confidential().masked(indented(preview.body())));
+        return new NotificationReceiver.Preview(head, subscriptions.confidential().masked(indented(preview.body())));
     }
 
     /// Pretty-prints only objects and arrays, because the parser reads text that starts with a digit as a number.

@@ -6,7 +6,7 @@ import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.notifier.incident.Notice;
-import io.pgbaton.notifier.incident.Turn;
+import io.pgbaton.notifier.incident.IncidentTransition;
 import java.time.Instant;
 import java.util.Map;
 
@@ -26,6 +26,6 @@ final class SampleEvent {
                 new ClusterEvent.Subject(kind.wireName(), new NodeId(2), new Term(5), null),
                 new ClusterEvent.Outcome(true, kind.severity(), kind.meaning(), Map.of("lsn", "0/5000060")));
         Notice notice = Notice.of(event);
-        return notice.turn() == Turn.PASSES ? notice : notice.as(notice.turn(), "inc_preview");
+        return notice.transition() == IncidentTransition.PASSES ? notice : notice.withTransition(notice.transition(), "inc_preview");
     }
 }

@@ -6,11 +6,11 @@ import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.Topic;
 import io.pgbaton.contracts.id.RequestId;
 import io.pgbaton.contracts.request.Request;
-import io.pgbaton.notifier.answering.Answering;
+import io.pgbaton.notifier.answering.AcknowledgementWebhook;
 import io.pgbaton.notifier.delivery.AttemptOutcome;
-import io.pgbaton.notifier.delivery.Target;
-import io.pgbaton.notifier.deliverylog.LogUnavailable;
-import io.pgbaton.notifier.endpoint.Endpoint;
+import io.pgbaton.notifier.delivery.ReceiverId;
+import io.pgbaton.notifier.deliverylog.DeliveryLogException;
+import io.pgbaton.notifier.endpoint.NotificationReceiver;
 import io.pgbaton.notifier.incident.Incident;
 import io.pgbaton.notifier.incident.IncidentKey;
 import io.pgbaton.notifier.incident.StableId;
@@ -28,96 +28,96 @@ import org.slf4j.LoggerFactory;
 /// Acknowledges incidents by publishing an event. The instance that owns the cluster's partition applies it, which
 /// stops the escalation. For clusters listed in `acknowledge-failovers` it also acknowledges the failover, so that
 /// the next one does not have to wait.
-public record TakingOn(Operations operations) {
+public record IncidentAcknowledger(NotifierOperations operations) {
 
-    private static final Logger LOG = LoggerFactory.getLogger(TakingOn.class);
+    private static final Logger LOG = LoggerFactory.getLogger(IncidentAcknowledger.class);
 
     /// The maximum clock skew between this host and external services.
-    private static final Duration CLOCKS_APART = Duration.ofSeconds(30);
+    private static final Duration MAX_CLOCK_SKEW = Duration.ofSeconds(30);
 
     /// The result of a callback.
     public sealed interface Result {}
 
-    public record Stranger() implements Result {}
+    public record InvalidSignature() implements Result {}
 
     /// The IDs of the acknowledged incidents, which may be none.
-    public record Done(List<String> incidents) implements Result {}
+    public record Acknowledged(List<String> incidents) implements Result {}
 
     /// Publishing to Kafka failed, so the caller should retry.
-    public record NotNow(String why) implements Result {}
+    public record TemporaryFailure(String reason) implements Result {}
 
     /// Handles a callback for receivers of the given type, such as `pagerduty`.
-    public Result hear(String kind, Answering.Call call, Instant now) throws LogUnavailable {
-        for (Endpoint endpoint :
+    public Result handleCallback(String kind, AcknowledgementWebhook.Callback call, Instant now) throws DeliveryLogException {
+        for (NotificationReceiver endpoint :
                 operations.subscriptions().get().directory().endpoints().values()) {
-            if (endpoint instanceof Answering answering
+            if (endpoint instanceof AcknowledgementWebhook webhook
                     && endpoint.target().kind().equals(kind)) {
-                switch (answering.hear(call, now)) {
-                    case Answering.Stranger _ -> {
+                switch (webhook.handle(call, now)) {
+                    case AcknowledgementWebhook.InvalidSignature _ -> {
                         // Another receiver's key may match.
                     }
-                    case Answering.Nothing _ -> {
-                        return new Done(List.of());
+                    case AcknowledgementWebhook.Ignored _ -> {
+                        return new Acknowledged(List.of());
                     }
-                    case Answering.TakenOn taken -> {
-                        return take(taken, endpoint.target());
+                    case AcknowledgementWebhook.Acknowledged acknowledgement -> {
+                        return acknowledge(acknowledgement, endpoint.target());
                     }
                 }
             }
         }
-        return new Stranger();
+        return new InvalidSignature();
     }
 
-    private Result take(Answering.TakenOn taken, Target by) throws LogUnavailable {
+    private Result acknowledge(AcknowledgementWebhook.Acknowledged acknowledgement, ReceiverId by) throws DeliveryLogException {
         List<String> done = new ArrayList<>();
-        for (Incident incident : meant(taken, by)) {
-            AttemptOutcome outcome = take(incident, taken.by());
+        for (Incident incident : matchingIncidents(acknowledgement, by)) {
+            AttemptOutcome outcome = acknowledge(incident, acknowledgement.by());
             if (outcome instanceof AttemptOutcome.Failed failed) {
-                return new NotNow(failed.reply());
+                return new TemporaryFailure(failed.reply());
             }
             if (outcome instanceof AttemptOutcome.Delivered) {
                 done.add(incident.id());
             }
         }
-        return new Done(done);
+        return new Acknowledged(done);
     }
 
     /// Finds the acknowledged incidents by ID or by key, ignoring any that started after the acknowledgment. For a
     /// grouped alert it returns all incidents that the receiver was notified of.
-    private List<Incident> meant(Answering.TakenOn taken, Target by) throws LogUnavailable {
+    private List<Incident> matchingIncidents(AcknowledgementWebhook.Acknowledged acknowledgement, ReceiverId by) throws DeliveryLogException {
         IncidentTable incidents = operations.incidents();
-        if (taken.incident().equals(IncidentKey.MANY.text())) {
-            return incidents.toldTo(by).stream()
-                    .filter(incident -> isMeant(incident, taken))
+        if (acknowledgement.incident().equals(IncidentKey.MANY.text())) {
+            return incidents.unacknowledgedSentTo(by).stream()
+                    .filter(incident -> startedBefore(incident, acknowledgement))
                     .toList();
         }
-        Optional<Incident> byId = incidents.find(taken.incident());
+        Optional<Incident> byId = incidents.find(acknowledgement.incident());
         if (byId.isPresent()) {
             return List.of(byId.get());
         }
-        return incidents.latest(taken.incident().split("/", 2)[0]).stream()
-                .filter(incident -> incident.key().text().equals(taken.incident()) && isMeant(incident, taken))
+        return incidents.latest(acknowledgement.incident().split("/", 2)[0]).stream()
+                .filter(incident -> incident.key().text().equals(acknowledgement.incident()) && startedBefore(incident, acknowledgement))
                 .toList();
     }
 
-    private static boolean isMeant(Incident incident, Answering.TakenOn taken) {
-        return !incident.course().since().isAfter(taken.at().plus(CLOCKS_APART));
+    private static boolean startedBefore(Incident incident, AcknowledgementWebhook.Acknowledged acknowledgement) {
+        return !incident.timeline().since().isAfter(acknowledgement.at().plus(MAX_CLOCK_SKEW));
     }
 
     /// Acknowledges an incident. The outcome is `Refused` if it is already acknowledged or resolved.
-    public AttemptOutcome take(Incident incident, String by) {
-        boolean lifts = liftsWait(incident);
-        AttemptOutcome told = incident.status() == Incident.Status.OPEN
-                ? tell(incident, by)
+    public AttemptOutcome acknowledge(Incident incident, String by) {
+        boolean acknowledgeFailover = shouldAcknowledgeFailover(incident);
+        AttemptOutcome published = incident.status() == Incident.Status.OPEN
+                ? publish(incident, by)
                 : new AttemptOutcome.Refused("The incident is already " + incident.status().wireName());
-        if (!lifts || told instanceof AttemptOutcome.Failed) {
-            return told;
+        if (!acknowledgeFailover || published instanceof AttemptOutcome.Failed) {
+            return published;
         }
         LOG.info("{} acknowledged the failover of {}", by, incident.key().cluster());
-        return operations.transport().ways().records().ask(request(incident, by));
+        return operations.transport().ways().records().submit(request(incident, by));
     }
 
-    private AttemptOutcome tell(Incident incident, String by) {
+    private AttemptOutcome publish(Incident incident, String by) {
         ClusterEvent event = incident.event(
                 EventKind.INCIDENT_ACKNOWLEDGED,
                 UUID.randomUUID().toString(),
@@ -129,16 +129,16 @@ public record TakingOn(Operations operations) {
 
     /// Whether the cluster opted in, and a failover either completed or is blocked by the minimum failover
     /// interval.
-    private boolean liftsWait(Incident incident) {
+    private boolean shouldAcknowledgeFailover(Incident incident) {
         ClusterEvent latest = incident.latest();
-        boolean waits =
+        boolean blockedByInterval =
                 latest.knownKind().filter(EventKind.FAILOVER_REFUSED::equals).isPresent()
                         && Reason.FAILED_OVER_LATELY
                                 .name()
                                 .equals(latest.outcome().data().get("reason"));
-        boolean was =
+        boolean promoted =
                 latest.knownKind().filter(EventKind.FAILOVER_PROMOTE::equals).isPresent();
-        return (waits || was)
+        return (blockedByInterval || promoted)
                 && operations.subscriptions().get().acknowledgedFailovers().stream()
                         .anyMatch(glob -> glob.matches(incident.key().cluster().name()));
     }

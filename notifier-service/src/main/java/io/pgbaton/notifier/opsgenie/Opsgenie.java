@@ -2,13 +2,13 @@ package io.pgbaton.notifier.opsgenie;
 
 import io.pgbaton.contracts.Severity;
 import io.pgbaton.contracts.text.PrintableText;
-import io.pgbaton.notifier.delivery.Target;
-import io.pgbaton.notifier.endpoint.HttpEndpoint;
+import io.pgbaton.notifier.delivery.ReceiverId;
+import io.pgbaton.notifier.endpoint.HttpReceiver;
 import io.pgbaton.notifier.endpoint.Secret;
 import io.pgbaton.notifier.incident.Notice;
 import io.pgbaton.notifier.post.HttpAddress;
-import io.pgbaton.notifier.post.Post;
-import io.pgbaton.notifier.wording.Wording;
+import io.pgbaton.notifier.post.PostRequest;
+import io.pgbaton.notifier.wording.EventMessage;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
@@ -16,58 +16,58 @@ import java.util.List;
 import java.util.Map;
 
 /// An Opsgenie integration, accessed through the Alert API. The incident key is the alert's alias.
-public record Opsgenie(String name, HttpAddress address, Secret apiKey) implements HttpEndpoint {
+public record Opsgenie(String name, HttpAddress address, Secret apiKey) implements HttpReceiver {
 
-    static final String USUAL_SERVER = "https://api.opsgenie.com";
+    static final String DEFAULT_URL = "https://api.opsgenie.com";
     private static final String SOURCE = "pgbaton";
-    private static final int LONGEST_MESSAGE = 130;
-    private static final int LONGEST_DESCRIPTION = 15_000;
+    private static final int MAX_MESSAGE_LENGTH = 130;
+    private static final int MAX_DESCRIPTION_LENGTH = 15_000;
     /// Opsgenie limits the details to 8,000 characters in total.
-    private static final int MOST_DETAILS = 20;
-    private static final int LONGEST_DETAIL = 280;
+    private static final int MAX_DETAILS = 20;
+    private static final int MAX_DETAIL_LENGTH = 280;
 
     @Override
-    public Target target() {
-        return new Target("opsgenie", name);
+    public ReceiverId target() {
+        return new ReceiverId("opsgenie", name);
     }
 
     @Override
-    public Post post(Telling telling) {
-        Post post = switch (telling.notice().turn()) {
-            case OPENS, UPDATES, ESCALATES, PASSES -> Post.json(address.at("/v2/alerts"), alert(telling));
-            case ACKNOWLEDGES -> about(telling, "acknowledge");
-            case RESOLVES -> about(telling, "close");
+    public PostRequest post(MessageContext context) {
+        PostRequest post = switch (context.notice().transition()) {
+            case OPENS, UPDATES, ESCALATES, PASSES -> PostRequest.json(address.at("/v2/alerts"), alert(context));
+            case ACKNOWLEDGES -> alertAction(context, "acknowledge");
+            case RESOLVES -> alertAction(context, "close");
         };
         return post.with("authorization", "GenieKey " + apiKey.text());
     }
 
-    private Post about(Telling telling, String action) {
-        String alias = URLEncoder.encode(telling.notice().key().text(), StandardCharsets.UTF_8)
+    private PostRequest alertAction(MessageContext context, String action) {
+        String alias = URLEncoder.encode(context.notice().key().text(), StandardCharsets.UTF_8)
                 .replace("+", "%20");
-        return Post.json(
+        return PostRequest.json(
                 address.at("/v2/alerts/" + alias + "/" + action + "?identifierType=alias"),
                 Map.of(
                         "source",
                         SOURCE,
                         "note",
-                        Wording.of(telling.notice().event()).sentence()));
+                        EventMessage.of(context.notice().event()).sentence()));
     }
 
-    private static Map<String, Object> alert(Telling telling) {
-        Notice notice = telling.notice();
-        Wording said = Wording.of(notice.event());
+    private static Map<String, Object> alert(MessageContext context) {
+        Notice notice = context.notice();
+        EventMessage text = EventMessage.of(notice.event());
         Map<String, Object> alert = new LinkedHashMap<>();
-        alert.put("message", PrintableText.shortened(said.title(), LONGEST_MESSAGE));
+        alert.put("message", PrintableText.shortened(text.title(), MAX_MESSAGE_LENGTH));
         alert.put("alias", notice.key().text());
         alert.put(
                 "description",
                 PrintableText.shortened(
-                        said.sentence()
-                                + telling.link().map(page -> "\n" + page).orElse(""),
-                        LONGEST_DESCRIPTION));
+                        text.sentence()
+                                + context.link().map(page -> "\n" + page).orElse(""),
+                        MAX_DESCRIPTION_LENGTH));
         alert.put(
                 "tags", List.of("pgbaton", PrintableText.shortened(notice.key().what(), 50)));
-        alert.put("details", said.shortened(MOST_DETAILS, LONGEST_DETAIL));
+        alert.put("details", text.shortened(MAX_DETAILS, MAX_DETAIL_LENGTH));
         alert.put("entity", notice.event().cluster().name());
         alert.put("source", SOURCE);
         alert.put("priority", priority(notice.severity()));

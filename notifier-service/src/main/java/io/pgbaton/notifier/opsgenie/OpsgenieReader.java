@@ -1,16 +1,16 @@
 package io.pgbaton.notifier.opsgenie;
 
-import io.pgbaton.notifier.config.section.EndpointReader;
+import io.pgbaton.notifier.config.section.ReceiverReader;
 import io.pgbaton.notifier.config.section.HttpAddressReader;
-import io.pgbaton.notifier.config.section.InvalidSubscriptions;
-import io.pgbaton.notifier.config.section.KnownKey;
+import io.pgbaton.notifier.config.section.InvalidSubscriptionsException;
+import io.pgbaton.notifier.config.section.KeyDefinition;
 import io.pgbaton.notifier.config.section.SecretReader;
-import io.pgbaton.notifier.config.section.Section;
-import io.pgbaton.notifier.endpoint.Endpoint;
+import io.pgbaton.notifier.config.section.ConfigNode;
+import io.pgbaton.notifier.endpoint.NotificationReceiver;
 import java.util.List;
 
 /// Parses an `opsgenie` entry under `to`.
-public final class OpsgenieReader implements EndpointReader {
+public final class OpsgenieReader implements ReceiverReader {
 
     private static final String KEY = "opsgenie";
 
@@ -21,17 +21,17 @@ public final class OpsgenieReader implements EndpointReader {
     }
 
     @Override
-    public List<KnownKey> keys() {
+    public List<KeyDefinition> keys() {
         return HttpAddressReader.keysWith(
-                KnownKey.text(KEY, "reference to the API key of the integration"),
-                KnownKey.text("url", "API URL for another region, such as https://api.eu.opsgenie.com"));
+                KeyDefinition.text(KEY, "reference to the API key of the integration"),
+                KeyDefinition.text("url", "API URL for another region, such as https://api.eu.opsgenie.com"));
     }
 
     @Override
-    public List<Endpoint> read(Section to) throws InvalidSubscriptions {
+    public List<NotificationReceiver> read(ConfigNode to) throws InvalidSubscriptionsException {
         return List.of(new Opsgenie(
                 to.at("name").optionalText().orElse(KEY),
-                new HttpAddressReader(secrets).read(to, to.at("url"), Opsgenie.USUAL_SERVER),
+                new HttpAddressReader(secrets).read(to, to.at("url"), Opsgenie.DEFAULT_URL),
                 secrets.secret(to.at(KEY))));
     }
 }

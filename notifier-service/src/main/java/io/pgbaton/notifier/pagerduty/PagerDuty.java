@@ -5,16 +5,16 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.pgbaton.contracts.Severity;
 import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.contracts.text.PrintableText;
-import io.pgbaton.notifier.answering.Answering;
-import io.pgbaton.notifier.answering.CallSignature;
-import io.pgbaton.notifier.delivery.Target;
-import io.pgbaton.notifier.endpoint.HttpEndpoint;
+import io.pgbaton.notifier.answering.AcknowledgementWebhook;
+import io.pgbaton.notifier.answering.CallbackSignature;
+import io.pgbaton.notifier.delivery.ReceiverId;
+import io.pgbaton.notifier.endpoint.HttpReceiver;
 import io.pgbaton.notifier.endpoint.Secret;
 import io.pgbaton.notifier.incident.Notice;
-import io.pgbaton.notifier.incident.Turn;
+import io.pgbaton.notifier.incident.IncidentTransition;
 import io.pgbaton.notifier.post.HttpAddress;
-import io.pgbaton.notifier.post.Post;
-import io.pgbaton.notifier.wording.Wording;
+import io.pgbaton.notifier.post.PostRequest;
+import io.pgbaton.notifier.wording.EventMessage;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,70 +27,70 @@ import java.util.Map;
 ///
 /// @param webhookKeys the secrets that sign PagerDuty's webhooks; empty if webhooks are not configured
 public record PagerDuty(String name, HttpAddress address, Secret routingKey, List<Secret> webhookKeys)
-        implements HttpEndpoint, Answering {
+        implements HttpReceiver, AcknowledgementWebhook {
 
-    static final String USUAL_SERVER = "https://events.pagerduty.com";
-    private static final int LONGEST_SUMMARY = 1024;
-    private static final int MOST_DETAILS = 40;
-    private static final int LONGEST_DETAIL = 1000;
-    private static final int LONGEST_NAME = 80;
+    static final String DEFAULT_URL = "https://events.pagerduty.com";
+    private static final int MAX_SUMMARY_LENGTH = 1024;
+    private static final int MAX_DETAILS = 40;
+    private static final int MAX_DETAIL_LENGTH = 1000;
+    private static final int MAX_NAME_LENGTH = 80;
     /// PagerDuty retries for hours. Anything older is treated as a replay.
-    private static final Duration OLDEST_CALL = Duration.ofDays(1);
+    private static final Duration MAX_CALLBACK_AGE = Duration.ofDays(1);
 
     public PagerDuty {
         webhookKeys = List.copyOf(webhookKeys);
     }
 
     @Override
-    public Target target() {
-        return new Target("pagerduty", name);
+    public ReceiverId target() {
+        return new ReceiverId("pagerduty", name);
     }
 
     @Override
-    public Post post(Telling telling) {
-        Notice notice = telling.notice();
-        boolean worries = notice.severity().compareTo(Severity.WARNING) >= 0;
-        return notice.turn() == Turn.PASSES && !worries
-                ? Post.json(address.at("/v2/change/enqueue"), change(telling))
-                : Post.json(address.at("/v2/enqueue"), alert(telling));
+    public PostRequest post(MessageContext context) {
+        Notice notice = context.notice();
+        boolean isProblem = notice.severity().compareTo(Severity.WARNING) >= 0;
+        return notice.transition() == IncidentTransition.PASSES && !isProblem
+                ? PostRequest.json(address.at("/v2/change/enqueue"), change(context))
+                : PostRequest.json(address.at("/v2/enqueue"), alert(context));
     }
 
     /// Handles a v3 webhook. The signature covers only the body, so the timestamp in the body is used to reject
     /// replays.
     @Override
-    public Heard hear(Call call, Instant now) {
-        if (!new CallSignature("v1", call.header().apply("X-PagerDuty-Signature")).isBy(webhookKeys, call.body())) {
-            return new Stranger();
+    public CallbackResult handle(Callback call, Instant now) {
+        if (!new CallbackSignature("v1", call.header().apply("X-PagerDuty-Signature")).verify(webhookKeys, call.body())) {
+            return new InvalidSignature();
         }
         try {
             JsonNode event = JsonCodec.mapper().readTree(call.body()).path("event");
             Instant at = Instant.parse(event.path("occurred_at").asText());
-            if (Duration.between(at, now).abs().compareTo(OLDEST_CALL) > 0) {
-                return new Stranger();
+            if (Duration.between(at, now).abs().compareTo(MAX_CALLBACK_AGE) > 0) {
+                return new InvalidSignature();
             }
             String incident = event.path("data").path("incident_key").asText();
             if (!event.path("event_type").asText().equals("incident.acknowledged") || incident.isEmpty()) {
-                return new Nothing();
+                return new Ignored();
             }
             String by =
-                    PrintableText.shortened(event.path("agent").path("summary").asText("unknown user"), LONGEST_NAME);
-            return new TakenOn(incident, by + " via PagerDuty", at);
+                    PrintableText.shortened(event.path("agent").path("summary").asText("unknown user"), MAX_NAME_LENGTH);
+            return new Acknowledged(incident, by + " via PagerDuty", at);
         } catch (JsonProcessingException | DateTimeException e) {
-            return new Nothing();
+            return new Ignored();
         }
     }
 
-    private Map<String, Object> alert(Telling telling) {
-        Notice notice = telling.notice();
+    private Map<String, Object> alert(MessageContext context) {
+        Notice notice = context.notice();
         Map<String, Object> alert = new LinkedHashMap<>();
         alert.put("routing_key", routingKey.text());
-        alert.put("event_action", action(notice.turn()));
+        alert.put("event_action", action(notice.transition()));
         alert.put("dedup_key", notice.key().text());
-        if (action(notice.turn()).equals("trigger")) {
+        if (action(notice.transition()).equals("trigger")) {
             alert.put("client", "pgbaton");
-            telling.link().ifPresent(page -> alert.put("client_url", page.toString()));
-            Map<String, Object> payload = payload(telling);
-            payload.put("severity", Wording.level(notice.severity()));
+            context.link().ifPresent(page -> alert.put("client_url", page.toString()));
+            Map<String, Object> payload = payload(context);
+            payload.put("severity", EventMessage.level(notice.severity()));
             payload.put("component", "postgresql");
             payload.put("group", notice.event().cluster().name());
             payload.put("class", notice.key().what());
@@ -99,7 +99,7 @@ public record PagerDuty(String name, HttpAddress address, Secret routingKey, Lis
         return alert;
     }
 
-    private static String action(Turn turn) {
+    private static String action(IncidentTransition turn) {
         return switch (turn) {
             case OPENS, UPDATES, ESCALATES, PASSES -> "trigger";
             case ACKNOWLEDGES -> "acknowledge";
@@ -107,24 +107,24 @@ public record PagerDuty(String name, HttpAddress address, Secret routingKey, Lis
         };
     }
 
-    private Map<String, Object> change(Telling telling) {
+    private Map<String, Object> change(MessageContext context) {
         Map<String, Object> change = new LinkedHashMap<>();
         change.put("routing_key", routingKey.text());
-        change.put("payload", payload(telling));
-        telling.link()
+        change.put("payload", payload(context));
+        context.link()
                 .ifPresent(page -> change.put("links", List.of(Map.of("href", page.toString(), "text", "pgbaton"))));
         return change;
     }
 
-    private static Map<String, Object> payload(Telling telling) {
-        Notice notice = telling.notice();
-        Wording said = Wording.of(notice.event());
+    private static Map<String, Object> payload(MessageContext context) {
+        Notice notice = context.notice();
+        EventMessage text = EventMessage.of(notice.event());
         Map<String, Object> payload = new LinkedHashMap<>();
-        payload.put("summary", PrintableText.shortened(said.title(), LONGEST_SUMMARY));
+        payload.put("summary", PrintableText.shortened(text.title(), MAX_SUMMARY_LENGTH));
         payload.put("source", notice.event().cluster().name());
         payload.put("timestamp", notice.event().at().toString());
-        Map<String, String> details = said.shortened(MOST_DETAILS, LONGEST_DETAIL);
-        details.put("What happened", said.sentence());
+        Map<String, String> details = text.shortened(MAX_DETAILS, MAX_DETAIL_LENGTH);
+        details.put("What happened", text.sentence());
         payload.put("custom_details", details);
         return payload;
     }

@@ -10,8 +10,8 @@ import io.pgbaton.notifier.incident.IncidentKey;
 import io.pgbaton.notifier.incident.IncidentKind;
 import io.pgbaton.notifier.incident.Notice;
 import io.pgbaton.notifier.incident.StableId;
-import io.pgbaton.notifier.incident.Turn;
-import io.pgbaton.notifier.wording.Wording;
+import io.pgbaton.notifier.incident.IncidentTransition;
+import io.pgbaton.notifier.wording.EventMessage;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -24,7 +24,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /// Combines many deliveries for one receiver into a single grouped message or periodic digest.
-final class Digest {
+final class SummaryMessages {
 
     /// The event type of a grouped message. It is never published to Kafka.
     static final String KIND = IncidentKey.MANY.what();
@@ -33,44 +33,44 @@ final class Digest {
     static final String PERIOD = "digest";
 
     /// An event can have at most 100 data fields.
-    private static final int MOST_LINES = 99;
+    private static final int MAX_LINES = 99;
 
-    private static final DateTimeFormatter WHEN =
+    private static final DateTimeFormatter TIME_FORMAT =
             DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss", Locale.ROOT).withZone(ZoneOffset.UTC);
 
-    private Digest() {}
+    private SummaryMessages() {}
 
     /// Builds a grouped message with a deterministic ID. `transition` applies to the alert that all grouped
     /// messages share.
-    static Delivery of(List<Delivery> all, Turn turn, Instant now) {
+    static Delivery of(List<Delivery> all, IncidentTransition transition, Instant now) {
         Delivery first = all.getFirst();
         String id = StableId.of("many_", all.stream().map(Delivery::id).sorted().toArray(String[]::new));
-        Map<String, Set<String>> told = new TreeMap<>();
-        all.forEach(each -> told.computeIfAbsent(words(each.notice()), _ -> new TreeSet<>())
+        Map<String, Set<String>> byDescription = new TreeMap<>();
+        all.forEach(each -> byDescription.computeIfAbsent(describe(each.notice()), _ -> new TreeSet<>())
                 .add(each.event().cluster().name()));
         ClusterEvent event = new ClusterEvent(
                 id,
                 now,
                 ClusterId.FLEET,
                 new ClusterEvent.Subject(KIND, null, Term.NONE, null),
-                new ClusterEvent.Outcome(true, severity(all), sentence(all, told), names(told)));
-        return Delivery.of(new Notice(event, turn, IncidentKey.MANY, ""), first.subscription(), first.target());
+                new ClusterEvent.Outcome(true, severity(all), sentence(all, byDescription), names(byDescription)));
+        return Delivery.of(new Notice(event, transition, IncidentKey.MANY, ""), first.subscription(), first.target());
     }
 
     /// Builds the digest of the period that ends at `end`, with one line per event.
     static Delivery ofPeriod(List<Delivery> all, Instant end) {
         Delivery first = all.getFirst();
-        Map<String, Set<String>> told = new TreeMap<>();
+        Map<String, Set<String>> byDescription = new TreeMap<>();
         Map<String, String> lines = new TreeMap<>();
         for (Delivery each : all) {
             ClusterEvent event = each.event();
-            told.computeIfAbsent(words(each.notice()), _ -> new TreeSet<>()).add(event.id());
-            if (lines.size() < MOST_LINES) {
-                String when = WHEN.format(event.at()) + " " + event.cluster().name();
-                lines.merge(when, Wording.of(event).sentence(), (one, other) -> one + " " + other);
+            byDescription.computeIfAbsent(describe(each.notice()), _ -> new TreeSet<>()).add(event.id());
+            if (lines.size() < MAX_LINES) {
+                String when = TIME_FORMAT.format(event.at()) + " " + event.cluster().name();
+                lines.merge(when, EventMessage.of(event).sentence(), (one, other) -> one + " " + other);
             }
         }
-        String sentence = all.size() + (all.size() == 1 ? " event: " : " events: ") + counted(told);
+        String sentence = all.size() + (all.size() == 1 ? " event: " : " events: ") + counted(byDescription);
         String id =
                 StableId.of("digest_", all.stream().map(Delivery::id).sorted().toArray(String[]::new));
         ClusterEvent event = new ClusterEvent(
@@ -82,32 +82,32 @@ final class Digest {
         return Delivery.of(Notice.of(event), first.subscription(), first.target());
     }
 
-    private static String counted(Map<String, Set<String>> told) {
-        return told.entrySet().stream()
+    private static String counted(Map<String, Set<String>> byDescription) {
+        return byDescription.entrySet().stream()
                 .map(each -> each.getKey() + " (" + each.getValue().size() + ")")
                 .collect(Collectors.joining("; "));
     }
 
-    private static String words(Notice notice) {
+    private static String describe(Notice notice) {
         String what = notice.kind()
-                .map(IncidentKind::meaning)
+                .map(IncidentKind::description)
                 .or(() -> notice.event().knownKind().map(EventKind::meaning))
                 .orElse(notice.event().subject().kind());
-        return switch (notice.turn()) {
+        return switch (notice.transition()) {
             case RESOLVES -> "resolved: " + what;
             case ACKNOWLEDGES -> "acknowledged: " + what;
             case OPENS, UPDATES, ESCALATES, PASSES -> what;
         };
     }
 
-    private static String sentence(List<Delivery> all, Map<String, Set<String>> told) {
+    private static String sentence(List<Delivery> all, Map<String, Set<String>> byDescription) {
         long clusters =
                 all.stream().map(each -> each.event().cluster()).distinct().count();
-        return (clusters == 1 ? "1 cluster: " : clusters + " clusters: ") + counted(told);
+        return (clusters == 1 ? "1 cluster: " : clusters + " clusters: ") + counted(byDescription);
     }
 
-    private static Map<String, String> names(Map<String, Set<String>> told) {
-        return told.entrySet().stream()
+    private static Map<String, String> names(Map<String, Set<String>> byDescription) {
+        return byDescription.entrySet().stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, each -> String.join(", ", each.getValue())));
     }
 

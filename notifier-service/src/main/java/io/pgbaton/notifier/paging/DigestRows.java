@@ -3,9 +3,9 @@ package io.pgbaton.notifier.paging;
 import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.notifier.delivery.Delivery;
-import io.pgbaton.notifier.delivery.Target;
+import io.pgbaton.notifier.delivery.ReceiverId;
 import io.pgbaton.notifier.deliverylog.Database;
-import io.pgbaton.notifier.deliverylog.LogUnavailable;
+import io.pgbaton.notifier.deliverylog.DeliveryLogException;
 import io.pgbaton.notifier.incident.Notice;
 import java.nio.charset.StandardCharsets;
 import java.sql.PreparedStatement;
@@ -19,9 +19,9 @@ import java.util.List;
 final class DigestRows {
 
     /// The stored reason by which these deliveries are found. Do not change it.
-    static final String WAITS = "waits for the digest";
+    static final String WAITING_REASON = "waits for the digest";
 
-    private static final int MOST = 10_000;
+    private static final int MAX_ROWS = 10_000;
 
     private final Database database;
 
@@ -30,7 +30,7 @@ final class DigestRows {
     }
 
     /// Returns a subscription's deliveries to a receiver that were withheld before the given time, oldest first.
-    List<Delivery> waiting(String subscription, Target target, Instant before) throws LogUnavailable {
+    List<Delivery> waiting(String subscription, ReceiverId target, Instant before) throws DeliveryLogException {
         return database.inTransaction(connection -> {
             try (PreparedStatement select = connection.prepareStatement("""
                     SELECT d.id, e.event FROM notifier.deliveries d JOIN notifier.events e ON e.id = d.event_id
@@ -40,9 +40,9 @@ final class DigestRows {
                 select.setString(1, subscription);
                 select.setString(2, target.kind());
                 select.setString(3, target.name());
-                select.setString(4, WAITS);
+                select.setString(4, WAITING_REASON);
                 select.setObject(5, before.atOffset(ZoneOffset.UTC));
-                select.setInt(6, MOST);
+                select.setInt(6, MAX_ROWS);
                 List<Delivery> waiting = new ArrayList<>();
                 try (ResultSet row = select.executeQuery()) {
                     while (row.next()) {
@@ -59,7 +59,7 @@ final class DigestRows {
     }
 
     /// Marks the deliveries as included in the given digest.
-    void told(List<Delivery> all, String digest) throws LogUnavailable {
+    void markIncluded(List<Delivery> all, String digest) throws DeliveryLogException {
         database.inTransaction(connection -> {
             try (PreparedStatement update =
                     connection.prepareStatement("UPDATE notifier.deliveries SET why_dead = ? WHERE id = ANY (?)")) {

@@ -2,12 +2,12 @@ package io.pgbaton.notifier.paging;
 
 import io.pgbaton.notifier.config.Subscriptions;
 import io.pgbaton.notifier.delivery.Delivery;
-import io.pgbaton.notifier.delivery.Progress;
+import io.pgbaton.notifier.delivery.DeliveryProgress;
 import io.pgbaton.notifier.delivery.QueuedDelivery;
-import io.pgbaton.notifier.delivery.Target;
+import io.pgbaton.notifier.delivery.ReceiverId;
 import io.pgbaton.notifier.deliverylog.BufferedDeliveryLog;
 import io.pgbaton.notifier.deliverylog.Database;
-import io.pgbaton.notifier.deliverylog.LogUnavailable;
+import io.pgbaton.notifier.deliverylog.DeliveryLogException;
 import io.pgbaton.notifier.incident.EventPosition;
 import io.pgbaton.notifier.route.Subscription;
 import java.time.Instant;
@@ -18,53 +18,53 @@ import java.util.function.Supplier;
 
 /// Queues the periodic digests. Every instance does so at the end of each period; they produce the same delivery
 /// ID.
-public final class Digests {
+public final class DigestScheduler {
 
     private final DigestRows rows;
     private final BufferedDeliveryLog deliveryLog;
     private final Supplier<Subscriptions> subscriptions;
     /// The end of the last period that this instance completed, by subscription.
-    private final Map<String, Instant> told = new HashMap<>();
+    private final Map<String, Instant> lastPeriodEnd = new HashMap<>();
 
-    public Digests(Database database, BufferedDeliveryLog deliveryLog, Supplier<Subscriptions> subscriptions) {
+    public DigestScheduler(Database database, BufferedDeliveryLog deliveryLog, Supplier<Subscriptions> subscriptions) {
         this.rows = new DigestRows(database);
         this.deliveryLog = deliveryLog;
         this.subscriptions = subscriptions;
     }
 
     /// Periods start at multiples of their length since the epoch, so a daily period starts at midnight UTC.
-    public void look(Instant now) {
+    public void queueDueDigests(Instant now) {
         for (Subscription subscription : subscriptions.get().routing().subscriptions()) {
             subscription.digest().ifPresent(length -> {
                 long period = length.toSeconds();
                 Instant end = Instant.ofEpochSecond(now.getEpochSecond() / period * period);
-                if (!end.equals(told.get(subscription.name())) && isTold(subscription, end)) {
-                    told.put(subscription.name(), end);
+                if (!end.equals(lastPeriodEnd.get(subscription.name())) && queueDigest(subscription, end)) {
+                    lastPeriodEnd.put(subscription.name(), end);
                 }
             });
         }
     }
 
     /// Returns false if the database is unavailable, so that the caller retries.
-    private boolean isTold(Subscription subscription, Instant end) {
+    private boolean queueDigest(Subscription subscription, Instant end) {
         if (!deliveryLog.isAvailable()) {
             return false;
         }
         try {
-            for (Target target : subscription.to()) {
+            for (ReceiverId target : subscription.to()) {
                 List<Delivery> waiting = rows.waiting(subscription.name(), target, end);
                 if (!waiting.isEmpty()) {
-                    Delivery digest = Digest.ofPeriod(waiting, end);
-                    QueuedDelivery queued = new QueuedDelivery(digest, new EventPosition(0, 0), Progress.fresh(end));
+                    Delivery digest = SummaryMessages.ofPeriod(waiting, end);
+                    QueuedDelivery queued = new QueuedDelivery(digest, new EventPosition(0, 0), DeliveryProgress.initial(end));
                     if (!deliveryLog.open(List.of(), List.of(queued))) {
                         return false;
                     }
-                    rows.told(waiting, digest.id());
+                    rows.markIncluded(waiting, digest.id());
                 }
             }
             return true;
-        } catch (LogUnavailable e) {
-            deliveryLog.away(e);
+        } catch (DeliveryLogException e) {
+            deliveryLog.markUnavailable(e);
             return false;
         }
     }

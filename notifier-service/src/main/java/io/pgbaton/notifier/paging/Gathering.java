@@ -14,17 +14,17 @@ import java.util.function.IntSupplier;
 
 /// Deliveries for one receiver that are due together. Each arrives on its own thread. The first becomes the leader
 /// and sends the batch once no more arrive.
-final class Gathering {
+final class DeliveryBatch {
 
-    private static final int MOST_LOOKS = 50;
+    private static final int MAX_POLLS = 50;
 
-    private final Duration look;
+    private final Duration pollInterval;
     private final List<Delivery> members = new ArrayList<>();
     private final CompletableFuture<Map<String, AttemptOutcome>> outcomes = new CompletableFuture<>();
 
     /// Creates a batch that keeps waiting for `pollInterval` as long as new deliveries arrive.
-    Gathering(Duration look) {
-        this.look = look;
+    DeliveryBatch(Duration pollInterval) {
+        this.pollInterval = pollInterval;
     }
 
     /// Adds a delivery and returns true if its thread is the leader.
@@ -38,19 +38,19 @@ final class Gathering {
     }
 
     /// Waits, for a bounded time, until no delivery is incoming and none has joined since the last poll.
-    void awaitAll(IntSupplier onTheWay) throws InterruptedException {
-        int known = 0;
-        for (int looks = 0; looks < MOST_LOOKS; looks++) {
+    void awaitAll(IntSupplier incoming) throws InterruptedException {
+        int previous = 0;
+        for (int polls = 0; polls < MAX_POLLS; polls++) {
             int joined = members().size();
-            if (joined == known && onTheWay.getAsInt() == 0) {
+            if (joined == previous && incoming.getAsInt() == 0) {
                 return;
             }
-            known = joined;
-            Thread.sleep(look);
+            previous = joined;
+            Thread.sleep(pollInterval);
         }
     }
 
-    void conclude(Map<String, AttemptOutcome> all) {
+    void complete(Map<String, AttemptOutcome> all) {
         outcomes.complete(new HashMap<>(all));
     }
 

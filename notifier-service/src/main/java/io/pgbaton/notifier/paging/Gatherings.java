@@ -2,7 +2,7 @@ package io.pgbaton.notifier.paging;
 
 import io.pgbaton.notifier.delivery.AttemptOutcome;
 import io.pgbaton.notifier.delivery.Delivery;
-import io.pgbaton.notifier.delivery.Target;
+import io.pgbaton.notifier.delivery.ReceiverId;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -10,45 +10,45 @@ import java.util.Map;
 import java.util.function.IntSupplier;
 
 /// Holds the open [Gathering] of each receiver.
-final class Gatherings {
+final class BatchCollector {
 
-    private final Duration look;
-    private final Map<Target, Gathering> open = new HashMap<>();
+    private final Duration pollInterval;
+    private final Map<ReceiverId, DeliveryBatch> open = new HashMap<>();
 
     /// Creates a collector whose batches keep waiting for `pollInterval` as long as new deliveries arrive.
-    Gatherings(Duration look) {
-        this.look = look;
+    BatchCollector(Duration pollInterval) {
+        this.pollInterval = pollInterval;
     }
 
     /// Sends a batch and returns the outcomes by delivery ID.
     interface Sender {
-        Map<String, AttemptOutcome> send(List<Delivery> together) throws InterruptedException;
+        Map<String, AttemptOutcome> send(List<Delivery> deliveries) throws InterruptedException;
     }
 
     /// Joins the receiver's batch and blocks until its leader has sent it. `incoming` counts the deliveries that
     /// may still join.
-    AttemptOutcome join(Delivery delivery, IntSupplier onTheWay, Sender sender) throws InterruptedException {
-        Gathering gathering;
-        boolean leads;
+    AttemptOutcome join(Delivery delivery, IntSupplier incoming, Sender sender) throws InterruptedException {
+        DeliveryBatch batch;
+        boolean isLeader;
         synchronized (this) {
-            gathering = open.computeIfAbsent(delivery.target(), _ -> new Gathering(look));
-            leads = gathering.join(delivery);
+            batch = open.computeIfAbsent(delivery.target(), _ -> new DeliveryBatch(pollInterval));
+            isLeader = batch.join(delivery);
         }
-        if (leads) {
+        if (isLeader) {
             try {
-                gathering.awaitAll(onTheWay);
-                gathering.conclude(sender.send(close(gathering, delivery.target())));
+                batch.awaitAll(incoming);
+                batch.complete(sender.send(close(batch, delivery.target())));
             } finally {
-                close(gathering, delivery.target());
-                gathering.abandon();
+                close(batch, delivery.target());
+                batch.abandon();
             }
         }
-        return gathering.outcome(delivery);
+        return batch.outcome(delivery);
     }
 
     /// Closes the batch, so that later deliveries start a new one.
-    private synchronized List<Delivery> close(Gathering gathering, Target target) {
-        open.remove(target, gathering);
-        return gathering.members();
+    private synchronized List<Delivery> close(DeliveryBatch batch, ReceiverId target) {
+        open.remove(target, batch);
+        return batch.members();
     }
 }

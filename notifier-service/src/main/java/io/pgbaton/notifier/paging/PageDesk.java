@@ -3,21 +3,21 @@ package io.pgbaton.notifier.paging;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.notifier.delivery.AttemptOutcome;
 import io.pgbaton.notifier.delivery.Delivery;
-import io.pgbaton.notifier.delivery.Target;
-import io.pgbaton.notifier.dispatch.Courier;
+import io.pgbaton.notifier.delivery.ReceiverId;
+import io.pgbaton.notifier.dispatch.DeliverySender;
 import io.pgbaton.notifier.incident.IncidentKind;
 import io.pgbaton.notifier.incident.Notice;
-import io.pgbaton.notifier.incident.Outset;
-import io.pgbaton.notifier.incident.Turn;
-import io.pgbaton.notifier.incidentlog.IncidentBook;
-import io.pgbaton.notifier.incidentlog.SharedAlerts;
-import io.pgbaton.notifier.incidentlog.SilenceBook;
+import io.pgbaton.notifier.incident.InitialIncidentState;
+import io.pgbaton.notifier.incident.IncidentTransition;
+import io.pgbaton.notifier.incidentlog.IncidentTracker;
+import io.pgbaton.notifier.incidentlog.GroupedAlertStore;
+import io.pgbaton.notifier.incidentlog.SilenceTracker;
 import io.pgbaton.notifier.route.Escalation;
 import io.pgbaton.notifier.route.IncidentFacts;
-import io.pgbaton.notifier.route.Judgement;
-import io.pgbaton.notifier.route.PageRhythm;
+import io.pgbaton.notifier.route.SuppressionPolicy;
+import io.pgbaton.notifier.route.GroupingWindow;
 import io.pgbaton.notifier.route.Routing;
-import io.pgbaton.notifier.route.Verdict;
+import io.pgbaton.notifier.route.NotificationVerdict;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,212 +34,212 @@ import java.util.stream.Collectors;
 
 /// Applies silences, inhibition and grouping when a delivery is due. Alerts for many clusters are combined into one
 /// message. Deliveries to receivers that do not follow incidents pass through unchanged.
-public final class PageDesk implements Courier {
+public final class AlertGrouper implements DeliverySender {
 
     /// A group is sent once no delivery has joined it for this long.
-    private static final Duration LOOK = Duration.ofSeconds(1);
+    private static final Duration GROUP_POLL_INTERVAL = Duration.ofSeconds(1);
 
-    private final Courier courier;
-    private final IncidentBook incidents;
-    private final SilenceBook silences;
-    private final SharedAlerts alerts;
+    private final DeliverySender sender;
+    private final IncidentTracker incidents;
+    private final SilenceTracker silences;
+    private final GroupedAlertStore alerts;
     private final Supplier<Routing> routing;
     private final Clock clock;
-    private final Map<Target, PageRhythm> rhythms = new HashMap<>();
-    private final Gatherings gatherings = new Gatherings(LOOK);
+    private final Map<ReceiverId, GroupingWindow> windows = new HashMap<>();
+    private final BatchCollector collector = new BatchCollector(GROUP_POLL_INTERVAL);
     /// The number of deliveries per receiver that are being evaluated.
-    private final Map<Target, AtomicInteger> onTheWay = new ConcurrentHashMap<>();
-    private final Map<Target, ToldTogether> together = new HashMap<>();
+    private final Map<ReceiverId, AtomicInteger> evaluating = new ConcurrentHashMap<>();
+    private final Map<ReceiverId, GroupedResolutions> grouped = new HashMap<>();
 
     /// The incident, silence and grouped-alert state that decisions are based on.
-    public record Books(IncidentBook incidents, SilenceBook silences, SharedAlerts alerts) {}
+    public record Trackers(IncidentTracker incidents, SilenceTracker silences, GroupedAlertStore alerts) {}
 
-    public PageDesk(Courier courier, Books books, Supplier<Routing> routing, Clock clock) {
-        this.courier = courier;
-        this.incidents = books.incidents;
-        this.silences = books.silences;
-        this.alerts = books.alerts;
+    public AlertGrouper(DeliverySender sender, Trackers trackers, Supplier<Routing> routing, Clock clock) {
+        this.sender = sender;
+        this.incidents = trackers.incidents;
+        this.silences = trackers.silences;
+        this.alerts = trackers.alerts;
         this.routing = routing;
         this.clock = clock;
     }
 
     @Override
-    public Optional<CompletionStage<AttemptOutcome>> begin(Delivery delivery) {
-        return delivery.target().followsIncidents() ? Optional.empty() : courier.begin(delivery);
+    public Optional<CompletionStage<AttemptOutcome>> deliverAsync(Delivery delivery) {
+        return delivery.target().followsIncidents() ? Optional.empty() : sender.deliverAsync(delivery);
     }
 
     @Override
     public AttemptOutcome deliver(Delivery delivery) throws InterruptedException {
         if (!delivery.target().followsIncidents()) {
-            return courier.deliver(delivery);
+            return sender.deliver(delivery);
         }
-        if (!isLine(delivery) && knowsTheEnd(delivery)) {
+        if (!belongsInDigest(delivery) && wasResolvedInGroup(delivery)) {
             return new AttemptOutcome.Withheld("the resolution was already sent in a grouped message");
         }
-        Judged judged = judged(delivery);
-        return switch (judged.verdict) {
-            case Verdict.Tell _ when isLine(delivery) -> new AttemptOutcome.Withheld(DigestRows.WAITS);
-            case Verdict.Tell _ ->
-                delivery.target().isForPeople() ? tell(judged.delivery) : courier.deliver(judged.delivery);
-            case Verdict.Later(Instant at, String why) -> new AttemptOutcome.Postponed(at, why);
-            case Verdict.Never(String why) -> new AttemptOutcome.Withheld(why);
+        Evaluated evaluated = evaluated(delivery);
+        return switch (evaluated.verdict) {
+            case NotificationVerdict.Send _ when belongsInDigest(delivery) -> new AttemptOutcome.Withheld(DigestRows.WAITING_REASON);
+            case NotificationVerdict.Send _ ->
+                delivery.target().isForPeople() ? send(evaluated.delivery) : sender.deliver(evaluated.delivery);
+            case NotificationVerdict.Postpone(Instant at, String reason) -> new AttemptOutcome.Postponed(at, reason);
+            case NotificationVerdict.Suppress(String reason) -> new AttemptOutcome.Withheld(reason);
         };
     }
 
     /// Whether the delivery becomes a line in a digest instead of a separate message.
-    private boolean isLine(Delivery delivery) {
+    private boolean belongsInDigest(Delivery delivery) {
         return delivery.target().isForPeople() && routing.get().isForDigest(delivery) && !isDigest(delivery);
     }
 
     /// A delivery with its incident's initial state, and the decision whether to send it.
-    private record Judged(Delivery delivery, Verdict verdict) {}
+    private record Evaluated(Delivery delivery, NotificationVerdict verdict) {}
 
-    private Judged judge(Delivery due) {
-        IncidentBook.Around around = incidents.around(due);
-        Delivery delivery = withOutset(due, around);
-        return new Judged(delivery, judge(delivery, around));
+    private Evaluated evaluate(Delivery due) {
+        IncidentTracker.IncidentContext context = incidents.contextOf(due);
+        Delivery delivery = withInitialState(due, context);
+        return new Evaluated(delivery, evaluate(delivery, context));
     }
 
     /// The delivery log stores only the event, so take the initial state from the incident.
-    private Delivery withOutset(Delivery due, IncidentBook.Around around) {
+    private Delivery withInitialState(Delivery due, IncidentTracker.IncidentContext context) {
         Notice notice = due.notice();
-        if (isDigest(due) || (notice.outset() != null && around.incident().isEmpty())) {
+        if (isDigest(due) || (notice.initialState() != null && context.incident().isEmpty())) {
             return due;
         }
-        Outset outset = around.incident()
-                .map(incident -> incident.course().outset())
-                .orElseGet(() -> Outset.of(due.event(), routing.get().labels().of(due.event())));
-        return new Delivery(due.id(), notice.from(outset), due.subscription(), due.target());
+        InitialIncidentState initialState = context.incident()
+                .map(incident -> incident.timeline().initialState())
+                .orElseGet(() -> InitialIncidentState.of(due.event(), routing.get().labels().of(due.event())));
+        return new Delivery(due.id(), notice.withInitialState(initialState), due.subscription(), due.target());
     }
 
-    private Verdict judge(Delivery delivery, IncidentBook.Around around) {
+    private NotificationVerdict evaluate(Delivery delivery, IncidentTracker.IncidentContext context) {
         Instant now = clock.instant();
         // A periodic resend may have fired the alert, and resolving an alert that is not firing is harmless.
-        boolean reminded = delivery.target().isReminded() && delivery.notice().turn() == Turn.RESOLVES;
-        IncidentFacts.Hearing hearing = around.heard() || reminded
-                ? IncidentFacts.Hearing.HEARD
-                : routing.get().missed(delivery);
-        IncidentFacts situation = new IncidentFacts(around.incident(), around.others(), hearing, silences.inForce());
-        if (isLine(delivery)) {
-            return new Judgement(situation, now).ofLine(delivery.notice());
+        boolean reminded = delivery.target().isReminded() && delivery.notice().transition() == IncidentTransition.RESOLVES;
+        IncidentFacts.NotificationState notificationState = context.notified() || reminded
+                ? IncidentFacts.NotificationState.HEARD
+                : routing.get().stateIfNotNotified(delivery);
+        IncidentFacts facts = new IncidentFacts(context.incident(), context.others(), notificationState, silences.active());
+        if (belongsInDigest(delivery)) {
+            return new SuppressionPolicy(facts, now).ofDigestLine(delivery.notice());
         }
-        Instant hour = routing.get().hour(delivery, now);
-        boolean wakes =
-                !(delivery.target().keepsAlerts() && delivery.notice().turn().calms());
-        if (hour.isAfter(now) && delivery.target().isForPeople() && wakes) {
-            return new Verdict.Later(hour, "outside the active hours of " + delivery.subscription());
+        Instant activeFrom = routing.get().nextActiveTime(delivery, now);
+        boolean pages =
+                !(delivery.target().keepsAlerts() && delivery.notice().transition().isAcknowledgedOrResolved());
+        if (activeFrom.isAfter(now) && delivery.target().isForPeople() && pages) {
+            return new NotificationVerdict.Postpone(activeFrom, "outside the active hours of " + delivery.subscription());
         }
         if (isDigest(delivery)) {
             // Its lines were evaluated when they occurred, so later silences do not apply.
-            return new Verdict.Tell();
+            return new NotificationVerdict.Send();
         }
-        Verdict verdict = new Judgement(situation, now).of(delivery.notice());
-        return verdict instanceof Verdict.Tell && delivery.notice().turn() == Turn.ESCALATES
+        NotificationVerdict verdict = new SuppressionPolicy(facts, now).of(delivery.notice());
+        return verdict instanceof NotificationVerdict.Send && delivery.notice().transition() == IncidentTransition.ESCALATES
                 ? incidents
-                        .toldBefore(delivery)
-                        .or(() -> routing.get().isTold(delivery) ? Optional.empty() : Optional.of(Instant.MAX))
-                        .map(told -> Escalation.due(told, routing.get().delay(delivery), now))
+                        .firstNotifiedAt(delivery)
+                        .or(() -> routing.get().matchesDirectly(delivery) ? Optional.empty() : Optional.of(Instant.MAX))
+                        .map(notifiedAt -> Escalation.due(notifiedAt, routing.get().delay(delivery), now))
                         .orElse(verdict)
                 : verdict;
     }
 
-    private Judged judged(Delivery delivery) {
-        onTheWay.computeIfAbsent(delivery.target(), _ -> new AtomicInteger()).incrementAndGet();
+    private Evaluated evaluated(Delivery delivery) {
+        evaluating.computeIfAbsent(delivery.target(), _ -> new AtomicInteger()).incrementAndGet();
         try {
-            return judge(delivery);
+            return evaluate(delivery);
         } finally {
-            onTheWay.computeIfAbsent(delivery.target(), _ -> new AtomicInteger())
+            evaluating.computeIfAbsent(delivery.target(), _ -> new AtomicInteger())
                     .decrementAndGet();
         }
     }
 
-    private AttemptOutcome tell(Delivery delivery) throws InterruptedException {
-        if (isShared(delivery)) {
+    private AttemptOutcome send(Delivery delivery) throws InterruptedException {
+        if (isInGroupedAlert(delivery)) {
             // Updates also go to the grouped alert, because nothing would resolve a separate one.
-            return delivery.notice().turn() == Turn.ACKNOWLEDGES
+            return delivery.notice().transition() == IncidentTransition.ACKNOWLEDGES
                     ? new AttemptOutcome.Withheld("the incident belongs to a grouped alert")
-                    : together(delivery);
+                    : grouped(delivery);
         }
-        if (closes(delivery) || isDigest(delivery) || goesOn(delivery)) {
-            return courier.deliver(delivery);
+        if (closesOwnAlert(delivery) || isDigest(delivery) || hasOwnAlert(delivery)) {
+            return sender.deliver(delivery);
         }
-        return switch (way(delivery)) {
-            case PageRhythm.Alone _ -> courier.deliver(delivery);
-            case PageRhythm.Wait(Instant until) ->
+        return switch (route(delivery)) {
+            case GroupingWindow.SendAlone _ -> sender.deliver(delivery);
+            case GroupingWindow.Wait(Instant until) ->
                 new AttemptOutcome.Postponed(until, "waiting to be grouped with other alerts");
-            case PageRhythm.Together _ -> together(delivery);
+            case GroupingWindow.SendGrouped _ -> grouped(delivery);
         };
     }
 
     /// Whether this acknowledges or resolves an individual alert. That pages no one, so it is never grouped.
-    private static boolean closes(Delivery delivery) {
-        return delivery.target().keepsAlerts() && delivery.notice().turn().calms();
+    private static boolean closesOwnAlert(Delivery delivery) {
+        return delivery.target().keepsAlerts() && delivery.notice().transition().isAcknowledgedOrResolved();
     }
 
     /// Whether this is a periodic digest. Grouping it would discard its lines.
     private static boolean isDigest(Delivery delivery) {
-        return delivery.event().subject().kind().equals(Digest.PERIOD);
+        return delivery.event().subject().kind().equals(SummaryMessages.PERIOD);
     }
 
     /// Whether the incident already has its own alert. An update does not page again, and grouping it would leave
     /// that alert open forever.
-    private boolean goesOn(Delivery delivery) {
-        return delivery.target().keepsAlerts() && incidents.around(delivery).heard();
+    private boolean hasOwnAlert(Delivery delivery) {
+        return delivery.target().keepsAlerts() && incidents.contextOf(delivery).notified();
     }
 
     /// Whether the receiver was notified of the incident in a grouped message.
-    private boolean isShared(Delivery delivery) {
+    private boolean isInGroupedAlert(Delivery delivery) {
         return delivery.target().keepsAlerts()
                 && alerts.isOpen(delivery.target(), delivery.notice().incident());
     }
 
-    private synchronized PageRhythm.Way way(Delivery delivery) {
-        Target target = delivery.target();
+    private synchronized GroupingWindow.Action route(Delivery delivery) {
+        ReceiverId target = delivery.target();
         Instant now = clock.instant();
         ClusterId cluster = delivery.event().cluster();
-        PageRhythm rhythm = rhythms.getOrDefault(target, PageRhythm.QUIET);
-        PageRhythm.Way way = rhythm.way(cluster, now);
-        rhythms.put(target, rhythm.going(way, cluster, now));
-        return way;
+        GroupingWindow window = windows.getOrDefault(target, GroupingWindow.IDLE);
+        GroupingWindow.Action route = window.decide(cluster, now);
+        windows.put(target, window.after(route, cluster, now));
+        return route;
     }
 
-    private synchronized PageRhythm.Way way(List<Delivery> members, Target target) {
+    private synchronized GroupingWindow.Action route(List<Delivery> members, ReceiverId target) {
         Instant now = clock.instant();
         Set<ClusterId> clusters =
                 members.stream().map(each -> each.event().cluster()).collect(Collectors.toSet());
-        PageRhythm rhythm = rhythms.getOrDefault(target, PageRhythm.QUIET);
-        PageRhythm.Way way = rhythm.way(clusters, now);
-        rhythms.put(target, rhythm.going(way, clusters, now));
-        return way;
+        GroupingWindow window = windows.getOrDefault(target, GroupingWindow.IDLE);
+        GroupingWindow.Action route = window.decide(clusters, now);
+        windows.put(target, window.after(route, clusters, now));
+        return route;
     }
 
-    private AttemptOutcome together(Delivery delivery) throws InterruptedException {
-        Target target = delivery.target();
-        return gatherings.join(
+    private AttemptOutcome grouped(Delivery delivery) throws InterruptedException {
+        ReceiverId target = delivery.target();
+        return collector.join(
                 delivery,
-                () -> onTheWay.getOrDefault(target, new AtomicInteger()).get(),
-                members -> sent(members, target));
+                () -> evaluating.getOrDefault(target, new AtomicInteger()).get(),
+                members -> sendGroup(members, target));
     }
 
-    private Map<String, AttemptOutcome> sent(List<Delivery> members, Target target) throws InterruptedException {
-        return switch (way(members, target)) {
-            case PageRhythm.Alone _ -> {
+    private Map<String, AttemptOutcome> sendGroup(List<Delivery> members, ReceiverId target) throws InterruptedException {
+        return switch (route(members, target)) {
+            case GroupingWindow.SendAlone _ -> {
                 // Incidents in the grouped alert are always updated through a grouped message, however few they
                 // are.
-                List<Delivery> shared = members.stream().filter(this::isShared).toList();
+                List<Delivery> shared = members.stream().filter(this::isInGroupedAlert).toList();
                 Map<String, AttemptOutcome> outcomes = new HashMap<>();
                 if (!shared.isEmpty()) {
-                    outcomes.putAll(all(shared, digest(shared, target)));
+                    outcomes.putAll(all(shared, sendGroupedMessage(shared, target)));
                 }
                 for (Delivery each : members) {
                     if (!outcomes.containsKey(each.id())) {
-                        outcomes.put(each.id(), courier.deliver(each));
+                        outcomes.put(each.id(), sender.deliver(each));
                     }
                 }
                 yield outcomes;
             }
-            case PageRhythm.Together _ -> all(members, digest(members, target));
-            case PageRhythm.Wait(Instant until) ->
+            case GroupingWindow.SendGrouped _ -> all(members, sendGroupedMessage(members, target));
+            case GroupingWindow.Wait(Instant until) ->
                 all(members, new AttemptOutcome.Postponed(until, "waiting for the next group interval"));
         };
     }
@@ -248,23 +248,23 @@ public final class PageDesk implements Courier {
         return members.stream().collect(Collectors.toMap(Delivery::id, _ -> outcome));
     }
 
-    private AttemptOutcome digest(List<Delivery> members, Target target) throws InterruptedException {
-        List<Delivery> standing = members.stream().map(this::asItStands).toList();
-        Turn turn = ToldTogether.turn(alerts.open(target), standing);
-        AttemptOutcome outcome = courier.deliver(Digest.of(standing, turn, clock.instant()));
+    private AttemptOutcome sendGroupedMessage(List<Delivery> members, ReceiverId target) throws InterruptedException {
+        List<Delivery> current = members.stream().map(this::withCurrentState).toList();
+        IncidentTransition transition = GroupedResolutions.transition(alerts.open(target), current);
+        AttemptOutcome outcome = sender.deliver(SummaryMessages.of(current, transition, clock.instant()));
         if (outcome instanceof AttemptOutcome.Delivered) {
-            alerts.told(target, ToldTogether.standing(standing));
-            if (turn == Turn.UPDATES && alerts.open(target).isEmpty()) {
+            alerts.recordSent(target, GroupedResolutions.openByIncident(current));
+            if (transition == IncidentTransition.UPDATES && alerts.open(target).isEmpty()) {
                 // Another instance resolved the remaining incidents concurrently.
-                outcome = courier.deliver(Digest.of(standing, Turn.RESOLVES, clock.instant()));
+                outcome = sender.deliver(SummaryMessages.of(current, IncidentTransition.RESOLVES, clock.instant()));
             }
         }
         boolean delivered = outcome instanceof AttemptOutcome.Delivered;
         synchronized (this) {
             if (delivered) {
-                together(target).add(standing);
+                grouped(target).add(current);
             } else {
-                rhythms.put(target, PageRhythm.QUIET.failed(clock.instant()));
+                windows.put(target, GroupingWindow.IDLE.failed(clock.instant()));
             }
         }
         return outcome;
@@ -272,25 +272,25 @@ public final class PageDesk implements Courier {
 
     /// If a lost primary has been replaced by the time of a delayed message, reports it as resolved right away.
     /// Paging services still get the alert, which the following resolution closes.
-    private Delivery asItStands(Delivery delivery) {
+    private Delivery withCurrentState(Delivery delivery) {
         Notice notice = delivery.notice();
         boolean isOver = !delivery.target().keepsAlerts()
                 && notice.kind().filter(IncidentKind::isUrgent).isPresent()
-                && incidents.isOver(notice);
+                && incidents.isResolved(notice);
         return isOver
                 ? new Delivery(
                         delivery.id(),
-                        notice.as(Turn.RESOLVES, notice.incident()),
+                        notice.withTransition(IncidentTransition.RESOLVES, notice.incident()),
                         delivery.subscription(),
                         delivery.target())
                 : delivery;
     }
 
-    private synchronized boolean knowsTheEnd(Delivery delivery) {
-        return together(delivery.target()).isOver(delivery.notice());
+    private synchronized boolean wasResolvedInGroup(Delivery delivery) {
+        return grouped(delivery.target()).isResolved(delivery.notice());
     }
 
-    private synchronized ToldTogether together(Target target) {
-        return together.computeIfAbsent(target, _ -> new ToldTogether());
+    private synchronized GroupedResolutions grouped(ReceiverId target) {
+        return grouped.computeIfAbsent(target, _ -> new GroupedResolutions());
     }
 }

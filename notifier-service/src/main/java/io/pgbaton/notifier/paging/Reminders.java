@@ -1,14 +1,14 @@
 package io.pgbaton.notifier.paging;
 
 import io.pgbaton.notifier.config.Subscriptions;
-import io.pgbaton.notifier.delivery.Target;
-import io.pgbaton.notifier.endpoint.Transport;
-import io.pgbaton.notifier.incident.Causes;
+import io.pgbaton.notifier.delivery.ReceiverId;
+import io.pgbaton.notifier.endpoint.DeliveryTransport;
+import io.pgbaton.notifier.incident.InhibitionRules;
 import io.pgbaton.notifier.incident.Incident;
 import io.pgbaton.notifier.incident.Notice;
-import io.pgbaton.notifier.incident.Turn;
-import io.pgbaton.notifier.incidentlog.IncidentBook;
-import io.pgbaton.notifier.incidentlog.SilenceBook;
+import io.pgbaton.notifier.incident.IncidentTransition;
+import io.pgbaton.notifier.incidentlog.IncidentTracker;
+import io.pgbaton.notifier.incidentlog.SilenceTracker;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -16,18 +16,18 @@ import java.util.function.Supplier;
 
 /// Periodically re-sends all open incidents to receivers whose alerts expire. Alertmanager also loses its alerts
 /// when it restarts. Every instance re-sends; Alertmanager deduplicates.
-public final class Reminders {
+public final class AlertResender {
 
-    private static final int MOST = 10_000;
+    private static final int MAX_INCIDENTS = 10_000;
 
-    private final IncidentBook incidents;
-    private final SilenceBook silences;
+    private final IncidentTracker incidents;
+    private final SilenceTracker silences;
     private final Supplier<Subscriptions> subscriptions;
-    private final Transport transport;
-    private final AtomicBoolean underWay = new AtomicBoolean();
+    private final DeliveryTransport transport;
+    private final AtomicBoolean running = new AtomicBoolean();
 
-    public Reminders(
-            IncidentBook incidents, SilenceBook silences, Supplier<Subscriptions> subscriptions, Transport transport) {
+    public AlertResender(
+            IncidentTracker incidents, SilenceTracker silences, Supplier<Subscriptions> subscriptions, DeliveryTransport transport) {
         this.incidents = incidents;
         this.silences = silences;
         this.subscriptions = subscriptions;
@@ -35,51 +35,51 @@ public final class Reminders {
     }
 
     /// Starts a resend in the background unless one is already running.
-    public void begin() {
-        if (underWay.compareAndSet(false, true)) {
-            Thread.ofVirtual().name("reminders").start(this::remind);
+    public void resendAsync() {
+        if (running.compareAndSet(false, true)) {
+            Thread.ofVirtual().name("reminders").start(this::resend);
         }
     }
 
-    private void remind() {
+    private void resend() {
         try {
-            Subscriptions inForce = subscriptions.get();
+            Subscriptions current = subscriptions.get();
             // Query again for each receiver: an incident that is resolved while one receiver is slow must not fire
             // at the next.
-            inForce.directory().remind(target -> concerning(target, open(target), inForce), transport);
+            current.directory().resend(target -> routedTo(target, open(target), current), transport);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
-            underWay.set(false);
+            running.set(false);
         }
     }
 
     /// A resend does not start firing an inhibited incident, but keeps one firing that was already sent.
-    private List<Notice> open(Target target) {
+    private List<Notice> open(ReceiverId target) {
         Instant now = transport.clock().instant();
-        return incidents.open(target, MOST).stream()
-                .flatMap(around -> around
+        return incidents.open(target, MAX_INCIDENTS).stream()
+                .flatMap(context -> context
                         .incident()
-                        .filter(incident -> around.heard()
-                                || Causes.of(incident, around.others(), now).isEmpty())
+                        .filter(incident -> context.notified()
+                                || InhibitionRules.findInhibitor(incident, context.others(), now).isEmpty())
                         .stream())
-                .map(Reminders::notice)
-                .filter(notice -> silences.inForce().stream().noneMatch(silence -> silence.covers(notice, now)))
+                .map(AlertResender::notice)
+                .filter(notice -> silences.active().stream().noneMatch(silence -> silence.covers(notice, now)))
                 .toList();
     }
 
     private static Notice notice(Incident incident) {
         return new Notice(
                 incident.latest(),
-                Turn.UPDATES,
+                IncidentTransition.UPDATES,
                 incident.key(),
                 incident.id(),
-                incident.course().outset());
+                incident.timeline().initialState());
     }
 
-    private static List<Notice> concerning(Target target, List<Notice> open, Subscriptions subscriptions) {
+    private static List<Notice> routedTo(ReceiverId target, List<Notice> open, Subscriptions subscriptions) {
         return open.stream()
-                .filter(notice -> subscriptions.routing().concerns(notice, target))
+                .filter(notice -> subscriptions.routing().routesIncident(notice, target))
                 .toList();
     }
 }

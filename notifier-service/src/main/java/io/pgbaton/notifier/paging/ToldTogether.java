@@ -3,7 +3,7 @@ package io.pgbaton.notifier.paging;
 import io.pgbaton.notifier.delivery.Delivery;
 import io.pgbaton.notifier.incident.IncidentKind;
 import io.pgbaton.notifier.incident.Notice;
-import io.pgbaton.notifier.incident.Turn;
+import io.pgbaton.notifier.incident.IncidentTransition;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -11,59 +11,59 @@ import java.util.Map;
 import java.util.Set;
 
 /// Tracks the resolutions that one receiver was sent in grouped messages.
-final class ToldTogether {
+final class GroupedResolutions {
 
-    private static final int MOST = 10_000;
+    private static final int MAX_SIZE = 10_000;
 
     /// Holds only urgent incidents, which never reopen under the same ID. Replays and one-off events have no
     /// incident ID.
-    private final Set<String> over = new HashSet<>();
+    private final Set<String> resolved = new HashSet<>();
 
-    boolean isOver(Notice notice) {
-        return over.contains(notice.incident());
+    boolean isResolved(Notice notice) {
+        return resolved.contains(notice.incident());
     }
 
     /// Records that these deliveries were sent.
     void add(List<Delivery> all) {
-        if (over.size() > MOST) {
-            over.clear();
+        if (resolved.size() > MAX_SIZE) {
+            resolved.clear();
         }
         all.stream()
                 .map(Delivery::notice)
                 .filter(notice -> !notice.incident().isEmpty()
-                        && notice.turn() == Turn.RESOLVES
+                        && notice.transition() == IncidentTransition.RESOLVES
                         && notice.kind().filter(IncidentKind::isUrgent).isPresent())
-                .forEach(notice -> over.add(notice.incident()));
+                .forEach(notice -> resolved.add(notice.incident()));
     }
 
     /// Returns the effect of these deliveries on the grouped alert, which currently covers the incidents in `open`.
-    static Turn turn(Set<String> open, List<Delivery> all) {
-        Set<String> then = new HashSet<>(open);
-        standing(all).forEach((incident, isOpen) -> {
+    static IncidentTransition transition(Set<String> open, List<Delivery> all) {
+        Set<String> stillOpen = new HashSet<>(open);
+        openByIncident(all).forEach((incident, isOpen) -> {
             if (isOpen) {
-                then.add(incident);
+                stillOpen.add(incident);
             } else {
-                then.remove(incident);
+                stillOpen.remove(incident);
             }
         });
-        if (then.isEmpty()) {
-            return open.isEmpty() ? Turn.PASSES : Turn.RESOLVES;
+        if (stillOpen.isEmpty()) {
+            return open.isEmpty() ? IncidentTransition.PASSES : IncidentTransition.RESOLVES;
         }
-        return open.isEmpty() ? Turn.OPENS : Turn.UPDATES;
+        return open.isEmpty() ? IncidentTransition.OPENS : IncidentTransition.UPDATES;
     }
 
     /// Returns whether each incident is open after these deliveries. Replays without an incident ID are ignored,
     /// because nothing would resolve them.
-    static Map<String, Boolean> standing(List<Delivery> all) {
-        Map<String, Boolean> standing = new HashMap<>();
+    static Map<String, Boolean> openByIncident(List<Delivery> all) {
+        Map<String, Boolean> openByIncident = new HashMap<>();
         for (Delivery each : all) {
-            switch (each.notice().turn()) {
-                case OPENS, UPDATES, ESCALATES -> standing.put(each.notice().incident(), true);
-                case RESOLVES -> standing.put(each.notice().incident(), false);
+            switch (each.notice().transition()) {
+                case OPENS, UPDATES, ESCALATES -> openByIncident.put(each.notice().incident(), true);
+                case RESOLVES -> openByIncident.put(each.notice().incident(), false);
                 case ACKNOWLEDGES, PASSES -> {}
             }
         }
-        standing.remove("");
-        return standing;
+        openByIncident.remove("");
+        return openByIncident;
     }
 }

@@ -13,20 +13,20 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /// Captures the start of a response body and aborts the request once it has enough.
-final class AnswerBeginning implements BodyCodec<Void>, BodyStream<Void> {
+final class TruncatingBodyCodec implements BodyCodec<Void>, BodyStream<Void> {
 
-    private static final int SHOWN = 200;
-    private static final int MOST_READ = 4096;
+    private static final int MAX_TEXT_LENGTH = 200;
+    private static final int MAX_BYTES = 4096;
 
-    private final PostInFlight post;
+    private final InFlightRequest post;
     private final Promise<Void> end = Promise.promise();
     private final ByteArrayOutputStream body = new ByteArrayOutputStream();
 
-    AnswerBeginning(PostInFlight post) {
+    TruncatingBodyCodec(InFlightRequest post) {
         this.post = post;
     }
 
-    PostInFlight post() {
+    InFlightRequest post() {
         return post;
     }
 
@@ -36,14 +36,14 @@ final class AnswerBeginning implements BodyCodec<Void>, BodyStream<Void> {
             return "";
         }
         String read = body.toString(StandardCharsets.UTF_8);
-        return read.substring(0, Math.min(read.length(), SHOWN))
+        return read.substring(0, Math.min(read.length(), MAX_TEXT_LENGTH))
                 .replaceAll("[\\p{Cntrl}\\s]+", " ")
                 .strip();
     }
 
-    private boolean isEnough(Buffer chunk) {
-        body.write(chunk.getBytes(), 0, Math.min(chunk.length(), MOST_READ - body.size()));
-        return body.size() >= MOST_READ;
+    private boolean appendAndCheckFull(Buffer chunk) {
+        body.write(chunk.getBytes(), 0, Math.min(chunk.length(), MAX_BYTES - body.size()));
+        return body.size() >= MAX_BYTES;
     }
 
     @Override
@@ -53,8 +53,8 @@ final class AnswerBeginning implements BodyCodec<Void>, BodyStream<Void> {
 
     @Override
     public Future<Void> write(Buffer chunk) {
-        if (isEnough(chunk)) {
-            post.cut();
+        if (appendAndCheckFull(chunk)) {
+            post.abort();
         }
         return Future.succeededFuture();
     }

@@ -10,32 +10,32 @@ import java.util.function.LongSupplier;
 
 /// Caches one HTTP client per connection configuration. Each certificate renewal creates a new key, so idle clients
 /// are closed whenever a client is added.
-final class ClientsByWay<W, C> {
+final class HttpClientCache<W, C> {
 
     /// Longer than the connections' keep-alive, so closing the client loses nothing.
-    private static final Duration UNUSED = Duration.ofMinutes(1);
+    private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(1);
 
     private static final int CLOSED = -1;
 
-    private final Map<W, Shared> clients = new ConcurrentHashMap<>();
+    private final Map<W, Borrowed> clients = new ConcurrentHashMap<>();
     private final Function<W, C> open;
     private final Consumer<C> close;
     private final LongSupplier nanoTime;
 
-    ClientsByWay(Function<W, C> open, Consumer<C> close, LongSupplier nanoTime) {
+    HttpClientCache(Function<W, C> open, Consumer<C> close, LongSupplier nanoTime) {
         this.open = open;
         this.close = close;
         this.nanoTime = nanoTime;
     }
 
     /// A reference-counted client. Close this handle to release it.
-    final class Shared implements AutoCloseable {
+    final class Borrowed implements AutoCloseable {
 
         private final C client;
         private final AtomicInteger users = new AtomicInteger();
         private volatile long lastUse = nanoTime.getAsLong();
 
-        private Shared(C client) {
+        private Borrowed(C client) {
             this.client = client;
         }
 
@@ -43,12 +43,12 @@ final class ClientsByWay<W, C> {
             return client;
         }
 
-        private boolean enter() {
-            return users.getAndUpdate(now -> now == CLOSED ? CLOSED : now + 1) != CLOSED;
+        private boolean acquire() {
+            return users.getAndUpdate(count -> count == CLOSED ? CLOSED : count + 1) != CLOSED;
         }
 
         private boolean retire() {
-            return nanoTime.getAsLong() - lastUse > UNUSED.toNanos() && users.compareAndSet(0, CLOSED);
+            return nanoTime.getAsLong() - lastUse > IDLE_TIMEOUT.toNanos() && users.compareAndSet(0, CLOSED);
         }
 
         @Override
@@ -58,24 +58,24 @@ final class ClientsByWay<W, C> {
         }
     }
 
-    Shared enter(W way) {
+    Borrowed acquire(W key) {
         while (true) {
-            Shared known = clients.get(way);
-            if (known == null) {
+            Borrowed entry = clients.get(key);
+            if (entry == null) {
                 clients.forEach(this::closeUnused);
-                known = clients.computeIfAbsent(way, _ -> new Shared(open.apply(way)));
+                entry = clients.computeIfAbsent(key, _ -> new Borrowed(open.apply(key)));
             }
-            if (known.enter()) {
-                return known;
+            if (entry.acquire()) {
+                return entry;
             }
-            clients.remove(way, known);
+            clients.remove(key, entry);
         }
     }
 
-    private void closeUnused(W way, Shared known) {
-        if (known.retire()) {
-            clients.remove(way, known);
-            close.accept(known.client);
+    private void closeUnused(W key, Borrowed entry) {
+        if (entry.retire()) {
+            clients.remove(key, entry);
+            close.accept(entry.client);
         }
     }
 }

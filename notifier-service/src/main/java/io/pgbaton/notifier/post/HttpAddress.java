@@ -7,17 +7,17 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /// The URL and connection settings of a receiver. `toString` shows only the host, because the rest may be a secret.
-public record HttpAddress(URI url, Reach reach, HttpTls tls) {
+public record HttpAddress(URI url, AddressPolicy addressPolicy, HttpTls tls) {
 
     /// The IP addresses that the host may resolve to.
-    public enum Reach {
+    public enum AddressPolicy {
         PUBLIC_ONLY,
         PRIVATE_TOO
     }
 
     /// Returns the address of another path, with an optional query, on the same server.
     public HttpAddress at(String path) {
-        return new HttpAddress(url.resolve(path), reach, tls);
+        return new HttpAddress(url.resolve(path), addressPolicy, tls);
     }
 
     boolean isSecure() {

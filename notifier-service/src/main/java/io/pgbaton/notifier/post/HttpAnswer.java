@@ -6,7 +6,7 @@ import java.time.Instant;
 
 /// A receiver's HTTP response. `text` is the start of the body on one line. `retryAfter` is that header's value, or
 /// empty.
-record HttpAnswer(int status, String text, String retryAfter) {
+record ReceiverResponse(int status, String text, String retryAfter) {
 
     /// Only 2xx is a success, and 410 disables the receiver. 408, 429, 5xx and redirects are retried. Redirects are
     /// not followed, because that would bypass the address check.

@@ -22,38 +22,38 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /// An HTTP client that reads whole responses, for receivers whose API the notifier queries.
-public final class HttpDialogue implements AutoCloseable {
+public final class ReceiverApiClient implements AutoCloseable {
 
     private final Vertx vertx = Vertx.vertx(new VertxOptions()
             .setEventLoopPoolSize(1)
             .setUseDaemonThread(true)
             .setFileSystemOptions(
                     new FileSystemOptions().setFileCachingEnabled(false).setClassPathResolvingEnabled(false)));
-    private final ClientsByWay<HttpTls, HttpClient> clients =
-            new ClientsByWay<>(this::client, HttpClient::close, System::nanoTime);
-    private final Duration patience;
+    private final HttpClientCache<HttpTls, HttpClient> clients =
+            new HttpClientCache<>(this::client, HttpClient::close, System::nanoTime);
+    private final Duration timeout;
 
-    public HttpDialogue(Duration patience) {
-        this.patience = patience;
+    public ReceiverApiClient(Duration timeout) {
+        this.timeout = timeout;
     }
 
     /// A response. If there was none, `status` is 0 and `text` describes the error.
     public record Reply(int status, String text) {
 
-        public boolean isGood() {
+        public boolean isSuccess() {
             return status / 100 == 2;
         }
     }
 
     /// Sends a request. `body` is JSON or empty.
-    public Reply ask(String method, HttpAddress to, String body) throws InterruptedException {
+    public Reply request(String method, HttpAddress to, String body) throws InterruptedException {
         InetAddress address;
         try {
             address = InetAddress.getByName(to.url().getHost());
         } catch (UnknownHostException e) {
             return new Reply(0, "cannot resolve the host name");
         }
-        if (to.reach() == HttpAddress.Reach.PUBLIC_ONLY && AddressGuard.isPrivate(address)) {
+        if (to.addressPolicy() == HttpAddress.AddressPolicy.PUBLIC_ONLY && AddressGuard.isPrivate(address)) {
             return new Reply(0, "the host resolves to a private address and allow-private is not set");
         }
         RequestOptions options = new RequestOptions()
@@ -63,26 +63,26 @@ public final class HttpDialogue implements AutoCloseable {
                 .putHeader("content-type", "application/json")
                 .putHeader("user-agent", "pgbaton-notifier");
         CompletableFuture<Reply> reply = new CompletableFuture<>();
-        try (var shared = clients.enter(to.tls())) {
-            vertx.runOnContext(_ -> sent(shared.client(), options, body)
+        try (var shared = clients.acquire(to.tls())) {
+            vertx.runOnContext(_ -> send(shared.client(), options, body)
                     .onSuccess(reply::complete)
                     .onFailure(reply::completeExceptionally));
-            return reply.get(patience.toMillis(), TimeUnit.MILLISECONDS);
+            return reply.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
-            return new Reply(0, "no response within " + patience.toSeconds() + " s");
+            return new Reply(0, "no response within " + timeout.toSeconds() + " s");
         } catch (ExecutionException e) {
             return new Reply(0, String.valueOf(e.getCause()));
         }
     }
 
-    private static Future<Reply> sent(HttpClient client, RequestOptions options, String body) {
+    private static Future<Reply> send(HttpClient client, RequestOptions options, String body) {
         return client.request(options)
                 .compose(request -> request.send(Buffer.buffer(body)))
                 .compose(response -> response.body().map(read -> new Reply(response.statusCode(), read.toString())));
     }
 
     private HttpClient client(HttpTls tls) {
-        HttpClientOptions options = new HttpClientOptions().setConnectTimeout((int) patience.toMillis());
+        HttpClientOptions options = new HttpClientOptions().setConnectTimeout((int) timeout.toMillis());
         if (!tls.trusted().isEmpty()) {
             options.setTrustOptions(new PemTrustOptions().addCertValue(Buffer.buffer(tls.trusted())));
         }

@@ -2,7 +2,7 @@ package io.pgbaton.notifier.post;
 
 import io.pgbaton.notifier.delivery.AttemptOutcome;
 import io.pgbaton.notifier.post.host.AddressGuard;
-import io.pgbaton.notifier.post.host.RecentAddresses;
+import io.pgbaton.notifier.post.host.DnsCache;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -35,14 +35,14 @@ import java.util.stream.Stream;
 /// it.
 public final class HttpSender implements AutoCloseable {
 
-    private static final Duration TO_CONNECT = Duration.ofSeconds(5);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
     /// Shorter than the idle timeout of common servers, so that requests do not race with a closing connection.
     private static final int IDLE_SECONDS = 4;
-    private static final int MOST_CONNECTIONS = 64;
+    private static final int MAX_CONNECTIONS = 64;
     /// Half of the cores. The rest are needed to build and record deliveries.
     private static final int LOOPS = Math.clamp(Runtime.getRuntime().availableProcessors() / 2, 1, 4);
     /// A request outlives its timeout only if the event loop has stopped.
-    private static final Duration OVERDUE = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT_MARGIN = Duration.ofSeconds(5);
 
     private final Vertx vertx = Vertx.vertx(new VertxOptions()
             .setEventLoopPoolSize(LOOPS)
@@ -54,31 +54,31 @@ public final class HttpSender implements AutoCloseable {
             .map(Context.class::cast)
             .toList();
     private final AtomicInteger sent = new AtomicInteger();
-    private final ClientsByWay<Way, WebClient> clients =
-            new ClientsByWay<>(this::client, WebClient::close, System::nanoTime);
-    private final RecentAddresses hosts = new RecentAddresses(System::nanoTime);
-    private final Duration patience;
+    private final HttpClientCache<ClientKey, WebClient> clients =
+            new HttpClientCache<>(this::client, WebClient::close, System::nanoTime);
+    private final DnsCache hosts = new DnsCache(System::nanoTime);
+    private final Duration timeout;
     private final Clock clock;
 
     /// Creates a sender. `timeout` covers a whole request, from connecting to the response.
-    public HttpSender(Duration patience, Clock clock) {
-        this.patience = patience;
+    public HttpSender(Duration timeout, Clock clock) {
+        this.timeout = timeout;
         this.clock = clock;
     }
 
     /// Each event loop has its own connections. Using another loop's would cost two wakeups per request.
-    private record Way(boolean secure, HttpTls tls, int loop) {}
+    private record ClientKey(boolean secure, HttpTls tls, int loop) {}
 
     /// Resolves the host, sends the request and blocks until the response arrives.
-    public AttemptOutcome send(Post post) throws InterruptedException {
+    public AttemptOutcome send(PostRequest post) throws InterruptedException {
         CompletableFuture<AttemptOutcome> outcome;
         try {
-            outcome = begin(post, hosts.lookUp(post.to().url().getHost()));
+            outcome = sendAsync(post, hosts.lookUp(post.to().url().getHost()));
         } catch (UnknownHostException e) {
             return AttemptOutcome.Failed.because("cannot resolve the host name");
         }
         try {
-            return outcome.get(patience.plus(OVERDUE).toMillis(), TimeUnit.MILLISECONDS);
+            return outcome.get(timeout.plus(TIMEOUT_MARGIN).toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
             return failed(e, post);
         } catch (ExecutionException e) {
@@ -88,59 +88,59 @@ public final class HttpSender implements AutoCloseable {
 
     /// Sends without blocking; the stage completes on an event loop. If the host's addresses are not cached, it
     /// returns empty without building the request, and the caller must use [#send].
-    public Optional<CompletionStage<AttemptOutcome>> begin(HttpAddress to, Supplier<Post> post) {
-        return hosts.known(to.url().getHost()).map(addresses -> begin(post.get(), addresses));
+    public Optional<CompletionStage<AttemptOutcome>> sendAsync(HttpAddress to, Supplier<PostRequest> post) {
+        return hosts.cached(to.url().getHost()).map(addresses -> sendAsync(post.get(), addresses));
     }
 
-    private CompletableFuture<AttemptOutcome> begin(Post post, List<InetAddress> addresses) {
-        if (post.to().reach() == HttpAddress.Reach.PUBLIC_ONLY
+    private CompletableFuture<AttemptOutcome> sendAsync(PostRequest post, List<InetAddress> addresses) {
+        if (post.to().addressPolicy() == HttpAddress.AddressPolicy.PUBLIC_ONLY
                 && addresses.stream().anyMatch(AddressGuard::isPrivate)) {
             return CompletableFuture.completedFuture(new AttemptOutcome.Refused(
                     "the host resolves to a private address; set allow-private: true in the subscription to allow it"));
         }
         int loop = Math.floorMod(sent.getAndIncrement(), LOOPS);
-        var shared = clients.enter(new Way(post.to().isSecure(), post.to().tls(), loop));
-        PostInFlight inFlight = new PostInFlight(post, vertx);
+        var shared = clients.acquire(new ClientKey(post.to().isSecure(), post.to().tls(), loop));
+        InFlightRequest inFlight = new InFlightRequest(post, vertx);
         // Start on the event loop. Otherwise the response could arrive before its handler is set.
-        loops.get(loop).runOnContext(_ -> inFlight.begin(shared.client(), addresses, patience));
-        return inFlight.answer().handle((answer, why) -> {
+        loops.get(loop).runOnContext(_ -> inFlight.start(shared.client(), addresses, timeout));
+        return inFlight.responseFuture().handle((response, error) -> {
             shared.close();
-            return why == null ? answer.outcome(clock.instant()) : failed(why, post);
+            return error == null ? response.outcome(clock.instant()) : failed(error, post);
         });
     }
 
-    private AttemptOutcome failed(Throwable why, Post post) {
+    private AttemptOutcome failed(Throwable error, PostRequest post) {
         return AttemptOutcome.Failed.because(
-                why instanceof TimeoutException
-                        ? "no response within " + patience.toSeconds() + " s"
-                        : inWords(why, post));
+                error instanceof TimeoutException
+                        ? "no response within " + timeout.toSeconds() + " s"
+                        : describe(error, post));
     }
 
-    private WebClient client(Way way) {
+    private WebClient client(ClientKey key) {
         WebClientOptions options =
                 new WebClientOptions().setUserAgent("pgbaton-notifier").setFollowRedirects(false);
-        options.setConnectTimeout((int) Math.min(TO_CONNECT.toMillis(), patience.toMillis()))
+        options.setConnectTimeout((int) Math.min(CONNECT_TIMEOUT.toMillis(), timeout.toMillis()))
                 .setKeepAliveTimeout(IDLE_SECONDS)
                 .setHttp2KeepAliveTimeout(IDLE_SECONDS)
-                .setUseAlpn(way.secure)
+                .setUseAlpn(key.secure)
                 // Do not attempt a cleartext HTTP/2 upgrade, which old servers may mishandle.
-                .setProtocolVersion(way.secure ? HttpVersion.HTTP_2 : HttpVersion.HTTP_1_1);
-        if (!way.tls.trusted().isEmpty()) {
-            options.setTrustOptions(new PemTrustOptions().addCertValue(Buffer.buffer(way.tls.trusted())));
+                .setProtocolVersion(key.secure ? HttpVersion.HTTP_2 : HttpVersion.HTTP_1_1);
+        if (!key.tls.trusted().isEmpty()) {
+            options.setTrustOptions(new PemTrustOptions().addCertValue(Buffer.buffer(key.tls.trusted())));
         }
-        if (!way.tls.certificate().isEmpty()) {
+        if (!key.tls.certificate().isEmpty()) {
             options.setKeyCertOptions(new PemKeyCertOptions()
-                    .addCertValue(Buffer.buffer(way.tls.certificate()))
-                    .addKeyValue(Buffer.buffer(way.tls.key())));
+                    .addCertValue(Buffer.buffer(key.tls.certificate()))
+                    .addKeyValue(Buffer.buffer(key.tls.key())));
         }
-        PoolOptions pool = new PoolOptions().setHttp1MaxSize(MOST_CONNECTIONS / LOOPS);
+        PoolOptions pool = new PoolOptions().setHttp1MaxSize(MAX_CONNECTIONS / LOOPS);
         WebClient client = WebClient.wrap(vertx.createHttpClient(options, pool), options);
-        ((WebClientInternal) client).addInterceptor(PostInFlight::follow);
+        ((WebClientInternal) client).addInterceptor(InFlightRequest::intercept);
         return client;
     }
 
     /// Describes a failure without the URL path, which may contain a secret.
-    private static String inWords(Throwable failure, Post post) {
+    private static String describe(Throwable failure, PostRequest post) {
         String message = failure.getMessage() == null ? "" : ": " + failure.getMessage();
         String path = post.to().url().getRawPath();
         String shown = path == null || path.length() < 2 ? message : message.replace(path, "/…");

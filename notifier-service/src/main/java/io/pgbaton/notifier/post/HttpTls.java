@@ -4,10 +4,10 @@ package io.pgbaton.notifier.post;
 /// `certificate` and `key` are the client credentials.
 public record HttpTls(String trusted, String certificate, String key) {
 
-    public static final HttpTls USUAL = new HttpTls("", "", "");
+    public static final HttpTls DEFAULT = new HttpTls("", "", "");
 
     @Override
     public String toString() {
-        return equals(USUAL) ? "default TLS" : "custom TLS";
+        return equals(DEFAULT) ? "default TLS" : "custom TLS";
     }
 }

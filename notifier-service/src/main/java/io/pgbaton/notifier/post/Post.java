@@ -6,29 +6,29 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /// An HTTP POST request to a receiver.
-public record Post(HttpAddress to, Map<String, String> headers, String body) {
+public record PostRequest(HttpAddress to, Map<String, String> headers, String body) {
 
     private static final String CONTENT_TYPE = "content-type";
 
-    public static Post json(HttpAddress to, Object body) {
-        return new Post(
+    public static PostRequest json(HttpAddress to, Object body) {
+        return new PostRequest(
                 to,
                 Map.of(CONTENT_TYPE, "application/json"),
                 new String(JsonCodec.write(body), StandardCharsets.UTF_8));
     }
 
-    public static Post of(HttpAddress to, String contentType, String body) {
-        return new Post(to, Map.of(CONTENT_TYPE, contentType), body);
+    public static PostRequest of(HttpAddress to, String contentType, String body) {
+        return new PostRequest(to, Map.of(CONTENT_TYPE, contentType), body);
     }
 
-    public Post with(String header, String value) {
+    public PostRequest with(String header, String value) {
         return with(Map.of(header, value));
     }
 
-    public Post with(Map<String, String> more) {
+    public PostRequest with(Map<String, String> additional) {
         Map<String, String> all = new LinkedHashMap<>(headers);
-        all.putAll(more);
-        return new Post(to, all, body);
+        all.putAll(additional);
+        return new PostRequest(to, all, body);
     }
 
     /// Omits the headers, which may contain secrets.

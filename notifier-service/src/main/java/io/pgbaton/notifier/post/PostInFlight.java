@@ -23,37 +23,37 @@ import org.jspecify.annotations.Nullable;
 /// A request in flight. It is sent once, to the first validated address that accepts a connection. Long responses
 /// are truncated, so an endless body cannot exhaust memory or stall the delivery. All methods run on one event
 /// loop.
-final class PostInFlight {
+final class InFlightRequest {
 
-    private final Post post;
+    private final PostRequest post;
     private final Vertx vertx;
-    private final AnswerBeginning body = new AnswerBeginning(this);
-    private final CompletableFuture<HttpAnswer> answer = new CompletableFuture<>();
+    private final TruncatingBodyCodec body = new TruncatingBodyCodec(this);
+    private final CompletableFuture<ReceiverResponse> responseFuture = new CompletableFuture<>();
     private @Nullable HttpClientRequest request;
     private @Nullable HttpClientResponse head;
 
-    PostInFlight(Post post, Vertx vertx) {
+    InFlightRequest(PostRequest post, Vertx vertx) {
         this.post = post;
         this.vertx = vertx;
     }
 
     /// Returns the response, or fails with a `TimeoutException` if none arrives in time. A status code counts even
     /// if the body is incomplete.
-    CompletableFuture<HttpAnswer> answer() {
-        return answer;
+    CompletableFuture<ReceiverResponse> responseFuture() {
+        return responseFuture;
     }
 
-    void begin(WebClient client, List<InetAddress> addresses, Duration patience) {
-        long timer = vertx.setTimer(Math.max(1, patience.toMillis()), _ -> cut());
+    void start(WebClient client, List<InetAddress> addresses, Duration timeout) {
+        long timer = vertx.setTimer(Math.max(1, timeout.toMillis()), _ -> abort());
         Future<HttpResponse<Void>> sent = send(client, addresses.getFirst());
         for (InetAddress next : addresses.subList(1, addresses.size())) {
             sent = sent.recover(
-                    why -> request != null || answer.isDone() ? Future.failedFuture(why) : send(client, next));
+                    failure -> request != null || responseFuture.isDone() ? Future.failedFuture(failure) : send(client, next));
         }
         sent.onComplete(result -> {
             vertx.cancelTimer(timer);
             if (!complete()) {
-                answer.completeExceptionally(result.cause());
+                responseFuture.completeExceptionally(result.cause());
             }
         });
     }
@@ -84,11 +84,11 @@ final class PostInFlight {
 
     /// Intercepts the client's phases to capture the request and response. The client otherwise exposes them only
     /// after the end of the body, which may never arrive.
-    static void follow(HttpContext<?> step) {
-        if (step.request().bodyCodec() instanceof AnswerBeginning beginning) {
+    static void intercept(HttpContext<?> step) {
+        if (step.request().bodyCodec() instanceof TruncatingBodyCodec codec) {
             switch (step.phase()) {
-                case SEND_REQUEST -> beginning.post().connected(step.clientRequest());
-                case RECEIVE_RESPONSE -> beginning.post().head = step.clientResponse();
+                case SEND_REQUEST -> codec.post().connected(step.clientRequest());
+                case RECEIVE_RESPONSE -> codec.post().head = step.clientResponse();
                 default -> {
                     // No state to capture.
                 }
@@ -100,15 +100,15 @@ final class PostInFlight {
     /// Cancels the request if it timed out while connecting.
     private void connected(HttpClientRequest connected) {
         request = connected;
-        if (answer.isDone()) {
+        if (responseFuture.isDone()) {
             connected.reset();
         }
     }
 
     /// Aborts the request and completes with whatever has been received.
-    void cut() {
+    void abort() {
         if (!complete()) {
-            answer.completeExceptionally(new TimeoutException());
+            responseFuture.completeExceptionally(new TimeoutException());
         }
         if (request != null) {
             request.reset();
@@ -120,7 +120,7 @@ final class PostInFlight {
         HttpClientResponse response = head;
         if (response != null) {
             String retryAfter = response.getHeader(HttpHeaders.RETRY_AFTER);
-            answer.complete(new HttpAnswer(response.statusCode(), body.text(), retryAfter == null ? "" : retryAfter));
+            responseFuture.complete(new ReceiverResponse(response.statusCode(), body.text(), retryAfter == null ? "" : retryAfter));
         }
         return response != null;
     }

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 /// it prints requests per second. Request size and concurrency match webhooks to twenty receivers.
 public final class PostLoop {
 
-    private static final int AT_ONCE = 80;
+    private static final int CONCURRENCY = 80;
     private static final int CONNECTIONS = 64;
     private static final Buffer BODY = Buffer.buffer("x".repeat(600));
 
@@ -47,25 +47,25 @@ public final class PostLoop {
     }
 
     private double perSecond(int posts) throws InterruptedException {
-        CountDownLatch ended = new CountDownLatch(posts);
-        AtomicInteger left = new AtomicInteger(posts);
-        long begun = System.nanoTime();
-        for (int i = 0; i < AT_ONCE; i++) {
+        CountDownLatch completed = new CountDownLatch(posts);
+        AtomicInteger remaining = new AtomicInteger(posts);
+        long startNanos = System.nanoTime();
+        for (int i = 0; i < CONCURRENCY; i++) {
             // Start on the event loop. Otherwise the response could arrive before its handler is set.
-            loops.get(i % LOOPS).runOnContext(_ -> next(left, ended));
+            loops.get(i % LOOPS).runOnContext(_ -> next(remaining, completed));
         }
-        ended.await();
-        return posts * 1e9 / (System.nanoTime() - begun);
+        completed.await();
+        return posts * 1e9 / (System.nanoTime() - startNanos);
     }
 
     /// Aborts the run, because failed requests would inflate the rate.
-    private static void giveUp(Throwable why) {
-        System.err.println("Request failed: " + why);
+    private static void abort(Throwable failure) {
+        System.err.println("Request failed: " + failure);
         Runtime.getRuntime().halt(1);
     }
 
-    private void next(AtomicInteger left, CountDownLatch ended) {
-        if (left.getAndDecrement() > 0) {
+    private void next(AtomicInteger remaining, CountDownLatch completed) {
+        if (remaining.getAndDecrement() > 0) {
             client.postAbs(url)
                     .putHeader("content-type", "application/cloudevents+json")
                     .putHeader("webhook-id", "dlv_0123456789abcdef0123456789abcdef")
@@ -73,10 +73,10 @@ public final class PostLoop {
                     .putHeader("webhook-signature", "v1,K5oZfzN95Z9UVu1EsfQmfVNQhnkZ2pj9o9NDN/H/pI4=")
                     .sendBuffer(BODY)
                     .onSuccess(_ -> {
-                        ended.countDown();
-                        next(left, ended);
+                        completed.countDown();
+                        next(remaining, completed);
                     })
-                    .onFailure(PostLoop::giveUp);
+                    .onFailure(PostLoop::abort);
         }
     }
 }

@@ -9,18 +9,18 @@ import java.time.format.DateTimeFormatter;
 /// Parses the `Retry-After` header, which holds seconds or a date. The delay is capped at one day.
 final class RetryAfter {
 
-    private static final Duration LONGEST = Duration.ofDays(1);
+    private static final Duration MAX_DELAY = Duration.ofDays(1);
 
     private RetryAfter() {}
 
     static Duration parse(String value, Instant now) {
-        Duration asked = value.strip().matches("\\d{1,9}")
+        Duration requested = value.strip().matches("\\d{1,9}")
                 ? Duration.ofSeconds(Long.parseLong(value.strip()))
                 : untilDate(value.strip(), now);
-        if (asked.isNegative()) {
+        if (requested.isNegative()) {
             return Duration.ZERO;
         }
-        return asked.compareTo(LONGEST) > 0 ? LONGEST : asked;
+        return requested.compareTo(MAX_DELAY) > 0 ? MAX_DELAY : requested;
     }
 
     private static Duration untilDate(String date, Instant now) {

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 
 /// Assigns labels such as `team: payments` to clusters by name pattern. If rules conflict, the later one wins.
-public record ClusterLabels(List<Labelled> all) {
+public record ClusterLabels(List<LabelRule> all) {
 
     public static final ClusterLabels NONE = new ClusterLabels(List.of());
 
@@ -16,9 +16,9 @@ public record ClusterLabels(List<Labelled> all) {
         all = List.copyOf(all);
     }
 
-    public record Labelled(Glob clusters, Map<String, String> labels) {
+    public record LabelRule(Glob clusters, Map<String, String> labels) {
 
-        public Labelled {
+        public LabelRule {
             labels = Map.copyOf(labels);
         }
     }
@@ -37,7 +37,7 @@ public record ClusterLabels(List<Labelled> all) {
     }
 
     /// Whether the event's cluster has all of the required labels.
-    public boolean has(ClusterEvent event, Map<String, String> wanted) {
-        return wanted.isEmpty() || of(event).entrySet().containsAll(wanted.entrySet());
+    public boolean has(ClusterEvent event, Map<String, String> required) {
+        return required.isEmpty() || of(event).entrySet().containsAll(required.entrySet());
     }
 }

@@ -9,11 +9,11 @@ import java.util.Set;
 
 /// The days and times, in a time zone, during which a subscription sends notifications. A range that ends before it
 /// starts spans midnight and belongs to the day on which it starts.
-public record Hours(Set<DayOfWeek> days, LocalTime from, LocalTime to, ZoneId zone) {
+public record ActiveHours(Set<DayOfWeek> days, LocalTime from, LocalTime to, ZoneId zone) {
 
-    private static final int A_WEEK_AND_A_DAY = 8;
+    private static final int DAYS_TO_SEARCH = 8;
 
-    public Hours {
+    public ActiveHours {
         days = Set.copyOf(days);
         if (days.isEmpty()) {
             throw new IllegalArgumentException("Active hours require at least one day");
@@ -22,11 +22,11 @@ public record Hours(Set<DayOfWeek> days, LocalTime from, LocalTime to, ZoneId zo
 
     /// Returns `now` during active hours, and otherwise their next start.
     public Instant next(Instant now) {
-        ZonedDateTime here = now.atZone(zone);
+        ZonedDateTime local = now.atZone(zone);
         // Start with yesterday, whose range may span midnight.
-        for (int day = -1; day <= A_WEEK_AND_A_DAY; day++) {
-            ZonedDateTime begins = here.toLocalDate().plusDays(day).atTime(from).atZone(zone);
-            ZonedDateTime ends = here.toLocalDate()
+        for (int day = -1; day <= DAYS_TO_SEARCH; day++) {
+            ZonedDateTime begins = local.toLocalDate().plusDays(day).atTime(from).atZone(zone);
+            ZonedDateTime ends = local.toLocalDate()
                     .plusDays(to.isAfter(from) ? day : day + 1L)
                     .atTime(to)
                     .atZone(zone);

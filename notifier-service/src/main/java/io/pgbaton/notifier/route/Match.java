@@ -10,9 +10,9 @@ import java.util.Map;
 
 /// Selects events by type, cluster, minimum severity and labels. Types are matched by name pattern, so event types
 /// unknown to this version are routed like any other.
-public record Match(List<Glob> events, List<Glob> clusters, Severity minimum, Labels labels) {
+public record EventMatcher(List<Glob> events, List<Glob> clusters, Severity minimum, Labels labels) {
 
-    public static final Match EVERYTHING = new Match(List.of(Glob.ANY), List.of(Glob.ANY), Severity.INFO, Labels.ANY);
+    public static final EventMatcher EVERYTHING = new EventMatcher(List.of(Glob.ANY), List.of(Glob.ANY), Severity.INFO, Labels.ANY);
 
     /// The required labels, and the rules that assign labels to clusters.
     public record Labels(Map<String, String> wanted, ClusterLabels known) {
@@ -24,35 +24,35 @@ public record Match(List<Glob> events, List<Glob> clusters, Severity minimum, La
         }
     }
 
-    public Match {
+    public EventMatcher {
         events = List.copyOf(events);
         clusters = List.copyOf(clusters);
     }
 
     public boolean accepts(ClusterEvent event) {
-        return isAbout(event) && wants(event.subject().kind(), event.outcome().severity());
+        return matchesCluster(event) && matchesEvent(event.subject().kind(), event.outcome().severity());
     }
 
     /// Whether this matches any event that can open the notice's incident.
-    public boolean concerns(Notice notice) {
-        return isAbout(notice.event())
+    public boolean matchesIncident(Notice notice) {
+        return matchesCluster(notice.event())
                 && IncidentKind.named(notice.key().what()).stream()
-                        .flatMap(kind -> kind.begins().stream())
-                        .anyMatch(begin ->
-                                wants(begin.wireName(), notice.isFinding() ? found(notice) : begin.severity()));
+                        .flatMap(kind -> kind.openingEvents().stream())
+                        .anyMatch(opening ->
+                                matchesEvent(opening.wireName(), notice.isFinding() ? findingSeverity(notice) : opening.severity()));
     }
 
     /// If a finding's original severity is unknown, assumes the highest, so that every receiver that may have been
     /// alerted gets the resolution.
-    private static Severity found(Notice notice) {
-        return notice.outset() == null && notice.turn().calms() ? Severity.CRITICAL : notice.severity();
+    private static Severity findingSeverity(Notice notice) {
+        return notice.initialState() == null && notice.transition().isAcknowledgedOrResolved() ? Severity.CRITICAL : notice.severity();
     }
 
-    private boolean isAbout(ClusterEvent event) {
+    private boolean matchesCluster(ClusterEvent event) {
         return matchesAny(clusters, event.cluster().name()) && labels.known.has(event, labels.wanted);
     }
 
-    private boolean wants(String kind, Severity severity) {
+    private boolean matchesEvent(String kind, Severity severity) {
         return severity.compareTo(minimum) >= 0 && matchesAny(events, kind);
     }
 

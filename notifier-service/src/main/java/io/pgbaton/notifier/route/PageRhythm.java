@@ -15,82 +15,82 @@ import org.jspecify.annotations.Nullable;
 /// @param sentIndividually when each cluster's last individual message was sent
 /// @param groupWaitUntil until when alerts are being collected
 /// @param lastGroupSent when the last grouped message was sent
-public record PageRhythm(
-        Map<ClusterId, Instant> alone,
-        @Nullable Instant gathering,
-        @Nullable Instant together) {
+public record GroupingWindow(
+        Map<ClusterId, Instant> sentIndividually,
+        @Nullable Instant groupWaitUntil,
+        @Nullable Instant lastGroupSent) {
 
-    public static final PageRhythm QUIET = new PageRhythm(Map.of(), null, null);
+    public static final GroupingWindow IDLE = new GroupingWindow(Map.of(), null, null);
 
     /// Up to this many clusters are notified individually.
-    public static final int FEW = 3;
+    public static final int MAX_UNGROUPED = 3;
 
-    private static final Duration GATHER = Duration.ofSeconds(5);
-    private static final Duration APART = Duration.ofSeconds(10);
-    private static final Duration BETWEEN = Duration.ofMinutes(1);
+    private static final Duration GROUP_WAIT = Duration.ofSeconds(5);
+    private static final Duration BURST_WINDOW = Duration.ofSeconds(10);
+    private static final Duration GROUP_INTERVAL = Duration.ofMinutes(1);
     /// Slightly longer than the delay before the second attempt.
-    private static final Duration AGAIN = Duration.ofSeconds(6);
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(6);
 
-    private static final Duration SAME_STORY = Duration.ofMinutes(10);
+    private static final Duration CLUSTER_MEMORY = Duration.ofMinutes(10);
 
-    public PageRhythm {
-        alone = Map.copyOf(alone);
+    public GroupingWindow {
+        sentIndividually = Map.copyOf(sentIndividually);
     }
 
-    public sealed interface Way {}
+    public sealed interface Action {}
 
-    public record Alone() implements Way {}
+    public record SendAlone() implements Action {}
 
-    public record Wait(Instant until) implements Way {}
+    public record Wait(Instant until) implements Action {}
 
     /// Send together with all other due deliveries.
-    public record Together() implements Way {}
+    public record SendGrouped() implements Action {}
 
-    public Way way(ClusterId cluster, Instant now) {
-        if (gathering != null) {
-            return now.isBefore(gathering) ? new Wait(gathering) : new Together();
+    public Action decide(ClusterId cluster, Instant now) {
+        if (groupWaitUntil != null) {
+            return now.isBefore(groupWaitUntil) ? new Wait(groupWaitUntil) : new SendGrouped();
         }
-        if (together != null) {
-            Instant next = together.plus(BETWEEN);
-            return now.isBefore(next) ? new Wait(next) : new Together();
+        if (lastGroupSent != null) {
+            Instant next = lastGroupSent.plus(GROUP_INTERVAL);
+            return now.isBefore(next) ? new Wait(next) : new SendGrouped();
         }
-        boolean others = alone.values().stream().anyMatch(told -> told.isAfter(now.minus(APART)));
-        return alone.containsKey(cluster) || !others ? new Alone() : new Wait(now.plus(GATHER));
+        boolean others = sentIndividually.values().stream().anyMatch(sentAt -> sentAt.isAfter(now.minus(BURST_WINDOW)));
+        return sentIndividually.containsKey(cluster) || !others ? new SendAlone() : new Wait(now.plus(GROUP_WAIT));
     }
 
     /// Returns the state after taking the action for one cluster.
-    public PageRhythm going(Way action, ClusterId cluster, Instant now) {
+    public GroupingWindow after(Action action, ClusterId cluster, Instant now) {
         return switch (action) {
-            case Alone _ -> toldAlone(cluster, now);
-            case Wait(Instant until) when together == null -> new PageRhythm(alone, until, null);
-            case Wait _, Together _ -> this;
+            case SendAlone _ -> afterIndividual(cluster, now);
+            case Wait(Instant until) when lastGroupSent == null -> new GroupingWindow(sentIndividually, until, null);
+            case Wait _, SendGrouped _ -> this;
         };
     }
 
     /// Decides how to send a collected group. It is sent as individual messages if it covers few clusters, counting
     /// those notified recently. Otherwise at most one grouped message is sent per minute, however slowly alerts
     /// arrive.
-    public Way way(Set<ClusterId> clusters, Instant now) {
-        if (way(clusters.iterator().next(), now) instanceof Wait wait) {
+    public Action decide(Set<ClusterId> clusters, Instant now) {
+        if (decide(clusters.iterator().next(), now) instanceof Wait wait) {
             return wait;
         }
         Set<ClusterId> all = new HashSet<>(clusters);
-        alone.forEach((cluster, told) -> {
-            if (told.isAfter(now.minus(BETWEEN))) {
+        sentIndividually.forEach((cluster, sentAt) -> {
+            if (sentAt.isAfter(now.minus(GROUP_INTERVAL))) {
                 all.add(cluster);
             }
         });
-        return all.size() <= (together == null ? FEW : 1) ? new Alone() : new Together();
+        return all.size() <= (lastGroupSent == null ? MAX_UNGROUPED : 1) ? new SendAlone() : new SendGrouped();
     }
 
     /// Returns the state after taking the action for a group.
-    public PageRhythm going(Way action, Set<ClusterId> clusters, Instant now) {
+    public GroupingWindow after(Action action, Set<ClusterId> clusters, Instant now) {
         return switch (action) {
-            case Together _ -> toldTogether(now);
-            case Alone _, Wait _ -> {
-                PageRhythm window = this;
+            case SendGrouped _ -> afterGroup(now);
+            case SendAlone _, Wait _ -> {
+                GroupingWindow window = this;
                 for (ClusterId cluster : clusters) {
-                    window = window.going(action, cluster, now);
+                    window = window.after(action, cluster, now);
                 }
                 yield window;
             }
@@ -98,19 +98,19 @@ public record PageRhythm(
     }
 
     /// Records an individual message, which ends grouping.
-    public PageRhythm toldAlone(ClusterId cluster, Instant now) {
-        Map<ClusterId, Instant> told = new HashMap<>(alone);
-        told.values().removeIf(before -> before.isBefore(now.minus(SAME_STORY)));
-        told.put(cluster, now);
-        return new PageRhythm(told, null, null);
+    public GroupingWindow afterIndividual(ClusterId cluster, Instant now) {
+        Map<ClusterId, Instant> sentAt = new HashMap<>(sentIndividually);
+        sentAt.values().removeIf(before -> before.isBefore(now.minus(CLUSTER_MEMORY)));
+        sentAt.put(cluster, now);
+        return new GroupingWindow(sentAt, null, null);
     }
 
-    public PageRhythm toldTogether(Instant now) {
-        return new PageRhythm(Map.of(), null, now);
+    public GroupingWindow afterGroup(Instant now) {
+        return new GroupingWindow(Map.of(), null, now);
     }
 
     /// Returns the state after a grouped message failed. It is rebuilt when all of its deliveries are due again.
-    public PageRhythm failed(Instant now) {
-        return toldTogether(now.minus(BETWEEN).plus(AGAIN));
+    public GroupingWindow failed(Instant now) {
+        return afterGroup(now.minus(GROUP_INTERVAL).plus(RETRY_DELAY));
     }
 }

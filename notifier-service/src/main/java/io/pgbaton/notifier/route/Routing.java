@@ -3,9 +3,9 @@ package io.pgbaton.notifier.route;
 import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.notifier.delivery.Delivery;
-import io.pgbaton.notifier.delivery.Target;
+import io.pgbaton.notifier.delivery.ReceiverId;
 import io.pgbaton.notifier.incident.Notice;
-import io.pgbaton.notifier.incident.Turn;
+import io.pgbaton.notifier.incident.IncidentTransition;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -22,7 +22,7 @@ public record Routing(List<Subscription> subscriptions, ClusterLabels labels) {
     private static final String ESCALATED = " (escalated)";
 
     /// The suffix that marks a fallback delivery.
-    private static final String INSTEAD = " (instead)";
+    private static final String FALLBACK = " (instead)";
 
     public Routing(List<Subscription> subscriptions) {
         this(subscriptions, ClusterLabels.NONE);
@@ -35,7 +35,7 @@ public record Routing(List<Subscription> subscriptions, ClusterLabels labels) {
     public List<Delivery> deliveries(Notice notice) {
         return subscriptions.stream()
                 .flatMap(subscription -> Stream.of(
-                                direct(subscription, notice), later(subscription, notice), over(subscription, notice))
+                                direct(subscription, notice), escalations(subscription, notice), fallbackResolutions(subscription, notice))
                         .flatMap(each -> each))
                 .toList();
     }
@@ -48,65 +48,65 @@ public record Routing(List<Subscription> subscriptions, ClusterLabels labels) {
     }
 
     /// A receiver that is notified of an incident also gets its resolution, even if that event type does not match.
-    private static boolean isWanted(Match match, Notice notice, Target target) {
+    private static boolean isWanted(EventMatcher match, Notice notice, ReceiverId target) {
         return match.accepts(notice.event())
-                || (target.followsIncidents() && notice.turn().calms() && match.concerns(notice));
+                || (target.followsIncidents() && notice.transition().isAcknowledgedOrResolved() && match.matchesIncident(notice));
     }
 
     /// Returns the deliveries to escalation receivers.
-    private static Stream<Delivery> later(Subscription subscription, Notice notice) {
+    private static Stream<Delivery> escalations(Subscription subscription, Notice notice) {
         if (subscription.escalation().isEmpty() || notice.incident().isEmpty()) {
             return Stream.empty();
         }
         // An incident may open with a non-matching event and get worse. Whether it was notified is checked when it
         // is due.
-        boolean begins = notice.turn() == Turn.OPENS
+        boolean begins = notice.transition() == IncidentTransition.OPENS
                 && (subscription.match().accepts(notice.event())
-                        || subscription.match().concerns(notice));
-        boolean calms = notice.turn().calms() && subscription.match().concerns(notice);
-        if (!begins && !calms) {
+                        || subscription.match().matchesIncident(notice));
+        boolean closes = notice.transition().isAcknowledgedOrResolved() && subscription.match().matchesIncident(notice);
+        if (!begins && !closes) {
             return Stream.empty();
         }
-        Notice said = begins ? notice.as(Turn.ESCALATES, notice.incident()) : notice;
+        Notice routed = begins ? notice.withTransition(IncidentTransition.ESCALATES, notice.incident()) : notice;
         return subscription.escalation().stream()
                 .flatMap(escalation -> escalation.to().stream())
-                .map(target -> Delivery.of(said, subscription.name() + ESCALATED, target));
+                .map(target -> Delivery.of(routed, subscription.name() + ESCALATED, target));
     }
 
     /// Returns the acknowledgment or resolution for fallback receivers, which may have been alerted.
-    private static Stream<Delivery> over(Subscription subscription, Notice notice) {
-        boolean calms = notice.turn().calms() && !notice.incident().isEmpty();
-        if (subscription.fallback().isEmpty() || !calms || !subscription.match().concerns(notice)) {
+    private static Stream<Delivery> fallbackResolutions(Subscription subscription, Notice notice) {
+        boolean closes = notice.transition().isAcknowledgedOrResolved() && !notice.incident().isEmpty();
+        if (subscription.fallback().isEmpty() || !closes || !subscription.match().matchesIncident(notice)) {
             return Stream.empty();
         }
         return subscription.fallback().stream()
                 .flatMap(fallback -> fallback.to().stream())
-                .filter(Target::followsIncidents)
-                .map(target -> Delivery.of(notice, subscription.name() + INSTEAD, target));
+                .filter(ReceiverId::followsIncidents)
+                .map(target -> Delivery.of(notice, subscription.name() + FALLBACK, target));
     }
 
     /// Returns the number of failed attempts that triggers the fallback, or 0 if there is none.
-    public int patience(Delivery delivery) {
+    public int fallbackThreshold(Delivery delivery) {
         return fallback(delivery).map(Subscription.Fallback::after).orElse(0);
     }
 
     /// Returns the deliveries to the fallback receivers of a failing delivery.
-    public List<Delivery> instead(Delivery failed) {
+    public List<Delivery> fallbackDeliveries(Delivery failed) {
         return fallback(failed).stream()
                 .flatMap(fallback -> fallback.to().stream())
                 .filter(target -> !target.equals(failed.target()))
-                .map(target -> Delivery.of(failed.notice(), failed.subscription() + INSTEAD, target))
+                .map(target -> Delivery.of(failed.notice(), failed.subscription() + FALLBACK, target))
                 .toList();
     }
 
     private Optional<Subscription.Fallback> fallback(Delivery delivery) {
-        return delivery.subscription().endsWith(INSTEAD)
+        return delivery.subscription().endsWith(FALLBACK)
                 ? Optional.empty()
                 : subscription(delivery).flatMap(Subscription::fallback);
     }
 
     /// Whether the event itself matches the subscription, so that its regular receivers are notified.
-    public boolean isTold(Delivery escalation) {
+    public boolean matchesDirectly(Delivery escalation) {
         return subscription(escalation)
                 .filter(subscription -> subscription.match().accepts(escalation.event()))
                 .isPresent();
@@ -114,7 +114,7 @@ public record Routing(List<Subscription> subscriptions, ClusterLabels labels) {
 
     /// Returns the escalation delay, or zero if the delivery is not an escalation.
     public Duration delay(Delivery delivery) {
-        return delivery.notice().turn() == Turn.ESCALATES
+        return delivery.notice().transition() == IncidentTransition.ESCALATES
                 ? subscription(delivery)
                         .flatMap(Subscription::escalation)
                         .map(Escalation::after)
@@ -123,7 +123,7 @@ public record Routing(List<Subscription> subscriptions, ClusterLabels labels) {
     }
 
     /// Returns `now`, or the next start of the subscription's active hours.
-    public Instant hour(Delivery delivery, Instant now) {
+    public Instant nextActiveTime(Delivery delivery, Instant now) {
         return subscription(delivery)
                 .flatMap(Subscription::hours)
                 .map(hours -> hours.next(now))
@@ -132,40 +132,40 @@ public record Routing(List<Subscription> subscriptions, ClusterLabels labels) {
 
     /// Whether the delivery belongs in a digest instead of a separate message.
     public boolean isForDigest(Delivery delivery) {
-        return delivery.subscription().equals(plain(delivery.subscription()))
+        return delivery.subscription().equals(baseName(delivery.subscription()))
                 && subscription(delivery).flatMap(Subscription::digest).isPresent();
     }
 
     /// Classifies a receiver that was not notified of the incident.
-    public IncidentFacts.Hearing missed(Delivery delivery) {
-        if (!delivery.subscription().equals(plain(delivery.subscription()))) {
-            return IncidentFacts.Hearing.SPARED;
+    public IncidentFacts.NotificationState stateIfNotNotified(Delivery delivery) {
+        if (!delivery.subscription().equals(baseName(delivery.subscription()))) {
+            return IncidentFacts.NotificationState.SPARED;
         }
-        return concerns(delivery.notice(), delivery.target())
-                ? IncidentFacts.Hearing.MISSED
-                : IncidentFacts.Hearing.NOT_ASKED;
+        return routesIncident(delivery.notice(), delivery.target())
+                ? IncidentFacts.NotificationState.MISSED
+                : IncidentFacts.NotificationState.NOT_ASKED;
     }
 
     private Optional<Subscription> subscription(Delivery delivery) {
-        String name = plain(delivery.subscription());
+        String name = baseName(delivery.subscription());
         return subscriptions.stream().filter(each -> each.name().equals(name)).findFirst();
     }
 
     /// Strips the escalation and fallback suffixes from a subscription name.
-    public static String plain(String name) {
-        String known = name.endsWith(INSTEAD) ? name.substring(0, name.length() - INSTEAD.length()) : name;
-        return known.endsWith(ESCALATED) ? known.substring(0, known.length() - ESCALATED.length()) : known;
+    public static String baseName(String name) {
+        String stripped = name.endsWith(FALLBACK) ? name.substring(0, name.length() - FALLBACK.length()) : name;
+        return stripped.endsWith(ESCALATED) ? stripped.substring(0, stripped.length() - ESCALATED.length()) : stripped;
     }
 
     /// Whether any subscription routes the notice's incident to the receiver.
-    public boolean concerns(Notice notice, Target target) {
+    public boolean routesIncident(Notice notice, ReceiverId target) {
         return subscriptions.stream()
                 .anyMatch(subscription -> subscription.to().contains(target)
-                        && subscription.match().concerns(notice));
+                        && subscription.match().matchesIncident(notice));
     }
 
     /// Whether the event reports a failed delivery to this same receiver. Only other receivers are notified.
-    private static boolean isAboutItself(ClusterEvent event, Target target) {
+    private static boolean isAboutItself(ClusterEvent event, ReceiverId target) {
         return isAboutDeliveries(event)
                 && target.toString().equals(event.outcome().data().get(FAILED_TARGET));
     }

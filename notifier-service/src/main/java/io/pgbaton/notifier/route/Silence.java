@@ -4,7 +4,7 @@ import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.RequestId;
 import io.pgbaton.notifier.incident.IncidentKind;
 import io.pgbaton.notifier.incident.Notice;
-import io.pgbaton.notifier.incident.Turn;
+import io.pgbaton.notifier.incident.IncidentTransition;
 import io.pgbaton.notifier.matching.AlertLabels;
 import io.pgbaton.notifier.matching.Glob;
 import io.pgbaton.notifier.matching.LabelMatcher;
@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 
 /// Suppresses matching notifications for a period, such as during maintenance or a known fault.
-public record Silence(String id, Scope scope, Instant from, Instant until, Because because) {
+public record Silence(String id, Scope scope, Instant from, Instant until, Origin origin) {
 
     /// What a silence matches: name patterns for clusters and for incident or event types.
     ///
@@ -32,7 +32,7 @@ public record Silence(String id, Scope scope, Instant from, Instant until, Becau
     }
 
     /// The user who created the silence, and the reason.
-    public record Because(String by, String reason) {}
+    public record Origin(String by, String reason) {}
 
     /// Creates the silence that suppresses the side effects of an operator request in progress.
     public static Silence during(RequestId request, ClusterId cluster, Instant from, Instant until) {
@@ -41,12 +41,12 @@ public record Silence(String id, Scope scope, Instant from, Instant until, Becau
                 new Scope(new Glob(cluster.name()), Glob.ANY, true),
                 from,
                 until,
-                new Because("pgbaton", "request " + request.value() + " is in progress"));
+                new Origin("pgbaton", "request " + request.value() + " is in progress"));
     }
 
     public boolean covers(Notice notice, Instant now) {
         return !now.isBefore(from)
-                && !isOver(now)
+                && !isExpired(now)
                 && (!scope.sideEffects || isSideEffect(notice))
                 && scope.clusters.matches(notice.event().cluster().name())
                 && (scope.what.matches(notice.key().what())
@@ -54,7 +54,7 @@ public record Silence(String id, Scope scope, Instant from, Instant until, Becau
                 && hasLabels(notice);
     }
 
-    public boolean isOver(Instant now) {
+    public boolean isExpired(Instant now) {
         return !now.isBefore(until);
     }
 
@@ -68,12 +68,12 @@ public record Silence(String id, Scope scope, Instant from, Instant until, Becau
 
     /// Findings are not side effects, because they open only after a problem has lasted longer than a request does.
     private static boolean isSideEffect(Notice notice) {
-        return notice.turn() != Turn.PASSES
+        return notice.transition() != IncidentTransition.PASSES
                 && !notice.isFinding()
                 && notice.kind().filter(IncidentKind::isUrgent).isEmpty();
     }
 
-    public String inWords() {
-        return "silenced by " + because.by + " until " + until + ": " + because.reason;
+    public String describe() {
+        return "silenced by " + origin.by + " until " + until + ": " + origin.reason;
     }
 }

@@ -1,6 +1,6 @@
 package io.pgbaton.notifier.route;
 
-import io.pgbaton.notifier.delivery.Target;
+import io.pgbaton.notifier.delivery.ReceiverId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -9,16 +9,16 @@ import java.util.Optional;
 /// them with a periodic summary.
 public record Subscription(
         String name,
-        Match match,
-        List<Target> to,
-        Optional<Hours> hours,
+        EventMatcher match,
+        List<ReceiverId> to,
+        Optional<ActiveHours> hours,
         Optional<Escalation> escalation,
         Optional<Fallback> fallback,
         Optional<Duration> digest) {
 
     /// Creates a subscription without a fallback or a digest.
     public Subscription(
-            String name, Match match, List<Target> to, Optional<Hours> hours, Optional<Escalation> escalation) {
+            String name, EventMatcher match, List<ReceiverId> to, Optional<ActiveHours> hours, Optional<Escalation> escalation) {
         this(name, match, to, hours, escalation, Optional.empty(), Optional.empty());
     }
 
@@ -27,7 +27,7 @@ public record Subscription(
     }
 
     /// The receivers to notify when a delivery has failed `after` times or is refused.
-    public record Fallback(int after, List<Target> to) {
+    public record Fallback(int after, List<ReceiverId> to) {
 
         public Fallback {
             to = List.copyOf(to);

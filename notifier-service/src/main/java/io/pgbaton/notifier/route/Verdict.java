@@ -3,12 +3,12 @@ package io.pgbaton.notifier.route;
 import java.time.Instant;
 
 /// The decision whether to send a notification.
-public sealed interface Verdict {
+public sealed interface NotificationVerdict {
 
-    record Tell() implements Verdict {}
+    record Send() implements NotificationVerdict {}
 
     /// Evaluate again at `at`.
-    record Later(Instant at, String why) implements Verdict {}
+    record Postpone(Instant at, String reason) implements NotificationVerdict {}
 
-    record Never(String why) implements Verdict {}
+    record Suppress(String reason) implements NotificationVerdict {}
 }

@@ -1,12 +1,12 @@
 package io.pgbaton.notifier.shared;
 
-import io.pgbaton.notifier.config.SharedSubscriptions;
+import io.pgbaton.notifier.config.ManagedSubscriptions;
 import io.pgbaton.notifier.config.Subscriptions;
-import io.pgbaton.notifier.config.SubscriptionsWatch;
-import io.pgbaton.notifier.config.section.InvalidSubscriptions;
+import io.pgbaton.notifier.config.SubscriptionsReloader;
+import io.pgbaton.notifier.config.section.InvalidSubscriptionsException;
 import io.pgbaton.notifier.deliverylog.BufferedDeliveryLog;
 import io.pgbaton.notifier.deliverylog.Database;
-import io.pgbaton.notifier.deliverylog.LogUnavailable;
+import io.pgbaton.notifier.deliverylog.DeliveryLogException;
 import java.nio.file.Path;
 import java.util.OptionalLong;
 import java.util.function.UnaryOperator;
@@ -15,29 +15,29 @@ import org.slf4j.LoggerFactory;
 
 /// Keeps the API-managed subscriptions consistent across instances. The table is authoritative. Each instance also
 /// keeps a local copy, which it uses during a database outage and to repopulate a new or restored database.
-public final class SharedBook {
+public final class SubscriptionStore {
 
-    private static final Logger LOG = LoggerFactory.getLogger(SharedBook.class);
+    private static final Logger LOG = LoggerFactory.getLogger(SubscriptionStore.class);
 
-    private final SharedTable table;
+    private final ManagedSubscriptionsTable table;
     private final BufferedDeliveryLog deliveryLog;
-    private final SubscriptionsWatch watch;
-    private final SharedCopy copy;
+    private final SubscriptionsReloader reloader;
+    private final ManagedSubscriptionsFile copy;
 
     /// Creates the store and activates the local copy in `directory`, if there is one.
-    public SharedBook(Database database, BufferedDeliveryLog deliveryLog, SubscriptionsWatch watch, Path folder) {
-        this.table = new SharedTable(database);
+    public SubscriptionStore(Database database, BufferedDeliveryLog deliveryLog, SubscriptionsReloader reloader, Path directory) {
+        this.table = new ManagedSubscriptionsTable(database);
         this.deliveryLog = deliveryLog;
-        this.watch = watch;
-        this.copy = new SharedCopy(folder);
-        SharedSubscriptions known = copy.read();
-        if (known.edition() > 0) {
-            watch.share(known);
+        this.reloader = reloader;
+        this.copy = new ManagedSubscriptionsFile(directory);
+        ManagedSubscriptions existing = copy.read();
+        if (existing.edition() > 0) {
+            reloader.updateManaged(existing);
         }
     }
 
-    public SubscriptionsWatch watch() {
-        return watch;
+    public SubscriptionsReloader reloader() {
+        return reloader;
     }
 
     /// The result of a change request.
@@ -45,25 +45,25 @@ public final class SharedBook {
 
     /// The resulting API-managed subscriptions, and `all` of them combined with the file. A dry run does not store
     /// them.
-    public record Changed(SharedSubscriptions now, Subscriptions all) implements Result {}
+    public record Changed(ManagedSubscriptions managed, Subscriptions all) implements Result {}
 
     /// The subscriptions were modified concurrently. `edition` is the current one.
-    public record Outdated(long edition) implements Result {}
+    public record Conflict(long edition) implements Result {}
 
     /// A change that is conditional on `edition`, or unconditional if that is empty.
-    public record Wish(OptionalLong edition, UnaryOperator<SharedSubscriptions> change, boolean dryRun) {}
+    public record ChangeRequest(OptionalLong edition, UnaryOperator<ManagedSubscriptions> change, boolean dryRun) {}
 
     /// Validates the change together with this instance's file and applies it atomically.
-    public synchronized Result change(Wish wish, String by) throws LogUnavailable, InvalidSubscriptions {
-        SharedSubscriptions known = table.latest();
-        if (wish.edition().isPresent() && wish.edition().getAsLong() != known.edition()) {
-            return new Outdated(known.edition());
+    public synchronized Result change(ChangeRequest request, String by) throws DeliveryLogException, InvalidSubscriptionsException {
+        ManagedSubscriptions existing = table.latest();
+        if (request.edition().isPresent() && request.edition().getAsLong() != existing.edition()) {
+            return new Conflict(existing.edition());
         }
-        SharedSubscriptions next = wish.change().apply(known);
-        Subscriptions all = watch.file().read(next);
-        if (!wish.dryRun()) {
+        ManagedSubscriptions next = request.change().apply(existing);
+        Subscriptions all = reloader.file().read(next);
+        if (!request.dryRun()) {
             if (!table.save(next, by)) {
-                return new Outdated(table.latest().edition());
+                return new Conflict(table.latest().edition());
             }
             LOG.info("{} updated the API-managed subscriptions to edition {}", by, next.edition());
             adopt(next);
@@ -72,29 +72,29 @@ public final class SharedBook {
     }
 
     /// Loads changes made by other instances. Called periodically.
-    public synchronized void look() {
+    public synchronized void synchronize() {
         if (!deliveryLog.isAvailable()) {
             return;
         }
         try {
-            SharedSubscriptions there = table.latest();
-            SharedSubscriptions here = watch.shared();
-            if (there.edition() < here.edition()) {
+            ManagedSubscriptions stored = table.latest();
+            ManagedSubscriptions local = reloader.shared();
+            if (stored.edition() < local.edition()) {
                 LOG.warn(
                         "The history database has outdated edition {} of the API-managed subscriptions; restoring edition {}",
-                        there.edition(),
-                        here.edition());
-                table.save(here, "pgbaton");
-            } else if (!there.equals(here)) {
-                adopt(there);
+                        stored.edition(),
+                        local.edition());
+                table.save(local, "pgbaton");
+            } else if (!stored.equals(local)) {
+                adopt(stored);
             }
-        } catch (LogUnavailable e) {
-            deliveryLog.away(e);
+        } catch (DeliveryLogException e) {
+            deliveryLog.markUnavailable(e);
         }
     }
 
-    private void adopt(SharedSubscriptions now) {
-        copy.write(now);
-        watch.share(now);
+    private void adopt(ManagedSubscriptions managed) {
+        copy.write(managed);
+        reloader.updateManaged(managed);
     }
 }

@@ -1,6 +1,6 @@
 package io.pgbaton.notifier.shared;
 
-import io.pgbaton.notifier.config.SharedSubscriptions;
+import io.pgbaton.notifier.config.ManagedSubscriptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -11,39 +11,39 @@ import org.slf4j.LoggerFactory;
 
 /// A local copy of the API-managed subscriptions, for starting while the history database is unavailable. It
 /// contains references to secrets, never their values.
-final class SharedCopy {
+final class ManagedSubscriptionsFile {
 
-    private static final Logger LOG = LoggerFactory.getLogger(SharedCopy.class);
+    private static final Logger LOG = LoggerFactory.getLogger(ManagedSubscriptionsFile.class);
     private static final String NAME = "subscriptions-made-by-rest.json";
 
     private final Path file;
 
-    SharedCopy(Path folder) {
-        this.file = folder.resolve(NAME);
+    ManagedSubscriptionsFile(Path directory) {
+        this.file = directory.resolve(NAME);
     }
 
-    SharedSubscriptions read() {
+    ManagedSubscriptions read() {
         try {
-            return SharedText.read(Files.readString(file)).orElseGet(() -> {
+            return ManagedSubscriptionsJson.read(Files.readString(file)).orElseGet(() -> {
                 LOG.warn(
                         "Failed to parse {}; API-managed subscriptions are inactive until the history database is available",
                         file);
-                return SharedSubscriptions.NONE;
+                return ManagedSubscriptions.NONE;
             });
         } catch (NoSuchFileException e) {
-            return SharedSubscriptions.NONE;
+            return ManagedSubscriptions.NONE;
         } catch (IOException e) {
             LOG.warn("Failed to read {}: {}", file, e.toString());
-            return SharedSubscriptions.NONE;
+            return ManagedSubscriptions.NONE;
         }
     }
 
     /// Replaces the file atomically.
-    void write(SharedSubscriptions subscriptions) {
-        Path fresh = file.resolveSibling(NAME + ".new");
+    void write(ManagedSubscriptions subscriptions) {
+        Path temporary = file.resolveSibling(NAME + ".new");
         try {
-            Files.writeString(fresh, SharedText.write(subscriptions));
-            Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            Files.writeString(temporary, ManagedSubscriptionsJson.write(subscriptions));
+            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException e) {
             LOG.warn(
                     "Failed to write {}: {}. API-managed subscriptions will be missing if the notifier restarts while the"

@@ -3,18 +3,18 @@ package io.pgbaton.notifier.shared;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.pgbaton.contracts.json.JsonCodec;
-import io.pgbaton.notifier.config.SharedSubscriptions;
+import io.pgbaton.notifier.config.ManagedSubscriptions;
 import java.io.UncheckedIOException;
 import java.util.Optional;
 
 /// Serializes the API-managed subscriptions for the table and the local copy, preserving line breaks in templates.
-final class SharedText {
+final class ManagedSubscriptionsJson {
 
     private static final ObjectMapper JSON = JsonCodec.mapper();
 
-    private SharedText() {}
+    private ManagedSubscriptionsJson() {}
 
-    static String write(SharedSubscriptions subscriptions) {
+    static String write(ManagedSubscriptions subscriptions) {
         try {
             return JSON.writeValueAsString(subscriptions);
         } catch (JsonProcessingException e) {
@@ -23,9 +23,9 @@ final class SharedText {
     }
 
     /// Returns empty if the JSON is invalid.
-    static Optional<SharedSubscriptions> read(String json) {
+    static Optional<ManagedSubscriptions> read(String json) {
         try {
-            return Optional.ofNullable(JSON.readValue(json, SharedSubscriptions.class));
+            return Optional.ofNullable(JSON.readValue(json, ManagedSubscriptions.class));
         } catch (JsonProcessingException e) {
             return Optional.empty();
         }

@@ -4,17 +4,17 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.contracts.text.PrintableText;
-import io.pgbaton.notifier.answering.Answering;
-import io.pgbaton.notifier.answering.CallSignature;
-import io.pgbaton.notifier.delivery.Target;
-import io.pgbaton.notifier.endpoint.HttpEndpoint;
+import io.pgbaton.notifier.answering.AcknowledgementWebhook;
+import io.pgbaton.notifier.answering.CallbackSignature;
+import io.pgbaton.notifier.delivery.ReceiverId;
+import io.pgbaton.notifier.endpoint.HttpReceiver;
 import io.pgbaton.notifier.endpoint.Secret;
 import io.pgbaton.notifier.incident.IncidentKind;
 import io.pgbaton.notifier.incident.Notice;
-import io.pgbaton.notifier.incident.Turn;
+import io.pgbaton.notifier.incident.IncidentTransition;
 import io.pgbaton.notifier.post.HttpAddress;
-import io.pgbaton.notifier.post.Post;
-import io.pgbaton.notifier.wording.Wording;
+import io.pgbaton.notifier.post.PostRequest;
+import io.pgbaton.notifier.wording.EventMessage;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -27,61 +27,61 @@ import java.util.Map;
 /// A Slack channel, accessed through an incoming webhook. The URL is a secret.
 ///
 /// @param signingKeys the signing secrets of the webhook's Slack app; if set, messages have an acknowledge button
-public record Slack(String name, HttpAddress address, List<Secret> signingKeys) implements HttpEndpoint, Answering {
+public record Slack(String name, HttpAddress address, List<Secret> signingKeys) implements HttpReceiver, AcknowledgementWebhook {
 
-    private static final int LONGEST_HEADER = 150;
+    private static final int MAX_HEADER_LENGTH = 150;
     /// Slack allows 3,000 characters, and escaping can expand one character to five.
-    private static final int LONGEST_SECTION = 2_900;
-    private static final int MOST_FIELDS = 10;
-    private static final int LONGEST_FIELD = 300;
-    private static final int LONGEST_NAME = 80;
-    private static final String TAKE_ON = "take_on";
+    private static final int MAX_SECTION_LENGTH = 2_900;
+    private static final int MAX_FIELDS = 10;
+    private static final int MAX_FIELD_LENGTH = 300;
+    private static final int MAX_NAME_LENGTH = 80;
+    private static final String ACKNOWLEDGE_ACTION = "take_on";
     private static final String PAYLOAD = "payload=";
     /// Slack recommends rejecting older requests as replays.
-    private static final Duration OLDEST_CALL = Duration.ofMinutes(5);
+    private static final Duration MAX_CALLBACK_AGE = Duration.ofMinutes(5);
 
     public Slack {
         signingKeys = List.copyOf(signingKeys);
     }
 
     @Override
-    public Target target() {
-        return new Target("slack", name);
+    public ReceiverId target() {
+        return new ReceiverId("slack", name);
     }
 
     @Override
-    public Post post(Telling telling) {
-        Wording said = Wording.of(telling.delivery().event());
+    public PostRequest post(MessageContext context) {
+        EventMessage content = EventMessage.of(context.delivery().event());
         List<Object> blocks = new ArrayList<>();
         blocks.add(Map.of(
                 "type",
                 "header",
                 "text",
-                Map.of("type", "plain_text", "text", PrintableText.shortened(said.title(), LONGEST_HEADER))));
-        blocks.add(Map.of("type", "section", "text", markdown(escaped(said.sentence(), LONGEST_SECTION))));
+                Map.of("type", "plain_text", "text", PrintableText.shortened(content.title(), MAX_HEADER_LENGTH))));
+        blocks.add(Map.of("type", "section", "text", markdown(escaped(content.sentence(), MAX_SECTION_LENGTH))));
         blocks.add(Map.of(
                 "type",
                 "section",
                 "fields",
-                said.shortened(MOST_FIELDS, LONGEST_FIELD).entrySet().stream()
-                        .map(fact -> markdown("*" + escaped(fact.getKey(), LONGEST_FIELD) + "*\n"
-                                + escaped(fact.getValue(), LONGEST_FIELD)))
+                content.shortened(MAX_FIELDS, MAX_FIELD_LENGTH).entrySet().stream()
+                        .map(fact -> markdown("*" + escaped(fact.getKey(), MAX_FIELD_LENGTH) + "*\n"
+                                + escaped(fact.getValue(), MAX_FIELD_LENGTH)))
                         .toList()));
-        if (!signingKeys.isEmpty() && isToBeTakenOn(telling.notice())) {
-            blocks.add(Map.of("type", "actions", "elements", List.of(button(telling.notice()))));
+        if (!signingKeys.isEmpty() && canBeAcknowledged(context.notice())) {
+            blocks.add(Map.of("type", "actions", "elements", List.of(button(context.notice()))));
         }
-        telling.link()
+        context.link()
                 .ifPresent(page -> blocks.add(
                         Map.of("type", "context", "elements", List.of(markdown("<" + page + "|View in pgbaton>")))));
         Map<String, Object> message = new LinkedHashMap<>();
         // Fallback for push notifications and clients that cannot render blocks.
-        message.put("text", escaped(said.title(), LONGEST_SECTION));
+        message.put("text", escaped(content.title(), MAX_SECTION_LENGTH));
         message.put("blocks", blocks);
-        return Post.json(address, message);
+        return PostRequest.json(address, message);
     }
 
-    private static boolean isToBeTakenOn(Notice notice) {
-        return switch (notice.turn()) {
+    private static boolean canBeAcknowledged(Notice notice) {
+        return switch (notice.transition()) {
             case OPENS, UPDATES, ESCALATES -> true;
             // Acknowledging a completed failover lets the next one start sooner.
             case RESOLVES -> notice.kind().filter(IncidentKind::isUrgent).isPresent();
@@ -94,25 +94,25 @@ public record Slack(String name, HttpAddress address, List<Secret> signingKeys) 
                 "type",
                 "button",
                 "action_id",
-                TAKE_ON,
+                ACKNOWLEDGE_ACTION,
                 "value",
                 notice.incident().isEmpty() ? notice.key().text() : notice.incident(),
                 "text",
-                Map.of("type", "plain_text", "text", notice.turn() == Turn.RESOLVES ? "Acknowledge failover" : "Acknowledge"));
+                Map.of("type", "plain_text", "text", notice.transition() == IncidentTransition.RESOLVES ? "Acknowledge failover" : "Acknowledge"));
     }
 
     /// Handles a button click, which Slack sends as a form with one JSON field.
     @Override
-    public Heard hear(Call call, Instant now) {
+    public CallbackResult handle(Callback call, Instant now) {
         String time = call.header().apply("X-Slack-Request-Timestamp");
         String signed = "v0:" + time + ":" + call.body();
-        boolean isNow = time.matches("\\d{1,12}")
+        boolean isRecent = time.matches("\\d{1,12}")
                 && Duration.between(Instant.ofEpochSecond(Long.parseLong(time)), now)
                                 .abs()
-                                .compareTo(OLDEST_CALL)
+                                .compareTo(MAX_CALLBACK_AGE)
                         <= 0;
-        if (!isNow || !new CallSignature("v0", call.header().apply("X-Slack-Signature")).isBy(signingKeys, signed)) {
-            return new Stranger();
+        if (!isRecent || !new CallbackSignature("v0", call.header().apply("X-Slack-Signature")).verify(signingKeys, signed)) {
+            return new InvalidSignature();
         }
         try {
             String json = URLDecoder.decode(
@@ -121,14 +121,14 @@ public record Slack(String name, HttpAddress address, List<Secret> signingKeys) 
             JsonNode payload = JsonCodec.mapper().readTree(json);
             JsonNode action = payload.path("actions").path(0);
             String incident = action.path("value").asText();
-            if (!action.path("action_id").asText().equals(TAKE_ON) || incident.isEmpty()) {
-                return new Nothing();
+            if (!action.path("action_id").asText().equals(ACKNOWLEDGE_ACTION) || incident.isEmpty()) {
+                return new Ignored();
             }
             JsonNode user = payload.path("user");
             String name = user.path("username").asText(user.path("name").asText("unknown user"));
-            return new TakenOn(incident, PrintableText.shortened(name, LONGEST_NAME) + " via Slack", now);
+            return new Acknowledged(incident, PrintableText.shortened(name, MAX_NAME_LENGTH) + " via Slack", now);
         } catch (JsonProcessingException | IllegalArgumentException e) {
-            return new Nothing();
+            return new Ignored();
         }
     }
 
@@ -137,12 +137,12 @@ public record Slack(String name, HttpAddress address, List<Secret> signingKeys) 
     }
 
     /// Escapes the three characters that Slack requires, truncating so that the escaped text fits.
-    private static String escaped(String text, int longest) {
-        int room = longest;
-        String escaped = escaped(PrintableText.shortened(text, room));
-        while (escaped.length() > longest) {
-            room = Math.max(2, room * longest / escaped.length() - 1);
-            escaped = escaped(PrintableText.shortened(text, room));
+    private static String escaped(String text, int maxLength) {
+        int limit = maxLength;
+        String escaped = escaped(PrintableText.shortened(text, limit));
+        while (escaped.length() > maxLength) {
+            limit = Math.max(2, limit * maxLength / escaped.length() - 1);
+            escaped = escaped(PrintableText.shortened(text, limit));
         }
         return escaped;
     }

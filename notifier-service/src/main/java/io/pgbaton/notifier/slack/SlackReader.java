@@ -1,16 +1,16 @@
 package io.pgbaton.notifier.slack;
 
-import io.pgbaton.notifier.config.section.EndpointReader;
+import io.pgbaton.notifier.config.section.ReceiverReader;
 import io.pgbaton.notifier.config.section.HttpAddressReader;
-import io.pgbaton.notifier.config.section.InvalidSubscriptions;
-import io.pgbaton.notifier.config.section.KnownKey;
+import io.pgbaton.notifier.config.section.InvalidSubscriptionsException;
+import io.pgbaton.notifier.config.section.KeyDefinition;
 import io.pgbaton.notifier.config.section.SecretReader;
-import io.pgbaton.notifier.config.section.Section;
-import io.pgbaton.notifier.endpoint.Endpoint;
+import io.pgbaton.notifier.config.section.ConfigNode;
+import io.pgbaton.notifier.endpoint.NotificationReceiver;
 import java.util.List;
 
 /// Parses a `slack` entry under `to`.
-public final class SlackReader implements EndpointReader {
+public final class SlackReader implements ReceiverReader {
 
     private static final String KEY = "slack";
     private static final String SIGNING_SECRET = "signing-secret";
@@ -22,17 +22,17 @@ public final class SlackReader implements EndpointReader {
     }
 
     @Override
-    public List<KnownKey> keys() {
+    public List<KeyDefinition> keys() {
         return HttpAddressReader.keysWith(
-                KnownKey.text(KEY, "reference to the URL of an incoming webhook"),
-                KnownKey.texts(
+                KeyDefinition.text(KEY, "reference to the URL of an incoming webhook"),
+                KeyDefinition.texts(
                         SIGNING_SECRET,
                         "references to the signing secret of a Slack app whose interactivity URL is"
                                 + " /api/v1/hooks/slack; adds an Acknowledge button to messages"));
     }
 
     @Override
-    public List<Endpoint> read(Section to) throws InvalidSubscriptions {
+    public List<NotificationReceiver> read(ConfigNode to) throws InvalidSubscriptionsException {
         // The URL grants write access to the channel, so it must be a secret reference.
         secrets.referenced(to.at(KEY));
         return List.of(new Slack(

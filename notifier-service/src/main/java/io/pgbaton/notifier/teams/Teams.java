@@ -2,40 +2,40 @@ package io.pgbaton.notifier.teams;
 
 import io.pgbaton.contracts.Severity;
 import io.pgbaton.contracts.text.PrintableText;
-import io.pgbaton.notifier.delivery.Target;
-import io.pgbaton.notifier.endpoint.HttpEndpoint;
-import io.pgbaton.notifier.incident.Turn;
+import io.pgbaton.notifier.delivery.ReceiverId;
+import io.pgbaton.notifier.endpoint.HttpReceiver;
+import io.pgbaton.notifier.incident.IncidentTransition;
 import io.pgbaton.notifier.post.HttpAddress;
-import io.pgbaton.notifier.post.Post;
-import io.pgbaton.notifier.wording.Wording;
+import io.pgbaton.notifier.post.PostRequest;
+import io.pgbaton.notifier.wording.EventMessage;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
 /// A Microsoft Teams channel, accessed through a workflow that accepts adaptive cards. The URL is a secret.
-public record Teams(String name, HttpAddress address) implements HttpEndpoint {
+public record Teams(String name, HttpAddress address) implements HttpReceiver {
 
     private static final String CARD = "application/vnd.microsoft.card.adaptive";
     /// A message is limited to 28 KB, and a character can take four bytes.
-    private static final int LONGEST_SENTENCE = 2_000;
-    private static final int MOST_FACTS = 15;
-    private static final int LONGEST_FACT = 200;
+    private static final int MAX_SENTENCE_LENGTH = 2_000;
+    private static final int MAX_FACTS = 15;
+    private static final int MAX_FACT_LENGTH = 200;
 
     @Override
-    public Target target() {
-        return new Target("teams", name);
+    public ReceiverId target() {
+        return new ReceiverId("teams", name);
     }
 
     @Override
-    public Post post(Telling telling) {
+    public PostRequest post(MessageContext context) {
         Map<String, Object> attachment = new LinkedHashMap<>();
         attachment.put("contentType", CARD);
-        attachment.put("content", card(telling));
-        return Post.json(address, Map.of("type", "message", "attachments", List.of(attachment)));
+        attachment.put("content", card(context));
+        return PostRequest.json(address, Map.of("type", "message", "attachments", List.of(attachment)));
     }
 
-    private static Map<String, Object> card(Telling telling) {
-        Wording said = Wording.of(telling.delivery().event());
+    private static Map<String, Object> card(MessageContext context) {
+        EventMessage text = EventMessage.of(context.delivery().event());
         Map<String, Object> card = new LinkedHashMap<>();
         card.put("$schema", "http://adaptivecards.io/schemas/adaptive-card.json");
         card.put("type", "AdaptiveCard");
@@ -47,37 +47,37 @@ public record Teams(String name, HttpAddress address) implements HttpEndpoint {
                                 "type",
                                 "TextBlock",
                                 "text",
-                                said.title(),
+                                text.title(),
                                 "weight",
                                 "Bolder",
                                 "color",
-                                colour(telling),
+                                color(context),
                                 "wrap",
                                 true),
                         Map.of(
                                 "type",
                                 "TextBlock",
                                 "text",
-                                PrintableText.shortened(said.sentence(), LONGEST_SENTENCE),
+                                PrintableText.shortened(text.sentence(), MAX_SENTENCE_LENGTH),
                                 "wrap",
                                 true),
                         Map.of(
                                 "type",
                                 "FactSet",
                                 "facts",
-                                said.shortened(MOST_FACTS, LONGEST_FACT).entrySet().stream()
+                                text.shortened(MAX_FACTS, MAX_FACT_LENGTH).entrySet().stream()
                                         .map(fact -> Map.of("title", fact.getKey(), "value", fact.getValue()))
                                         .toList())));
-        telling.link()
+        context.link()
                 .ifPresent(page -> card.put(
                         "actions",
                         List.of(Map.of("type", "Action.OpenUrl", "title", "View in pgbaton", "url", page.toString()))));
         return card;
     }
 
-    private static String colour(Telling telling) {
-        Severity severity = telling.notice().event().outcome().severity();
-        if (telling.notice().turn() == Turn.RESOLVES) {
+    private static String color(MessageContext context) {
+        Severity severity = context.notice().event().outcome().severity();
+        if (context.notice().transition() == IncidentTransition.RESOLVES) {
             return "Good";
         }
         return switch (severity) {

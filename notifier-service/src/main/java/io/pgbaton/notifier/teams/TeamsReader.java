@@ -1,16 +1,16 @@
 package io.pgbaton.notifier.teams;
 
-import io.pgbaton.notifier.config.section.EndpointReader;
+import io.pgbaton.notifier.config.section.ReceiverReader;
 import io.pgbaton.notifier.config.section.HttpAddressReader;
-import io.pgbaton.notifier.config.section.InvalidSubscriptions;
-import io.pgbaton.notifier.config.section.KnownKey;
+import io.pgbaton.notifier.config.section.InvalidSubscriptionsException;
+import io.pgbaton.notifier.config.section.KeyDefinition;
 import io.pgbaton.notifier.config.section.SecretReader;
-import io.pgbaton.notifier.config.section.Section;
-import io.pgbaton.notifier.endpoint.Endpoint;
+import io.pgbaton.notifier.config.section.ConfigNode;
+import io.pgbaton.notifier.endpoint.NotificationReceiver;
 import java.util.List;
 
 /// Parses a `teams` entry under `to`.
-public final class TeamsReader implements EndpointReader {
+public final class TeamsReader implements ReceiverReader {
 
     private static final String KEY = "teams";
 
@@ -21,13 +21,13 @@ public final class TeamsReader implements EndpointReader {
     }
 
     @Override
-    public List<KnownKey> keys() {
+    public List<KeyDefinition> keys() {
         return HttpAddressReader.keysWith(
-                KnownKey.text(KEY, "reference to the URL of a workflow that posts adaptive cards"));
+                KeyDefinition.text(KEY, "reference to the URL of a workflow that posts adaptive cards"));
     }
 
     @Override
-    public List<Endpoint> read(Section to) throws InvalidSubscriptions {
+    public List<NotificationReceiver> read(ConfigNode to) throws InvalidSubscriptionsException {
         // The URL grants write access to the channel, so it must be a secret reference.
         secrets.referenced(to.at(KEY));
         return List.of(new Teams(

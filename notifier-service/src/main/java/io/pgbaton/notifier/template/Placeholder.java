@@ -3,9 +3,9 @@ package io.pgbaton.notifier.template;
 import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.Severity;
 import io.pgbaton.contracts.id.NodeId;
-import io.pgbaton.notifier.endpoint.HttpEndpoint.Telling;
-import io.pgbaton.notifier.incident.Turn;
-import io.pgbaton.notifier.wording.Wording;
+import io.pgbaton.notifier.endpoint.HttpReceiver.MessageContext;
+import io.pgbaton.notifier.incident.IncidentTransition;
+import io.pgbaton.notifier.wording.EventMessage;
 import java.net.URI;
 import java.util.Arrays;
 import java.util.Locale;
@@ -18,38 +18,38 @@ import java.util.function.Function;
 enum Placeholder {
     TITLE(
             "one-line summary with the cluster and the event",
-            telling -> Wording.of(event(telling)).title()),
-    DETAILS("description of the event", telling -> Wording.of(event(telling)).sentence()),
-    CLUSTER("cluster name", telling -> event(telling).cluster().name()),
-    NODE("node ID, or empty", telling -> {
-        NodeId node = event(telling).subject().node();
+            context -> EventMessage.of(event(context)).title()),
+    DETAILS("description of the event", context -> EventMessage.of(event(context)).sentence()),
+    CLUSTER("cluster name", context -> event(context).cluster().name()),
+    NODE("node ID, or empty", context -> {
+        NodeId node = event(context).subject().node();
         return node == null ? "" : node.toString();
     }),
-    EVENT("event type", telling -> event(telling).subject().kind()),
+    EVENT("event type", context -> event(context).subject().kind()),
     ID(
             "delivery ID, which is the same for every attempt",
-            telling -> telling.delivery().id()),
+            context -> context.delivery().id()),
     INCIDENT(
             "incident key, which is the same for all messages about one problem",
-            telling -> telling.notice().key().text()),
-    STATE("alerting, or ok when resolved", telling -> telling.notice().turn() == Turn.RESOLVES ? "ok" : "alerting"),
+            context -> context.notice().key().text()),
+    STATE("alerting, or ok when resolved", context -> context.notice().transition() == IncidentTransition.RESOLVES ? "ok" : "alerting"),
     SEVERITY(
             "critical, error, warning or info",
-            telling -> Wording.level(telling.notice().severity())),
+            context -> EventMessage.level(context.notice().severity())),
     PRIORITY(
             "number from 1 to 5, where 5 is critical",
-            telling -> priority(telling.notice().severity())),
-    TIME("time of the event in UTC", telling -> event(telling).at().toString()),
+            context -> priority(context.notice().severity())),
+    TIME("time of the event in UTC", context -> event(context).at().toString()),
     LINK(
             "link to the web UI, or empty",
-            telling -> telling.link().map(URI::toString).orElse("")),
-    SUBSCRIPTION("subscription name", telling -> telling.delivery().subscription());
+            context -> context.link().map(URI::toString).orElse("")),
+    SUBSCRIPTION("subscription name", context -> context.delivery().subscription());
 
-    private final String meaning;
-    private final Function<Telling, String> value;
+    private final String description;
+    private final Function<MessageContext, String> value;
 
-    Placeholder(String meaning, Function<Telling, String> value) {
-        this.meaning = meaning;
+    Placeholder(String description, Function<MessageContext, String> value) {
+        this.description = description;
         this.value = value;
     }
 
@@ -63,23 +63,23 @@ enum Placeholder {
         };
     }
 
-    private static ClusterEvent event(Telling telling) {
-        return telling.delivery().event();
+    private static ClusterEvent event(MessageContext context) {
+        return context.delivery().event();
     }
 
-    String word() {
+    String key() {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    String meaning() {
-        return meaning;
+    String description() {
+        return description;
     }
 
-    String value(Telling telling) {
-        return value.apply(telling);
+    String value(MessageContext context) {
+        return value.apply(context);
     }
 
-    static Optional<Placeholder> named(String word) {
-        return Arrays.stream(values()).filter(each -> each.word().equals(word)).findFirst();
+    static Optional<Placeholder> named(String key) {
+        return Arrays.stream(values()).filter(each -> each.key().equals(key)).findFirst();
     }
 }

@@ -1,6 +1,6 @@
 package io.pgbaton.notifier.template;
 
-import io.pgbaton.notifier.endpoint.HttpEndpoint.Telling;
+import io.pgbaton.notifier.endpoint.HttpReceiver.MessageContext;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -10,42 +10,42 @@ import java.util.stream.Collectors;
 /// A message template with `${…}` placeholders.
 public record Template(String text) {
 
-    private static final Pattern PLACE = Pattern.compile("\\$\\{([^{}]*)}");
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{([^{}]*)}");
     private static final String DATA = "data.";
 
     /// Returns an error message if the template uses an unknown placeholder.
     Optional<String> problem() {
-        return PLACE.matcher(text)
+        return PLACEHOLDER.matcher(text)
                 .results()
-                .map(place -> place.group(1))
+                .map(placeholder -> placeholder.group(1))
                 .filter(name ->
                         !name.startsWith(DATA) && Placeholder.named(name).isEmpty())
                 .findFirst()
                 .map(name -> "${" + name + "} is not a valid placeholder; valid placeholders are "
                         + Arrays.stream(Placeholder.values())
-                                .map(Placeholder::word)
+                                .map(Placeholder::key)
                                 .collect(Collectors.joining(", "))
                         + " and data.NAME");
     }
 
-    public String filledIn(Telling telling) {
+    public String render(MessageContext context) {
         StringBuilder filled = new StringBuilder();
-        Matcher place = PLACE.matcher(text);
-        while (place.find()) {
-            place.appendReplacement(filled, Matcher.quoteReplacement(value(place.group(1), telling)));
+        Matcher placeholder = PLACEHOLDER.matcher(text);
+        while (placeholder.find()) {
+            placeholder.appendReplacement(filled, Matcher.quoteReplacement(value(placeholder.group(1), context)));
         }
-        return place.appendTail(filled).toString();
+        return placeholder.appendTail(filled).toString();
     }
 
     /// Whether the template is a single numeric placeholder, which is rendered as a JSON number.
     boolean isNumber() {
-        return text.equals("${" + Placeholder.PRIORITY.word() + "}");
+        return text.equals("${" + Placeholder.PRIORITY.key() + "}");
     }
 
-    private static String value(String name, Telling telling) {
+    private static String value(String name, MessageContext context) {
         return name.startsWith(DATA)
-                ? telling.delivery().event().outcome().data().getOrDefault(name.substring(DATA.length()), "")
-                : Placeholder.named(name).map(place -> place.value(telling)).orElse("");
+                ? context.delivery().event().outcome().data().getOrDefault(name.substring(DATA.length()), "")
+                : Placeholder.named(name).map(placeholder -> placeholder.value(context)).orElse("");
     }
 
     /// Hides the text, which may contain secrets.

@@ -6,20 +6,20 @@ import com.fasterxml.jackson.databind.node.IntNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import io.pgbaton.notifier.endpoint.HttpEndpoint.Telling;
+import io.pgbaton.notifier.endpoint.HttpReceiver.MessageContext;
 import io.pgbaton.notifier.post.HttpAddress;
-import io.pgbaton.notifier.post.Post;
+import io.pgbaton.notifier.post.PostRequest;
 
 /// The body of a templated request.
 sealed interface TemplateBody {
 
-    Post post(HttpAddress to, Telling telling);
+    PostRequest post(HttpAddress to, MessageContext context);
 
     record Text(Template text) implements TemplateBody {
 
         @Override
-        public Post post(HttpAddress to, Telling telling) {
-            return Post.of(to, "text/plain; charset=utf-8", text.filledIn(telling));
+        public PostRequest post(HttpAddress to, MessageContext context) {
+            return PostRequest.of(to, "text/plain; charset=utf-8", text.render(context));
         }
     }
 
@@ -27,29 +27,29 @@ sealed interface TemplateBody {
     record Json(JsonNode tree) implements TemplateBody {
 
         @Override
-        public Post post(HttpAddress to, Telling telling) {
-            return Post.json(to, filledIn(tree, telling));
+        public PostRequest post(HttpAddress to, MessageContext context) {
+            return PostRequest.json(to, render(tree, context));
         }
 
-        private static JsonNode filledIn(JsonNode node, Telling telling) {
+        private static JsonNode render(JsonNode node, MessageContext context) {
             return switch (node) {
-                case TextNode text -> filledIn(new Template(text.textValue()), telling);
-                case ObjectNode names -> {
+                case TextNode text -> render(new Template(text.textValue()), context);
+                case ObjectNode object -> {
                     ObjectNode filled = JsonNodeFactory.instance.objectNode();
-                    names.properties().forEach(each -> filled.set(each.getKey(), filledIn(each.getValue(), telling)));
+                    object.properties().forEach(each -> filled.set(each.getKey(), render(each.getValue(), context)));
                     yield filled;
                 }
                 case ArrayNode elements -> {
                     ArrayNode filled = JsonNodeFactory.instance.arrayNode();
-                    elements.forEach(each -> filled.add(filledIn(each, telling)));
+                    elements.forEach(each -> filled.add(render(each, context)));
                     yield filled;
                 }
                 default -> node;
             };
         }
 
-        private static JsonNode filledIn(Template template, Telling telling) {
-            String text = template.filledIn(telling);
+        private static JsonNode render(Template template, MessageContext context) {
+            String text = template.render(context);
             return template.isNumber() ? IntNode.valueOf(Integer.parseInt(text)) : TextNode.valueOf(text);
         }
 

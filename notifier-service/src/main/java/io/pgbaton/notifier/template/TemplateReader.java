@@ -1,8 +1,8 @@
 package io.pgbaton.notifier.template;
 
-import io.pgbaton.notifier.config.section.InvalidSubscriptions;
+import io.pgbaton.notifier.config.section.InvalidSubscriptionsException;
 import io.pgbaton.notifier.config.section.SecretReader;
-import io.pgbaton.notifier.config.section.Section;
+import io.pgbaton.notifier.config.section.ConfigNode;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -11,8 +11,8 @@ import java.util.stream.Collectors;
 public final class TemplateReader {
 
     /// The list of placeholders, for key descriptions.
-    public static final String PLACES = Arrays.stream(Placeholder.values())
-            .map(each -> "${" + each.word() + "} (" + each.meaning() + ")")
+    public static final String PLACEHOLDER_HELP = Arrays.stream(Placeholder.values())
+            .map(each -> "${" + each.key() + "} (" + each.description() + ")")
             .collect(Collectors.joining(", "));
 
     private final SecretReader secrets;
@@ -22,21 +22,21 @@ public final class TemplateReader {
     }
 
     /// Resolves secret references immediately. Other placeholders are expanded at delivery time.
-    public Template read(Section section, String text) throws InvalidSubscriptions {
+    public Template read(ConfigNode section, String text) throws InvalidSubscriptionsException {
         // Errors quote the template, so validate it before inserting secrets.
         Optional<String> problem = new Template(SecretReader.withoutReferences(text)).problem();
         if (problem.isPresent()) {
-            throw section.wrong(problem.get());
+            throw section.invalid(problem.get());
         }
-        Template template = new Template(secrets.filledIn(section, text));
+        Template template = new Template(secrets.interpolate(section, text));
         if (template.problem().isPresent()) {
-            throw section.wrong("a referenced secret contains ${…}, which would be expanded as a placeholder");
+            throw section.invalid("a referenced secret contains ${…}, which would be expanded as a placeholder");
         }
         return template;
     }
 
     /// Returns empty if the key is absent.
-    public Optional<Template> optional(Section section) throws InvalidSubscriptions {
-        return section.isThere() ? Optional.of(read(section, section.text())) : Optional.empty();
+    public Optional<Template> optional(ConfigNode section) throws InvalidSubscriptionsException {
+        return section.isPresent() ? Optional.of(read(section, section.text())) : Optional.empty();
     }
 }

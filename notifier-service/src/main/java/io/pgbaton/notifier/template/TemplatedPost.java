@@ -1,30 +1,30 @@
 package io.pgbaton.notifier.template;
 
 import io.pgbaton.contracts.text.PrintableText;
-import io.pgbaton.notifier.delivery.Target;
-import io.pgbaton.notifier.endpoint.HttpEndpoint;
+import io.pgbaton.notifier.delivery.ReceiverId;
+import io.pgbaton.notifier.endpoint.HttpReceiver;
 import io.pgbaton.notifier.post.HttpAddress;
-import io.pgbaton.notifier.post.Post;
+import io.pgbaton.notifier.post.PostRequest;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
 /// A generic HTTP receiver whose headers and body are templates.
 record TemplatedPost(String name, HttpAddress address, Map<String, Template> headers, TemplateBody body)
-        implements HttpEndpoint {
+        implements HttpReceiver {
 
     TemplatedPost {
         headers = Map.copyOf(headers);
     }
 
     @Override
-    public Target target() {
-        return new Target("post", name);
+    public ReceiverId target() {
+        return new ReceiverId("post", name);
     }
 
     @Override
-    public Post post(Telling telling) {
+    public PostRequest post(MessageContext context) {
         Map<String, String> filled = new LinkedHashMap<>();
-        headers.forEach((header, value) -> filled.put(header, PrintableText.of(value.filledIn(telling))));
-        return body.post(address, telling).with(filled);
+        headers.forEach((header, value) -> filled.put(header, PrintableText.of(value.render(context))));
+        return body.post(address, context).with(filled);
     }
 }

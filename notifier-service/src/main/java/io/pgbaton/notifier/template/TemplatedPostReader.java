@@ -5,13 +5,13 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import io.pgbaton.notifier.config.section.EndpointReader;
+import io.pgbaton.notifier.config.section.ReceiverReader;
 import io.pgbaton.notifier.config.section.HttpAddressReader;
-import io.pgbaton.notifier.config.section.InvalidSubscriptions;
-import io.pgbaton.notifier.config.section.KnownKey;
+import io.pgbaton.notifier.config.section.InvalidSubscriptionsException;
+import io.pgbaton.notifier.config.section.KeyDefinition;
 import io.pgbaton.notifier.config.section.SecretReader;
-import io.pgbaton.notifier.config.section.Section;
-import io.pgbaton.notifier.endpoint.Endpoint;
+import io.pgbaton.notifier.config.section.ConfigNode;
+import io.pgbaton.notifier.endpoint.NotificationReceiver;
 import io.pgbaton.notifier.post.HttpAddress;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /// Parses a `post` entry under `to`.
-public final class TemplatedPostReader implements EndpointReader {
+public final class TemplatedPostReader implements ReceiverReader {
 
     private static final String HEADER = "[A-Za-z0-9-]+";
 
@@ -36,50 +36,50 @@ public final class TemplatedPostReader implements EndpointReader {
     }
 
     @Override
-    public List<KnownKey> keys() {
+    public List<KeyDefinition> keys() {
         return HttpAddressReader.keysWith(
-                KnownKey.text("post", "URL to post the rendered template to"),
-                new KnownKey(
-                        "json", KnownKey.Form.TREE, "JSON body; its strings can use these placeholders: " + TemplateReader.PLACES),
-                KnownKey.text("text", "plain-text body; an alternative to json"),
-                KnownKey.map("headers", "HTTP headers, with the same placeholders; specify secrets as ${env:NAME} or ${file:PATH}"));
+                KeyDefinition.text("post", "URL to post the rendered template to"),
+                new KeyDefinition(
+                        "json", KeyDefinition.ValueType.TREE, "JSON body; its strings can use these placeholders: " + TemplateReader.PLACEHOLDER_HELP),
+                KeyDefinition.text("text", "plain-text body; an alternative to json"),
+                KeyDefinition.map("headers", "HTTP headers, with the same placeholders; specify secrets as ${env:NAME} or ${file:PATH}"));
     }
 
     @Override
-    public List<Endpoint> read(Section to) throws InvalidSubscriptions {
-        Section key = to.at("post");
+    public List<NotificationReceiver> read(ConfigNode to) throws InvalidSubscriptionsException {
+        ConfigNode key = to.at("post");
         HttpAddress address = addresses.read(to, key);
         Map<String, Template> headers = new LinkedHashMap<>();
         for (Map.Entry<String, String> header : to.at("headers").texts(HEADER).entrySet()) {
-            Section value = to.at("headers").at(header.getKey());
+            ConfigNode value = to.at("headers").at(header.getKey());
             if (SECRET.matcher(header.getKey()).matches() && !header.getValue().contains("${")) {
-                throw value.wrong("inline secrets are not allowed; use ${env:NAME} or ${file:PATH}");
+                throw value.invalid("inline secrets are not allowed; use ${env:NAME} or ${file:PATH}");
             }
             headers.put(header.getKey(), templates.read(value, header.getValue()));
         }
         return List.of(new TemplatedPost(HttpAddressReader.name(to, key, address), address, headers, body(to)));
     }
 
-    private TemplateBody body(Section to) throws InvalidSubscriptions {
-        Section json = to.at("json");
-        Section text = to.at("text");
-        if (json.isThere() == text.isThere()) {
-            throw to.wrong("a post receiver requires exactly one of json and text");
+    private TemplateBody body(ConfigNode to) throws InvalidSubscriptionsException {
+        ConfigNode json = to.at("json");
+        ConfigNode text = to.at("text");
+        if (json.isPresent() == text.isPresent()) {
+            throw to.invalid("a post receiver requires exactly one of json and text");
         }
-        return json.isThere()
+        return json.isPresent()
                 ? new TemplateBody.Json(tree(json, json.node()))
                 : new TemplateBody.Text(templates.read(text, text.text()));
     }
 
-    private JsonNode tree(Section section, JsonNode node) throws InvalidSubscriptions {
+    private JsonNode tree(ConfigNode section, JsonNode node) throws InvalidSubscriptionsException {
         switch (node) {
             case TextNode text -> {
                 return TextNode.valueOf(
                         templates.read(section, text.textValue()).text());
             }
-            case ObjectNode names -> {
+            case ObjectNode object -> {
                 ObjectNode read = JsonNodeFactory.instance.objectNode();
-                for (Map.Entry<String, JsonNode> each : names.properties()) {
+                for (Map.Entry<String, JsonNode> each : object.properties()) {
                     read.set(each.getKey(), tree(section.at(each.getKey()), each.getValue()));
                 }
                 return read;

@@ -5,18 +5,18 @@ import io.pgbaton.contracts.json.CloudEvents;
 import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.notifier.delivery.AttemptOutcome;
 import io.pgbaton.notifier.delivery.Delivery;
-import io.pgbaton.notifier.delivery.Target;
-import io.pgbaton.notifier.endpoint.Endpoint;
-import io.pgbaton.notifier.endpoint.HttpEndpoint;
-import io.pgbaton.notifier.endpoint.Transport;
+import io.pgbaton.notifier.delivery.ReceiverId;
+import io.pgbaton.notifier.endpoint.NotificationReceiver;
+import io.pgbaton.notifier.endpoint.HttpReceiver;
+import io.pgbaton.notifier.endpoint.DeliveryTransport;
 import java.nio.charset.StandardCharsets;
 
 /// A receiver that copies events to a user's topic in the same Kafka cluster.
-record KafkaTopic(String topic) implements Endpoint {
+record KafkaTopic(String topic) implements NotificationReceiver {
 
     @Override
-    public Target target() {
-        return new Target("topic", topic);
+    public ReceiverId target() {
+        return new ReceiverId("topic", topic);
     }
 
     @Override
@@ -25,13 +25,13 @@ record KafkaTopic(String topic) implements Endpoint {
     }
 
     @Override
-    public Preview preview(HttpEndpoint.Telling telling) {
-        ClusterEvent event = telling.delivery().event();
+    public Preview preview(HttpReceiver.MessageContext context) {
+        ClusterEvent event = context.delivery().event();
         return new Preview(CloudEvents.kafkaHeaders(event), new String(JsonCodec.write(event), StandardCharsets.UTF_8));
     }
 
     @Override
-    public AttemptOutcome deliver(Delivery delivery, Transport transport) {
+    public AttemptOutcome deliver(Delivery delivery, DeliveryTransport transport) {
         return transport.ways().records().write(topic, delivery.event());
     }
 }

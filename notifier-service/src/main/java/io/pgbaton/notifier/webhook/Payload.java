@@ -4,7 +4,7 @@ import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.json.CloudEvents;
 import io.pgbaton.notifier.post.HttpAddress;
-import io.pgbaton.notifier.post.Post;
+import io.pgbaton.notifier.post.PostRequest;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /// The formats in which a webhook can carry an event.
-public enum Payload {
+public enum WebhookFormat {
     /// CloudEvents 1.0 structured mode: the envelope and the event in one JSON object.
     STRUCTURED,
     /// CloudEvents binary mode: the envelope in `ce-*` headers and the event in the body.
@@ -24,47 +24,47 @@ public enum Payload {
     /// The payload that Standard Webhooks recommends: `type`, `timestamp` and `data`.
     STANDARD;
 
-    private static final int MOST_RECENT = 500;
-    private static final Map<String, Written> RECENT = Collections.synchronizedMap(new LinkedHashMap<>() {
+    private static final int CACHE_SIZE = 500;
+    private static final Map<String, Serialized> CACHE = Collections.synchronizedMap(new LinkedHashMap<>() {
         @Override
-        protected boolean removeEldestEntry(Map.Entry<String, Written> eldest) {
-            return size() > MOST_RECENT;
+        protected boolean removeEldestEntry(Map.Entry<String, Serialized> eldest) {
+            return size() > CACHE_SIZE;
         }
     });
 
-    public String word() {
+    public String configValue() {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    Post post(HttpAddress to, ClusterEvent event) {
+    PostRequest post(HttpAddress to, ClusterEvent event) {
         return switch (this) {
-            case STRUCTURED -> Post.of(to, "application/cloudevents+json; charset=utf-8", structured(event));
+            case STRUCTURED -> PostRequest.of(to, "application/cloudevents+json; charset=utf-8", structured(event));
             case BATCH -> batch(to, List.of(event));
-            case BINARY -> Post.json(to, event).with(headers(event));
-            case STANDARD -> Post.json(to, standard(event));
+            case BINARY -> PostRequest.json(to, event).with(headers(event));
+            case STANDARD -> PostRequest.json(to, standard(event));
         };
     }
 
-    static Post batch(HttpAddress to, List<ClusterEvent> events) {
-        return Post.of(
+    static PostRequest batch(HttpAddress to, List<ClusterEvent> events) {
+        return PostRequest.of(
                 to,
                 "application/cloudevents-batch+json; charset=utf-8",
-                events.stream().map(Payload::structured).collect(Collectors.joining(",", "[", "]")));
+                events.stream().map(WebhookFormat::structured).collect(Collectors.joining(",", "[", "]")));
     }
 
     /// Caches the JSON, because many receivers get the same event at about the same time.
     @SuppressWarnings("ReferenceEquality")
     private static String structured(ClusterEvent event) {
-        Written known = RECENT.get(event.id());
-        if (known != null && known.event.equals(event)) {
-            return known.text;
+        Serialized cached = CACHE.get(event.id());
+        if (cached != null && cached.event.equals(event)) {
+            return cached.text;
         }
         String text = new String(CloudEvents.structured(event), StandardCharsets.UTF_8);
-        RECENT.put(event.id(), new Written(event, text));
+        CACHE.put(event.id(), new Serialized(event, text));
         return text;
     }
 
-    private record Written(ClusterEvent event, String text) {}
+    private record Serialized(ClusterEvent event, String text) {}
 
     private static Map<String, String> headers(ClusterEvent event) {
         Map<String, String> headers = new LinkedHashMap<>();

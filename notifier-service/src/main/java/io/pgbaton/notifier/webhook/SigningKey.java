@@ -19,28 +19,28 @@ import javax.crypto.spec.SecretKeySpec;
 /// A webhook signing key as defined by Standard Webhooks 1.0: a shared secret or an Ed25519 private key.
 public record SigningKey(Scheme scheme, Secret secret) {
 
-    private static final int SEED = 32;
-    private static final Map<Secret, Mac> READY = new ConcurrentHashMap<>();
+    private static final int SEED_BYTES = 32;
+    private static final Map<Secret, Mac> INITIALIZED_MACS = new ConcurrentHashMap<>();
 
     public enum Scheme {
         HMAC_SHA256("v1", "whsec_", 24, 64),
         /// The seed, optionally followed by the public key, as many libraries store it.
-        ED25519("v1a", "whsk_", SEED, 2 * SEED);
+        ED25519("v1a", "whsk_", SEED_BYTES, 2 * SEED_BYTES);
 
         private final String version;
         private final String prefix;
-        private final int shortest;
-        private final int longest;
+        private final int minLength;
+        private final int maxLength;
 
-        Scheme(String version, String prefix, int shortest, int longest) {
+        Scheme(String version, String prefix, int minLength, int maxLength) {
             this.version = version;
             this.prefix = prefix;
-            this.shortest = shortest;
-            this.longest = longest;
+            this.minLength = minLength;
+            this.maxLength = maxLength;
         }
 
-        private boolean takes(int length) {
-            return this == ED25519 ? length == shortest || length == longest : length >= shortest && length <= longest;
+        private boolean acceptsLength(int length) {
+            return this == ED25519 ? length == minLength || length == maxLength : length >= minLength && length <= maxLength;
         }
     }
 
@@ -49,7 +49,7 @@ public record SigningKey(Scheme scheme, Secret secret) {
         for (Scheme scheme : Scheme.values()) {
             if (text.startsWith(scheme.prefix)) {
                 return decoded(text.substring(scheme.prefix.length()))
-                        .filter(bytes -> scheme.takes(bytes.length))
+                        .filter(bytes -> scheme.acceptsLength(bytes.length))
                         .map(bytes -> new SigningKey(scheme, new Secret(bytes)));
             }
         }
@@ -89,21 +89,21 @@ public record SigningKey(Scheme scheme, Secret secret) {
 
     /// Clones an initialized `Mac`, because initialization costs more than signing a typical message.
     private byte[] hmac(byte[] signed) throws GeneralSecurityException {
-        Mac ready = READY.get(secret);
-        if (ready == null) {
-            ready = Mac.getInstance("HmacSHA256");
-            ready.init(new SecretKeySpec(secret.bytes(), "HmacSHA256"));
-            READY.put(secret, ready);
+        Mac prototype = INITIALIZED_MACS.get(secret);
+        if (prototype == null) {
+            prototype = Mac.getInstance("HmacSHA256");
+            prototype.init(new SecretKeySpec(secret.bytes(), "HmacSHA256"));
+            INITIALIZED_MACS.put(secret, prototype);
         }
         try {
-            return ((Mac) ready.clone()).doFinal(signed);
+            return ((Mac) prototype.clone()).doFinal(signed);
         } catch (CloneNotSupportedException e) {
             throw new GeneralSecurityException("The HmacSHA256 provider does not support cloning", e);
         }
     }
 
     private byte[] ed25519(byte[] signed) throws GeneralSecurityException {
-        byte[] seed = Arrays.copyOf(secret.bytes(), SEED);
+        byte[] seed = Arrays.copyOf(secret.bytes(), SEED_BYTES);
         Signature signature = Signature.getInstance("Ed25519");
         signature.initSign(KeyFactory.getInstance("Ed25519")
                 .generatePrivate(new EdECPrivateKeySpec(NamedParameterSpec.ED25519, seed)));

@@ -1,12 +1,12 @@
 package io.pgbaton.notifier.webhook;
 
-import io.pgbaton.notifier.config.section.EndpointReader;
+import io.pgbaton.notifier.config.section.ReceiverReader;
 import io.pgbaton.notifier.config.section.HttpAddressReader;
-import io.pgbaton.notifier.config.section.InvalidSubscriptions;
-import io.pgbaton.notifier.config.section.KnownKey;
+import io.pgbaton.notifier.config.section.InvalidSubscriptionsException;
+import io.pgbaton.notifier.config.section.KeyDefinition;
 import io.pgbaton.notifier.config.section.SecretReader;
-import io.pgbaton.notifier.config.section.Section;
-import io.pgbaton.notifier.endpoint.Endpoint;
+import io.pgbaton.notifier.config.section.ConfigNode;
+import io.pgbaton.notifier.endpoint.NotificationReceiver;
 import io.pgbaton.notifier.post.HttpAddress;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -15,10 +15,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /// Parses a `webhook` entry under `to`.
-public final class WebhookReader implements EndpointReader {
+public final class WebhookReader implements ReceiverReader {
 
     private static final String FORMATS =
-            Arrays.stream(Payload.values()).map(Payload::word).collect(Collectors.joining(", "));
+            Arrays.stream(WebhookFormat.values()).map(WebhookFormat::configValue).collect(Collectors.joining(", "));
 
     private final SecretReader secrets;
     private final HttpAddressReader addresses;
@@ -29,19 +29,19 @@ public final class WebhookReader implements EndpointReader {
     }
 
     @Override
-    public List<KnownKey> keys() {
+    public List<KeyDefinition> keys() {
         return HttpAddressReader.keysWith(
-                KnownKey.text("webhook", "URL to post events to"),
-                KnownKey.texts("secret", "references to signing keys (whsec_… or whsk_…); list several to rotate them"),
-                KnownKey.texts("secret-file", "file with one or more signing keys, one per line"),
-                KnownKey.text("format", "payload format: " + FORMATS + " (default " + Payload.STRUCTURED.word() + ")"),
-                new KnownKey(
-                        "per-second", KnownKey.Form.NUMBER, "maximum deliveries per second (default: unlimited)"));
+                KeyDefinition.text("webhook", "URL to post events to"),
+                KeyDefinition.texts("secret", "references to signing keys (whsec_… or whsk_…); list several to rotate them"),
+                KeyDefinition.texts("secret-file", "file with one or more signing keys, one per line"),
+                KeyDefinition.text("format", "payload format: " + FORMATS + " (default " + WebhookFormat.STRUCTURED.configValue() + ")"),
+                new KeyDefinition(
+                        "per-second", KeyDefinition.ValueType.NUMBER, "maximum deliveries per second (default: unlimited)"));
     }
 
     @Override
-    public List<Endpoint> read(Section to) throws InvalidSubscriptions {
-        Section key = to.at("webhook");
+    public List<NotificationReceiver> read(ConfigNode to) throws InvalidSubscriptionsException {
+        ConfigNode key = to.at("webhook");
         HttpAddress address = addresses.read(to, key);
         return List.of(new Webhook(
                 HttpAddressReader.name(to, key, address),
@@ -51,36 +51,36 @@ public final class WebhookReader implements EndpointReader {
                 to.at("per-second").number(0, 1, 100_000)));
     }
 
-    private static Payload payload(Section format) throws InvalidSubscriptions {
+    private static WebhookFormat payload(ConfigNode format) throws InvalidSubscriptionsException {
         Optional<String> word = format.optionalText();
         if (word.isEmpty()) {
-            return Payload.STRUCTURED;
+            return WebhookFormat.STRUCTURED;
         }
-        return Arrays.stream(Payload.values())
-                .filter(payload -> payload.word().equals(word.get()))
+        return Arrays.stream(WebhookFormat.values())
+                .filter(payload -> payload.configValue().equals(word.get()))
                 .findFirst()
-                .orElseThrow(() -> format.wrong("\"" + word.get() + "\" is not one of " + FORMATS));
+                .orElseThrow(() -> format.invalid("\"" + word.get() + "\" is not one of " + FORMATS));
     }
 
-    private List<SigningKey> signingKeys(Section to) throws InvalidSubscriptions {
+    private List<SigningKey> signingKeys(ConfigNode to) throws InvalidSubscriptionsException {
         List<SigningKey> keys = new ArrayList<>();
-        for (Section reference : to.at("secret").each()) {
+        for (ConfigNode reference : to.at("secret").elements()) {
             keys.add(key(reference, secrets.referenced(reference)));
         }
-        for (Section file : to.at("secret-file").each()) {
+        for (ConfigNode file : to.at("secret-file").elements()) {
             for (String line : secrets.lines(file)) {
                 keys.add(key(file, line));
             }
         }
         if (keys.isEmpty()) {
-            throw to.wrong("a webhook requires a signing secret: set secret: ${env:NAME} or secret-file");
+            throw to.invalid("a webhook requires a signing secret: set secret: ${env:NAME} or secret-file");
         }
         return keys;
     }
 
-    private static SigningKey key(Section section, String text) throws InvalidSubscriptions {
+    private static SigningKey key(ConfigNode section, String text) throws InvalidSubscriptionsException {
         return SigningKey.parse(text)
-                .orElseThrow(() -> section.wrong("the secret must be whsec_ followed by 24 to 64 bytes in base64, or"
+                .orElseThrow(() -> section.invalid("the secret must be whsec_ followed by 24 to 64 bytes in base64, or"
                         + " whsk_ followed by a 32-byte or 64-byte Ed25519 key"));
     }
 }

@@ -9,14 +9,14 @@ import java.util.Locale;
 /// A one-line summary that fits a phone's lock screen: the cluster, a label and the event's details.
 public record SubjectLine(String text) {
 
-    private static final int LONGEST = 110;
+    private static final int MAX_LENGTH = 110;
 
     public static SubjectLine of(ClusterEvent event) {
         String cluster = "[" + event.cluster().name() + "] ";
         Term term = event.subject().term();
-        String underTerm = term.isAbove(Term.NONE) ? " (term " + term + ")" : "";
-        int room = LONGEST - cluster.length() - underTerm.length();
-        return new SubjectLine(cluster + shortened(label(event) + ": " + words(event), room) + underTerm);
+        String termSuffix = term.isAbove(Term.NONE) ? " (term " + term + ")" : "";
+        int maxLength = MAX_LENGTH - cluster.length() - termSuffix.length();
+        return new SubjectLine(cluster + shortened(label(event) + ": " + description(event), maxLength) + termSuffix);
     }
 
     /// Returns a short label for the event type, in upper case for errors and critical events.
@@ -27,8 +27,8 @@ public record SubjectLine(String text) {
         if (!event.outcome().successful()) {
             return label + " FAILED";
         }
-        boolean loud = event.outcome().severity().compareTo(Severity.ERROR) >= 0;
-        return loud ? label.toUpperCase(Locale.ROOT) : label;
+        boolean severe = event.outcome().severity().compareTo(Severity.ERROR) >= 0;
+        return severe ? label.toUpperCase(Locale.ROOT) : label;
     }
 
     private static String labelOf(EventKind kind) {
@@ -46,7 +46,7 @@ public record SubjectLine(String text) {
 
     /// Returns the event's details, or its type's description if it has none. Line breaks are removed because they
     /// would end an email header.
-    private static String words(ClusterEvent event) {
+    private static String description(ClusterEvent event) {
         String details =
                 event.outcome().details().replaceAll("\\p{Cntrl}+", " ").strip();
         if (!details.isEmpty()) {
@@ -55,12 +55,12 @@ public record SubjectLine(String text) {
         return event.knownKind().map(EventKind::meaning).orElse("no details");
     }
 
-    private static String shortened(String text, int room) {
-        if (text.length() <= room) {
+    private static String shortened(String text, int maxLength) {
+        if (text.length() <= maxLength) {
             return text;
         }
-        int space = text.lastIndexOf(' ', room - 1);
-        int end = space > room / 2 ? space : room - 1;
+        int space = text.lastIndexOf(' ', maxLength - 1);
+        int end = space > maxLength / 2 ? space : maxLength - 1;
         // Do not split a surrogate pair.
         return text.substring(0, Character.isHighSurrogate(text.charAt(end - 1)) ? end - 1 : end) + "…";
     }

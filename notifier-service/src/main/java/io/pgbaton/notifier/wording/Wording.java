@@ -14,14 +14,14 @@ import java.util.TreeMap;
 
 /// The human-readable form of an event: a one-line `title`, a `sentence` that describes it, standard `facts` such
 /// as the cluster and time, and the event's `data` in a stable order.
-public record Wording(String title, String sentence, Map<String, String> facts, Map<String, String> data) {
+public record EventMessage(String title, String sentence, Map<String, String> facts, Map<String, String> data) {
 
-    private static final DateTimeFormatter WHEN = DateTimeFormatter.ofPattern(
+    private static final DateTimeFormatter TIME_FORMAT = DateTimeFormatter.ofPattern(
                     "EEE d MMM uuuu HH:mm:ss.SSS 'UTC'", Locale.ENGLISH)
             .withZone(ZoneOffset.UTC);
 
-    public static Wording of(ClusterEvent event) {
-        return new Wording(
+    public static EventMessage of(ClusterEvent event) {
+        return new EventMessage(
                 SubjectLine.of(event).text(),
                 sentence(event),
                 facts(event),
@@ -37,13 +37,13 @@ public record Wording(String title, String sentence, Map<String, String> facts, 
     }
 
     /// Returns the facts and data, limited in number and length for receivers with size limits.
-    public Map<String, String> shortened(int most, int longest) {
+    public Map<String, String> shortened(int maxEntries, int maxLength) {
         Map<String, String> all = new LinkedHashMap<>(facts);
         data.forEach(all::putIfAbsent);
         Map<String, String> shortened = new LinkedHashMap<>();
         all.entrySet().stream()
-                .limit(most)
-                .forEach(fact -> shortened.put(fact.getKey(), PrintableText.shortened(fact.getValue(), longest)));
+                .limit(maxEntries)
+                .forEach(fact -> shortened.put(fact.getKey(), PrintableText.shortened(fact.getValue(), maxLength)));
         return shortened;
     }
 
@@ -51,7 +51,7 @@ public record Wording(String title, String sentence, Map<String, String> facts, 
         String details = event.outcome().details().strip();
         String meaning = event.knownKind().map(EventKind::meaning).orElse("");
         if (details.isEmpty()) {
-            return meaning.isEmpty() ? event.subject().kind() : capital(meaning) + ".";
+            return meaning.isEmpty() ? event.subject().kind() : capitalize(meaning) + ".";
         }
         // Do not capitalize: the text may start with a node name.
         return details + (details.endsWith(".") ? "" : ".");
@@ -63,7 +63,7 @@ public record Wording(String title, String sentence, Map<String, String> facts, 
         if (event.subject().node() != null) {
             facts.put("Node", event.subject().node().toString());
         }
-        facts.put("When", WHEN.format(event.at()));
+        facts.put("When", TIME_FORMAT.format(event.at()));
         facts.put("Event", event.subject().kind() + (event.outcome().successful() ? "" : " (failed)"));
         facts.put("Severity", event.outcome().severity().name());
         if (event.subject().term().isAbove(Term.NONE)) {
@@ -76,7 +76,7 @@ public record Wording(String title, String sentence, Map<String, String> facts, 
         return facts;
     }
 
-    private static String capital(String sentence) {
+    private static String capitalize(String sentence) {
         return sentence.substring(0, 1).toUpperCase(Locale.ROOT) + sentence.substring(1);
     }
 }

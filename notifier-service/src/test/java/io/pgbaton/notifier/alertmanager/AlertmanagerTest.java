@@ -7,7 +7,7 @@ import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.notifier.Events;
 import io.pgbaton.notifier.contract.ContractServer;
-import io.pgbaton.notifier.contract.ContractServer.Answer;
+import io.pgbaton.notifier.contract.ContractServer.Reply;
 import io.pgbaton.notifier.contract.ContractServer.Request;
 import io.pgbaton.notifier.contract.JsonShape;
 import io.pgbaton.notifier.delivery.AttemptOutcome;
@@ -26,18 +26,18 @@ class AlertmanagerTest {
             10_000,
             JsonShape.fields()
                     .with("labels", JsonShape.map(LABEL, JsonShape.text(100_000)))
-                    .may("annotations", JsonShape.map(LABEL, JsonShape.text(100_000)))
-                    .may("startsAt", JsonShape.time())
-                    .may("endsAt", JsonShape.time())
-                    .may("generatorURL", JsonShape.matching("https?://.*")));
+                    .optional("annotations", JsonShape.map(LABEL, JsonShape.text(100_000)))
+                    .optional("startsAt", JsonShape.time())
+                    .optional("endsAt", JsonShape.time())
+                    .optional("generatorURL", JsonShape.matching("https?://.*")));
 
-    private final ContractServer server = new ContractServer(AlertmanagerTest::answer);
+    private final ContractServer server = new ContractServer(AlertmanagerTest::validate);
     private final Alertmanager endpoint =
             new Alertmanager("am", server.address("/alerts/"), Map.of("team", "payments"), true);
 
-    private static Answer answer(Request request) {
+    private static Reply validate(Request request) {
         if (!request.path().equals("/alerts/api/v2/alerts")) {
-            return new Answer(404, "");
+            return new Reply(404, "");
         }
         List<String> problems = new ArrayList<>(request.problems(ALERTS));
         for (JsonNode alert : request.json()) {
@@ -50,7 +50,7 @@ class AlertmanagerTest {
                 problems.add("start time must be before end time");
             }
         }
-        return Answer.unless(problems, 400, new Answer(200, ""));
+        return Reply.unless(problems, 400, new Reply(200, ""));
     }
 
     @AfterEach
@@ -58,33 +58,33 @@ class AlertmanagerTest {
         server.close();
     }
 
-    private JsonNode told(ClusterEvent event) throws InterruptedException {
-        assertThat(ContractServer.tell(endpoint, event)).isEqualTo(new AttemptOutcome.Delivered("HTTP 200"));
+    private JsonNode deliver(ClusterEvent event) throws InterruptedException {
+        assertThat(ContractServer.deliver(endpoint, event)).isEqualTo(new AttemptOutcome.Delivered("HTTP 200"));
         return server.last().json().get(0);
     }
 
     @Test
     void deliversEveryEventType() {
-        assertThat(Events.all()).allSatisfy(this::told);
+        assertThat(Events.all()).allSatisfy(this::deliver);
     }
 
     @Test
     void resolvesAlertWithSameLabels() throws Exception {
-        JsonNode lost = told(Events.of(EventKind.FAILOVER_STARTED, "orders", "primary n1 is lost"));
-        JsonNode worse = told(Events.of(EventKind.FAILOVER_REFUSED, "orders", "no standby can be promoted"));
-        JsonNode over = told(Events.failover("orders"));
+        JsonNode lost = deliver(Events.of(EventKind.FAILOVER_STARTED, "orders", "primary n1 is lost"));
+        JsonNode worse = deliver(Events.of(EventKind.FAILOVER_REFUSED, "orders", "no standby can be promoted"));
+        JsonNode resolved = deliver(Events.failover("orders"));
 
         assertThat(lost.at("/labels/alertname").asText()).isEqualTo("PgbatonPrimaryLost");
         assertThat(lost.at("/labels/severity").asText()).isEqualTo("critical");
         assertThat(lost.at("/labels/team").asText()).isEqualTo("payments");
-        assertThat(List.of(worse.get("labels"), over.get("labels"))).containsOnly(lost.get("labels"));
+        assertThat(List.of(worse.get("labels"), resolved.get("labels"))).containsOnly(lost.get("labels"));
         assertThat(Instant.parse(lost.get("endsAt").asText())).isAfter(ContractServer.NOW.plusSeconds(600));
-        assertThat(Instant.parse(over.get("endsAt").asText())).isBefore(ContractServer.NOW);
+        assertThat(Instant.parse(resolved.get("endsAt").asText())).isBefore(ContractServer.NOW);
     }
 
     @Test
     void oneOffAlertExpiresAutomatically() throws Exception {
-        JsonNode refused = told(Events.of(EventKind.REQUEST_REFUSED, "orders", "no"));
+        JsonNode refused = deliver(Events.of(EventKind.REQUEST_REFUSED, "orders", "no"));
 
         assertThat(Instant.parse(refused.get("endsAt").asText()))
                 .isBetween(ContractServer.NOW, ContractServer.NOW.plusSeconds(3600));
@@ -92,7 +92,7 @@ class AlertmanagerTest {
 
     @Test
     void addsClusterLabelsWithoutOverridingOthers() throws Exception {
-        JsonNode lost = told(Events.of(EventKind.FAILOVER_STARTED, "orders", "primary n1 is lost")
+        JsonNode lost = deliver(Events.of(EventKind.FAILOVER_STARTED, "orders", "primary n1 is lost")
                 .labelled(Map.of("tier", "1", "team", "shop", "severity", "low", "about", "money")));
 
         assertThat(lost.at("/labels/tier").asText()).isEqualTo("1");

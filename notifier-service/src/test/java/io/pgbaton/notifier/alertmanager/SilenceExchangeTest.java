@@ -14,11 +14,11 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-class SilenceExchangeTest {
+class SilenceDiffTest {
 
     private static final Instant NOW = Instant.parse("2026-11-23T12:00:00Z");
     private static final Instant LATER = NOW.plusSeconds(3_600);
-    private static final Map<String, String> OWN = Map.of("team", "payments");
+    private static final Map<String, String> RECEIVER_LABELS = Map.of("team", "payments");
 
     private static Silence silence(String id, Instant until) {
         return new Silence(
@@ -26,17 +26,17 @@ class SilenceExchangeTest {
                 new Silence.Scope(new Glob("orders-*"), new Glob("node_down"), false),
                 NOW.minusSeconds(60),
                 until,
-                new Silence.Because("alice", "new disks"));
+                new Silence.Origin("alice", "new disks"));
     }
 
     /// Returns the silence as Alertmanager lists it after the export.
-    private static SharedSilence copy(String id, String state, Silence silence) {
-        ObjectNode json = JsonCodec.mapper().valueToTree(SharedSilence.written(silence));
+    private static AlertmanagerSilence copy(String id, String state, Silence silence) {
+        ObjectNode json = JsonCodec.mapper().valueToTree(AlertmanagerSilence.toRequest(silence));
         json.put("id", id).putObject("status").put("state", state);
-        return SharedSilence.read(json);
+        return AlertmanagerSilence.read(json);
     }
 
-    private static SharedSilence theirs(String state, Instant until, LabelMatcher... matchers) {
+    private static AlertmanagerSilence remoteSilence(String state, Instant until, LabelMatcher... matchers) {
         ObjectNode json = JsonCodec.mapper().createObjectNode();
         json.put("id", "4711")
                 .put("startsAt", NOW.minusSeconds(9).toString())
@@ -46,22 +46,22 @@ class SilenceExchangeTest {
                 .putObject("status")
                 .put("state", state);
         json.set("matchers", JsonCodec.mapper().valueToTree(List.of(matchers)));
-        return SharedSilence.read(json);
+        return AlertmanagerSilence.read(json);
     }
 
-    private static List<SilenceExchange.Change> changes(List<Silence> here, SharedSilence... there) {
-        return new SilenceExchange(here, List.of(there), OWN).changes(NOW);
+    private static List<SilenceDiff.Change> changes(List<Silence> local, AlertmanagerSilence... remote) {
+        return new SilenceDiff(local, List.of(remote), RECEIVER_LABELS).changes(NOW);
     }
 
     @Test
     void exportsLocalSilenceOnce() {
         Silence silence = silence("s1", LATER);
 
-        assertThat(changes(List.of(silence))).containsExactly(new SilenceExchange.Create(silence));
+        assertThat(changes(List.of(silence))).containsExactly(new SilenceDiff.Create(silence));
         assertThat(changes(List.of(silence), copy("a", "active", silence))).isEmpty();
         assertThat(changes(List.of(silence), copy("b", "active", silence), copy("a", "pending", silence)))
                 .as("two notifiers exported it concurrently")
-                .containsExactly(new SilenceExchange.Expire("b"));
+                .containsExactly(new SilenceDiff.Expire("b"));
     }
 
     @Test
@@ -70,27 +70,27 @@ class SilenceExchangeTest {
         Silence ended = silence("s1", NOW);
 
         assertThat(changes(List.of(ended), copy("a", "active", silence)))
-                .containsExactly(new SilenceExchange.Expire("a"));
+                .containsExactly(new SilenceDiff.Expire("a"));
         assertThat(changes(List.of(silence), copy("a", "expired", silence)))
-                .containsExactly(new SilenceExchange.End("s1"));
+                .containsExactly(new SilenceDiff.End("s1"));
         assertThat(changes(List.of(ended), copy("a", "expired", silence))).isEmpty();
     }
 
     @Test
     void importsSilenceThatCanMatchOurAlerts() {
-        LabelMatcher cluster = LabelMatcher.like("cluster", "ord.*");
+        LabelMatcher cluster = LabelMatcher.regex("cluster", "ord.*");
         LabelMatcher team = LabelMatcher.equal("team", "payments");
-        SharedSilence silence = theirs("active", LATER, cluster, team);
+        AlertmanagerSilence silence = remoteSilence("active", LATER, cluster, team);
 
-        List<SilenceExchange.Change> changes = changes(List.of(), silence);
+        List<SilenceDiff.Change> changes = changes(List.of(), silence);
 
-        assertThat(changes).containsExactly(new SilenceExchange.Adopt(silence.counting(OWN)));
-        assertThat(silence.counting(OWN).scope().labels()).containsExactly(cluster);
-        assertThat(silence.counting(OWN).covers(Notice.of(Events.failover("orders")), NOW))
+        assertThat(changes).containsExactly(new SilenceDiff.Import(silence.toLocalSilence(RECEIVER_LABELS)));
+        assertThat(silence.toLocalSilence(RECEIVER_LABELS).scope().labels()).containsExactly(cluster);
+        assertThat(silence.toLocalSilence(RECEIVER_LABELS).covers(Notice.of(Events.failover("orders")), NOW))
                 .isTrue();
-        assertThat(silence.counting(OWN).covers(Notice.of(Events.failover("billing")), NOW))
+        assertThat(silence.toLocalSilence(RECEIVER_LABELS).covers(Notice.of(Events.failover("billing")), NOW))
                 .isFalse();
-        assertThat(changes(List.of(), theirs("active", LATER, cluster, LabelMatcher.equal("job", "node"))))
+        assertThat(changes(List.of(), remoteSilence("active", LATER, cluster, LabelMatcher.equal("job", "node"))))
                 .as("pgbaton alerts have no job label")
                 .isEmpty();
     }
@@ -99,32 +99,32 @@ class SilenceExchangeTest {
     void importsMatchersOnClusterLabels() {
         Notice first = Notice.of(Events.failover("orders").labelled(Map.of("tier", "1")));
         Notice other = Notice.of(Events.failover("billing"));
-        SharedSilence its = theirs(
+        AlertmanagerSilence matching = remoteSilence(
                 "active",
                 LATER,
                 LabelMatcher.equal("alertname", "PgbatonPrimaryLost"),
                 LabelMatcher.equal("tier", "1"));
-        SharedSilence rest = theirs("active", LATER, new LabelMatcher("tier", "1", false, false));
+        AlertmanagerSilence negated = remoteSilence("active", LATER, new LabelMatcher("tier", "1", false, false));
 
-        assertThat(changes(List.of(), its)).containsExactly(new SilenceExchange.Adopt(its.counting(OWN)));
+        assertThat(changes(List.of(), matching)).containsExactly(new SilenceDiff.Import(matching.toLocalSilence(RECEIVER_LABELS)));
         assertThat(List.of(first, other))
-                .filteredOn(each -> its.counting(OWN).covers(each, NOW))
+                .filteredOn(each -> matching.toLocalSilence(RECEIVER_LABELS).covers(each, NOW))
                 .containsExactly(first);
         assertThat(List.of(first, other))
-                .filteredOn(each -> rest.counting(OWN).covers(each, NOW))
+                .filteredOn(each -> negated.toLocalSilence(RECEIVER_LABELS).covers(each, NOW))
                 .containsExactly(other);
     }
 
     @Test
     void importedSilenceCanBeExpiredOnEitherSide() {
-        SharedSilence silence = theirs("active", LATER, LabelMatcher.equal("cluster", "orders"));
-        Silence known = silence.counting(OWN);
-        Silence ended = new Silence(known.id(), known.scope(), known.from(), NOW, known.because());
+        AlertmanagerSilence silence = remoteSilence("active", LATER, LabelMatcher.equal("cluster", "orders"));
+        Silence known = silence.toLocalSilence(RECEIVER_LABELS);
+        Silence ended = new Silence(known.id(), known.scope(), known.from(), NOW, known.origin());
 
         assertThat(changes(List.of(known), silence)).isEmpty();
-        assertThat(changes(List.of(known), theirs("expired", NOW)))
-                .containsExactly(new SilenceExchange.End(known.id()));
-        assertThat(changes(List.of(ended), silence)).containsExactly(new SilenceExchange.Expire("4711"));
+        assertThat(changes(List.of(known), remoteSilence("expired", NOW)))
+                .containsExactly(new SilenceDiff.End(known.id()));
+        assertThat(changes(List.of(ended), silence)).containsExactly(new SilenceDiff.Expire("4711"));
     }
 
     @Test
@@ -143,10 +143,10 @@ class SilenceExchangeTest {
 
     @Test
     void expensiveOrInvalidRegexMatchesNothing() {
-        LabelMatcher slow = LabelMatcher.like("cluster", "(a+)+b");
+        LabelMatcher slow = LabelMatcher.regex("cluster", "(a+)+b");
 
         assertThat(slow.matches(Map.of("cluster", "a".repeat(60)))).isFalse();
-        assertThat(LabelMatcher.like("cluster", "(").matches(Map.of("cluster", "(")))
+        assertThat(LabelMatcher.regex("cluster", "(").matches(Map.of("cluster", "(")))
                 .isFalse();
     }
 }

@@ -3,7 +3,7 @@ package io.pgbaton.notifier.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.pgbaton.notifier.config.section.InvalidSubscriptions;
+import io.pgbaton.notifier.config.section.InvalidSubscriptionsException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,20 +15,20 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests that validating submitted text does not expose the host's secrets.
-class CheckedTextTest {
+class SubscriptionValidationTest {
 
     private static final String PASSWORD = "correct-horse";
     private static final Map<String, String> ENVIRONMENT =
             Map.of("PASSWORD", PASSWORD, "ODD", "a${" + PASSWORD + "}", "ADDRESS", "https://x.example/%" + PASSWORD);
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @TempDir
-    private Path elsewhere;
+    private Path otherDirectory;
 
     private SubscriptionsFile file(String yaml) throws IOException {
-        return new SubscriptionsFile(Files.writeString(folder.resolve("subscriptions.yaml"), yaml), ENVIRONMENT::get);
+        return new SubscriptionsFile(Files.writeString(directory.resolve("subscriptions.yaml"), yaml), ENVIRONMENT::get);
     }
 
     private static String posting(String... texts) {
@@ -37,61 +37,61 @@ class CheckedTextTest {
                 .collect(Collectors.joining(", ", "subscriptions: [{name: a, to: [", "]}]"));
     }
 
-    private String complaint(String yaml) throws IOException {
+    private String validationError(String yaml) throws IOException {
         try {
             file(posting("t")).check(yaml);
             return "";
-        } catch (InvalidSubscriptions e) {
-            return e.what();
+        } catch (InvalidSubscriptionsException e) {
+            return e.problem();
         }
     }
 
     @Test
     void errorsNeverContainSecrets() throws IOException {
-        Files.writeString(folder.resolve("key"), PASSWORD);
+        Files.writeString(directory.resolve("key"), PASSWORD);
 
         for (String text : List.of("${${env:PASSWORD}}", "${${file:key}}", "${env:ODD}", "${env:ADDRESS}")) {
-            assertThat(complaint(posting(text))).doesNotContain(PASSWORD);
+            assertThat(validationError(posting(text))).doesNotContain(PASSWORD);
             assertThatThrownBy(file(posting(text))::read)
-                    .isInstanceOf(InvalidSubscriptions.class)
+                    .isInstanceOf(InvalidSubscriptionsException.class)
                     .hasMessageNotContaining(PASSWORD);
         }
     }
 
     @Test
     void doesNotConfirmGuessedSecret() throws IOException {
-        assertThat(complaint(posting("${env:PASSWORD}", PASSWORD)))
-                .isEqualTo(complaint(posting("${env:PASSWORD}", "another")));
+        assertThat(validationError(posting("${env:PASSWORD}", PASSWORD)))
+                .isEqualTo(validationError(posting("${env:PASSWORD}", "another")));
     }
 
     @Test
     void opensOutsideFilesOnlyIfAlreadyReferenced() throws Exception {
-        Path key = Files.writeString(elsewhere.resolve("key"), PASSWORD);
+        Path key = Files.writeString(otherDirectory.resolve("key"), PASSWORD);
         String yaml = posting("${file:" + key + "}");
 
-        assertThat(complaint(yaml)).startsWith("validation cannot open");
-        assertThat(complaint(posting("${file:" + folder.relativize(key) + "}"))).startsWith("validation cannot open");
+        assertThat(validationError(yaml)).startsWith("validation cannot open");
+        assertThat(validationError(posting("${file:" + directory.relativize(key) + "}"))).startsWith("validation cannot open");
 
-        SubscriptionsFile own = file(yaml);
-        own.read();
-        assertThat(own.check(yaml).routing().subscriptions()).hasSize(1);
+        SubscriptionsFile file = file(yaml);
+        file.read();
+        assertThat(file.check(yaml).routing().subscriptions()).hasSize(1);
     }
 
     @Test
     void rejectsDevicesAndOversizedFiles() throws IOException {
-        Files.createSymbolicLink(folder.resolve("zero"), Path.of("/dev/zero"));
-        Files.writeString(folder.resolve("long"), "x".repeat(2 << 20));
+        Files.createSymbolicLink(directory.resolve("zero"), Path.of("/dev/zero"));
+        Files.writeString(directory.resolve("long"), "x".repeat(2 << 20));
 
-        assertThat(complaint(posting("${file:zero}"))).contains("must be a regular file");
-        assertThat(complaint(posting("${file:long}"))).contains("at most 1 MiB");
+        assertThat(validationError(posting("${file:zero}"))).contains("must be a regular file");
+        assertThat(validationError(posting("${file:long}"))).contains("at most 1 MiB");
     }
 
     @Test
     void validationHasNoSideEffects() throws Exception {
-        SubscriptionsFile own = file(posting("t"));
+        SubscriptionsFile file = file(posting("t"));
 
-        own.check(posting("${env:PASSWORD}"));
+        file.check(posting("${env:PASSWORD}"));
 
-        assertThat(own.read().confidential().masked(PASSWORD)).isEqualTo(PASSWORD);
+        assertThat(file.read().confidential().masked(PASSWORD)).isEqualTo(PASSWORD);
     }
 }

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pgbaton.contracts.Severity;
 import io.pgbaton.notifier.Events;
-import io.pgbaton.notifier.config.section.InvalidSubscriptions;
-import io.pgbaton.notifier.delivery.Target;
-import io.pgbaton.notifier.endpoint.Smtp;
+import io.pgbaton.notifier.config.section.InvalidSubscriptionsException;
+import io.pgbaton.notifier.delivery.ReceiverId;
+import io.pgbaton.notifier.endpoint.SmtpConfig;
 import io.pgbaton.notifier.matching.Glob;
 import io.pgbaton.notifier.route.Escalation;
 import io.pgbaton.notifier.route.Subscription;
@@ -41,11 +41,11 @@ class SubscriptionsFileTest {
             KEY);
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
-    private Subscriptions read(String yaml) throws InvalidSubscriptions {
+    private Subscriptions read(String yaml) throws InvalidSubscriptionsException {
         try {
-            Path file = Files.writeString(folder.resolve("subscriptions.yaml"), yaml);
+            Path file = Files.writeString(directory.resolve("subscriptions.yaml"), yaml);
             return new SubscriptionsFile(file, ENVIRONMENT::get).read();
         } catch (IOException e) {
             throw new IllegalStateException(e);
@@ -63,8 +63,8 @@ class SubscriptionsFileTest {
         assertThat(settings.routing().subscriptions())
                 .extracting(Subscription::name)
                 .containsExactly("on-call", "orders-team");
-        Smtp smtp = settings.directory().smtp().orElseThrow();
-        assertThat(smtp.server().tls()).isEqualTo(Smtp.Tls.REQUIRED);
+        SmtpConfig smtp = settings.directory().smtp().orElseThrow();
+        assertThat(smtp.server().tls()).isEqualTo(SmtpConfig.Tls.REQUIRED);
         assertThat(smtp.server().port()).isEqualTo(587);
         assertThat(settings.routing().subscriptions().getFirst().match().minimum())
                 .isEqualTo(Severity.WARNING);
@@ -74,21 +74,21 @@ class SubscriptionsFileTest {
 
     @Test
     void readsSecretsFromEnvironmentAndFilesWithoutExposingThem() throws Exception {
-        Files.writeString(folder.resolve("keys"), "# new\n" + KEY + "\n\n# old\n" + KEY + "\n");
+        Files.writeString(directory.resolve("keys"), "# new\n" + KEY + "\n\n# old\n" + KEY + "\n");
         Subscriptions settings = read("""
                 subscriptions:
                   - {name: a, to: {webhook: "${env:URL}", name: hidden, secret-file: keys, secret: "${env:KEY}"}}
                 """);
 
         Webhook hook =
-                (Webhook) settings.directory().of(Target.webhook("hidden")).orElseThrow();
+                (Webhook) settings.directory().of(ReceiverId.webhook("hidden")).orElseThrow();
         assertThat(hook.keys()).hasSize(3);
         assertThat(settings.toString()).doesNotContain("secret", KEY.substring(6));
     }
 
     @Test
     void parsesEveryReceiverTypeAndEachReplica() throws Exception {
-        Files.writeString(folder.resolve("routing"), "0123456789abcdef0123456789abcdef\n");
+        Files.writeString(directory.resolve("routing"), "0123456789abcdef0123456789abcdef\n");
         Subscriptions settings = read("""
                 page: https://pgbaton.example.com
                 smtp: {host: h, from: a@b.c}
@@ -108,7 +108,7 @@ class SubscriptionsFileTest {
                 """);
 
         assertThat(settings.routing().subscriptions().getFirst().to())
-                .extracting(Target::toString)
+                .extracting(ReceiverId::toString)
                 .containsExactly(
                         "mail:a@b.c",
                         "webhook:x.example/h",
@@ -141,7 +141,7 @@ class SubscriptionsFileTest {
         assertThat(subscription.match().accepts(Events.failover("billing"))).isFalse();
         assertThat(subscription.hours().orElseThrow().days()).hasSize(6);
         assertThat(subscription.escalation())
-                .contains(new Escalation(Duration.ofMinutes(15), List.of(Target.mail("boss@b.c"))));
+                .contains(new Escalation(Duration.ofMinutes(15), List.of(ReceiverId.mail("boss@b.c"))));
     }
 
     @Test
@@ -157,7 +157,7 @@ class SubscriptionsFileTest {
                 "subscriptions: [{name: a, to: {webhook: 'https://x.example:8/h?key=1', " + "secret: '${env:KEY}'}}]");
 
         assertThat(settings.routing().subscriptions().getFirst().to())
-                .isEqualTo(List.of(Target.webhook("x.example:8/h")));
+                .isEqualTo(List.of(ReceiverId.webhook("x.example:8/h")));
     }
 
     @ParameterizedTest
@@ -194,11 +194,11 @@ class SubscriptionsFileTest {
                 "{name: a, to: {topic: pgbaton.events}} | to.topic: \"pgbaton.events\" is reserved for pgbaton",
                 "{name: a, to: {post: 'http://a', text: x, trust-file: none}} | to.trust-file: the file none cannot be read",
             })
-    void reportsErrorOnOneLineWithFileAndLocation(String subscription, String complaint) {
+    void reportsErrorOnOneLineWithFileAndLocation(String subscription, String expectedError) {
         assertThatThrownBy(() -> read("subscriptions: " + subscription))
-                .isInstanceOf(InvalidSubscriptions.class)
-                .hasMessageContaining(complaint)
-                .hasMessageStartingWith(folder.resolve("subscriptions.yaml") + ": ")
+                .isInstanceOf(InvalidSubscriptionsException.class)
+                .hasMessageContaining(expectedError)
+                .hasMessageStartingWith(directory.resolve("subscriptions.yaml") + ": ")
                 .hasMessageNotContaining("\n");
     }
 
@@ -215,8 +215,8 @@ class SubscriptionsFileTest {
                 "{host: h, from: a@b.c, pasword: x} | smtp: unknown key \"pasword\"",
                 "{host: h, from: a@b.c, pasword: x} | did you mean \"password\"?",
             })
-    void reportsInvalidSmtpSettings(String smtp, String complaint) {
-        assertThatThrownBy(() -> read("smtp: " + smtp + "\nsubscriptions: []")).hasMessageContaining(complaint);
+    void reportsInvalidSmtpSettings(String smtp, String expectedError) {
+        assertThatThrownBy(() -> read("smtp: " + smtp + "\nsubscriptions: []")).hasMessageContaining(expectedError);
     }
 
     @Test
@@ -272,25 +272,25 @@ class SubscriptionsFileTest {
 
     @Test
     void reportsLinesOfSubmittedText() throws Exception {
-        SubmittedText all =
-                SubmittedText.all("subscriptions:\n- {name: a, to: {topic: t}}\n- name: b.c\n  to: {x: y}\n");
+        SubmittedSubscriptions all =
+                SubmittedSubscriptions.all("subscriptions:\n- {name: a, to: {topic: t}}\n- name: b.c\n  to: {x: y}\n");
         SubscriptionsFile file = new SubscriptionsFile(
-                Files.writeString(folder.resolve("subscriptions.yaml"), "subscriptions: []"), ENVIRONMENT::get);
+                Files.writeString(directory.resolve("subscriptions.yaml"), "subscriptions: []"), ENVIRONMENT::get);
 
-        assertThatThrownBy(() -> file.read(new SharedSubscriptions(1, all.subscriptions())))
+        assertThatThrownBy(() -> file.read(new ManagedSubscriptions(1, all.subscriptions())))
                 .isInstanceOfSatisfying(
-                        InvalidSubscriptions.class,
-                        wrong -> assertThat(all.explained(wrong))
+                        InvalidSubscriptionsException.class,
+                        error -> assertThat(all.withSourceLocation(error))
                                 .hasMessageStartingWith("line 4, subscriptions[1].to: unknown key \"x\""));
-        assertThatThrownBy(() -> SubmittedText.one("- a", "b"))
+        assertThatThrownBy(() -> SubmittedSubscriptions.one("- a", "b"))
                 .hasMessage("expected a subscription: a mapping such as to: {slack: …}");
-        assertThatThrownBy(() -> SubmittedText.one("to: {topic: t}", "a/b"))
+        assertThatThrownBy(() -> SubmittedSubscriptions.one("to: {topic: t}", "a/b"))
                 .hasMessageContaining("is not a valid name for an API-managed subscription");
     }
 
     @Test
     void reportsMissingFile() {
-        SubscriptionsFile missing = new SubscriptionsFile(folder.resolve("none.yaml"), ENVIRONMENT::get);
+        SubscriptionsFile missing = new SubscriptionsFile(directory.resolve("none.yaml"), ENVIRONMENT::get);
 
         assertThatThrownBy(missing::read).hasMessageContaining("none.yaml: cannot read the file");
     }

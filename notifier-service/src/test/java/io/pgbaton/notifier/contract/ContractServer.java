@@ -9,8 +9,8 @@ import com.sun.net.httpserver.HttpServer;
 import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.notifier.Events;
 import io.pgbaton.notifier.delivery.AttemptOutcome;
-import io.pgbaton.notifier.endpoint.Endpoint;
-import io.pgbaton.notifier.endpoint.Transport;
+import io.pgbaton.notifier.endpoint.NotificationReceiver;
+import io.pgbaton.notifier.endpoint.DeliveryTransport;
 import io.pgbaton.notifier.post.HttpAddress;
 import io.pgbaton.notifier.post.HttpSender;
 import io.pgbaton.notifier.post.HttpTls;
@@ -41,14 +41,14 @@ public final class ContractServer implements AutoCloseable {
     private final List<Request> requests = new CopyOnWriteArrayList<>();
     private final HttpServer server;
 
-    public ContractServer(Function<Request, Answer> contract) {
+    public ContractServer(Function<Request, Reply> contract) {
         try {
             server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
         server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
-        server.createContext("/", exchange -> answer(exchange, contract));
+        server.createContext("/", exchange -> reply(exchange, contract));
         server.start();
     }
 
@@ -74,24 +74,24 @@ public final class ContractServer implements AutoCloseable {
         }
     }
 
-    public record Answer(int status, String body) {
+    public record Reply(int status, String body) {
 
         /// Returns `success` if there are no problems, and otherwise an error that lists them.
-        public static Answer unless(List<String> problems, int refusal, Answer good) {
-            return problems.isEmpty() ? good : new Answer(refusal, String.join("; ", problems));
+        public static Reply unless(List<String> problems, int errorStatus, Reply success) {
+            return problems.isEmpty() ? success : new Reply(errorStatus, String.join("; ", problems));
         }
     }
 
-    private void answer(HttpExchange exchange, Function<Request, Answer> contract) throws IOException {
+    private void reply(HttpExchange exchange, Function<Request, Reply> contract) throws IOException {
         Request request = new Request(
                 exchange.getRequestMethod(),
                 exchange.getRequestURI().toString(),
                 exchange.getRequestHeaders(),
                 new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
         requests.add(request);
-        Answer answer = contract.apply(request);
-        byte[] body = answer.body().getBytes(StandardCharsets.UTF_8);
-        exchange.sendResponseHeaders(answer.status(), body.length == 0 ? -1 : body.length);
+        Reply reply = contract.apply(request);
+        byte[] body = reply.body().getBytes(StandardCharsets.UTF_8);
+        exchange.sendResponseHeaders(reply.status(), body.length == 0 ? -1 : body.length);
         exchange.getResponseBody().write(body);
         exchange.close();
     }
@@ -106,15 +106,15 @@ public final class ContractServer implements AutoCloseable {
 
     public HttpAddress address(String path) {
         URI url = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + path);
-        return new HttpAddress(url, HttpAddress.Reach.PRIVATE_TOO, HttpTls.USUAL);
+        return new HttpAddress(url, HttpAddress.AddressPolicy.PRIVATE_TOO, HttpTls.DEFAULT);
     }
 
     /// Makes one delivery attempt at [#NOW], with a web UI URL configured.
-    public static AttemptOutcome tell(Endpoint endpoint, ClusterEvent event) throws InterruptedException {
-        Transport transport = new Transport(
+    public static AttemptOutcome deliver(NotificationReceiver endpoint, ClusterEvent event) throws InterruptedException {
+        DeliveryTransport transport = new DeliveryTransport(
                 Duration.ofSeconds(10),
                 Clock.fixed(NOW, ZoneOffset.UTC),
-                new Transport.Ways(HTTP, (_, _) -> new AttemptOutcome.Refused("Kafka is not used")),
+                new DeliveryTransport.Clients(HTTP, (_, _) -> new AttemptOutcome.Refused("Kafka is not used")),
                 Optional.empty(),
                 Optional.of(URI.create("https://pgbaton.example.com/")));
         return endpoint.deliver(Events.delivery(event, "all", endpoint.target()), transport);

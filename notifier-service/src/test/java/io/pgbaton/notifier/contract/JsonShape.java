@@ -25,15 +25,15 @@ public interface JsonShape {
                 : List.of(at + " is not " + what + ": " + PrintableText.shortened(value.toString(), 60));
     }
 
-    static JsonShape text(int longest) {
-        return text("a text of 1 to " + longest + " characters", text -> !text.isEmpty() && text.length() <= longest);
+    static JsonShape text(int maxLength) {
+        return text("a text of 1 to " + maxLength + " characters", text -> !text.isEmpty() && text.length() <= maxLength);
     }
 
     static JsonShape matching(String pattern) {
         return text("a text that matches " + pattern, text -> text.matches(pattern));
     }
 
-    static JsonShape word(String... words) {
+    static JsonShape oneOf(String... words) {
         return text("one of " + String.join(", ", words), List.of(words)::contains);
     }
 
@@ -47,20 +47,20 @@ public interface JsonShape {
         });
     }
 
-    static JsonShape yesOrNo() {
+    static JsonShape bool() {
         return (at, value) -> value.isBoolean() ? List.of() : List.of(at + " is neither true nor false");
     }
 
-    static JsonShape number(int least, int most) {
-        return (at, value) -> value.isInt() && value.intValue() >= least && value.intValue() <= most
+    static JsonShape number(int min, int max) {
+        return (at, value) -> value.isInt() && value.intValue() >= min && value.intValue() <= max
                 ? List.of()
-                : List.of(at + " is not a number from " + least + " to " + most);
+                : List.of(at + " is not a number from " + min + " to " + max);
     }
 
-    static JsonShape list(int most, JsonShape element) {
+    static JsonShape list(int max, JsonShape element) {
         return (at, value) -> {
-            if (!value.isArray() || value.isEmpty() || value.size() > most) {
-                return List.of(at + " is not a list of 1 to " + most);
+            if (!value.isArray() || value.isEmpty() || value.size() > max) {
+                return List.of(at + " is not a list of 1 to " + max);
             }
             List<String> problems = new ArrayList<>();
             for (int i = 0; i < value.size(); i++) {
@@ -92,20 +92,20 @@ public interface JsonShape {
     }
 
     /// An object with required and optional fields.
-    record Fields(Set<String> needed, Map<String, JsonShape> shapes) implements JsonShape {
+    record Fields(Set<String> required, Map<String, JsonShape> shapes) implements JsonShape {
 
         /// Adds a required field.
         public Fields with(String name, JsonShape shape) {
-            Set<String> all = new LinkedHashSet<>(needed);
+            Set<String> all = new LinkedHashSet<>(required);
             all.add(name);
-            return new Fields(all, may(name, shape).shapes);
+            return new Fields(all, optional(name, shape).shapes);
         }
 
         /// Adds an optional field.
-        public Fields may(String name, JsonShape shape) {
+        public Fields optional(String name, JsonShape shape) {
             Map<String, JsonShape> all = new LinkedHashMap<>(shapes);
             all.put(name, shape);
-            return new Fields(needed, all);
+            return new Fields(required, all);
         }
 
         @Override
@@ -114,7 +114,7 @@ public interface JsonShape {
                 return List.of(at + " is not an object");
             }
             List<String> problems = new ArrayList<>();
-            needed.stream()
+            required.stream()
                     .filter(name -> !value.has(name))
                     .forEach(name -> problems.add(at + "." + name + " is missing"));
             value.properties().forEach(each -> {

@@ -9,12 +9,12 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /// Builds and signs callbacks as external services do.
-public final class Signed {
+public final class CallbackFixtures {
 
-    private Signed() {}
+    private CallbackFixtures() {}
 
     /// HMAC-SHA256 in hexadecimal.
-    public static String by(Secret key, String text) {
+    public static String hmac(Secret key, String text) {
         try {
             Mac mac = Mac.getInstance("HmacSHA256");
             mac.init(new SecretKeySpec(key.bytes(), "HmacSHA256"));
@@ -25,7 +25,7 @@ public final class Signed {
     }
 
     /// Returns the form that Slack sends for a button click.
-    public static String pressed(String action, String value) {
+    public static String slackButtonClick(String action, String value) {
         String json = """
                 {"type":"block_actions","user":{"id":"U1","username":"alice","name":"alice","team_id":"T1"},
                 "actions":[{"type":"button","action_id":"%s","block_id":"b","value":"%s","action_ts":"1.2"}]}

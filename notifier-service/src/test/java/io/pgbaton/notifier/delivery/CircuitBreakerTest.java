@@ -22,29 +22,29 @@ class CircuitBreakerTest {
 
     @Test
     void opensAfterConsecutiveFailures() {
-        assertThat(failed(CircuitBreaker.fresh(), 2, NOW).allows(4, NOW)).isEqualTo(4);
-        assertThat(failed(CircuitBreaker.fresh(), 3, NOW).allows(4, NOW)).isZero();
+        assertThat(failed(CircuitBreaker.closed(), 2, NOW).allowedConcurrency(4, NOW)).isEqualTo(4);
+        assertThat(failed(CircuitBreaker.closed(), 3, NOW).allowedConcurrency(4, NOW)).isZero();
     }
 
     @Test
     void successResetsFailureCount() {
-        CircuitBreaker breaker = failed(failed(CircuitBreaker.fresh(), 2, NOW).succeeded(), 2, NOW);
+        CircuitBreaker breaker = failed(failed(CircuitBreaker.closed(), 2, NOW).succeeded(), 2, NOW);
 
         assertThat(breaker.isOpen(NOW)).isFalse();
     }
 
     @Test
     void allowsOneProbeAfterPause() {
-        CircuitBreaker open = failed(CircuitBreaker.fresh(), 3, NOW);
+        CircuitBreaker open = failed(CircuitBreaker.closed(), 3, NOW);
 
-        assertThat(open.allows(4, NOW.plusSeconds(9))).isZero();
-        assertThat(open.allows(4, NOW.plusSeconds(10))).isEqualTo(1);
-        assertThat(open.succeeded().allows(4, NOW)).isEqualTo(4);
+        assertThat(open.allowedConcurrency(4, NOW.plusSeconds(9))).isZero();
+        assertThat(open.allowedConcurrency(4, NOW.plusSeconds(10))).isEqualTo(1);
+        assertThat(open.succeeded().allowedConcurrency(4, NOW)).isEqualTo(4);
     }
 
     @Test
     void failedProbeDoublesPauseUpToMaximum() {
-        CircuitBreaker open = failed(CircuitBreaker.fresh(), 3, NOW);
+        CircuitBreaker open = failed(CircuitBreaker.closed(), 3, NOW);
         Instant probe = NOW.plusSeconds(10);
 
         CircuitBreaker again = open.failed(RULES, probe);
@@ -57,16 +57,16 @@ class CircuitBreakerTest {
 
     @Test
     void lateFailuresDoNotExtendPause() {
-        CircuitBreaker open = failed(CircuitBreaker.fresh(), 3, NOW);
+        CircuitBreaker open = failed(CircuitBreaker.closed(), 3, NOW);
 
         assertThat(open.failed(RULES, NOW.plusSeconds(1))).isEqualTo(open);
     }
 
     @Test
     void staysOpenForRequestedPause() {
-        CircuitBreaker asked = CircuitBreaker.fresh().asked(Duration.ofMinutes(1), NOW);
+        CircuitBreaker paused = CircuitBreaker.closed().openFor(Duration.ofMinutes(1), NOW);
 
-        assertThat(asked.isOpen(NOW.plusSeconds(59))).isTrue();
-        assertThat(asked.isOpen(NOW.plusSeconds(60))).isFalse();
+        assertThat(paused.isOpen(NOW.plusSeconds(59))).isTrue();
+        assertThat(paused.isOpen(NOW.plusSeconds(60))).isFalse();
     }
 }

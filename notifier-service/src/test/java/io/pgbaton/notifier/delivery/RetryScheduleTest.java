@@ -14,40 +14,40 @@ class RetryScheduleTest {
     private static final RetrySchedule THREE =
             new RetrySchedule(List.of(Duration.ZERO, Duration.ofSeconds(5), Duration.ofSeconds(30)), 0.2);
 
-    private static RetrySchedule.Next after(int attempts, Duration age, Duration asked, double chance) {
-        return THREE.after(new RetrySchedule.Failed(attempts, START, asked), START.plus(age), chance);
+    private static RetrySchedule.Decision after(int attempts, Duration age, Duration retryAfter, double random) {
+        return THREE.after(new RetrySchedule.Failed(attempts, START, retryAfter), START.plus(age), random);
     }
 
     @Test
     void increasesDelayAfterEachFailure() {
-        assertThat(after(1, Duration.ZERO, Duration.ZERO, 0)).isEqualTo(new RetrySchedule.Again(Duration.ofSeconds(5)));
+        assertThat(after(1, Duration.ZERO, Duration.ZERO, 0)).isEqualTo(new RetrySchedule.Retry(Duration.ofSeconds(5)));
         assertThat(after(2, Duration.ofSeconds(5), Duration.ZERO, 0))
-                .isEqualTo(new RetrySchedule.Again(Duration.ofSeconds(30)));
+                .isEqualTo(new RetrySchedule.Retry(Duration.ofSeconds(30)));
     }
 
     @Test
     void givesUpAfterLastAttempt() {
         assertThat(after(3, Duration.ofSeconds(35), Duration.ZERO, 0))
-                .isEqualTo(new RetrySchedule.Never("gave up after 3 attempts"));
+                .isEqualTo(new RetrySchedule.GiveUp("gave up after 3 attempts"));
     }
 
     @Test
     void addsJitter() {
         assertThat(after(1, Duration.ZERO, Duration.ZERO, 0.5))
-                .isEqualTo(new RetrySchedule.Again(Duration.ofMillis(5500)));
+                .isEqualTo(new RetrySchedule.Retry(Duration.ofMillis(5500)));
     }
 
     @Test
     void honorsLongerRetryAfter() {
         assertThat(after(1, Duration.ZERO, Duration.ofMinutes(2), 0))
-                .isEqualTo(new RetrySchedule.Again(Duration.ofMinutes(2)));
+                .isEqualTo(new RetrySchedule.Retry(Duration.ofMinutes(2)));
         assertThat(after(1, Duration.ZERO, Duration.ofSeconds(1), 0))
-                .isEqualTo(new RetrySchedule.Again(Duration.ofSeconds(5)));
+                .isEqualTo(new RetrySchedule.Retry(Duration.ofSeconds(5)));
     }
 
     @Test
     void givesUpAfterMaximumAge() {
-        assertThat(after(1, Duration.ofMinutes(5), Duration.ZERO, 0)).isInstanceOf(RetrySchedule.Never.class);
+        assertThat(after(1, Duration.ofMinutes(5), Duration.ZERO, 0)).isInstanceOf(RetrySchedule.GiveUp.class);
     }
 
     @Test

@@ -8,12 +8,12 @@ import io.pgbaton.notifier.Events;
 import io.pgbaton.notifier.MigratedDatabase;
 import io.pgbaton.notifier.delivery.Delivery;
 import io.pgbaton.notifier.delivery.DeliveryStatus;
-import io.pgbaton.notifier.delivery.Progress;
+import io.pgbaton.notifier.delivery.DeliveryProgress;
 import io.pgbaton.notifier.delivery.QueuedDelivery;
-import io.pgbaton.notifier.delivery.Target;
+import io.pgbaton.notifier.delivery.ReceiverId;
 import io.pgbaton.notifier.incident.EventPosition;
 import io.pgbaton.notifier.incident.Notice;
-import io.pgbaton.notifier.incident.Turn;
+import io.pgbaton.notifier.incident.IncidentTransition;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -26,21 +26,21 @@ import org.junit.jupiter.api.Test;
 class EscalationInLogTest {
 
     private final String incident = "inc_" + UUID.randomUUID();
-    private final Target pager = new Target("pagerduty", incident);
+    private final ReceiverId pager = new ReceiverId("pagerduty", incident);
 
-    private QueuedDelivery said(Turn turn, long offset, Instant due) {
-        Notice notice = Notice.of(Events.failover("orders")).as(turn, incident);
-        return new QueuedDelivery(Delivery.of(notice, "all", pager), new EventPosition(0, offset), Progress.fresh(due));
+    private QueuedDelivery delivery(IncidentTransition turn, long offset, Instant due) {
+        Notice notice = Notice.of(Events.failover("orders")).withTransition(turn, incident);
+        return new QueuedDelivery(Delivery.of(notice, "all", pager), new EventPosition(0, offset), DeliveryProgress.initial(due));
     }
 
     @Test
-    void pendingEscalationDoesNotBlockItsIncident(PostgresServer postgres) throws LogUnavailable {
+    void pendingEscalationDoesNotBlockItsIncident(PostgresServer postgres) throws DeliveryLogException {
         DeliveryLog log = new DeliveryLog(new Database(MigratedDatabase.on(postgres)), incident);
-        QueuedDelivery escalates = said(Turn.ESCALATES, 1, Instant.now().plus(Duration.ofHours(4)));
-        QueuedDelivery resolves = said(Turn.RESOLVES, 2, Instant.EPOCH);
+        QueuedDelivery escalates = delivery(IncidentTransition.ESCALATES, 1, Instant.now().plus(Duration.ofHours(4)));
+        QueuedDelivery resolves = delivery(IncidentTransition.RESOLVES, 2, Instant.EPOCH);
         log.open(List.of(), List.of(escalates));
 
-        assertThat(log.elsewhere(List.of(incident))).isEmpty();
+        assertThat(log.pendingElsewhere(List.of(incident))).isEmpty();
 
         log.open(List.of(), List.of(resolves));
 

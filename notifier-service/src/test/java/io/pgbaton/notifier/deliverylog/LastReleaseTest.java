@@ -7,9 +7,9 @@ import io.pgbaton.fleet.junit.RealPostgres;
 import io.pgbaton.fleet.postgres.PostgresServer;
 import io.pgbaton.notifier.Events;
 import io.pgbaton.notifier.delivery.Delivery;
-import io.pgbaton.notifier.delivery.Progress;
+import io.pgbaton.notifier.delivery.DeliveryProgress;
 import io.pgbaton.notifier.delivery.QueuedDelivery;
-import io.pgbaton.notifier.delivery.Target;
+import io.pgbaton.notifier.delivery.ReceiverId;
 import io.pgbaton.notifier.incident.EventPosition;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
@@ -39,11 +39,11 @@ class LastReleaseTest {
     private final PGSimpleDataSource source = new PGSimpleDataSource();
 
     private static Delivery delivery() {
-        return Events.delivery(Events.failover("orders"), "all", Target.webhook("last-release"));
+        return Events.delivery(Events.failover("orders"), "all", ReceiverId.webhook("last-release"));
     }
 
     @Test
-    void oldAndNewVersionsReadEachOthersRows(PostgresServer postgres) throws SQLException, LogUnavailable {
+    void oldAndNewVersionsReadEachOthersRows(PostgresServer postgres) throws SQLException, DeliveryLogException {
         source.setUrl(postgres.jdbcUrl());
         Flyway.configure()
                 .dataSource(source)
@@ -67,10 +67,10 @@ class LastReleaseTest {
                 .singleElement()
                 .satisfies(queued -> assertThat(queued.delivery().event()).isEqualTo(old.event()));
 
-        QueuedDelivery left = new QueuedDelivery(delivery(), new EventPosition(0, 2), Progress.fresh(Instant.now()));
-        log.open(List.of(), List.of(left));
-        assertThat(postgres.query("SELECT event ->> 'id' FROM notifier.deliveries WHERE id = '" + left.id() + "'"))
-                .isEqualTo(left.delivery().event().id());
+        QueuedDelivery unclaimed = new QueuedDelivery(delivery(), new EventPosition(0, 2), DeliveryProgress.initial(Instant.now()));
+        log.open(List.of(), List.of(unclaimed));
+        assertThat(postgres.query("SELECT event ->> 'id' FROM notifier.deliveries WHERE id = '" + unclaimed.id() + "'"))
+                .isEqualTo(unclaimed.delivery().event().id());
         log.release(List.of(old.id()));
     }
 }

@@ -9,11 +9,11 @@ import io.pgbaton.notifier.Events;
 import io.pgbaton.notifier.delivery.Attempt;
 import io.pgbaton.notifier.delivery.AttemptOutcome;
 import io.pgbaton.notifier.delivery.DeliveryStatus;
-import io.pgbaton.notifier.delivery.Progress;
+import io.pgbaton.notifier.delivery.DeliveryProgress;
 import io.pgbaton.notifier.delivery.QueuedDelivery;
-import io.pgbaton.notifier.delivery.Target;
+import io.pgbaton.notifier.delivery.ReceiverId;
 import io.pgbaton.notifier.incident.EventPosition;
-import io.pgbaton.notifier.listing.ListQuestion;
+import io.pgbaton.notifier.listing.PageQuery;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -27,8 +27,8 @@ import org.postgresql.ds.PGSimpleDataSource;
 @RealPostgres
 class OutcomeWriterTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
-    private static final int MOST = 5;
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final int CAPACITY = 5;
 
     private final AtomicInteger written = new AtomicInteger();
 
@@ -36,9 +36,9 @@ class OutcomeWriterTest {
         Instant now = Instant.now();
         Attempt attempt = new Attempt(1, now, new AttemptOutcome.Delivered("HTTP 204"), Duration.ofMillis(3));
         return new QueuedDelivery(
-                Events.delivery(Events.failover("behind"), "all", Target.webhook("hook")),
+                Events.delivery(Events.failover("behind"), "all", ReceiverId.webhook("hook")),
                 new EventPosition(0, number),
-                Progress.fresh(now).tried(attempt, now));
+                DeliveryProgress.initial(now).withAttempt(attempt, now));
     }
 
     private void write(OutcomeWriter writer, int from, int to) {
@@ -49,13 +49,13 @@ class OutcomeWriterTest {
 
     @Test
     void slowDatabaseBlocksWritersBrieflyAndLosesNothing(PostgresServer postgres)
-            throws SQLException, InterruptedException, LogUnavailable {
+            throws SQLException, InterruptedException, DeliveryLogException {
         PGSimpleDataSource source = new PGSimpleDataSource();
         source.setUrl(postgres.jdbcUrl());
         Database database = new Database(source);
         BufferedDeliveryLog log = new BufferedDeliveryLog(
                 new DeliveryLog(database, "test"),
-                new DisabledEndpoints(database),
+                new DisabledReceivers(database),
                 () -> Flyway.configure()
                         .dataSource(source)
                         .locations("db/notifier")
@@ -63,33 +63,33 @@ class OutcomeWriterTest {
                         .load()
                         .migrate());
         assertThat(log.reconnect()).isTrue();
-        OutcomeWriter writer = new OutcomeWriter(log, new OutcomeWriter.Bounds(MOST, Duration.ofMillis(50)));
+        OutcomeWriter writer = new OutcomeWriter(log, new OutcomeWriter.Bounds(CAPACITY, Duration.ofMillis(50)));
         writer.start();
 
         try (Connection slow = source.getConnection();
                 Statement statement = slow.createStatement()) {
             slow.setAutoCommit(false);
             statement.execute("LOCK TABLE notifier.deliveries");
-            write(writer, 0, 4 * MOST);
+            write(writer, 0, 4 * CAPACITY);
             assertThat(log.isBehind()).isTrue();
             assertThat(written).hasValue(0);
             slow.rollback();
         }
 
-        await().atMost(PATIENCE).until(() -> !log.isBehind() && written.get() == 4 * MOST);
+        await().atMost(TIMEOUT).until(() -> !log.isBehind() && written.get() == 4 * CAPACITY);
         assertThat(postgres.query("SELECT count(*) || min(result) || min(reply) FROM notifier.deliveries"
                         + " WHERE cluster = 'behind' AND state = 'delivered'"))
                 .isEqualTo("20deliveredHTTP 204");
         DeliveryLogReader reader = new DeliveryLogReader(source);
-        assertThat(reader.find(new DeliveryLogReader.Filter("", "behind", "", ""), ListQuestion.of("100", "", ""))
+        assertThat(reader.find(new DeliveryLogReader.Filter("", "behind", "", ""), PageQuery.of("100", "", ""))
                         .rows())
-                .hasSize(4 * MOST);
+                .hasSize(4 * CAPACITY);
         assertThat(reader.find(
                                 new DeliveryLogReader.Filter("failover_promote", "behind", "", ""),
-                                ListQuestion.of("3", "", ""))
+                                PageQuery.of("3", "", ""))
                         .rows())
                 .hasSize(3);
-        assertThat(reader.find(new DeliveryLogReader.Filter("", "nobodys", "", ""), ListQuestion.of("100", "", ""))
+        assertThat(reader.find(new DeliveryLogReader.Filter("", "nobodys", "", ""), PageQuery.of("100", "", ""))
                         .rows())
                 .isEmpty();
         write(writer, 20, 21);

@@ -8,11 +8,11 @@ import io.pgbaton.notifier.delivery.Attempt;
 import io.pgbaton.notifier.delivery.AttemptOutcome;
 import io.pgbaton.notifier.delivery.CircuitBreaker;
 import io.pgbaton.notifier.delivery.Delivery;
-import io.pgbaton.notifier.delivery.Progress;
+import io.pgbaton.notifier.delivery.DeliveryProgress;
 import io.pgbaton.notifier.delivery.QueuedDelivery;
-import io.pgbaton.notifier.delivery.Target;
+import io.pgbaton.notifier.delivery.ReceiverId;
 import io.pgbaton.notifier.incident.EventPosition;
-import io.pgbaton.notifier.incident.Turn;
+import io.pgbaton.notifier.incident.IncidentTransition;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -22,26 +22,26 @@ import org.junit.jupiter.api.Test;
 class DeliveryQueueTest {
 
     private static final Instant NOW = Instant.parse("2026-11-23T04:00:00Z");
-    private static final Target HOOK = Target.webhook("hook");
-    private static final Target MAIL = Target.mail("dba@example.com");
+    private static final ReceiverId HOOK = ReceiverId.webhook("hook");
+    private static final ReceiverId MAIL = ReceiverId.mail("dba@example.com");
     private static final AttemptOutcome FAILED = AttemptOutcome.Failed.because("HTTP 500");
 
     private final DeliveryQueue queue = new DeliveryQueue(
             Duration.ofMinutes(2), new CircuitBreaker.Rules(2, Duration.ofSeconds(10), Duration.ofMinutes(1)), 2);
 
-    private static QueuedDelivery queued(String cluster, Target to, long offset) {
+    private static QueuedDelivery queued(String cluster, ReceiverId to, long offset) {
         ClusterEvent event = Events.failover(cluster);
-        return new QueuedDelivery(Events.delivery(event, "all", to), new EventPosition(0, offset), Progress.fresh(NOW));
+        return new QueuedDelivery(Events.delivery(event, "all", to), new EventPosition(0, offset), DeliveryProgress.initial(NOW));
     }
 
-    private QueuedDelivery added(String cluster, Target to, long offset) {
+    private QueuedDelivery added(String cluster, ReceiverId to, long offset) {
         QueuedDelivery queued = queued(cluster, to, offset);
         queue.add(queued);
         return queued;
     }
 
     private static QueuedDelivery failedUntil(QueuedDelivery queued, Instant due) {
-        return queued.with(queued.progress().tried(new Attempt(1, NOW, FAILED, Duration.ZERO), due));
+        return queued.with(queued.progress().withAttempt(new Attempt(1, NOW, FAILED, Duration.ZERO), due));
     }
 
     @Test
@@ -78,7 +78,7 @@ class DeliveryQueueTest {
         QueuedDelivery first = added("orders", HOOK, 1);
         QueuedDelivery second = added("orders", HOOK, 2);
         queue.takeDue(NOW);
-        queue.back(failedUntil(first, NOW.plus(Duration.ofHours(1))));
+        queue.requeue(failedUntil(first, NOW.plus(Duration.ofHours(1))));
 
         assertThat(queue.takeDue(NOW.plusSeconds(119))).isEmpty();
         assertThat(queue.takeDue(NOW.plusSeconds(120))).containsExactly(second);
@@ -89,7 +89,7 @@ class DeliveryQueueTest {
         List<QueuedDelivery> queuedDeliveries = List.of(added("a", HOOK, 1), added("b", HOOK, 2), added("c", HOOK, 3));
         for (QueuedDelivery queued : queue.takeDue(NOW)) {
             queue.attempted(queued, FAILED, NOW);
-            queue.back(queued);
+            queue.requeue(queued);
         }
 
         assertThat(queue.isOpen(HOOK, NOW)).isTrue();
@@ -122,7 +122,7 @@ class DeliveryQueueTest {
         QueuedDelivery resolves = ofIncident("inc_1", 2);
         QueuedDelivery other = ofIncident("inc_2", 3);
         queue.takeDue(NOW);
-        queue.back(failedUntil(opens, NOW.plus(Duration.ofHours(1))));
+        queue.requeue(failedUntil(opens, NOW.plus(Duration.ofHours(1))));
 
         assertThat(queue.takeDue(NOW.plusSeconds(120))).containsExactly(other);
         queue.done(other);
@@ -135,7 +135,7 @@ class DeliveryQueueTest {
     void deliveryThatIsNotDueDoesNotBlockLane() {
         QueuedDelivery later = ofIncident("inc_1", 1);
         queue.done(later);
-        queue.add(later.with(Progress.fresh(NOW.plusSeconds(60))));
+        queue.add(later.with(DeliveryProgress.initial(NOW.plusSeconds(60))));
         QueuedDelivery other = ofIncident("inc_2", 2);
 
         assertThat(queue.takeDue(NOW)).containsExactly(other);
@@ -146,7 +146,7 @@ class DeliveryQueueTest {
         QueuedDelivery consequence = ofIncident("inc_1", 1);
         queue.takeDue(NOW);
         QueuedDelivery failed = failedUntil(consequence, NOW.plusSeconds(5));
-        queue.back(failed.with(failed.progress().postponed(NOW.plusSeconds(30))));
+        queue.requeue(failed.with(failed.progress().postponed(NOW.plusSeconds(30))));
         QueuedDelivery cause = ofIncident("inc_2", 2);
 
         assertThat(queue.takeDue(NOW.plusSeconds(5))).containsExactly(cause);
@@ -156,8 +156,8 @@ class DeliveryQueueTest {
     void pendingEscalationDoesNotBlockItsIncident() {
         QueuedDelivery opens = ofIncident("inc_1", 1);
         queue.done(opens);
-        Delivery escalates = Delivery.of(opens.delivery().notice().as(Turn.ESCALATES, "inc_1"), "escalated", HOOK);
-        queue.add(new QueuedDelivery(escalates, opens.position(), Progress.fresh(NOW.plusSeconds(60))));
+        Delivery escalates = Delivery.of(opens.delivery().notice().withTransition(IncidentTransition.ESCALATES, "inc_1"), "escalated", HOOK);
+        queue.add(new QueuedDelivery(escalates, opens.position(), DeliveryProgress.initial(NOW.plusSeconds(60))));
         QueuedDelivery resolves = ofIncident("inc_1", 2);
 
         assertThat(queue.takeDue(NOW)).containsExactly(resolves);
@@ -165,7 +165,7 @@ class DeliveryQueueTest {
 
     @Test
     void enforcesRateLimit() {
-        queue.pace(Map.of(HOOK, 1), NOW);
+        queue.setRateLimits(Map.of(HOOK, 1), NOW);
         QueuedDelivery first = added("a", HOOK, 1);
         added("b", HOOK, 2);
 
@@ -178,7 +178,7 @@ class DeliveryQueueTest {
     private QueuedDelivery ofIncident(String incident, long offset) {
         QueuedDelivery queued = queued("orders", HOOK, offset);
         QueuedDelivery known = new QueuedDelivery(
-                Delivery.of(queued.delivery().notice().as(Turn.UPDATES, incident), "all", HOOK),
+                Delivery.of(queued.delivery().notice().withTransition(IncidentTransition.UPDATES, incident), "all", HOOK),
                 queued.position(),
                 queued.progress());
         queue.add(known);

@@ -8,16 +8,16 @@ import io.pgbaton.notifier.Events;
 import io.pgbaton.notifier.delivery.AttemptOutcome;
 import io.pgbaton.notifier.delivery.CircuitBreaker;
 import io.pgbaton.notifier.delivery.Delivery;
-import io.pgbaton.notifier.delivery.Progress;
+import io.pgbaton.notifier.delivery.DeliveryProgress;
 import io.pgbaton.notifier.delivery.QueuedDelivery;
 import io.pgbaton.notifier.delivery.RetrySchedule;
-import io.pgbaton.notifier.delivery.Target;
+import io.pgbaton.notifier.delivery.ReceiverId;
 import io.pgbaton.notifier.deliverylog.BufferedDeliveryLog;
 import io.pgbaton.notifier.deliverylog.Database;
 import io.pgbaton.notifier.deliverylog.DeliveryLog;
-import io.pgbaton.notifier.deliverylog.DisabledEndpoints;
+import io.pgbaton.notifier.deliverylog.DisabledReceivers;
 import io.pgbaton.notifier.deliverylog.OutcomeWriter;
-import io.pgbaton.notifier.endpoint.EndpointDirectory;
+import io.pgbaton.notifier.endpoint.ReceiverRegistry;
 import io.pgbaton.notifier.incident.EventPosition;
 import io.pgbaton.notifier.route.Routing;
 import java.time.Clock;
@@ -38,35 +38,35 @@ import org.junit.jupiter.api.Test;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /// Tests non-blocking delivery attempts.
-class DispatcherTest implements Courier, DeadLetterQueue {
+class DispatcherTest implements DeliverySender, DeadLetterQueue {
 
     private static final AttemptOutcome DELIVERED = new AttemptOutcome.Delivered("HTTP 204");
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private final Clock clock = Clock.fixed(Instant.parse("2026-11-23T04:00:00Z"), ZoneOffset.UTC);
-    private final Map<String, CompletableFuture<AttemptOutcome>> begun = new ConcurrentHashMap<>();
+    private final Map<String, CompletableFuture<AttemptOutcome>> started = new ConcurrentHashMap<>();
     private final DeliveryQueue queue = new DeliveryQueue(Duration.ofMinutes(2), CircuitBreaker.Rules.DEFAULT, 4);
     private final OffsetTracker offsets = new OffsetTracker();
     private OutcomeWriter writer;
     private Dispatcher dispatcher;
 
     @BeforeEach
-    void putTogether() {
-        Database nowhere = new Database(new PGSimpleDataSource());
-        DisabledEndpoints disabled = new DisabledEndpoints(nowhere);
-        BufferedDeliveryLog away = new BufferedDeliveryLog(new DeliveryLog(nowhere, "test"), disabled, () -> {});
-        writer = new OutcomeWriter(away);
+    void setUp() {
+        Database unconfigured = new Database(new PGSimpleDataSource());
+        DisabledReceivers disabled = new DisabledReceivers(unconfigured);
+        BufferedDeliveryLog unavailableLog = new BufferedDeliveryLog(new DeliveryLog(unconfigured, "test"), disabled, () -> {});
+        writer = new OutcomeWriter(unavailableLog);
         writer.start();
         OutcomeRecorder recorder = new OutcomeRecorder(
-                new OutcomeRecorder.Stores(away, writer, disabled, offsets, clock),
+                new OutcomeRecorder.Stores(unavailableLog, writer, disabled, offsets, clock),
                 queue,
-                new OutcomeRecorder.Others(
+                new OutcomeRecorder.FailureRouting(
                         this,
-                        () -> new EndpointDirectory(Map.of(), Optional.empty(), Optional.empty()),
+                        () -> new ReceiverRegistry(Map.of(), Optional.empty(), Optional.empty()),
                         () -> new Routing(List.of())),
-                new Counters(new SimpleMeterRegistry()));
+                new DeliveryMetrics(new SimpleMeterRegistry()));
         dispatcher = new Dispatcher(queue, this, recorder, RetrySchedule.DEFAULT, clock);
-        offsets.begin(0, 0);
+        offsets.assign(0, 0);
     }
 
     @AfterEach
@@ -75,11 +75,11 @@ class DispatcherTest implements Courier, DeadLetterQueue {
     }
 
     @Override
-    public Optional<CompletionStage<AttemptOutcome>> begin(Delivery delivery) {
+    public Optional<CompletionStage<AttemptOutcome>> deliverAsync(Delivery delivery) {
         if (delivery.event().cluster().name().equals("broken")) {
             throw new IllegalStateException("simulated bug");
         }
-        return Optional.of(begun.computeIfAbsent(delivery.id(), _ -> new CompletableFuture<>()));
+        return Optional.of(started.computeIfAbsent(delivery.id(), _ -> new CompletableFuture<>()));
     }
 
     @Override
@@ -88,24 +88,24 @@ class DispatcherTest implements Courier, DeadLetterQueue {
     }
 
     @Override
-    public boolean bury(QueuedDelivery queued, String why) {
-        throw new AssertionError(why);
+    public boolean store(QueuedDelivery queued, String reason) {
+        throw new AssertionError(reason);
     }
 
     @Override
-    public void announce(QueuedDelivery queued, String why) {
-        throw new AssertionError(why);
+    public void publishFailureEvent(QueuedDelivery queued, String reason) {
+        throw new AssertionError(reason);
     }
 
-    private void arrives(String id) {
-        Objects.requireNonNull(begun.get(id), "the attempt was not started").complete(DELIVERED);
+    private void succeed(String id) {
+        Objects.requireNonNull(started.get(id), "the attempt was not started").complete(DELIVERED);
     }
 
-    private String happens(String cluster, int offset) {
+    private String enqueue(String cluster, int offset) {
         QueuedDelivery queued = new QueuedDelivery(
-                Events.delivery(Events.failover(cluster), "all", Target.webhook("hook")),
+                Events.delivery(Events.failover(cluster), "all", ReceiverId.webhook("hook")),
                 new EventPosition(0, offset),
-                Progress.fresh(clock.instant()));
+                DeliveryProgress.initial(clock.instant()));
         offsets.read(queued.position(), Set.of(queued.id()), clock.instant());
         queue.add(queued);
         return queued.id();
@@ -113,35 +113,35 @@ class DispatcherTest implements Courier, DeadLetterQueue {
 
     @Test
     void startsNextDeliveryAfterPreviousSucceeds() {
-        String first = happens("orders", 0);
-        String second = happens("orders", 1);
-        dispatcher.begin();
-        assertThat(begun).containsOnlyKeys(first);
+        String first = enqueue("orders", 0);
+        String second = enqueue("orders", 1);
+        dispatcher.dispatch();
+        assertThat(started).containsOnlyKeys(first);
 
-        arrives(first);
-        dispatcher.begin();
+        succeed(first);
+        dispatcher.dispatch();
 
-        assertThat(begun).containsOnlyKeys(first, second);
-        await().atMost(PATIENCE).until(() -> offsets.marks().equals(Map.of(0, 1L)));
+        assertThat(started).containsOnlyKeys(first, second);
+        await().atMost(TIMEOUT).until(() -> offsets.committableOffsets().equals(Map.of(0, 1L)));
     }
 
     @Test
     void internalErrorFailsOnlyItsOwnAttempt() {
-        happens("broken", 0);
-        String other = happens("orders", 1);
-        dispatcher.begin();
-        arrives(other);
-        dispatcher.begin();
+        enqueue("broken", 0);
+        String other = enqueue("orders", 1);
+        dispatcher.dispatch();
+        succeed(other);
+        dispatcher.dispatch();
 
-        await().atMost(PATIENCE).until(() -> queue.busy() == 0);
+        await().atMost(TIMEOUT).until(() -> queue.inFlightCount() == 0);
         assertThat(queue.all())
                 .singleElement()
-                .satisfies(left -> assertThat(
-                                Objects.requireNonNull(left.progress().last())
+                .satisfies(remaining -> assertThat(
+                                Objects.requireNonNull(remaining.progress().last())
                                         .outcome()
                                         .reply())
                         .contains("simulated bug"));
-        assertThat(offsets.marks()).containsEntry(0, 0L);
+        assertThat(offsets.committableOffsets()).containsEntry(0, 0L);
     }
 
     @Test
@@ -150,30 +150,30 @@ class DispatcherTest implements Courier, DeadLetterQueue {
         while (writer.reserve()) {
             reserved++;
         }
-        String first = happens("orders", 0);
-        dispatcher.begin();
-        arrives(first);
-        String other = happens("billing", 1);
+        String first = enqueue("orders", 0);
+        dispatcher.dispatch();
+        succeed(first);
+        String other = enqueue("billing", 1);
 
-        dispatcher.begin();
+        dispatcher.dispatch();
 
         assertThat(reserved).isPositive();
-        assertThat(begun).containsKey(other);
+        assertThat(started).containsKey(other);
     }
 
     @Test
     void recordsAttemptThatCompletesDuringShutdown() throws InterruptedException {
-        String id = happens("orders", 0);
+        String id = enqueue("orders", 0);
         dispatcher.start();
-        await().atMost(PATIENCE).until(() -> begun.containsKey(id));
+        await().atMost(TIMEOUT).until(() -> started.containsKey(id));
         Thread receiver = Thread.ofVirtual().start(() -> {
-            await().atMost(PATIENCE).until(() -> !dispatcher.isAlive());
-            arrives(id);
+            await().atMost(TIMEOUT).until(() -> !dispatcher.isAlive());
+            succeed(id);
         });
 
         dispatcher.stop();
         receiver.join();
 
-        await().atMost(PATIENCE).until(() -> offsets.marks().equals(Map.of(0, 1L)));
+        await().atMost(TIMEOUT).until(() -> offsets.committableOffsets().equals(Map.of(0, 1L)));
     }
 }

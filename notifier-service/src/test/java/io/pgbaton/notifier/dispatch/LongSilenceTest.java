@@ -8,16 +8,16 @@ import io.pgbaton.notifier.Events;
 import io.pgbaton.notifier.delivery.AttemptOutcome;
 import io.pgbaton.notifier.delivery.CircuitBreaker;
 import io.pgbaton.notifier.delivery.Delivery;
-import io.pgbaton.notifier.delivery.Progress;
+import io.pgbaton.notifier.delivery.DeliveryProgress;
 import io.pgbaton.notifier.delivery.QueuedDelivery;
 import io.pgbaton.notifier.delivery.RetrySchedule;
-import io.pgbaton.notifier.delivery.Target;
+import io.pgbaton.notifier.delivery.ReceiverId;
 import io.pgbaton.notifier.deliverylog.BufferedDeliveryLog;
 import io.pgbaton.notifier.deliverylog.Database;
 import io.pgbaton.notifier.deliverylog.DeliveryLog;
-import io.pgbaton.notifier.deliverylog.DisabledEndpoints;
+import io.pgbaton.notifier.deliverylog.DisabledReceivers;
 import io.pgbaton.notifier.deliverylog.OutcomeWriter;
-import io.pgbaton.notifier.endpoint.EndpointDirectory;
+import io.pgbaton.notifier.endpoint.ReceiverRegistry;
 import io.pgbaton.notifier.incident.EventPosition;
 import io.pgbaton.notifier.route.Routing;
 import java.time.Clock;
@@ -36,14 +36,14 @@ import org.junit.jupiter.api.Test;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /// Simulates receiver outages of one or more days with a manual clock.
-class LongSilenceTest {
+class LongReceiverOutageTest {
 
     private static final Instant BEGIN = Instant.parse("2026-11-23T04:00:00Z");
     private static final Duration STEP = Duration.ofSeconds(30);
 
-    private Duration away = Duration.ofHours(24);
+    private Duration outage = Duration.ofHours(24);
     private final AtomicReference<Instant> now = new AtomicReference<>(BEGIN);
-    private final List<String> tried = new CopyOnWriteArrayList<>();
+    private final List<String> attempted = new CopyOnWriteArrayList<>();
     private final List<String> delivered = new CopyOnWriteArrayList<>();
     private final List<String> dead = new CopyOnWriteArrayList<>();
 
@@ -66,12 +66,12 @@ class LongSilenceTest {
 
     private final DeadLetterQueue deadLetters = new DeadLetterQueue() {
         @Override
-        public boolean bury(QueuedDelivery queued, String why) {
+        public boolean store(QueuedDelivery queued, String reason) {
             return dead.add(queued.id());
         }
 
         @Override
-        public void announce(QueuedDelivery queued, String why) {
+        public void publishFailureEvent(QueuedDelivery queued, String reason) {
             // Not needed in this test.
         }
     };
@@ -81,20 +81,20 @@ class LongSilenceTest {
     private Dispatcher dispatcher;
 
     @BeforeEach
-    void putTogether() {
-        Database nowhere = new Database(new PGSimpleDataSource());
-        DisabledEndpoints disabled = new DisabledEndpoints(nowhere);
-        BufferedDeliveryLog away = new BufferedDeliveryLog(new DeliveryLog(nowhere, "test"), disabled, () -> {});
-        writer = new OutcomeWriter(away);
+    void setUp() {
+        Database unconfigured = new Database(new PGSimpleDataSource());
+        DisabledReceivers disabled = new DisabledReceivers(unconfigured);
+        BufferedDeliveryLog outage = new BufferedDeliveryLog(new DeliveryLog(unconfigured, "test"), disabled, () -> {});
+        writer = new OutcomeWriter(outage);
         writer.start();
         OutcomeRecorder recorder = new OutcomeRecorder(
-                new OutcomeRecorder.Stores(away, writer, disabled, new OffsetTracker(), clock),
+                new OutcomeRecorder.Stores(outage, writer, disabled, new OffsetTracker(), clock),
                 queue,
-                new OutcomeRecorder.Others(
+                new OutcomeRecorder.FailureRouting(
                         deadLetters,
-                        () -> new EndpointDirectory(Map.of(), Optional.empty(), Optional.empty()),
+                        () -> new ReceiverRegistry(Map.of(), Optional.empty(), Optional.empty()),
                         () -> new Routing(List.of())),
-                new Counters(new SimpleMeterRegistry()));
+                new DeliveryMetrics(new SimpleMeterRegistry()));
         dispatcher = new Dispatcher(queue, this::deliver, recorder, RetrySchedule.DEFAULT, clock);
     }
 
@@ -104,29 +104,29 @@ class LongSilenceTest {
     }
 
     private AttemptOutcome deliver(Delivery delivery) {
-        tried.add(delivery.id());
-        if (now.get().isBefore(BEGIN.plus(away))) {
+        attempted.add(delivery.id());
+        if (now.get().isBefore(BEGIN.plus(outage))) {
             return AttemptOutcome.Failed.because("connection refused");
         }
         delivered.add(delivery.id());
         return new AttemptOutcome.Delivered("HTTP 204");
     }
 
-    private String happens(int number) {
+    private String enqueue(int number) {
         QueuedDelivery queued = new QueuedDelivery(
-                Events.delivery(Events.failover("orders"), "all", Target.webhook("hook")),
+                Events.delivery(Events.failover("orders"), "all", ReceiverId.webhook("hook")),
                 new EventPosition(0, number),
-                Progress.fresh(now.get()));
+                DeliveryProgress.initial(now.get()));
         queue.add(queued);
         return queued.id();
     }
 
-    private void pass(Duration time) {
+    private void advance(Duration time) {
         Instant end = now.get().plus(time);
         while (now.get().isBefore(end)) {
-            dispatcher.begin();
-            if (queue.busy() > 0) {
-                await().pollInterval(Duration.ofMillis(1)).until(() -> queue.busy() == 0);
+            dispatcher.dispatch();
+            if (queue.inFlightCount() > 0) {
+                await().pollInterval(Duration.ofMillis(1)).until(() -> queue.inFlightCount() == 0);
             }
             now.updateAndGet(before -> before.plus(STEP));
         }
@@ -134,12 +134,12 @@ class LongSilenceTest {
 
     @Test
     void deliversEverythingOnceAfterOneDayOutage() {
-        String first = happens(1);
-        pass(Duration.ofHours(10));
-        String second = happens(2);
-        pass(Duration.ofHours(13));
-        String third = happens(3);
-        pass(Duration.ofHours(30));
+        String first = enqueue(1);
+        advance(Duration.ofHours(10));
+        String second = enqueue(2);
+        advance(Duration.ofHours(13));
+        String third = enqueue(3);
+        advance(Duration.ofHours(30));
 
         assertThat(dead).isEmpty();
         assertThat(delivered).containsExactlyInAnyOrder(first, second, third);
@@ -148,15 +148,15 @@ class LongSilenceTest {
 
     @Test
     void deadLettersExpiredDeliveriesAndDeliversTheRestOnce() {
-        away = Duration.ofDays(4);
-        String first = happens(1);
-        pass(Duration.ofHours(80));
-        String second = happens(2);
-        pass(Duration.ofHours(50));
+        outage = Duration.ofDays(4);
+        String first = enqueue(1);
+        advance(Duration.ofHours(80));
+        String second = enqueue(2);
+        advance(Duration.ofHours(50));
 
         assertThat(dead).containsExactly(first);
         assertThat(delivered).containsExactly(second);
-        assertThat(tried.stream().filter(first::equals)).hasSize(12);
+        assertThat(attempted.stream().filter(first::equals)).hasSize(12);
         assertThat(queue.size()).isZero();
     }
 }

@@ -16,47 +16,47 @@ class OffsetTrackerTest {
 
     @Test
     void commitsPastLastEventWhenAllAreSettled() {
-        offsetTracker.begin(0, 10);
+        offsetTracker.assign(0, 10);
         offsetTracker.read(new EventPosition(0, 10), Set.of(), NOW);
         offsetTracker.read(new EventPosition(0, 14), Set.of(), NOW);
 
-        assertThat(offsetTracker.marks()).isEqualTo(Map.of(0, 15L));
+        assertThat(offsetTracker.committableOffsets()).isEqualTo(Map.of(0, 15L));
     }
 
     @Test
     void neverCommitsPastUnsettledEvent() {
-        offsetTracker.begin(0, 0);
+        offsetTracker.assign(0, 0);
         offsetTracker.read(new EventPosition(0, 0), Set.of("a", "b"), NOW);
         offsetTracker.read(new EventPosition(0, 1), Set.of("c"), NOW);
 
         offsetTracker.settled(new EventPosition(0, 1), "c");
         offsetTracker.settled(new EventPosition(0, 0), "a");
-        assertThat(offsetTracker.marks()).isEqualTo(Map.of(0, 0L));
+        assertThat(offsetTracker.committableOffsets()).isEqualTo(Map.of(0, 0L));
 
         offsetTracker.settled(new EventPosition(0, 0), "b");
-        assertThat(offsetTracker.marks()).isEqualTo(Map.of(0, 2L));
+        assertThat(offsetTracker.committableOffsets()).isEqualTo(Map.of(0, 2L));
     }
 
     @Test
     void tracksPartitionsIndependently() {
-        offsetTracker.begin(0, 0);
-        offsetTracker.begin(1, 5);
+        offsetTracker.assign(0, 0);
+        offsetTracker.assign(1, 5);
         offsetTracker.read(new EventPosition(0, 0), Set.of("a"), NOW);
         offsetTracker.read(new EventPosition(1, 5), Set.of(), NOW);
 
-        assertThat(offsetTracker.marks()).isEqualTo(Map.of(0, 0L, 1, 6L));
+        assertThat(offsetTracker.committableOffsets()).isEqualTo(Map.of(0, 0L, 1, 6L));
     }
 
     @Test
     void ignoresRevokedPartition() {
-        offsetTracker.begin(0, 0);
+        offsetTracker.assign(0, 0);
         offsetTracker.read(new EventPosition(0, 0), Set.of("a"), NOW);
-        offsetTracker.forget(0);
+        offsetTracker.revoke(0);
 
         offsetTracker.settled(new EventPosition(0, 0), "a");
         offsetTracker.read(new EventPosition(0, 1), Set.of("b"), NOW);
 
-        assertThat(offsetTracker.marks()).isEmpty();
+        assertThat(offsetTracker.committableOffsets()).isEmpty();
         assertThat(offsetTracker.isOpen(new EventPosition(0, 0), "a")).isFalse();
     }
 }

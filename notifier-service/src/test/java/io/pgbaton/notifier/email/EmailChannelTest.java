@@ -8,9 +8,9 @@ import io.pgbaton.notifier.Events;
 import io.pgbaton.notifier.ReceivingMailbox;
 import io.pgbaton.notifier.delivery.AttemptOutcome;
 import io.pgbaton.notifier.delivery.Delivery;
-import io.pgbaton.notifier.delivery.Target;
+import io.pgbaton.notifier.delivery.ReceiverId;
 import io.pgbaton.notifier.endpoint.Secret;
-import io.pgbaton.notifier.endpoint.Smtp;
+import io.pgbaton.notifier.endpoint.SmtpConfig;
 import jakarta.mail.internet.MimeMessage;
 import jakarta.mail.internet.MimeMultipart;
 import java.io.BufferedReader;
@@ -36,30 +36,30 @@ import org.junit.jupiter.api.io.TempDir;
 import org.subethamail.smtp.auth.EasyAuthenticationHandlerFactory;
 import org.subethamail.smtp.auth.LoginFailedException;
 
-class EmailChannelTest {
+class SmtpSenderTest {
 
     private static final String PASSWORD = "changeit";
 
-    private final EmailChannel channel = new EmailChannel(Duration.ofSeconds(10));
+    private final SmtpSender sender = new SmtpSender(Duration.ofSeconds(10));
     private final Delivery delivery =
-            Events.delivery(Events.failover("orders"), "on-call", Target.mail("dba@example.com"));
+            Events.delivery(Events.failover("orders"), "on-call", ReceiverId.mail("dba@example.com"));
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
-    private AttemptOutcome send(int port, Smtp.Tls tls, String trusted, Optional<Smtp.Login> login) {
-        Smtp smtp = new Smtp(new Smtp.Server("localhost", port, tls, trusted), login, "pgbaton <p@example.com>");
-        return channel.deliver(delivery, EmailText.of(delivery, Optional.empty()), smtp);
+    private AttemptOutcome send(int port, SmtpConfig.Tls tls, String trusted, Optional<SmtpConfig.Login> login) {
+        SmtpConfig smtp = new SmtpConfig(new SmtpConfig.Server("localhost", port, tls, trusted), login, "pgbaton <p@example.com>");
+        return sender.deliver(delivery, EmailText.of(delivery, Optional.empty()), smtp);
     }
 
-    private static Optional<Smtp.Login> login(String password) {
-        return Optional.of(new Smtp.Login("pgbaton", new Secret(password.getBytes(StandardCharsets.UTF_8))));
+    private static Optional<SmtpConfig.Login> login(String password) {
+        return Optional.of(new SmtpConfig.Login("pgbaton", new Secret(password.getBytes(StandardCharsets.UTF_8))));
     }
 
     @Test
     void sendsMultipartEmailWithDeliveryIdAndThreadHeaders() throws Exception {
         try (ReceivingMailbox mailbox = new ReceivingMailbox()) {
-            assertThat(send(mailbox.port(), Smtp.Tls.DISABLED, "", Optional.empty()))
+            assertThat(send(mailbox.port(), SmtpConfig.Tls.DISABLED, "", Optional.empty()))
                     .isInstanceOf(AttemptOutcome.Delivered.class);
 
             MimeMessage mail = mailbox.messages().getFirst();
@@ -77,31 +77,31 @@ class EmailChannelTest {
     @Test
     void succeedsIfServerDisconnectsAfterAcceptingMessage() throws Exception {
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            Thread.ofVirtual().start(() -> takeAndHangUp(server));
+            Thread.ofVirtual().start(() -> acceptAndDisconnect(server));
 
-            assertThat(send(server.getLocalPort(), Smtp.Tls.DISABLED, "", Optional.empty()))
+            assertThat(send(server.getLocalPort(), SmtpConfig.Tls.DISABLED, "", Optional.empty()))
                     .isEqualTo(new AttemptOutcome.Delivered("250 accepted"));
         }
     }
 
-    private static void takeAndHangUp(ServerSocket server) {
+    private static void acceptAndDisconnect(ServerSocket server) {
         try (Socket client = server.accept();
                 BufferedReader in =
                         new BufferedReader(new InputStreamReader(client.getInputStream(), StandardCharsets.UTF_8))) {
             // Reset the connection instead of replying to QUIT.
             client.setSoLinger(true, 0);
-            String answer = "220 hello";
+            String reply = "220 hello";
             boolean mail = false;
             while (true) {
-                if (!answer.isEmpty()) {
-                    client.getOutputStream().write((answer + "\r\n").getBytes(StandardCharsets.UTF_8));
+                if (!reply.isEmpty()) {
+                    client.getOutputStream().write((reply + "\r\n").getBytes(StandardCharsets.UTF_8));
                 }
                 String line = in.readLine();
                 if (line == null || (!mail && line.startsWith("QUIT"))) {
                     return;
                 }
                 boolean ends = mail && line.equals(".");
-                answer = mail && !ends ? "" : line.equals("DATA") ? "354 continue" : "250 accepted";
+                reply = mail && !ends ? "" : line.equals("DATA") ? "354 continue" : "250 accepted";
                 mail = line.equals("DATA") || (mail && !ends);
             }
         } catch (IOException e) {
@@ -112,8 +112,8 @@ class EmailChannelTest {
     @Test
     void usesSameMessageIdForEveryAttempt() {
         try (ReceivingMailbox mailbox = new ReceivingMailbox()) {
-            send(mailbox.port(), Smtp.Tls.DISABLED, "", Optional.empty());
-            send(mailbox.port(), Smtp.Tls.OPTIONAL, "", Optional.empty());
+            send(mailbox.port(), SmtpConfig.Tls.DISABLED, "", Optional.empty());
+            send(mailbox.port(), SmtpConfig.Tls.OPTIONAL, "", Optional.empty());
 
             assertThat(mailbox.ids()).hasSize(2).containsOnly("<" + delivery.id() + "@pgbaton>");
         }
@@ -122,7 +122,7 @@ class EmailChannelTest {
     @Test
     void sendsWithStartTlsAndAuthentication() throws Exception {
         try (ReceivingMailbox mailbox = secured()) {
-            assertThat(send(mailbox.port(), Smtp.Tls.REQUIRED, certificate(), login("right")))
+            assertThat(send(mailbox.port(), SmtpConfig.Tls.REQUIRED, certificate(), login("right")))
                     .isInstanceOf(AttemptOutcome.Delivered.class);
             assertThat(mailbox.messages()).hasSize(1);
         }
@@ -131,7 +131,7 @@ class EmailChannelTest {
     @Test
     void failsWithUntrustedCertificate() throws Exception {
         try (ReceivingMailbox mailbox = secured()) {
-            assertThat(send(mailbox.port(), Smtp.Tls.REQUIRED, "", login("right")))
+            assertThat(send(mailbox.port(), SmtpConfig.Tls.REQUIRED, "", login("right")))
                     .isInstanceOf(AttemptOutcome.Failed.class);
             assertThat(mailbox.messages()).isEmpty();
         }
@@ -140,7 +140,7 @@ class EmailChannelTest {
     @Test
     void retriesWrongPasswordWithoutExposingIt() throws Exception {
         try (ReceivingMailbox mailbox = secured()) {
-            AttemptOutcome outcome = send(mailbox.port(), Smtp.Tls.REQUIRED, certificate(), login("wrong-password"));
+            AttemptOutcome outcome = send(mailbox.port(), SmtpConfig.Tls.REQUIRED, certificate(), login("wrong-password"));
 
             assertThat(outcome).isInstanceOf(AttemptOutcome.Failed.class);
             assertThat(outcome.reply()).contains("authentication failed").doesNotContain("wrong-password");
@@ -150,7 +150,7 @@ class EmailChannelTest {
     @Test
     void failsIfRequiredStartTlsIsUnavailable() {
         try (ReceivingMailbox mailbox = new ReceivingMailbox()) {
-            assertThat(send(mailbox.port(), Smtp.Tls.REQUIRED, "", Optional.empty()))
+            assertThat(send(mailbox.port(), SmtpConfig.Tls.REQUIRED, "", Optional.empty()))
                     .isInstanceOf(AttemptOutcome.Failed.class);
             assertThat(mailbox.messages()).isEmpty();
         }
@@ -160,12 +160,12 @@ class EmailChannelTest {
     void retriesTemporaryButNotPermanentRejection() {
         try (ReceivingMailbox mailbox = new ReceivingMailbox()) {
             mailbox.rejectNext(1, 451);
-            assertThat(send(mailbox.port(), Smtp.Tls.DISABLED, "", Optional.empty()))
+            assertThat(send(mailbox.port(), SmtpConfig.Tls.DISABLED, "", Optional.empty()))
                     .isInstanceOfSatisfying(
                             AttemptOutcome.Failed.class,
                             failed -> assertThat(failed.reply()).contains("451", "not now"));
             mailbox.rejectNext(1, 550);
-            assertThat(send(mailbox.port(), Smtp.Tls.DISABLED, "", Optional.empty()))
+            assertThat(send(mailbox.port(), SmtpConfig.Tls.DISABLED, "", Optional.empty()))
                     .isInstanceOfSatisfying(
                             AttemptOutcome.Refused.class,
                             refused -> assertThat(refused.reply()).contains("550"));
@@ -174,10 +174,10 @@ class EmailChannelTest {
 
     @Test
     void retriesWhenServerIsDown() {
-        ReceivingMailbox gone = new ReceivingMailbox();
-        gone.close();
+        ReceivingMailbox stopped = new ReceivingMailbox();
+        stopped.close();
 
-        assertThat(send(gone.port(), Smtp.Tls.DISABLED, "", Optional.empty()))
+        assertThat(send(stopped.port(), SmtpConfig.Tls.DISABLED, "", Optional.empty()))
                 .isInstanceOf(AttemptOutcome.Failed.class);
     }
 
@@ -185,10 +185,10 @@ class EmailChannelTest {
     void omitsThreadHeadersWithoutIncidentOrTerm() {
         try (ReceivingMailbox mailbox = new ReceivingMailbox()) {
             ClusterEvent event = Events.ofKind("x", Severity.INFO, "orders");
-            Smtp smtp = new Smtp(
-                    new Smtp.Server("localhost", mailbox.port(), Smtp.Tls.DISABLED, ""), Optional.empty(), "p@x.yz");
-            Delivery other = Events.delivery(event, "s", Target.mail("a@b.c"));
-            channel.deliver(other, EmailText.of(other, Optional.empty()), smtp);
+            SmtpConfig smtp = new SmtpConfig(
+                    new SmtpConfig.Server("localhost", mailbox.port(), SmtpConfig.Tls.DISABLED, ""), Optional.empty(), "p@x.yz");
+            Delivery other = Events.delivery(event, "s", ReceiverId.mail("a@b.c"));
+            sender.deliver(other, EmailText.of(other, Optional.empty()), smtp);
 
             assertThat(ReceivingMailbox.header(mailbox.messages().getFirst(), "References"))
                     .isEmpty();
@@ -209,7 +209,7 @@ class EmailChannelTest {
     }
 
     private Path keyStore() throws IOException, InterruptedException {
-        Path store = folder.resolve("server.p12");
+        Path store = directory.resolve("server.p12");
         if (!Files.exists(store)) {
             Process keytool = new ProcessBuilder(
                             Path.of(System.getProperty("java.home"), "bin", "keytool")
@@ -232,7 +232,7 @@ class EmailChannelTest {
                             "-storepass",
                             PASSWORD)
                     .redirectErrorStream(true)
-                    .redirectOutput(folder.resolve("keytool.log").toFile())
+                    .redirectOutput(directory.resolve("keytool.log").toFile())
                     .start();
             assertThat(keytool.waitFor(60, TimeUnit.SECONDS)).isTrue();
         }

@@ -6,7 +6,7 @@ import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Severity;
 import io.pgbaton.notifier.Events;
-import io.pgbaton.notifier.delivery.Target;
+import io.pgbaton.notifier.delivery.ReceiverId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class EmailTextTest {
 
     private static EmailText mail(ClusterEvent event) {
-        return EmailText.of(Events.delivery(event, "on-call", Target.mail("dba@example.com")), Optional.empty());
+        return EmailText.of(Events.delivery(event, "on-call", ReceiverId.mail("dba@example.com")), Optional.empty());
     }
 
     @Test
@@ -80,12 +80,12 @@ class EmailTextTest {
     /// Writes sample emails for manual review.
     @Test
     void writesSampleEmails() throws IOException {
-        Path folder = Files.createDirectories(Path.of("target", "mails"));
+        Path directory = Files.createDirectories(Path.of("target", "mails"));
         EmailText mail = mail(Events.failover("orders"));
 
-        Files.writeString(folder.resolve("failover.txt"), mail.subject() + "\n\n" + mail.plain());
-        Files.writeString(folder.resolve("failover.html"), mail.html());
+        Files.writeString(directory.resolve("failover.txt"), mail.subject() + "\n\n" + mail.plain());
+        Files.writeString(directory.resolve("failover.html"), mail.html());
 
-        assertThat(folder.resolve("failover.html")).isNotEmptyFile();
+        assertThat(directory.resolve("failover.html")).isNotEmptyFile();
     }
 }

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pgbaton.notifier.delivery.AttemptOutcome;
 import org.junit.jupiter.api.Test;
 
-class KnownSecretsTest {
+class SecretMaskerTest {
 
-    private final KnownSecrets secrets = new KnownSecrets();
+    private final SecretMasker secrets = new SecretMasker();
 
     @Test
     void masksCompleteAndTruncatedSecrets() {

@@ -3,7 +3,7 @@ package io.pgbaton.notifier.endpoint;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.notifier.config.SubscriptionsFile;
-import io.pgbaton.notifier.config.SubscriptionsWatch;
+import io.pgbaton.notifier.config.SubscriptionsReloader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,11 +18,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests the warning about receivers that do not use TLS.
-class UnprotectedReceiversTest {
+class UnencryptedReceiversTest {
 
     private static final Map<String, String> ENVIRONMENT = Map.of("KEY", "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw");
 
-    private static EndpointDirectory directory(String tls, String mailHost) throws Exception {
+    private static ReceiverRegistry directory(String tls, String mailHost) throws Exception {
         return new SubscriptionsFile(Path.of("subscriptions.yaml"), ENVIRONMENT::get)
                 .check("""
                         smtp: {host: %s, tls: %s, from: pgbaton@example.com}
@@ -39,29 +39,29 @@ class UnprotectedReceiversTest {
 
     @Test
     void listsUnencryptedReceiversByHostOnly() throws Exception {
-        assertThat(directory("disabled", "mail.example").unprotected())
+        assertThat(directory("disabled", "mail.example").unencrypted())
                 .containsExactly("http://hooks.example/…", "smtp://mail.example");
     }
 
     @Test
     void ignoresLoopbackAndTlsServers() throws Exception {
-        assertThat(directory("disabled", "localhost").unprotected()).containsExactly("http://hooks.example/…");
-        assertThat(directory("required", "mail.example").unprotected()).containsExactly("http://hooks.example/…");
+        assertThat(directory("disabled", "localhost").unencrypted()).containsExactly("http://hooks.example/…");
+        assertThat(directory("required", "mail.example").unencrypted()).containsExactly("http://hooks.example/…");
     }
 
     @Test
-    void warnsAtStartupAndAfterReload(@TempDir Path folder) throws Exception {
-        Path file = folder.resolve("subscriptions.yaml");
-        Logger log = Logger.getLogger(SubscriptionsWatch.class.getName());
+    void warnsAtStartupAndAfterReload(@TempDir Path tempDirectory) throws Exception {
+        Path file = tempDirectory.resolve("subscriptions.yaml");
+        Logger log = Logger.getLogger(SubscriptionsReloader.class.getName());
         Warnings warnings = new Warnings();
         log.addHandler(warnings);
         try {
             subscribe(file, "http://first.test/T0P-S3CRET");
-            SubscriptionsWatch watch = new SubscriptionsWatch(new SubscriptionsFile(file, ENVIRONMENT::get));
+            SubscriptionsReloader reloader = new SubscriptionsReloader(new SubscriptionsFile(file, ENVIRONMENT::get));
             subscribe(file, "https://safe.test/T0P-S3CRET");
-            watch.look();
+            reloader.reload();
             subscribe(file, "http://second.test/T0P-S3CRET");
-            watch.look();
+            reloader.reload();
         } finally {
             log.removeHandler(warnings);
         }

@@ -19,11 +19,11 @@ class IncidentRulesTest {
     private Optional<Incident> known = Optional.empty();
     private long offset;
 
-    private Notice happens(EventKind kind, int second) {
-        return happens(Events.of(kind, "orders", ""), ++offset, second);
+    private Notice apply(EventKind kind, int second) {
+        return apply(Events.of(kind, "orders", ""), ++offset, second);
     }
 
-    private Notice happens(ClusterEvent event, long at, int second) {
+    private Notice apply(ClusterEvent event, long at, int second) {
         IncidentRules.Step step =
                 rules.apply(Notice.of(event), known, new EventPosition(3, at), NOON.plusSeconds(second));
         known = step.incident().or(() -> known);
@@ -32,40 +32,40 @@ class IncidentRulesTest {
 
     @Test
     void relatedEventsShareIncidentId() {
-        Notice down = happens(EventKind.SERVER_DOWN, 0);
-        Notice also = happens(EventKind.STANDBY_FAILURE, 5);
-        Notice taken = happens(ofIncident(down), ++offset, 10);
-        Notice up = happens(EventKind.SERVER_UP, 20);
+        Notice down = apply(EventKind.SERVER_DOWN, 0);
+        Notice also = apply(EventKind.STANDBY_FAILURE, 5);
+        Notice acknowledged = apply(acknowledgementOf(down), ++offset, 10);
+        Notice up = apply(EventKind.SERVER_UP, 20);
 
-        assertThat(down.turn()).isEqualTo(Turn.OPENS);
-        assertThat(also.turn()).isEqualTo(Turn.UPDATES);
-        assertThat(taken.turn()).isEqualTo(Turn.ACKNOWLEDGES);
-        assertThat(up.turn()).isEqualTo(Turn.RESOLVES);
+        assertThat(down.transition()).isEqualTo(IncidentTransition.OPENS);
+        assertThat(also.transition()).isEqualTo(IncidentTransition.UPDATES);
+        assertThat(acknowledged.transition()).isEqualTo(IncidentTransition.ACKNOWLEDGES);
+        assertThat(up.transition()).isEqualTo(IncidentTransition.RESOLVES);
         assertThat(down.incident())
                 .matches("inc_[0-9a-f]{32}")
                 .isEqualTo(also.incident())
-                .isEqualTo(taken.incident())
+                .isEqualTo(acknowledged.incident())
                 .isEqualTo(up.incident());
     }
 
     @Test
     void resolutionInheritsLabelsOfOpeningEvent() {
         Map<String, String> payments = Map.of("team", "payments");
-        happens(Events.of(EventKind.SERVER_DOWN, "orders", "").labelled(payments), ++offset, 0);
+        apply(Events.of(EventKind.SERVER_DOWN, "orders", "").labelled(payments), ++offset, 0);
 
-        assertThat(happens(EventKind.SERVER_UP, 20).event().labels()).isEqualTo(payments);
-        assertThat(happens(EventKind.SERVER_DOWN, 500).event().labels()).isEmpty();
+        assertThat(apply(EventKind.SERVER_UP, 20).event().labels()).isEqualTo(payments);
+        assertThat(apply(EventKind.SERVER_DOWN, 500).event().labels()).isEmpty();
     }
 
     @Test
     void ignoresSecondAcknowledgement() {
-        Notice down = happens(EventKind.SERVER_DOWN, 0);
+        Notice down = apply(EventKind.SERVER_DOWN, 0);
 
-        assertThat(happens(ofIncident(down), ++offset, 10).turn()).isEqualTo(Turn.ACKNOWLEDGES);
-        assertThat(happens(ofIncident(down), ++offset, 11).turn()).isEqualTo(Turn.PASSES);
+        assertThat(apply(acknowledgementOf(down), ++offset, 10).transition()).isEqualTo(IncidentTransition.ACKNOWLEDGES);
+        assertThat(apply(acknowledgementOf(down), ++offset, 11).transition()).isEqualTo(IncidentTransition.PASSES);
     }
 
-    private static ClusterEvent ofIncident(Notice notice) {
+    private static ClusterEvent acknowledgementOf(Notice notice) {
         ClusterEvent event = Events.of(EventKind.INCIDENT_ACKNOWLEDGED, "orders", "acknowledged by alice");
         return new ClusterEvent(
                 event.id(),
@@ -73,37 +73,37 @@ class IncidentRulesTest {
                 event.cluster(),
                 event.subject(),
                 new ClusterEvent.Outcome(
-                        true, event.outcome().severity(), "", notice.key().facts()));
+                        true, event.outcome().severity(), "", notice.key().toEventData()));
     }
 
     @Test
     void reopensIncidentWithinSettlePeriod() {
-        Notice down = happens(EventKind.SERVER_DOWN, 0);
-        happens(EventKind.SERVER_UP, 10);
-        Notice again = happens(EventKind.SERVER_DOWN, 69);
-        happens(EventKind.SERVER_UP, 70);
-        Notice later = happens(EventKind.SERVER_DOWN, 130);
+        Notice down = apply(EventKind.SERVER_DOWN, 0);
+        apply(EventKind.SERVER_UP, 10);
+        Notice again = apply(EventKind.SERVER_DOWN, 69);
+        apply(EventKind.SERVER_UP, 70);
+        Notice later = apply(EventKind.SERVER_DOWN, 130);
 
-        assertThat(again.turn()).isEqualTo(Turn.UPDATES);
+        assertThat(again.transition()).isEqualTo(IncidentTransition.UPDATES);
         assertThat(again.incident()).isEqualTo(down.incident());
-        assertThat(later.turn()).isEqualTo(Turn.OPENS);
+        assertThat(later.transition()).isEqualTo(IncidentTransition.OPENS);
         assertThat(later.incident()).isNotEqualTo(down.incident());
     }
 
     @Test
     void opensNewIncidentForEachFailover() {
-        Notice first = happens(EventKind.FAILOVER_STARTED, 0);
-        happens(EventKind.FAILOVER_PROMOTE, 3);
-        Notice second = happens(EventKind.FAILOVER_STARTED, 10);
+        Notice first = apply(EventKind.FAILOVER_STARTED, 0);
+        apply(EventKind.FAILOVER_PROMOTE, 3);
+        Notice second = apply(EventKind.FAILOVER_STARTED, 10);
 
-        assertThat(second.turn()).isEqualTo(Turn.OPENS);
+        assertThat(second.transition()).isEqualTo(IncidentTransition.OPENS);
         assertThat(second.incident()).isNotEqualTo(first.incident());
     }
 
     @Test
     void treatsResolutionWithoutIncidentAsOneOffEvent() {
-        assertThat(happens(EventKind.FAILOVER_PROMOTE, 0).turn()).isEqualTo(Turn.PASSES);
-        assertThat(happens(EventKind.FAILOVER_ACKNOWLEDGED, 0).incident()).isEmpty();
+        assertThat(apply(EventKind.FAILOVER_PROMOTE, 0).transition()).isEqualTo(IncidentTransition.PASSES);
+        assertThat(apply(EventKind.FAILOVER_ACKNOWLEDGED, 0).incident()).isEmpty();
         assertThat(known).isEmpty();
     }
 
@@ -111,22 +111,22 @@ class IncidentRulesTest {
     void rereadingEventIsIdempotent() {
         ClusterEvent down = Events.of(EventKind.SERVER_DOWN, "orders", "");
         ClusterEvent up = Events.of(EventKind.SERVER_UP, "orders", "");
-        Notice first = happens(down, 1, 0);
-        Notice end = happens(up, 2, 5);
+        Notice first = apply(down, 1, 0);
+        Notice end = apply(up, 2, 5);
         Optional<Incident> before = known;
 
-        assertThat(happens(down, 1, 500)).isEqualTo(first);
-        assertThat(happens(up, 2, 500)).isEqualTo(end);
+        assertThat(apply(down, 1, 500)).isEqualTo(first);
+        assertThat(apply(up, 2, 500)).isEqualTo(end);
         assertThat(known).isEqualTo(before);
     }
 
     @Test
     void delaysOnlyNonUrgentIncidents() {
-        assertThat(rules.delay(happens(EventKind.FAILOVER_STARTED, 0))).isZero();
-        assertThat(rules.delay(happens(EventKind.FAILOVER_PROMOTE, 0))).isZero();
+        assertThat(rules.delay(apply(EventKind.FAILOVER_STARTED, 0))).isZero();
+        assertThat(rules.delay(apply(EventKind.FAILOVER_PROMOTE, 0))).isZero();
         known = Optional.empty();
-        assertThat(rules.delay(happens(EventKind.SERVER_DOWN, 0))).isEqualTo(Duration.ofSeconds(10));
-        assertThat(rules.delay(happens(EventKind.SERVER_UP, 0))).isEqualTo(Duration.ofMinutes(1));
-        assertThat(rules.delay(happens(EventKind.STANDBY_FOLLOW, 0))).isZero();
+        assertThat(rules.delay(apply(EventKind.SERVER_DOWN, 0))).isEqualTo(Duration.ofSeconds(10));
+        assertThat(rules.delay(apply(EventKind.SERVER_UP, 0))).isEqualTo(Duration.ofMinutes(1));
+        assertThat(rules.delay(apply(EventKind.STANDBY_FOLLOW, 0))).isZero();
     }
 }

@@ -29,20 +29,20 @@ class NoticeTest {
         "STANDBY_FOLLOW, PASSES, orders/standby_follow/2",
         "DELIVERY_EXHAUSTED, PASSES, orders/delivery_exhausted/2",
     })
-    void mapsEventToIncidentKeyAndTransition(EventKind kind, Turn turn, String key) {
+    void mapsEventToIncidentKeyAndTransition(EventKind kind, IncidentTransition transition, String key) {
         Notice notice = Notice.of(Events.of(kind, "orders", ""));
 
-        assertThat(notice.turn()).isEqualTo(turn);
+        assertThat(notice.transition()).isEqualTo(transition);
         assertThat(notice.key().text()).isEqualTo(key);
     }
 
     @Test
     void identifiesStandbyByNameInEventDetails() {
-        Notice gone = Notice.of(Events.of(EventKind.CHILD_NODE_DISCONNECT, "orders", "standby n3 detached"));
-        Notice back = Notice.of(Events.of(EventKind.CHILD_NODE_RECONNECT, "orders", "Standby n3 attached again"));
+        Notice detached = Notice.of(Events.of(EventKind.CHILD_NODE_DISCONNECT, "orders", "standby n3 detached"));
+        Notice reattached = Notice.of(Events.of(EventKind.CHILD_NODE_RECONNECT, "orders", "Standby n3 attached again"));
 
-        assertThat(gone.key().text()).isEqualTo("orders/standby_detached/n3");
-        assertThat(back.key()).isEqualTo(gone.key());
+        assertThat(detached.key().text()).isEqualTo("orders/standby_detached/n3");
+        assertThat(reattached.key()).isEqualTo(detached.key());
     }
 
     @Test
@@ -66,8 +66,8 @@ class NoticeTest {
 
     @Test
     void failedRejoinDoesNotResolveIncident() {
-        assertThat(Notice.of(rejoin(true)).turn()).isEqualTo(Turn.RESOLVES);
-        assertThat(Notice.of(rejoin(false)).turn()).isEqualTo(Turn.PASSES);
+        assertThat(Notice.of(rejoin(true)).transition()).isEqualTo(IncidentTransition.RESOLVES);
+        assertThat(Notice.of(rejoin(false)).transition()).isEqualTo(IncidentTransition.PASSES);
     }
 
     private static ClusterEvent rejoin(boolean successful) {

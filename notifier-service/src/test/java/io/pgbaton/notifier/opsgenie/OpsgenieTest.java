@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.notifier.Events;
 import io.pgbaton.notifier.contract.ContractServer;
-import io.pgbaton.notifier.contract.ContractServer.Answer;
+import io.pgbaton.notifier.contract.ContractServer.Reply;
 import io.pgbaton.notifier.contract.ContractServer.Request;
 import io.pgbaton.notifier.contract.JsonShape;
 import io.pgbaton.notifier.delivery.AttemptOutcome;
@@ -22,26 +22,26 @@ class OpsgenieTest {
     private static final String ALIAS = "/v2/alerts/[^/?]{1,1500}";
     private static final JsonShape CREATE = JsonShape.fields()
             .with("message", JsonShape.text(130))
-            .may("alias", JsonShape.text(512))
-            .may("description", JsonShape.text(15_000))
-            .may("tags", JsonShape.list(20, JsonShape.text(50)))
-            .may("details", JsonShape.map(".*", JsonShape.text(8_000)))
-            .may("entity", JsonShape.text(512))
-            .may("source", JsonShape.text(100))
-            .may("priority", JsonShape.word("P1", "P2", "P3", "P4", "P5"));
-    private static final JsonShape ABOUT = JsonShape.fields()
-            .may("user", JsonShape.text(100))
-            .may("source", JsonShape.text(100))
-            .may("note", JsonShape.text(25_000));
+            .optional("alias", JsonShape.text(512))
+            .optional("description", JsonShape.text(15_000))
+            .optional("tags", JsonShape.list(20, JsonShape.text(50)))
+            .optional("details", JsonShape.map(".*", JsonShape.text(8_000)))
+            .optional("entity", JsonShape.text(512))
+            .optional("source", JsonShape.text(100))
+            .optional("priority", JsonShape.oneOf("P1", "P2", "P3", "P4", "P5"));
+    private static final JsonShape ACTION = JsonShape.fields()
+            .optional("user", JsonShape.text(100))
+            .optional("source", JsonShape.text(100))
+            .optional("note", JsonShape.text(25_000));
 
-    private final ContractServer server = new ContractServer(OpsgenieTest::answer);
+    private final ContractServer server = new ContractServer(OpsgenieTest::validate);
     private final Opsgenie endpoint = new Opsgenie("on-call", server.address(""), Secret.of(KEY));
 
-    private static Answer answer(Request request) {
+    private static Reply validate(Request request) {
         if (!request.header("authorization").equals("GenieKey " + KEY)) {
-            return new Answer(403, "{\"message\":\"Api Key is not in a valid format!\"}");
+            return new Reply(403, "{\"message\":\"Api Key is not in a valid format!\"}");
         }
-        Answer taken = new Answer(202, "{\"result\":\"Request will be processed\",\"took\":0.1,\"requestId\":\"43\"}");
+        Reply accepted = new Reply(202, "{\"result\":\"Request will be processed\",\"took\":0.1,\"requestId\":\"43\"}");
         if (request.path().equals("/v2/alerts")) {
             List<String> problems = new ArrayList<>(request.problems(CREATE));
             int details = request.json().path("details").properties().stream()
@@ -51,11 +51,11 @@ class OpsgenieTest {
             if (details > 8_000) {
                 problems.add("details have " + details + " characters");
             }
-            return Answer.unless(problems, 422, taken);
+            return Reply.unless(problems, 422, accepted);
         }
         return request.path().matches(ALIAS + "/(close|acknowledge)\\?identifierType=alias")
-                ? Answer.unless(request.problems(ABOUT), 422, taken)
-                : new Answer(404, "");
+                ? Reply.unless(request.problems(ACTION), 422, accepted)
+                : new Reply(404, "");
     }
 
     @AfterEach
@@ -66,16 +66,16 @@ class OpsgenieTest {
     @Test
     void deliversEveryEventType() {
         assertThat(Events.all())
-                .allSatisfy(event -> assertThat(ContractServer.tell(endpoint, event))
+                .allSatisfy(event -> assertThat(ContractServer.deliver(endpoint, event))
                         .as(event.subject().kind())
                         .isInstanceOf(AttemptOutcome.Delivered.class));
     }
 
     @Test
     void opensAndClosesAlertUnderSameAlias() throws Exception {
-        ContractServer.tell(endpoint, Events.of(EventKind.SERVER_DOWN, "orders", "the server crashed"));
+        ContractServer.deliver(endpoint, Events.of(EventKind.SERVER_DOWN, "orders", "the server crashed"));
         Request down = server.last();
-        ContractServer.tell(endpoint, Events.of(EventKind.SERVER_UP, "orders", "the server runs as STANDBY"));
+        ContractServer.deliver(endpoint, Events.of(EventKind.SERVER_UP, "orders", "the server runs as STANDBY"));
 
         assertThat(down.json().path("alias").asText()).isEqualTo("orders/node_down/2");
         assertThat(down.json().path("priority").asText()).isEqualTo("P2");

@@ -6,12 +6,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.notifier.Events;
-import io.pgbaton.notifier.answering.Answering;
+import io.pgbaton.notifier.answering.AcknowledgementWebhook;
 import io.pgbaton.notifier.contract.ContractServer;
-import io.pgbaton.notifier.contract.ContractServer.Answer;
+import io.pgbaton.notifier.contract.ContractServer.Reply;
 import io.pgbaton.notifier.contract.ContractServer.Request;
 import io.pgbaton.notifier.contract.JsonShape;
-import io.pgbaton.notifier.contract.Signed;
+import io.pgbaton.notifier.contract.CallbackFixtures;
 import io.pgbaton.notifier.delivery.AttemptOutcome;
 import io.pgbaton.notifier.endpoint.Secret;
 import java.time.Instant;
@@ -24,49 +24,49 @@ class PagerDutyTest {
 
     private static final String ROUTING_KEY = "0123456789abcdef0123456789ABCDEF";
     private static final Secret WEBHOOK_KEY = Secret.of("PagerDuty-signs-with-this");
-    private static final int LARGEST = 512 * 1024;
+    private static final int MAX_BODY_SIZE = 512 * 1024;
 
     private static final JsonShape LINKS = JsonShape.list(
-            50, JsonShape.fields().with("href", JsonShape.text(2048)).may("text", JsonShape.text(1024)));
+            50, JsonShape.fields().with("href", JsonShape.text(2048)).optional("text", JsonShape.text(1024)));
     private static final JsonShape.Fields PAYLOAD = JsonShape.fields()
             .with("summary", JsonShape.text(1024))
             .with("source", JsonShape.text(255))
-            .may("timestamp", JsonShape.time())
-            .may("custom_details", JsonShape.map(".*", JsonShape.text(100_000)));
+            .optional("timestamp", JsonShape.time())
+            .optional("custom_details", JsonShape.map(".*", JsonShape.text(100_000)));
     private static final JsonShape CHANGE = JsonShape.fields()
             .with("routing_key", JsonShape.matching("[0-9a-zA-Z]{32}"))
             .with("payload", PAYLOAD)
-            .may("links", LINKS);
+            .optional("links", LINKS);
     private static final JsonShape.Fields EVENT = JsonShape.fields()
             .with("routing_key", JsonShape.matching("[0-9a-zA-Z]{32}"))
-            .with("event_action", JsonShape.word("trigger", "acknowledge", "resolve"))
-            .may("dedup_key", JsonShape.text(255))
-            .may("client", JsonShape.text(255))
-            .may("client_url", JsonShape.text(2048))
-            .may("links", LINKS);
+            .with("event_action", JsonShape.oneOf("trigger", "acknowledge", "resolve"))
+            .optional("dedup_key", JsonShape.text(255))
+            .optional("client", JsonShape.text(255))
+            .optional("client_url", JsonShape.text(2048))
+            .optional("links", LINKS);
     private static final JsonShape TRIGGER = EVENT.with(
             "payload",
-            PAYLOAD.with("severity", JsonShape.word("critical", "error", "warning", "info"))
-                    .may("component", JsonShape.text(255))
-                    .may("group", JsonShape.text(255))
-                    .may("class", JsonShape.text(255)));
+            PAYLOAD.with("severity", JsonShape.oneOf("critical", "error", "warning", "info"))
+                    .optional("component", JsonShape.text(255))
+                    .optional("group", JsonShape.text(255))
+                    .optional("class", JsonShape.text(255)));
 
-    private final ContractServer server = new ContractServer(PagerDutyTest::answer);
+    private final ContractServer server = new ContractServer(PagerDutyTest::validate);
     private final PagerDuty endpoint =
             new PagerDuty("on-call", server.address(""), Secret.of(ROUTING_KEY), List.of(WEBHOOK_KEY));
 
-    private static Answer answer(Request request) {
-        Answer taken = new Answer(202, "{\"status\":\"success\",\"message\":\"Event processed\"}");
-        if (request.body().length() > LARGEST) {
-            return new Answer(413, "too large");
+    private static Reply validate(Request request) {
+        Reply accepted = new Reply(202, "{\"status\":\"success\",\"message\":\"Event processed\"}");
+        if (request.body().length() > MAX_BODY_SIZE) {
+            return new Reply(413, "too large");
         }
         return switch (request.path()) {
-            case "/v2/change/enqueue" -> Answer.unless(request.problems(CHANGE), 400, taken);
+            case "/v2/change/enqueue" -> Reply.unless(request.problems(CHANGE), 400, accepted);
             case "/v2/enqueue" -> {
                 boolean trigger = request.json().path("event_action").asText().equals("trigger");
-                yield Answer.unless(request.problems(trigger ? TRIGGER : EVENT), 400, taken);
+                yield Reply.unless(request.problems(trigger ? TRIGGER : EVENT), 400, accepted);
             }
-            default -> new Answer(404, "");
+            default -> new Reply(404, "");
         };
     }
 
@@ -75,32 +75,32 @@ class PagerDutyTest {
         server.close();
     }
 
-    private JsonNode told(ClusterEvent event) throws InterruptedException {
-        assertThat(ContractServer.tell(endpoint, event)).isEqualTo(new AttemptOutcome.Delivered("HTTP 202"));
+    private JsonNode deliver(ClusterEvent event) throws InterruptedException {
+        assertThat(ContractServer.deliver(endpoint, event)).isEqualTo(new AttemptOutcome.Delivered("HTTP 202"));
         return server.last().json();
     }
 
     @Test
     void everyEventIsTaken() {
         assertThat(Events.all())
-                .allSatisfy(event -> assertThat(ContractServer.tell(endpoint, event))
+                .allSatisfy(event -> assertThat(ContractServer.deliver(endpoint, event))
                         .as(event.subject().kind())
                         .isInstanceOf(AttemptOutcome.Delivered.class));
     }
 
     @Test
     void triggersAcknowledgesAndResolvesOneAlert() throws Exception {
-        JsonNode lost = told(Events.of(EventKind.FAILOVER_STARTED, "orders", "primary n1 is lost"));
-        JsonNode taken = told(Events.of(EventKind.FAILOVER_ACKNOWLEDGED, "orders", "acknowledged by alice"));
-        JsonNode over = told(Events.failover("orders"));
+        JsonNode lost = deliver(Events.of(EventKind.FAILOVER_STARTED, "orders", "primary n1 is lost"));
+        JsonNode accepted = deliver(Events.of(EventKind.FAILOVER_ACKNOWLEDGED, "orders", "acknowledged by alice"));
+        JsonNode resolved = deliver(Events.failover("orders"));
 
         assertThat(lost.path("event_action").asText()).isEqualTo("trigger");
         assertThat(lost.path("dedup_key").asText()).isEqualTo("orders/primary_lost");
         assertThat(lost.at("/payload/severity").asText()).isEqualTo("critical");
         assertThat(lost.path("client_url").asText()).isEqualTo("https://pgbaton.example.com/clusters/orders");
-        assertThat(taken.path("event_action").asText()).isEqualTo("acknowledge");
-        assertThat(over.path("event_action").asText()).isEqualTo("resolve");
-        assertThat(over.path("dedup_key")).isEqualTo(lost.path("dedup_key"));
+        assertThat(accepted.path("event_action").asText()).isEqualTo("acknowledge");
+        assertThat(resolved.path("event_action").asText()).isEqualTo("resolve");
+        assertThat(resolved.path("dedup_key")).isEqualTo(lost.path("dedup_key"));
     }
 
     /// Returns a webhook body based on the example in PagerDuty's documentation.
@@ -113,9 +113,9 @@ class PagerDutyTest {
                 """.formatted(type, at);
     }
 
-    private Answering.Heard heard(String body, String signature) {
-        Answering.Call call = new Answering.Call(name -> name.equals("X-PagerDuty-Signature") ? signature : "", body);
-        return endpoint.hear(call, ContractServer.NOW);
+    private AcknowledgementWebhook.CallbackResult callback(String body, String signature) {
+        AcknowledgementWebhook.Callback call = new AcknowledgementWebhook.Callback(name -> name.equals("X-PagerDuty-Signature") ? signature : "", body);
+        return endpoint.handle(call, ContractServer.NOW);
     }
 
     @Test
@@ -124,31 +124,31 @@ class PagerDutyTest {
         String body = webhook("incident.acknowledged", before);
 
         // PagerDuty sends two signatures during key rotation.
-        assertThat(heard(body, "v1=00ff,v1=" + Signed.by(WEBHOOK_KEY, body)))
-                .isEqualTo(new Answering.TakenOn("orders/primary_lost", "Earline Greenholt via PagerDuty", before));
+        assertThat(callback(body, "v1=00ff,v1=" + CallbackFixtures.hmac(WEBHOOK_KEY, body)))
+                .isEqualTo(new AcknowledgementWebhook.Acknowledged("orders/primary_lost", "Earline Greenholt via PagerDuty", before));
         String other = webhook("incident.triggered", before);
-        assertThat(heard(other, "v1=" + Signed.by(WEBHOOK_KEY, other))).isEqualTo(new Answering.Nothing());
+        assertThat(callback(other, "v1=" + CallbackFixtures.hmac(WEBHOOK_KEY, other))).isEqualTo(new AcknowledgementWebhook.Ignored());
     }
 
     @Test
     void rejectsInvalidOrExpiredSignature() {
         String body = webhook("incident.acknowledged", ContractServer.NOW);
-        String signature = Signed.by(WEBHOOK_KEY, body);
-        String kept = webhook("incident.acknowledged", ContractServer.NOW.minusSeconds(100_000));
+        String signature = CallbackFixtures.hmac(WEBHOOK_KEY, body);
+        String expired = webhook("incident.acknowledged", ContractServer.NOW.minusSeconds(100_000));
 
         assertThat(List.of(
-                        heard(body, ""),
-                        heard(body, signature),
-                        heard(body, "v0=" + signature),
-                        heard(body, "v1=" + Signed.by(Secret.of("another"), body)),
-                        heard(body.replace("orders", "billing"), "v1=" + signature),
-                        heard(kept, "v1=" + Signed.by(WEBHOOK_KEY, kept))))
-                .containsOnly(new Answering.Stranger());
+                        callback(body, ""),
+                        callback(body, signature),
+                        callback(body, "v0=" + signature),
+                        callback(body, "v1=" + CallbackFixtures.hmac(Secret.of("another"), body)),
+                        callback(body.replace("orders", "billing"), "v1=" + signature),
+                        callback(expired, "v1=" + CallbackFixtures.hmac(WEBHOOK_KEY, expired))))
+                .containsOnly(new AcknowledgementWebhook.InvalidSignature());
     }
 
     @Test
     void sendsInformationalEventAsChangeEvent() throws Exception {
-        told(Events.of(EventKind.STANDBY_FOLLOW, "orders", "n3 streams from n2"));
+        deliver(Events.of(EventKind.STANDBY_FOLLOW, "orders", "n3 streams from n2"));
 
         assertThat(server.last().path()).isEqualTo("/v2/change/enqueue");
     }
@@ -157,7 +157,7 @@ class PagerDutyTest {
     void invalidRoutingKeyIsPermanentFailure() throws Exception {
         PagerDuty wrong = new PagerDuty("on-call", server.address(""), Secret.of("short"), List.of());
 
-        assertThat(ContractServer.tell(wrong, Events.failover("orders")))
+        assertThat(ContractServer.deliver(wrong, Events.failover("orders")))
                 .isInstanceOf(AttemptOutcome.Refused.class)
                 .extracting(AttemptOutcome::reply)
                 .asString()

@@ -13,50 +13,50 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// Tests incidents that are resolved without their usual resolving event.
-class EndingsTest extends OneClusterCase {
+class ImpliedResolutionsTest extends ClusterFixtureTestBase {
 
     @Test
     void unregisteringNodeResolvesItsIncidents() {
-        cluster.subscribed("pagerduty", Severity.WARNING);
-        cluster.detaches(3);
-        cluster.happens(cluster.event(EventKind.SERVER_DEGRADED, 3, "test details", Map.of("reason", "DISK_FULL")));
-        cluster.happens(EventKind.STANDBY_FAILURE, 3);
-        cluster.happens(EventKind.STANDBY_FAILURE, 2);
-        cluster.told.clear();
+        cluster.subscribe("pagerduty", Severity.WARNING);
+        cluster.detachStandby(3);
+        cluster.emit(cluster.event(EventKind.SERVER_DEGRADED, 3, "test details", Map.of("reason", "DISK_FULL")));
+        cluster.emit(EventKind.STANDBY_FAILURE, 3);
+        cluster.emit(EventKind.STANDBY_FAILURE, 2);
+        cluster.sent.clear();
 
-        cluster.happens(EventKind.STANDBY_UNREGISTER, 3);
+        cluster.emit(EventKind.STANDBY_UNREGISTER, 3);
 
-        assertThat(cluster.heard())
+        assertThat(cluster.sentSummaries())
                 .containsExactlyInAnyOrder(
                         "resolves standby_detached/n3", "resolves server_degraded/3/DISK_FULL", "resolves node_down/3");
-        assertThat(cluster.readAgain())
+        assertThat(cluster.planLastEvent())
                 .as("read again")
                 .extracting(QueuedDelivery::id)
                 .containsExactlyInAnyOrderElementsOf(
-                        cluster.told.stream().map(Delivery::id).toList());
+                        cluster.sent.stream().map(Delivery::id).toList());
     }
 
     @ParameterizedTest
     @EnumSource(names = {"STANDBY_FOLLOW", "FAILOVER_FOLLOW", "NODE_REJOIN", "STANDBY_PROMOTE"})
     void changingUpstreamResolvesDetachedIncident(EventKind kind) {
-        cluster.subscribed("pagerduty", Severity.WARNING);
-        cluster.detaches(2);
-        cluster.detaches(3);
-        cluster.told.clear();
+        cluster.subscribe("pagerduty", Severity.WARNING);
+        cluster.detachStandby(2);
+        cluster.detachStandby(3);
+        cluster.sent.clear();
 
-        cluster.happens(cluster.event(kind, 2, new ClusterEvent.Outcome(false, Severity.NOTICE, "failed", Map.of())));
-        cluster.happens(kind, 3);
+        cluster.emit(cluster.event(kind, 2, new ClusterEvent.Outcome(false, Severity.NOTICE, "failed", Map.of())));
+        cluster.emit(kind, 3);
 
-        assertThat(cluster.heard()).containsExactly("resolves standby_detached/n3");
+        assertThat(cluster.sentSummaries()).containsExactly("resolves standby_detached/n3");
     }
 
     @Test
     void webhookReceivesOnlyRealEvents() {
-        cluster.subscribed("webhook", Severity.INFO);
+        cluster.subscribe("webhook", Severity.INFO);
 
-        cluster.happens(EventKind.STANDBY_FAILURE, 3);
-        cluster.happens(EventKind.STANDBY_UNREGISTER, 3);
+        cluster.emit(EventKind.STANDBY_FAILURE, 3);
+        cluster.emit(EventKind.STANDBY_UNREGISTER, 3);
 
-        assertThat(cluster.heard()).containsExactly("opens node_down/3", "passes standby_unregister/3");
+        assertThat(cluster.sentSummaries()).containsExactly("opens node_down/3", "passes standby_unregister/3");
     }
 }

@@ -14,24 +14,24 @@ import io.pgbaton.notifier.delivery.Attempt;
 import io.pgbaton.notifier.delivery.AttemptOutcome;
 import io.pgbaton.notifier.delivery.Delivery;
 import io.pgbaton.notifier.delivery.DeliveryStatus;
-import io.pgbaton.notifier.delivery.Progress;
+import io.pgbaton.notifier.delivery.DeliveryProgress;
 import io.pgbaton.notifier.delivery.QueuedDelivery;
 import io.pgbaton.notifier.delivery.ReceivedRecord;
-import io.pgbaton.notifier.delivery.Target;
+import io.pgbaton.notifier.delivery.ReceiverId;
 import io.pgbaton.notifier.deliverylog.BufferedDeliveryLog;
 import io.pgbaton.notifier.deliverylog.Database;
 import io.pgbaton.notifier.deliverylog.DeliveryLog;
-import io.pgbaton.notifier.deliverylog.DisabledEndpoints;
+import io.pgbaton.notifier.deliverylog.DisabledReceivers;
 import io.pgbaton.notifier.incident.EventPosition;
 import io.pgbaton.notifier.incident.IncidentRules;
-import io.pgbaton.notifier.incidentlog.IncidentBook;
-import io.pgbaton.notifier.incidentlog.IncidentPlan;
+import io.pgbaton.notifier.incidentlog.IncidentTracker;
+import io.pgbaton.notifier.incidentlog.IncidentDeliveryPlanner;
 import io.pgbaton.notifier.incidentlog.IncidentTable;
-import io.pgbaton.notifier.incidentlog.SharedAlerts;
-import io.pgbaton.notifier.incidentlog.SilenceBook;
+import io.pgbaton.notifier.incidentlog.GroupedAlertStore;
+import io.pgbaton.notifier.incidentlog.SilenceTracker;
 import io.pgbaton.notifier.incidentlog.SilenceTable;
 import io.pgbaton.notifier.matching.Glob;
-import io.pgbaton.notifier.route.Match;
+import io.pgbaton.notifier.route.EventMatcher;
 import io.pgbaton.notifier.route.Routing;
 import io.pgbaton.notifier.route.Subscription;
 import java.time.Duration;
@@ -50,54 +50,54 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /// Runs one cluster's events through planning, the delivery log and grouping, with a manual clock. Due deliveries
 /// are read back from the delivery log, so they carry only what a row stores.
-final class OneCluster {
+final class ClusterFixture {
 
     final String name = "c" + UUID.randomUUID().toString().substring(0, 8);
-    final List<Delivery> told = new CopyOnWriteArrayList<>();
+    final List<Delivery> sent = new CopyOnWriteArrayList<>();
     final Database database;
     final DeliveryLog table;
     final BufferedDeliveryLog log;
-    final IncidentBook incidents;
-    final SilenceBook silences;
+    final IncidentTracker incidents;
+    final SilenceTracker silences;
     Routing routing = new Routing(List.of());
     Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
     /// The outcome that the receivers return.
-    AttemptOutcome answer = new AttemptOutcome.Delivered("HTTP 202");
+    AttemptOutcome receiverOutcome = new AttemptOutcome.Delivered("HTTP 202");
 
     private final PostgresServer postgres;
-    private final IncidentPlan plan;
-    private final PageDesk desk;
+    private final IncidentDeliveryPlanner plan;
+    private final AlertGrouper grouper;
     private final List<ReceivedRecord> records = new ArrayList<>();
 
-    OneCluster(PostgresServer postgres) {
+    ClusterFixture(PostgresServer postgres) {
         this.postgres = postgres;
         database = new Database(MigratedDatabase.on(postgres));
         table = new DeliveryLog(database, name);
-        log = new BufferedDeliveryLog(table, new DisabledEndpoints(database), () -> {});
+        log = new BufferedDeliveryLog(table, new DisabledReceivers(database), () -> {});
         assertThat(log.reconnect()).isTrue();
         IncidentRules rules = new IncidentRules(Duration.ZERO, Duration.ZERO);
-        incidents = new IncidentBook(new IncidentTable(database), rules, log);
-        silences = new SilenceBook(new SilenceTable(database), log);
-        plan = new IncidentPlan(incidents, silences, rules, () -> routing);
+        incidents = new IncidentTracker(new IncidentTable(database), rules, log);
+        silences = new SilenceTracker(new SilenceTable(database), log);
+        plan = new IncidentDeliveryPlanner(incidents, silences, rules, () -> routing);
         InstantSource clock = () -> now;
-        desk = new PageDesk(
-                this::hear,
-                new PageDesk.Books(incidents, silences, new SharedAlerts(database, log)),
+        grouper = new AlertGrouper(
+                this::receive,
+                new AlertGrouper.Trackers(incidents, silences, new GroupedAlertStore(database, log)),
                 () -> routing,
                 clock.withZone(ZoneOffset.UTC));
     }
 
-    private AttemptOutcome hear(Delivery delivery) {
-        if (answer instanceof AttemptOutcome.Delivered) {
-            told.add(delivery);
+    private AttemptOutcome receive(Delivery delivery) {
+        if (receiverOutcome instanceof AttemptOutcome.Delivered) {
+            sent.add(delivery);
         }
-        return answer;
+        return receiverOutcome;
     }
 
     /// Replaces the routing with one receiver of this type and the given minimum severity.
-    Target subscribed(String kind, Severity from) {
-        Target target = new Target(kind, name);
-        Match match = new Match(List.of(Glob.ANY), List.of(new Glob(name)), from, Match.Labels.ANY);
+    ReceiverId subscribe(String kind, Severity from) {
+        ReceiverId target = new ReceiverId(kind, name);
+        EventMatcher match = new EventMatcher(List.of(Glob.ANY), List.of(new Glob(name)), from, EventMatcher.Labels.ANY);
         routing = new Routing(
                 List.of(new Subscription(name, match, List.of(target), Optional.empty(), Optional.empty())),
                 routing.labels());
@@ -117,19 +117,19 @@ final class OneCluster {
                 outcome);
     }
 
-    void happens(EventKind kind, int node) {
-        happens(event(kind, node, "test details", Map.of()));
+    void emit(EventKind kind, int node) {
+        emit(event(kind, node, "test details", Map.of()));
     }
 
-    void happens(ClusterEvent event) {
+    void emit(ClusterEvent event) {
         records.add(new ReceivedRecord(new EventPosition(0, records.size() + 1L), Optional.of(event)));
-        assertThat(log.open(List.of(), readAgain())).isTrue();
-        tellWhatIsDue();
+        assertThat(log.open(List.of(), planLastEvent())).isTrue();
+        deliverDue();
     }
 
     /// Emits the event with which node 1 reports a detached standby.
-    void detaches(int standby) {
-        happens(event(
+    void detachStandby(int standby) {
+        emit(event(
                 EventKind.CHILD_NODE_DISCONNECT,
                 1,
                 "standby n" + standby + " detached",
@@ -137,16 +137,16 @@ final class OneCluster {
     }
 
     /// Returns the deliveries planned for the last event.
-    List<QueuedDelivery> readAgain() {
+    List<QueuedDelivery> planLastEvent() {
         return plan.of(List.of(records.getLast()), now).getFirst();
     }
 
-    void passes(Duration time) {
+    void advance(Duration time) {
         now = now.plus(time);
-        tellWhatIsDue();
+        deliverDue();
     }
 
-    void tellWhatIsDue() {
+    void deliverDue() {
         log.claim(Integer.MAX_VALUE, now.plus(Duration.ofDays(1)), Set.of()).stream()
                 .filter(queued -> queued.delivery().target().name().equals(name))
                 .sorted(Comparator.comparingLong(queued -> queued.position().offset()))
@@ -157,23 +157,23 @@ final class OneCluster {
     private void attempt(QueuedDelivery queued) {
         AttemptOutcome outcome;
         try {
-            outcome = desk.deliver(queued.delivery());
+            outcome = grouper.deliver(queued.delivery());
         } catch (InterruptedException e) {
             throw new IllegalStateException(e);
         }
-        Progress tried = queued.progress().tried(new Attempt(1, now, outcome, Duration.ZERO), now);
-        boolean noted = switch (outcome) {
+        DeliveryProgress tried = queued.progress().withAttempt(new Attempt(1, now, outcome, Duration.ZERO), now);
+        boolean recorded = switch (outcome) {
             case AttemptOutcome.Postponed _ -> true;
             case AttemptOutcome.Delivered _ -> log.note(queued.with(tried), DeliveryStatus.DELIVERED);
             case AttemptOutcome.Withheld _ ->
-                log.note(queued.with(queued.progress().givenUp(outcome.reply(), now)), DeliveryStatus.WITHHELD);
-            default -> log.note(queued.with(tried.givenUp(outcome.reply(), now)), DeliveryStatus.DEAD);
+                log.note(queued.with(queued.progress().abandoned(outcome.reply(), now)), DeliveryStatus.WITHHELD);
+            default -> log.note(queued.with(tried.abandoned(outcome.reply(), now)), DeliveryStatus.DEAD);
         };
-        assertThat(noted).isTrue();
+        assertThat(recorded).isTrue();
     }
 
     /// Deletes this cluster's rows, which the notifiers of other tests in the same database would otherwise claim.
-    void forget() {
+    void cleanUp() {
         postgres.query("""
                 WITH d AS (DELETE FROM notifier.deliveries WHERE target = 'NAME'),
                      i AS (DELETE FROM notifier.incidents WHERE cluster = 'NAME'),
@@ -183,11 +183,11 @@ final class OneCluster {
     }
 
     /// Summarizes the sent deliveries in the form `opens node_down/2`.
-    List<String> heard() {
-        return told.stream()
+    List<String> sentSummaries() {
+        return sent.stream()
                 .map(Delivery::notice)
                 .map(notice ->
-                        notice.turn().wireName() + " " + notice.key().text().substring(name.length() + 1))
+                        notice.transition().wireName() + " " + notice.key().text().substring(name.length() + 1))
                 .toList();
     }
 }

@@ -7,17 +7,17 @@ import org.junit.jupiter.api.BeforeEach;
 
 /// Gives each test a new [OneCluster] and deletes its rows afterwards.
 @RealPostgres
-abstract class OneClusterCase {
+abstract class ClusterFixtureTestBase {
 
-    OneCluster cluster;
+    ClusterFixture cluster;
 
     @BeforeEach
-    void putTogether(PostgresServer postgres) {
-        cluster = new OneCluster(postgres);
+    void setUp(PostgresServer postgres) {
+        cluster = new ClusterFixture(postgres);
     }
 
     @AfterEach
-    void forget() {
-        cluster.forget();
+    void cleanUp() {
+        cluster.cleanUp();
     }
 }

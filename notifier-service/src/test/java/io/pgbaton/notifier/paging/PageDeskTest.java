@@ -13,27 +13,27 @@ import io.pgbaton.notifier.delivery.Attempt;
 import io.pgbaton.notifier.delivery.AttemptOutcome;
 import io.pgbaton.notifier.delivery.Delivery;
 import io.pgbaton.notifier.delivery.DeliveryStatus;
-import io.pgbaton.notifier.delivery.Progress;
+import io.pgbaton.notifier.delivery.DeliveryProgress;
 import io.pgbaton.notifier.delivery.QueuedDelivery;
 import io.pgbaton.notifier.delivery.ReceivedRecord;
-import io.pgbaton.notifier.delivery.Target;
+import io.pgbaton.notifier.delivery.ReceiverId;
 import io.pgbaton.notifier.deliverylog.BufferedDeliveryLog;
 import io.pgbaton.notifier.deliverylog.Database;
 import io.pgbaton.notifier.deliverylog.DeliveryLog;
-import io.pgbaton.notifier.deliverylog.DisabledEndpoints;
+import io.pgbaton.notifier.deliverylog.DisabledReceivers;
 import io.pgbaton.notifier.incident.EventPosition;
 import io.pgbaton.notifier.incident.IncidentRules;
 import io.pgbaton.notifier.incident.Notice;
-import io.pgbaton.notifier.incident.Turn;
-import io.pgbaton.notifier.incidentlog.IncidentBook;
+import io.pgbaton.notifier.incident.IncidentTransition;
+import io.pgbaton.notifier.incidentlog.IncidentTracker;
 import io.pgbaton.notifier.incidentlog.IncidentTable;
-import io.pgbaton.notifier.incidentlog.SharedAlerts;
-import io.pgbaton.notifier.incidentlog.SilenceBook;
+import io.pgbaton.notifier.incidentlog.GroupedAlertStore;
+import io.pgbaton.notifier.incidentlog.SilenceTracker;
 import io.pgbaton.notifier.incidentlog.SilenceTable;
 import io.pgbaton.notifier.matching.Glob;
 import io.pgbaton.notifier.route.ClusterLabels;
 import io.pgbaton.notifier.route.Escalation;
-import io.pgbaton.notifier.route.Match;
+import io.pgbaton.notifier.route.EventMatcher;
 import io.pgbaton.notifier.route.Routing;
 import io.pgbaton.notifier.route.Subscription;
 import java.time.Clock;
@@ -56,21 +56,21 @@ import org.junit.jupiter.api.Test;
 
 /// Tests grouping for one receiver while many clusters lose their primaries, with a manual clock.
 @RealPostgres
-class PageDeskTest {
+class AlertGrouperTest {
 
     private static final String ALL = "all";
     private static final String CRITICAL = "critical";
     private static final Duration AFTER = Duration.ofMinutes(15);
 
     private final String fleet = "a" + UUID.randomUUID().toString().substring(0, 8);
-    private final Target pager = new Target("pagerduty", fleet);
-    private final Target mail = Target.mail(fleet + "@example.com");
+    private final ReceiverId pager = new ReceiverId("pagerduty", fleet);
+    private final ReceiverId mail = ReceiverId.mail(fleet + "@example.com");
     private final AtomicReference<Instant> now = new AtomicReference<>(Events.AT);
     private final AtomicInteger offset = new AtomicInteger();
-    private final List<Delivery> told = new CopyOnWriteArrayList<>();
+    private final List<Delivery> sent = new CopyOnWriteArrayList<>();
     private BufferedDeliveryLog log;
-    private IncidentBook incidents;
-    private PageDesk desk;
+    private IncidentTracker incidents;
+    private AlertGrouper grouper;
     private Routing routing;
 
     private final Clock clock = new Clock() {
@@ -91,34 +91,34 @@ class PageDeskTest {
     };
 
     @BeforeEach
-    void putTogether(PostgresServer postgres) {
+    void setUp(PostgresServer postgres) {
         Database database = new Database(MigratedDatabase.on(postgres));
-        log = new BufferedDeliveryLog(new DeliveryLog(database, fleet), new DisabledEndpoints(database), () -> {});
+        log = new BufferedDeliveryLog(new DeliveryLog(database, fleet), new DisabledReceivers(database), () -> {});
         assertThat(log.reconnect()).isTrue();
-        incidents = new IncidentBook(
+        incidents = new IncidentTracker(
                 new IncidentTable(database), new IncidentRules(Duration.ofSeconds(10), Duration.ofMinutes(1)), log);
         routing = new Routing(List.of(
-                new Subscription(ALL, Match.EVERYTHING, List.of(pager, mail), Optional.empty(), Optional.empty()),
+                new Subscription(ALL, EventMatcher.EVERYTHING, List.of(pager, mail), Optional.empty(), Optional.empty()),
                 new Subscription(
                         CRITICAL,
-                        new Match(List.of(Glob.ANY), List.of(Glob.ANY), Severity.CRITICAL, Match.Labels.ANY),
+                        new EventMatcher(List.of(Glob.ANY), List.of(Glob.ANY), Severity.CRITICAL, EventMatcher.Labels.ANY),
                         List.of(mail),
                         Optional.empty(),
                         Optional.of(new Escalation(AFTER, List.of(pager))))));
-        desk = new PageDesk(
-                this::hear,
-                new PageDesk.Books(
-                        incidents, new SilenceBook(new SilenceTable(database), log), new SharedAlerts(database, log)),
+        grouper = new AlertGrouper(
+                this::receive,
+                new AlertGrouper.Trackers(
+                        incidents, new SilenceTracker(new SilenceTable(database), log), new GroupedAlertStore(database, log)),
                 () -> routing,
                 clock);
     }
 
-    private AttemptOutcome hear(Delivery delivery) {
-        told.add(delivery);
+    private AttemptOutcome receive(Delivery delivery) {
+        sent.add(delivery);
         return new AttemptOutcome.Delivered("HTTP 202");
     }
 
-    private Notice happens(EventKind kind, String cluster) {
+    private Notice emit(EventKind kind, String cluster) {
         ClusterEvent event = Events.of(kind, fleet + "-" + cluster, "test details");
         EventPosition position = new EventPosition(0, offset.incrementAndGet());
         return incidents
@@ -127,80 +127,80 @@ class PageDeskTest {
                 .notice();
     }
 
-    private Delivery happens(EventKind kind, String cluster, Target to) {
-        return Delivery.of(happens(kind, cluster), ALL, to);
+    private Delivery emit(EventKind kind, String cluster, ReceiverId to) {
+        return Delivery.of(emit(kind, cluster), ALL, to);
     }
 
-    private void tell(Delivery delivery) throws InterruptedException {
-        assertThat(desk.deliver(delivery)).isInstanceOf(AttemptOutcome.Delivered.class);
+    private void deliverAndRecord(Delivery delivery) throws InterruptedException {
+        assertThat(grouper.deliver(delivery)).isInstanceOf(AttemptOutcome.Delivered.class);
         Attempt attempt = new Attempt(1, now.get(), new AttemptOutcome.Delivered("HTTP 202"), Duration.ZERO);
-        Progress progress = Progress.fresh(now.get()).tried(attempt, now.get());
+        DeliveryProgress progress = DeliveryProgress.initial(now.get()).withAttempt(attempt, now.get());
         assertThat(log.note(new QueuedDelivery(delivery, new EventPosition(0, 1), progress), DeliveryStatus.DELIVERED))
                 .isTrue();
     }
 
     /// The first alert is sent individually, and the next one waits for grouping.
-    private void stormBegins(Delivery first, Delivery next) throws InterruptedException {
-        tell(first);
-        assertThat(desk.deliver(next)).isInstanceOf(AttemptOutcome.Postponed.class);
+    private void startGrouping(Delivery first, Delivery next) throws InterruptedException {
+        deliverAndRecord(first);
+        assertThat(grouper.deliver(next)).isInstanceOf(AttemptOutcome.Postponed.class);
         now.updateAndGet(before -> before.plusSeconds(10));
     }
 
-    private void atOnce(List<Delivery> all) throws InterruptedException {
+    private void deliverConcurrently(List<Delivery> all) throws InterruptedException {
         List<Callable<AttemptOutcome>> attempts = new ArrayList<>();
-        all.forEach(each -> attempts.add(() -> desk.deliver(each)));
+        all.forEach(each -> attempts.add(() -> grouper.deliver(each)));
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             threads.invokeAll(attempts);
         }
     }
 
-    private List<Delivery> lost(Target to) {
+    private List<Delivery> lost(ReceiverId to) {
         return List.of("b", "c", "d", "e", "f").stream()
-                .map(cluster -> happens(EventKind.FAILOVER_STARTED, cluster, to))
+                .map(cluster -> emit(EventKind.FAILOVER_STARTED, cluster, to))
                 .toList();
     }
 
     @Test
     void individualAlertGetsItsUpdatesDuringGrouping() throws InterruptedException {
-        Delivery first = happens(EventKind.FAILOVER_STARTED, "a", pager);
-        List<Delivery> storm = new ArrayList<>(lost(pager));
-        stormBegins(first, storm.getFirst());
-        Delivery more = happens(EventKind.FAILOVER_REFUSED, "a", pager);
-        storm.add(more);
+        Delivery first = emit(EventKind.FAILOVER_STARTED, "a", pager);
+        List<Delivery> burst = new ArrayList<>(lost(pager));
+        startGrouping(first, burst.getFirst());
+        Delivery more = emit(EventKind.FAILOVER_REFUSED, "a", pager);
+        burst.add(more);
 
-        atOnce(storm);
-        Delivery over = happens(EventKind.FAILOVER_PROMOTE, "a", pager);
-        desk.deliver(over);
+        deliverConcurrently(burst);
+        Delivery resolved = emit(EventKind.FAILOVER_PROMOTE, "a", pager);
+        grouper.deliver(resolved);
 
-        assertThat(told).contains(first, more, over);
+        assertThat(sent).contains(first, more, resolved);
     }
 
     @Test
     void periodicDigestIsNotGrouped() throws InterruptedException {
-        Delivery first = happens(EventKind.FAILOVER_STARTED, "a", mail);
-        List<Delivery> storm = new ArrayList<>(lost(mail));
-        stormBegins(first, storm.getFirst());
-        Delivery digest = Digest.ofPeriod(List.of(happens(EventKind.STANDBY_REGISTER, "g", mail)), now.get());
-        storm.add(digest);
+        Delivery first = emit(EventKind.FAILOVER_STARTED, "a", mail);
+        List<Delivery> burst = new ArrayList<>(lost(mail));
+        startGrouping(first, burst.getFirst());
+        Delivery digest = SummaryMessages.ofPeriod(List.of(emit(EventKind.STANDBY_REGISTER, "g", mail)), now.get());
+        burst.add(digest);
 
-        atOnce(storm);
+        deliverConcurrently(burst);
 
-        assertThat(told).contains(digest);
+        assertThat(sent).contains(digest);
     }
 
     @Test
     void escalationDelayStartsWhenIncidentBecomesCritical() throws InterruptedException {
-        Delivery escalates = routing.deliveries(happens(EventKind.PRIMARY_AGENT_UNREACHABLE, "a")).stream()
-                .filter(delivery -> delivery.notice().turn() == Turn.ESCALATES)
+        Delivery escalates = routing.deliveries(emit(EventKind.PRIMARY_AGENT_UNREACHABLE, "a")).stream()
+                .filter(delivery -> delivery.notice().transition() == IncidentTransition.ESCALATES)
                 .findFirst()
                 .orElseThrow();
         now.updateAndGet(before -> before.plus(AFTER));
 
-        assertThat(desk.deliver(escalates)).as("no receiver was notified yet").isInstanceOf(AttemptOutcome.Postponed.class);
+        assertThat(grouper.deliver(escalates)).as("no receiver was notified yet").isInstanceOf(AttemptOutcome.Postponed.class);
 
-        tell(Delivery.of(happens(EventKind.FAILOVER_STARTED, "a"), CRITICAL, mail));
-        assertThat(desk.deliver(escalates)).isInstanceOf(AttemptOutcome.Postponed.class);
+        deliverAndRecord(Delivery.of(emit(EventKind.FAILOVER_STARTED, "a"), CRITICAL, mail));
+        assertThat(grouper.deliver(escalates)).isInstanceOf(AttemptOutcome.Postponed.class);
         now.updateAndGet(before -> before.plus(AFTER));
-        assertThat(desk.deliver(escalates)).isInstanceOf(AttemptOutcome.Delivered.class);
+        assertThat(grouper.deliver(escalates)).isInstanceOf(AttemptOutcome.Delivered.class);
     }
 }

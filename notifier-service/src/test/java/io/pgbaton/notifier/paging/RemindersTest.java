@@ -8,31 +8,31 @@ import io.pgbaton.fleet.junit.RealPostgres;
 import io.pgbaton.fleet.postgres.PostgresServer;
 import io.pgbaton.notifier.Events;
 import io.pgbaton.notifier.MigratedDatabase;
-import io.pgbaton.notifier.config.SharedSubscriptions;
+import io.pgbaton.notifier.config.ManagedSubscriptions;
 import io.pgbaton.notifier.config.Subscriptions;
 import io.pgbaton.notifier.delivery.AttemptOutcome;
 import io.pgbaton.notifier.delivery.Delivery;
 import io.pgbaton.notifier.delivery.ReceivedRecord;
-import io.pgbaton.notifier.delivery.Target;
+import io.pgbaton.notifier.delivery.ReceiverId;
 import io.pgbaton.notifier.deliverylog.BufferedDeliveryLog;
 import io.pgbaton.notifier.deliverylog.Database;
 import io.pgbaton.notifier.deliverylog.DeliveryLog;
-import io.pgbaton.notifier.deliverylog.DisabledEndpoints;
-import io.pgbaton.notifier.endpoint.EndpointDirectory;
-import io.pgbaton.notifier.endpoint.Forgetful;
-import io.pgbaton.notifier.endpoint.HttpEndpoint;
-import io.pgbaton.notifier.endpoint.KnownSecrets;
-import io.pgbaton.notifier.endpoint.Transport;
+import io.pgbaton.notifier.deliverylog.DisabledReceivers;
+import io.pgbaton.notifier.endpoint.ReceiverRegistry;
+import io.pgbaton.notifier.endpoint.ExpiringAlertReceiver;
+import io.pgbaton.notifier.endpoint.HttpReceiver;
+import io.pgbaton.notifier.endpoint.SecretMasker;
+import io.pgbaton.notifier.endpoint.DeliveryTransport;
 import io.pgbaton.notifier.incident.EventPosition;
 import io.pgbaton.notifier.incident.IncidentRules;
 import io.pgbaton.notifier.incident.Notice;
-import io.pgbaton.notifier.incidentlog.IncidentBook;
+import io.pgbaton.notifier.incidentlog.IncidentTracker;
 import io.pgbaton.notifier.incidentlog.IncidentTable;
-import io.pgbaton.notifier.incidentlog.SilenceBook;
+import io.pgbaton.notifier.incidentlog.SilenceTracker;
 import io.pgbaton.notifier.incidentlog.SilenceTable;
 import io.pgbaton.notifier.post.HttpSender;
 import io.pgbaton.notifier.route.ClusterLabels;
-import io.pgbaton.notifier.route.Match;
+import io.pgbaton.notifier.route.EventMatcher;
 import io.pgbaton.notifier.route.Routing;
 import io.pgbaton.notifier.route.Subscription;
 import java.time.Clock;
@@ -46,16 +46,16 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
 @RealPostgres
-class RemindersTest {
+class AlertResenderTest {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private final String cluster = "a" + UUID.randomUUID().toString().substring(0, 8);
     /// The number of this cluster's alerts that each replica received.
-    private final List<Long> reminded = new CopyOnWriteArrayList<>();
+    private final List<Long> resentCounts = new CopyOnWriteArrayList<>();
 
     /// A replica that resolves the incident while it is being notified.
-    private record Replica(Target target, RemindersTest test, IncidentBook incidents) implements Forgetful {
+    private record Replica(ReceiverId target, AlertResenderTest test, IncidentTracker incidents) implements ExpiringAlertReceiver {
 
         @Override
         public String fingerprint() {
@@ -63,25 +63,25 @@ class RemindersTest {
         }
 
         @Override
-        public Preview preview(HttpEndpoint.Telling telling) {
+        public Preview preview(HttpReceiver.MessageContext telling) {
             return new Preview(Map.of(), "");
         }
 
         @Override
-        public AttemptOutcome deliver(Delivery delivery, Transport transport) {
+        public AttemptOutcome deliver(Delivery delivery, DeliveryTransport transport) {
             return new AttemptOutcome.Delivered("");
         }
 
         @Override
-        public void remind(List<Notice> open, Transport transport) {
-            test.happens(incidents, EventKind.FAILOVER_PROMOTE, 2);
-            test.reminded.add(open.stream()
+        public void resend(List<Notice> open, DeliveryTransport transport) {
+            test.emit(incidents, EventKind.FAILOVER_PROMOTE, 2);
+            test.resentCounts.add(open.stream()
                     .filter(notice -> notice.event().cluster().name().equals(test.cluster))
                     .count());
         }
     }
 
-    private void happens(IncidentBook incidents, EventKind kind, long offset) {
+    private void emit(IncidentTracker incidents, EventKind kind, long offset) {
         incidents.read(
                 List.of(new ReceivedRecord(
                         new EventPosition(0, offset), Optional.of(Events.of(kind, cluster, "test details")))),
@@ -93,34 +93,34 @@ class RemindersTest {
     void doesNotResendIncidentResolvedDuringEarlierResend(PostgresServer postgres) {
         Database database = new Database(MigratedDatabase.on(postgres));
         BufferedDeliveryLog log =
-                new BufferedDeliveryLog(new DeliveryLog(database, cluster), new DisabledEndpoints(database), () -> {});
+                new BufferedDeliveryLog(new DeliveryLog(database, cluster), new DisabledReceivers(database), () -> {});
         assertThat(log.reconnect()).isTrue();
-        IncidentBook incidents =
-                new IncidentBook(new IncidentTable(database), new IncidentRules(Duration.ZERO, Duration.ZERO), log);
-        happens(incidents, EventKind.FAILOVER_STARTED, 1);
-        Target one = new Target("alertmanager", "one");
-        Target other = new Target("alertmanager", "other");
+        IncidentTracker incidents =
+                new IncidentTracker(new IncidentTable(database), new IncidentRules(Duration.ZERO, Duration.ZERO), log);
+        emit(incidents, EventKind.FAILOVER_STARTED, 1);
+        ReceiverId one = new ReceiverId("alertmanager", "one");
+        ReceiverId other = new ReceiverId("alertmanager", "other");
         Subscriptions subscriptions = new Subscriptions(
                 new Routing(List.of(new Subscription(
-                        "all", Match.EVERYTHING, List.of(one, other), Optional.empty(), Optional.empty()))),
-                new EndpointDirectory(
+                        "all", EventMatcher.EVERYTHING, List.of(one, other), Optional.empty(), Optional.empty()))),
+                new ReceiverRegistry(
                         Map.of(one, new Replica(one, this, incidents), other, new Replica(other, this, incidents)),
                         Optional.empty(),
                         Optional.empty()),
                 List.of(),
-                new KnownSecrets(),
-                SharedSubscriptions.NONE);
-        try (HttpSender http = new HttpSender(PATIENCE, Clock.systemUTC())) {
-            Transport.Ways ways = new Transport.Ways(http, (_, _) -> new AttemptOutcome.Refused("nothing is sent"));
-            new Reminders(
+                new SecretMasker(),
+                ManagedSubscriptions.NONE);
+        try (HttpSender http = new HttpSender(TIMEOUT, Clock.systemUTC())) {
+            DeliveryTransport.Clients clients = new DeliveryTransport.Clients(http, (_, _) -> new AttemptOutcome.Refused("nothing is sent"));
+            new AlertResender(
                             incidents,
-                            new SilenceBook(new SilenceTable(database), log),
+                            new SilenceTracker(new SilenceTable(database), log),
                             () -> subscriptions,
-                            Transport.of(PATIENCE, Clock.systemUTC(), ways))
-                    .begin();
-            await().atMost(PATIENCE).until(() -> reminded.size() == 2);
+                            DeliveryTransport.of(TIMEOUT, Clock.systemUTC(), clients))
+                    .resendAsync();
+            await().atMost(TIMEOUT).until(() -> resentCounts.size() == 2);
         }
 
-        assertThat(reminded).containsExactly(1L, 0L);
+        assertThat(resentCounts).containsExactly(1L, 0L);
     }
 }

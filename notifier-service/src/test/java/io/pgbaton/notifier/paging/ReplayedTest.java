@@ -5,69 +5,69 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Severity;
 import io.pgbaton.notifier.delivery.AttemptOutcome;
-import io.pgbaton.notifier.deliverylog.LogUnavailable;
+import io.pgbaton.notifier.deliverylog.DeliveryLogException;
 import io.pgbaton.notifier.deliverylog.ReplayFilter;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
 /// Tests that a replay neither opens an alert that is never resolved nor resolves an active one.
-class ReplayedTest extends OneClusterCase {
+class DeliveryReplayTest extends ClusterFixtureTestBase {
 
-    private void isLost(EventKind kind) {
-        AttemptOutcome before = cluster.answer;
-        cluster.answer = new AttemptOutcome.Refused("HTTP 400");
-        cluster.happens(kind, 2);
-        cluster.answer = before;
+    private void emitAndFailDelivery(EventKind kind) {
+        AttemptOutcome before = cluster.receiverOutcome;
+        cluster.receiverOutcome = new AttemptOutcome.Refused("HTTP 400");
+        cluster.emit(kind, 2);
+        cluster.receiverOutcome = before;
     }
 
-    private int replay() throws LogUnavailable {
+    private int replay() throws DeliveryLogException {
         int replayed = cluster.table.replay(new ReplayFilter("", "", cluster.name, Instant.EPOCH, false));
-        cluster.tellWhatIsDue();
+        cluster.deliverDue();
         return replayed;
     }
 
     @Test
-    void replaysOpenIncidentAndResolvesItLater() throws LogUnavailable {
-        cluster.subscribed("pagerduty", Severity.WARNING);
-        isLost(EventKind.SERVER_DOWN);
+    void replaysOpenIncidentAndResolvesItLater() throws DeliveryLogException {
+        cluster.subscribe("pagerduty", Severity.WARNING);
+        emitAndFailDelivery(EventKind.SERVER_DOWN);
 
         assertThat(replay()).isOne();
-        cluster.happens(EventKind.SERVER_UP, 2);
+        cluster.emit(EventKind.SERVER_UP, 2);
 
-        assertThat(cluster.heard()).containsExactly("opens node_down/2", "resolves node_down/2");
+        assertThat(cluster.sentSummaries()).containsExactly("opens node_down/2", "resolves node_down/2");
     }
 
     @Test
-    void doesNotReplayAlertOfResolvedIncident() throws LogUnavailable {
-        cluster.subscribed("pagerduty", Severity.WARNING);
-        isLost(EventKind.FAILOVER_STARTED);
-        cluster.happens(EventKind.FAILOVER_PROMOTE, 2);
+    void doesNotReplayAlertOfResolvedIncident() throws DeliveryLogException {
+        cluster.subscribe("pagerduty", Severity.WARNING);
+        emitAndFailDelivery(EventKind.FAILOVER_STARTED);
+        cluster.emit(EventKind.FAILOVER_PROMOTE, 2);
 
         assertThat(replay()).isZero();
-        assertThat(cluster.heard()).containsExactly("resolves primary_lost");
+        assertThat(cluster.sentSummaries()).containsExactly("resolves primary_lost");
     }
 
     @Test
-    void replaysResolutionUnlessProblemRecurred() throws LogUnavailable {
-        cluster.subscribed("pagerduty", Severity.WARNING);
-        cluster.happens(EventKind.SERVER_DOWN, 2);
-        isLost(EventKind.SERVER_UP);
+    void replaysResolutionUnlessProblemRecurred() throws DeliveryLogException {
+        cluster.subscribe("pagerduty", Severity.WARNING);
+        cluster.emit(EventKind.SERVER_DOWN, 2);
+        emitAndFailDelivery(EventKind.SERVER_UP);
         assertThat(replay()).isOne();
-        assertThat(cluster.heard()).containsExactly("opens node_down/2", "resolves node_down/2");
+        assertThat(cluster.sentSummaries()).containsExactly("opens node_down/2", "resolves node_down/2");
 
-        cluster.happens(EventKind.FAILOVER_STARTED, 2);
-        isLost(EventKind.FAILOVER_PROMOTE);
-        cluster.happens(EventKind.FAILOVER_STARTED, 2);
+        cluster.emit(EventKind.FAILOVER_STARTED, 2);
+        emitAndFailDelivery(EventKind.FAILOVER_PROMOTE);
+        cluster.emit(EventKind.FAILOVER_STARTED, 2);
         assertThat(replay()).isZero();
     }
 
     @Test
-    void replaysEmailRegardlessOfIncidentState() throws LogUnavailable {
-        cluster.subscribed("mail", Severity.WARNING);
-        isLost(EventKind.SERVER_DOWN);
-        cluster.happens(EventKind.SERVER_UP, 2);
+    void replaysEmailRegardlessOfIncidentState() throws DeliveryLogException {
+        cluster.subscribe("mail", Severity.WARNING);
+        emitAndFailDelivery(EventKind.SERVER_DOWN);
+        cluster.emit(EventKind.SERVER_UP, 2);
 
         assertThat(replay()).isOne();
-        assertThat(cluster.heard()).containsExactly("opens node_down/2");
+        assertThat(cluster.sentSummaries()).containsExactly("opens node_down/2");
     }
 }

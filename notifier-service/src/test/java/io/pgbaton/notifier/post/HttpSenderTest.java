@@ -37,12 +37,12 @@ class HttpSenderTest {
         http.close();
     }
 
-    private AttemptOutcome post(String url, HttpAddress.Reach reach) throws InterruptedException {
-        return http.send(Post.json(new HttpAddress(URI.create(url), reach, HttpTls.USUAL), Map.of()));
+    private AttemptOutcome post(String url, HttpAddress.AddressPolicy reach) throws InterruptedException {
+        return http.send(PostRequest.json(new HttpAddress(URI.create(url), reach, HttpTls.DEFAULT), Map.of()));
     }
 
     private AttemptOutcome post() throws InterruptedException {
-        return post(hook.url(), HttpAddress.Reach.PRIVATE_TOO);
+        return post(hook.url(), HttpAddress.AddressPolicy.PRIVATE_TOO);
     }
 
     @ParameterizedTest
@@ -59,36 +59,36 @@ class HttpSenderTest {
         "503, failed",
     })
     void mapsStatusToOutcome(int status, String result) throws Exception {
-        hook.behave(_ -> ReceivingHook.Answer.of(status));
+        hook.respondWith(_ -> ReceivingHook.Reply.of(status));
 
         assertThat(post().label()).isEqualTo(result);
     }
 
     @Test
     void sendsAsynchronouslyOnlyWithCachedAddress() throws Exception {
-        HttpAddress to = new HttpAddress(URI.create(hook.url()), HttpAddress.Reach.PRIVATE_TOO, HttpTls.USUAL);
-        assertThat(http.begin(to, () -> Post.json(to, Map.of()))).isEmpty();
+        HttpAddress to = new HttpAddress(URI.create(hook.url()), HttpAddress.AddressPolicy.PRIVATE_TOO, HttpTls.DEFAULT);
+        assertThat(http.sendAsync(to, () -> PostRequest.json(to, Map.of()))).isEmpty();
         assertThat(hook.received()).isEmpty();
 
-        assertThat(begun(to).label()).isEqualTo("delivered");
+        assertThat(sendAsync(to).label()).isEqualTo("delivered");
     }
 
     @Test
     void refusesCachedPrivateAddress() {
-        HttpAddress to = new HttpAddress(URI.create(hook.url()), HttpAddress.Reach.PUBLIC_ONLY, HttpTls.USUAL);
+        HttpAddress to = new HttpAddress(URI.create(hook.url()), HttpAddress.AddressPolicy.PUBLIC_ONLY, HttpTls.DEFAULT);
 
-        assertThat(begun(to)).isInstanceOf(AttemptOutcome.Refused.class);
+        assertThat(sendAsync(to)).isInstanceOf(AttemptOutcome.Refused.class);
         assertThat(hook.received()).isEmpty();
     }
 
     /// Sends asynchronously after a blocking request has cached the address.
-    private AttemptOutcome begun(HttpAddress to) {
-        Post post = Post.json(to, Map.of());
+    private AttemptOutcome sendAsync(HttpAddress to) {
+        PostRequest post = PostRequest.json(to, Map.of());
         return await().atMost(Duration.ofMinutes(1))
                 .until(
                         () -> {
                             http.send(post);
-                            return http.begin(to, () -> post);
+                            return http.sendAsync(to, () -> post);
                         },
                         Optional::isPresent)
                 .orElseThrow()
@@ -98,15 +98,15 @@ class HttpSenderTest {
 
     @Test
     void failsImmediatelyOnIllegalHeader() throws Exception {
-        HttpAddress to = new HttpAddress(URI.create(hook.url()), HttpAddress.Reach.PRIVATE_TOO, HttpTls.USUAL);
+        HttpAddress to = new HttpAddress(URI.create(hook.url()), HttpAddress.AddressPolicy.PRIVATE_TOO, HttpTls.DEFAULT);
 
-        assertThat(http.send(Post.json(to, Map.of()).with("x-odd", "a\r\nb")).reply())
+        assertThat(http.send(PostRequest.json(to, Map.of()).with("x-odd", "a\r\nb")).reply())
                 .startsWith("IllegalArgumentException");
     }
 
     @Test
     void doesNotFollowRedirects() throws Exception {
-        hook.behave(_ -> new ReceivingHook.Answer(302, Map.of("Location", hook.url())));
+        hook.respondWith(_ -> new ReceivingHook.Reply(302, Map.of("Location", hook.url())));
 
         post();
 
@@ -115,14 +115,14 @@ class HttpSenderTest {
 
     @Test
     void reportsRetryAfter() throws Exception {
-        hook.behave(_ -> new ReceivingHook.Answer(503, Map.of("Retry-After", "120")));
+        hook.respondWith(_ -> new ReceivingHook.Reply(503, Map.of("Retry-After", "120")));
 
         assertThat(post()).isEqualTo(new AttemptOutcome.Failed("HTTP 503", Duration.ofMinutes(2)));
     }
 
     @Test
     void refusesPrivateAddressUnlessAllowed() throws Exception {
-        AttemptOutcome outcome = post(hook.url(), HttpAddress.Reach.PUBLIC_ONLY);
+        AttemptOutcome outcome = post(hook.url(), HttpAddress.AddressPolicy.PUBLIC_ONLY);
 
         assertThat(outcome).isInstanceOf(AttemptOutcome.Refused.class);
         assertThat(outcome.reply()).contains("allow-private: true");
@@ -134,7 +134,7 @@ class HttpSenderTest {
         try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             String url = "http://127.0.0.1:" + silent.getLocalPort() + "/";
 
-            assertThat(post(url, HttpAddress.Reach.PRIVATE_TOO))
+            assertThat(post(url, HttpAddress.AddressPolicy.PRIVATE_TOO))
                     .isEqualTo(AttemptOutcome.Failed.because("no response within 2 s"));
         }
     }
@@ -151,13 +151,13 @@ class HttpSenderTest {
     @Test
     void truncatesEndlessResponse() throws Exception {
         try (ServerSocket endless = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            Thread talker = Thread.ofVirtual().start(() -> talk(endless, "500 No", 10_000_000_000L));
+            Thread serverThread = Thread.ofVirtual().start(() -> serveBody(endless, "500 No", 10_000_000_000L));
 
             AttemptOutcome outcome =
-                    post("http://127.0.0.1:" + endless.getLocalPort() + "/", HttpAddress.Reach.PRIVATE_TOO);
+                    post("http://127.0.0.1:" + endless.getLocalPort() + "/", HttpAddress.AddressPolicy.PRIVATE_TOO);
 
             assertThat(outcome.reply()).startsWith("HTTP 500: xxxx").hasSizeLessThan(250);
-            assertThat(talker.join(Duration.ofSeconds(10)))
+            assertThat(serverThread.join(Duration.ofSeconds(10)))
                     .as("the connection is closed")
                     .isTrue();
         }
@@ -166,22 +166,22 @@ class HttpSenderTest {
     @Test
     void acceptsLongResponse() throws Exception {
         try (ServerSocket lengthy = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            Thread talker = Thread.ofVirtual().start(() -> talk(lengthy, "200 OK", 10 << 20));
+            Thread serverThread = Thread.ofVirtual().start(() -> serveBody(lengthy, "200 OK", 10 << 20));
 
-            assertThat(post("http://127.0.0.1:" + lengthy.getLocalPort() + "/", HttpAddress.Reach.PRIVATE_TOO))
+            assertThat(post("http://127.0.0.1:" + lengthy.getLocalPort() + "/", HttpAddress.AddressPolicy.PRIVATE_TOO))
                     .isEqualTo(new AttemptOutcome.Delivered("HTTP 200"));
-            assertThat(talker.join(Duration.ofSeconds(10))).isTrue();
+            assertThat(serverThread.join(Duration.ofSeconds(10))).isTrue();
         }
     }
 
-    private static void talk(ServerSocket server, String status, long length) {
-        byte[] much = "x".repeat(1 << 16).getBytes(StandardCharsets.US_ASCII);
+    private static void serveBody(ServerSocket server, String status, long length) {
+        byte[] chunk = "x".repeat(1 << 16).getBytes(StandardCharsets.US_ASCII);
         try (Socket caller = server.accept();
                 OutputStream out = caller.getOutputStream()) {
             out.write(("HTTP/1.1 " + status + "\r\nContent-Length: " + length + "\r\n\r\n")
                     .getBytes(StandardCharsets.US_ASCII));
-            for (long said = 0; said < length; said += much.length) {
-                out.write(much);
+            for (long written = 0; written < length; written += chunk.length) {
+                out.write(chunk);
             }
         } catch (IOException e) {
             // The client closed the connection.
@@ -190,7 +190,7 @@ class HttpSenderTest {
 
     @Test
     void retriesUnresolvableHost() throws Exception {
-        assertThat(post("http://nowhere.invalid/", HttpAddress.Reach.PUBLIC_ONLY))
+        assertThat(post("http://nowhere.invalid/", HttpAddress.AddressPolicy.PUBLIC_ONLY))
                 .isEqualTo(AttemptOutcome.Failed.because("cannot resolve the host name"));
     }
 

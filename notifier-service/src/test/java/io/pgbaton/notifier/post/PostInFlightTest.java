@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-class PostInFlightTest {
+class InFlightRequestTest {
 
     private final ReceivingHook hook = new ReceivingHook();
     /// A second DNS lookup would return an address where the receiver is not listening.
@@ -36,15 +36,15 @@ class PostInFlightTest {
     @Test
     void connectsToValidatedAddressWithoutResolvingAgain() throws Exception {
         URI url = URI.create("http://hooks.example:" + hook.port() + "/hook");
-        Post post = Post.json(new HttpAddress(url, HttpAddress.Reach.PRIVATE_TOO, HttpTls.USUAL), Map.of());
+        PostRequest post = PostRequest.json(new HttpAddress(url, HttpAddress.AddressPolicy.PRIVATE_TOO, HttpTls.DEFAULT), Map.of());
         List<InetAddress> checked = List.of(InetAddress.getLoopbackAddress());
         WebClient client = WebClient.create(vertx);
-        ((WebClientInternal) client).addInterceptor(PostInFlight::follow);
-        PostInFlight inFlight = new PostInFlight(post, vertx);
+        ((WebClientInternal) client).addInterceptor(InFlightRequest::intercept);
+        InFlightRequest inFlight = new InFlightRequest(post, vertx);
 
-        vertx.runOnContext(_ -> inFlight.begin(client, checked, Duration.ofSeconds(30)));
+        vertx.runOnContext(_ -> inFlight.start(client, checked, Duration.ofSeconds(30)));
 
-        assertThat(inFlight.answer().get(1, TimeUnit.MINUTES).status()).isEqualTo(204);
+        assertThat(inFlight.responseFuture().get(1, TimeUnit.MINUTES).status()).isEqualTo(204);
         assertThat(hook.received()).hasSize(1);
         client.close();
     }

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
-import io.pgbaton.authority.Authority;
-import io.pgbaton.authority.AuthorityFolder;
-import io.pgbaton.authority.NewCredentials;
-import io.pgbaton.credentials.CredentialsFolder;
+import io.pgbaton.authority.CertificateAuthority;
+import io.pgbaton.authority.CaDirectory;
+import io.pgbaton.authority.CredentialsWriter;
+import io.pgbaton.credentials.CredentialsDirectory;
 import io.pgbaton.credentials.Identity;
 import io.pgbaton.credentials.LiveCredentials;
 import io.pgbaton.notifier.delivery.AttemptOutcome;
@@ -42,30 +42,30 @@ class PrivateTlsTest {
     private final HttpSender http = new HttpSender(Duration.ofMinutes(1), Clock.systemUTC());
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private HttpsServer server;
-    private HttpTls both;
-    private CredentialsFolder receiver;
+    private HttpTls mutualTls;
+    private CredentialsDirectory receiver;
 
     @BeforeEach
     void startReceiver() throws IOException {
-        Authority authority =
-                Authority.create(new AuthorityFolder(folder.resolve("authority")), "prod", InstantSource.system());
-        NewCredentials made = new NewCredentials(authority, Duration.ofDays(1));
-        receiver = made.write(
-                new Identity.Service("prod", Identity.Kind.MONITOR, "r"), List.of("localhost"), folder.resolve("r"));
-        CredentialsFolder own =
-                made.write(new Identity.Service("prod", Identity.Kind.NOTIFIER, "n"), List.of(), folder.resolve("n"));
-        both = new HttpTls(
-                Files.readString(own.authorities()), Files.readString(own.certificate()), Files.readString(own.key()));
+        CertificateAuthority authority =
+                CertificateAuthority.create(new CaDirectory(directory.resolve("authority")), "prod", InstantSource.system());
+        CredentialsWriter issuer = new CredentialsWriter(authority, Duration.ofDays(1));
+        receiver = issuer.write(
+                new Identity.Service("prod", Identity.Kind.MONITOR, "r"), List.of("localhost"), directory.resolve("r"));
+        CredentialsDirectory client =
+                issuer.write(new Identity.Service("prod", Identity.Kind.NOTIFIER, "n"), List.of(), directory.resolve("n"));
+        mutualTls = new HttpTls(
+                Files.readString(client.authorities()), Files.readString(client.certificate()), Files.readString(client.key()));
         server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.setHttpsConfigurator(new HttpsConfigurator(new LiveCredentials(receiver).context()) {
             @Override
             public void configure(HttpsParameters parameters) {
-                SSLParameters wanted = getSSLContext().getDefaultSSLParameters();
-                wanted.setNeedClientAuth(true);
-                parameters.setSSLParameters(wanted);
+                SSLParameters sslParameters = getSSLContext().getDefaultSSLParameters();
+                sslParameters.setNeedClientAuth(true);
+                parameters.setSSLParameters(sslParameters);
             }
         });
         server.createContext("/", exchange -> {
@@ -84,19 +84,19 @@ class PrivateTlsTest {
 
     private AttemptOutcome post(String host, HttpTls tls) throws InterruptedException {
         URI url = URI.create("https://" + host + ":" + server.getAddress().getPort() + "/");
-        return http.send(Post.json(new HttpAddress(url, HttpAddress.Reach.PRIVATE_TOO, tls), Map.of()));
+        return http.send(PostRequest.json(new HttpAddress(url, HttpAddress.AddressPolicy.PRIVATE_TOO, tls), Map.of()));
     }
 
     @Test
     void deliversWithTrustedCaAndClientCertificate() throws Exception {
-        assertThat(post("localhost", both)).isEqualTo(new AttemptOutcome.Delivered("HTTP 204"));
+        assertThat(post("localhost", mutualTls)).isEqualTo(new AttemptOutcome.Delivered("HTTP 204"));
     }
 
     @Test
     void failsWithoutCaClientCertificateOrMatchingHost() throws Exception {
-        assertThat(post("localhost", HttpTls.USUAL)).isInstanceOf(AttemptOutcome.Failed.class);
-        assertThat(post("localhost", new HttpTls(both.trusted(), "", ""))).isInstanceOf(AttemptOutcome.Failed.class);
-        assertThat(post("127.0.0.1", both)).as("host name mismatch").isInstanceOf(AttemptOutcome.Failed.class);
+        assertThat(post("localhost", HttpTls.DEFAULT)).isInstanceOf(AttemptOutcome.Failed.class);
+        assertThat(post("localhost", new HttpTls(mutualTls.trusted(), "", ""))).isInstanceOf(AttemptOutcome.Failed.class);
+        assertThat(post("127.0.0.1", mutualTls)).as("host name mismatch").isInstanceOf(AttemptOutcome.Failed.class);
     }
 
     @Test
@@ -124,7 +124,7 @@ class PrivateTlsTest {
             URI url = URI.create("https://localhost:" + port + "/");
             for (int i = 0; i < 20; i++) {
                 assertThat(http.send(
-                                Post.json(new HttpAddress(url, HttpAddress.Reach.PRIVATE_TOO, both), Map.of("n", i))))
+                                PostRequest.json(new HttpAddress(url, HttpAddress.AddressPolicy.PRIVATE_TOO, mutualTls), Map.of("n", i))))
                         .isEqualTo(new AttemptOutcome.Delivered("HTTP 202"));
             }
         } finally {

@@ -12,14 +12,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class HoursTest {
+class ActiveHoursTest {
 
-    private static final Hours OFFICE = new Hours(
+    private static final ActiveHours OFFICE = new ActiveHours(
             EnumSet.range(DayOfWeek.MONDAY, DayOfWeek.FRIDAY),
             LocalTime.of(8, 0),
             LocalTime.of(18, 0),
             ZoneId.of("Europe/Berlin"));
-    private static final Hours NIGHT = new Hours(
+    private static final ActiveHours NIGHT = new ActiveHours(
             EnumSet.of(DayOfWeek.FRIDAY), LocalTime.of(22, 0), LocalTime.of(6, 0), ZoneId.of("Europe/Berlin"));
 
     /// November 23, 2026 is a Monday, when Berlin is one hour ahead of UTC.
@@ -32,8 +32,8 @@ class HoursTest {
         // Daylight saving time starts on the day in between.
         "2026-03-28T12:00:00Z, 2026-03-30T06:00:00Z",
     })
-    void postponesUntilNextWorkingHours(Instant now, Instant told) {
-        assertThat(OFFICE.next(now)).isEqualTo(told);
+    void postponesUntilNextWorkingHours(Instant now, Instant expected) {
+        assertThat(OFFICE.next(now)).isEqualTo(expected);
     }
 
     @ParameterizedTest
@@ -42,8 +42,8 @@ class HoursTest {
         "2026-11-28T04:59:00Z, 2026-11-28T04:59:00Z",
         "2026-11-28T05:00:00Z, 2026-12-04T21:00:00Z",
     })
-    void overnightRangeBelongsToItsStartDay(Instant now, Instant told) {
-        assertThat(NIGHT.next(now)).isEqualTo(told);
+    void overnightRangeBelongsToItsStartDay(Instant now, Instant expected) {
+        assertThat(NIGHT.next(now)).isEqualTo(expected);
     }
 
     /// Clocks move from 2:00 to 3:00 on March 29, and from 3:00 back to 2:00 on October 25.
@@ -55,16 +55,16 @@ class HoursTest {
         "2026-10-25T04:59:00Z, 2026-10-25T04:59:00Z",
         "2026-10-25T05:00:00Z, 2026-10-25T21:00:00Z",
     })
-    void followsLocalTimeAcrossDaylightSavingChanges(Instant now, Instant told) {
-        Hours everyNight = new Hours(
+    void followsLocalTimeAcrossDaylightSavingChanges(Instant now, Instant expected) {
+        ActiveHours everyNight = new ActiveHours(
                 EnumSet.allOf(DayOfWeek.class), LocalTime.of(22, 0), LocalTime.of(6, 0), ZoneId.of("Europe/Berlin"));
 
-        assertThat(everyNight.next(now)).isEqualTo(told);
+        assertThat(everyNight.next(now)).isEqualTo(expected);
     }
 
     @Test
     void shiftsRangeInSkippedHourForward() {
-        Hours early = new Hours(
+        ActiveHours early = new ActiveHours(
                 EnumSet.of(DayOfWeek.SUNDAY), LocalTime.of(2, 15), LocalTime.of(2, 45), ZoneId.of("Europe/Berlin"));
 
         assertThat(early.next(Instant.parse("2026-03-29T00:00:00Z"))).isEqualTo(Instant.parse("2026-03-29T01:15:00Z"));
@@ -72,7 +72,7 @@ class HoursTest {
 
     @Test
     void equalStartAndEndMeansWholeDay() {
-        Hours monday = new Hours(EnumSet.of(DayOfWeek.MONDAY), LocalTime.MIDNIGHT, LocalTime.MIDNIGHT, ZoneOffset.UTC);
+        ActiveHours monday = new ActiveHours(EnumSet.of(DayOfWeek.MONDAY), LocalTime.MIDNIGHT, LocalTime.MIDNIGHT, ZoneOffset.UTC);
 
         assertThat(monday.next(Instant.parse("2026-11-23T23:59:59Z"))).isEqualTo(Instant.parse("2026-11-23T23:59:59Z"));
         assertThat(monday.next(Instant.parse("2026-11-24T00:00:00Z"))).isEqualTo(Instant.parse("2026-11-30T00:00:00Z"));

@@ -3,55 +3,55 @@ package io.pgbaton.notifier.route;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.contracts.id.ClusterId;
-import io.pgbaton.notifier.route.PageRhythm.Alone;
-import io.pgbaton.notifier.route.PageRhythm.Together;
-import io.pgbaton.notifier.route.PageRhythm.Wait;
+import io.pgbaton.notifier.route.GroupingWindow.SendAlone;
+import io.pgbaton.notifier.route.GroupingWindow.SendGrouped;
+import io.pgbaton.notifier.route.GroupingWindow.Wait;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-class PageRhythmTest {
+class GroupingWindowTest {
 
     private static final Instant NOON = Instant.parse("2026-11-23T12:00:00Z");
 
-    private PageRhythm rhythm = PageRhythm.QUIET;
+    private GroupingWindow window = GroupingWindow.IDLE;
 
-    private PageRhythm.Way comes(String cluster, int second) {
+    private GroupingWindow.Action alert(String cluster, int second) {
         ClusterId id = new ClusterId(cluster);
-        PageRhythm.Way way = rhythm.way(id, NOON.plusSeconds(second));
-        rhythm = rhythm.going(way, id, NOON.plusSeconds(second));
-        return way;
+        GroupingWindow.Action action = window.decide(id, NOON.plusSeconds(second));
+        window = window.after(action, id, NOON.plusSeconds(second));
+        return action;
     }
 
     @Test
     void sendsSingleClusterImmediately() {
-        assertThat(comes("orders", 0)).isEqualTo(new Alone());
-        assertThat(comes("orders", 1)).isEqualTo(new Alone());
-        assertThat(comes("billing", 60)).isEqualTo(new Alone());
+        assertThat(alert("orders", 0)).isEqualTo(new SendAlone());
+        assertThat(alert("orders", 1)).isEqualTo(new SendAlone());
+        assertThat(alert("billing", 60)).isEqualTo(new SendAlone());
     }
 
     @Test
     void groupsBurstAndThenSendsOncePerMinute() {
-        assertThat(comes("a", 0)).isEqualTo(new Alone());
-        assertThat(comes("b", 0)).isEqualTo(new Wait(NOON.plusSeconds(5)));
-        assertThat(comes("c", 3)).isEqualTo(new Wait(NOON.plusSeconds(5)));
-        assertThat(comes("a", 4)).isEqualTo(new Wait(NOON.plusSeconds(5)));
-        assertThat(comes("b", 5)).isEqualTo(new Together());
-        rhythm = rhythm.toldTogether(NOON.plusSeconds(6));
+        assertThat(alert("a", 0)).isEqualTo(new SendAlone());
+        assertThat(alert("b", 0)).isEqualTo(new Wait(NOON.plusSeconds(5)));
+        assertThat(alert("c", 3)).isEqualTo(new Wait(NOON.plusSeconds(5)));
+        assertThat(alert("a", 4)).isEqualTo(new Wait(NOON.plusSeconds(5)));
+        assertThat(alert("b", 5)).isEqualTo(new SendGrouped());
+        window = window.afterGroup(NOON.plusSeconds(6));
 
-        assertThat(comes("b", 10)).isEqualTo(new Wait(NOON.plusSeconds(66)));
-        assertThat(comes("b", 66)).isEqualTo(new Together());
+        assertThat(alert("b", 10)).isEqualTo(new Wait(NOON.plusSeconds(66)));
+        assertThat(alert("b", 66)).isEqualTo(new SendGrouped());
     }
 
     @Test
     void returnsToIndividualMessagesWhenFewRemain() {
-        rhythm = rhythm.toldTogether(NOON);
-        assertThat(comes("a", 100)).isEqualTo(new Together());
-        rhythm = rhythm.toldAlone(new ClusterId("a"), NOON.plusSeconds(100));
+        window = window.afterGroup(NOON);
+        assertThat(alert("a", 100)).isEqualTo(new SendGrouped());
+        window = window.afterIndividual(new ClusterId("a"), NOON.plusSeconds(100));
 
-        assertThat(comes("a", 101)).isEqualTo(new Alone());
+        assertThat(alert("a", 101)).isEqualTo(new SendAlone());
     }
 
     private static Set<ClusterId> clusters(String... names) {
@@ -60,29 +60,29 @@ class PageRhythmTest {
 
     @Test
     void countsRecentlyNotifiedClustersTowardGroupSize() {
-        comes("a", 0);
-        comes("b", 1);
+        alert("a", 0);
+        alert("b", 1);
 
-        assertThat(rhythm.way(clusters("b", "c"), NOON.plusSeconds(6))).isEqualTo(new Alone());
-        assertThat(rhythm.way(clusters("b", "c", "d"), NOON.plusSeconds(6))).isEqualTo(new Together());
+        assertThat(window.decide(clusters("b", "c"), NOON.plusSeconds(6))).isEqualTo(new SendAlone());
+        assertThat(window.decide(clusters("b", "c", "d"), NOON.plusSeconds(6))).isEqualTo(new SendGrouped());
     }
 
     /// On a loaded machine some deliveries arrive just after the group was sent.
     @Test
     void lateAlertsWaitForNextGroupInterval() {
-        comes("a", 0);
-        comes("b", 0);
+        alert("a", 0);
+        alert("b", 0);
         Instant sent = NOON.plusSeconds(6);
-        rhythm = rhythm.going(new Together(), clusters("b", "c", "d"), sent);
+        window = window.after(new SendGrouped(), clusters("b", "c", "d"), sent);
 
-        assertThat(rhythm.way(clusters("e", "f"), sent.plusSeconds(1))).isEqualTo(new Wait(sent.plusSeconds(60)));
+        assertThat(window.decide(clusters("e", "f"), sent.plusSeconds(1))).isEqualTo(new Wait(sent.plusSeconds(60)));
     }
 
     @Test
     void retriesFailedGroupSoon() {
-        rhythm = rhythm.failed(NOON);
+        window = window.failed(NOON);
 
-        assertThat(comes("a", 5)).isEqualTo(new Wait(NOON.plusSeconds(6)));
-        assertThat(comes("a", 6)).isEqualTo(new Together());
+        assertThat(alert("a", 5)).isEqualTo(new Wait(NOON.plusSeconds(6)));
+        assertThat(alert("a", 6)).isEqualTo(new SendGrouped());
     }
 }

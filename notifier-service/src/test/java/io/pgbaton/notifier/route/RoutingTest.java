@@ -10,9 +10,9 @@ import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.notifier.Events;
 import io.pgbaton.notifier.delivery.Delivery;
-import io.pgbaton.notifier.delivery.Target;
+import io.pgbaton.notifier.delivery.ReceiverId;
 import io.pgbaton.notifier.incident.Notice;
-import io.pgbaton.notifier.incident.Turn;
+import io.pgbaton.notifier.incident.IncidentTransition;
 import io.pgbaton.notifier.matching.Glob;
 import java.time.Duration;
 import java.util.List;
@@ -24,8 +24,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class RoutingTest {
 
-    private static final Target DBA = Target.mail("dba@example.com");
-    private static final Target HOOK = Target.webhook("hook");
+    private static final ReceiverId DBA = ReceiverId.mail("dba@example.com");
+    private static final ReceiverId HOOK = ReceiverId.webhook("hook");
 
     @ParameterizedTest
     @CsvSource({
@@ -47,14 +47,14 @@ class RoutingTest {
     @Test
     void routesToEveryReceiverOfEveryMatchingSubscription() {
         Routing routing = new Routing(List.of(
-                subscription("all", Match.EVERYTHING, DBA, HOOK),
+                subscription("all", EventMatcher.EVERYTHING, DBA, HOOK),
                 subscription(
                         "orders",
-                        new Match(List.of(Glob.ANY), List.of(new Glob("orders")), Severity.INFO, Match.Labels.ANY),
+                        new EventMatcher(List.of(Glob.ANY), List.of(new Glob("orders")), Severity.INFO, EventMatcher.Labels.ANY),
                         DBA),
                 subscription(
                         "billing",
-                        new Match(List.of(Glob.ANY), List.of(new Glob("billing")), Severity.INFO, Match.Labels.ANY),
+                        new EventMatcher(List.of(Glob.ANY), List.of(new Glob("billing")), Severity.INFO, EventMatcher.Labels.ANY),
                         DBA)));
 
         assertThat(routing.deliveries(Notice.of(Events.failover("orders"))))
@@ -65,14 +65,14 @@ class RoutingTest {
     @ParameterizedTest
     @CsvSource({"INFO, true", "WARNING, true", "CRITICAL, true"})
     void failoverMatchesEveryMinimumSeverity(Severity minimum, boolean passes) {
-        assertThat(new Match(List.of(Glob.ANY), List.of(Glob.ANY), minimum, Match.Labels.ANY)
+        assertThat(new EventMatcher(List.of(Glob.ANY), List.of(Glob.ANY), minimum, EventMatcher.Labels.ANY)
                         .accepts(Events.failover("orders")))
                 .isEqualTo(passes);
     }
 
     @Test
     void ignoresEventsBelowMinimumSeverity() {
-        Match match = new Match(List.of(Glob.ANY), List.of(Glob.ANY), Severity.WARNING, Match.Labels.ANY);
+        EventMatcher match = new EventMatcher(List.of(Glob.ANY), List.of(Glob.ANY), Severity.WARNING, EventMatcher.Labels.ANY);
 
         assertThat(match.accepts(Events.of(EventKind.AGENT_START, "orders", "")))
                 .isFalse();
@@ -82,7 +82,7 @@ class RoutingTest {
 
     @Test
     void routesUnknownEventTypeByNameAndSeverity() {
-        Match match = new Match(List.of(new Glob("moon_*")), List.of(Glob.ANY), Severity.WARNING, Match.Labels.ANY);
+        EventMatcher match = new EventMatcher(List.of(new Glob("moon_*")), List.of(Glob.ANY), Severity.WARNING, EventMatcher.Labels.ANY);
 
         assertThat(match.accepts(Events.ofKind("moon_eclipsed", Severity.ERROR, "orders")))
                 .isTrue();
@@ -125,40 +125,40 @@ class RoutingTest {
                 new ClusterId("orders"),
                 new ClusterEvent.Subject("delivery_exhausted", null, Term.NONE, null),
                 new ClusterEvent.Outcome(true, Severity.ERROR, "", Map.of("target", "webhook:hook")));
-        Routing routing = new Routing(List.of(subscription("all", Match.EVERYTHING, DBA, HOOK)));
+        Routing routing = new Routing(List.of(subscription("all", EventMatcher.EVERYTHING, DBA, HOOK)));
 
         assertThat(routing.deliveries(Notice.of(exhausted)))
                 .extracting(Delivery::target)
                 .containsExactly(DBA);
     }
 
-    private static Subscription subscription(String name, Match match, Target... to) {
+    private static Subscription subscription(String name, EventMatcher match, ReceiverId... to) {
         return new Subscription(name, match, List.of(to), Optional.empty(), Optional.empty());
     }
 
     @Test
     void routesResolutionOnlyToReceiversThatFollowIncidents() {
-        Match downs = new Match(List.of(new Glob("server_down")), List.of(Glob.ANY), Severity.ERROR, Match.Labels.ANY);
+        EventMatcher downs = new EventMatcher(List.of(new Glob("server_down")), List.of(Glob.ANY), Severity.ERROR, EventMatcher.Labels.ANY);
         Routing routing = new Routing(List.of(subscription("all", downs, DBA, HOOK)));
         Notice up = Notice.of(Events.of(EventKind.SERVER_UP, "orders", ""));
 
-        assertThat(routing.deliveries(up.as(Turn.RESOLVES, "inc_1")))
+        assertThat(routing.deliveries(up.withTransition(IncidentTransition.RESOLVES, "inc_1")))
                 .extracting(Delivery::target)
                 .as("a webhook gets only matching events")
                 .containsExactly(DBA);
-        assertThat(routing.deliveries(up.as(Turn.PASSES, ""))).isEmpty();
+        assertThat(routing.deliveries(up.withTransition(IncidentTransition.PASSES, ""))).isEmpty();
     }
 
     @Test
     void matchesConfiguredClusterLabels() {
         ClusterLabels known = new ClusterLabels(List.of(
-                new ClusterLabels.Labelled(new Glob("orders-*"), Map.of("team", "payments")),
-                new ClusterLabels.Labelled(new Glob("*-prod"), Map.of("tier", "gold"))));
-        Match match = new Match(
+                new ClusterLabels.LabelRule(new Glob("orders-*"), Map.of("team", "payments")),
+                new ClusterLabels.LabelRule(new Glob("*-prod"), Map.of("tier", "gold"))));
+        EventMatcher match = new EventMatcher(
                 List.of(Glob.ANY),
                 List.of(Glob.ANY),
                 Severity.INFO,
-                new Match.Labels(Map.of("team", "payments", "tier", "gold"), known));
+                new EventMatcher.Labels(Map.of("team", "payments", "tier", "gold"), known));
 
         assertThat(match.accepts(Events.failover("orders-prod"))).isTrue();
         assertThat(match.accepts(Events.failover("orders-test"))).isFalse();
@@ -167,14 +167,14 @@ class RoutingTest {
 
     @Test
     void matchesLabelsCarriedByEvent() {
-        Match match = new Match(
+        EventMatcher match = new EventMatcher(
                 List.of(Glob.ANY),
                 List.of(Glob.ANY),
                 Severity.INFO,
-                new Match.Labels(
+                new EventMatcher.Labels(
                         Map.of("team", "payments"),
                         new ClusterLabels(
-                                List.of(new ClusterLabels.Labelled(new Glob("lent"), Map.of("team", "billing"))))));
+                                List.of(new ClusterLabels.LabelRule(new Glob("lent"), Map.of("team", "billing"))))));
         Map<String, String> payments = Map.of("team", "payments", "tier", "1");
 
         assertThat(match.accepts(Events.failover("orders").labelled(payments))).isTrue();
@@ -186,31 +186,31 @@ class RoutingTest {
 
     @Test
     void plansDelayedEscalation() {
-        Target boss = new Target("pagerduty", "boss");
+        ReceiverId manager = new ReceiverId("pagerduty", "boss");
         Routing routing = new Routing(List.of(new Subscription(
                 "dba",
-                Match.EVERYTHING,
+                EventMatcher.EVERYTHING,
                 List.of(DBA),
                 Optional.empty(),
-                Optional.of(new Escalation(Duration.ofMinutes(15), List.of(boss))))));
+                Optional.of(new Escalation(Duration.ofMinutes(15), List.of(manager))))));
         Notice lost =
-                Notice.of(Events.of(EventKind.FAILOVER_STARTED, "orders", "")).as(Turn.OPENS, "inc_1");
+                Notice.of(Events.of(EventKind.FAILOVER_STARTED, "orders", "")).withTransition(IncidentTransition.OPENS, "inc_1");
 
         List<Delivery> deliveries = routing.deliveries(lost);
 
-        assertThat(deliveries).extracting(Delivery::target).containsExactly(DBA, boss);
+        assertThat(deliveries).extracting(Delivery::target).containsExactly(DBA, manager);
         assertThat(deliveries).extracting(routing::delay).containsExactly(Duration.ZERO, Duration.ofMinutes(15));
-        assertThat(deliveries.getLast().notice().turn()).isEqualTo(Turn.ESCALATES);
-        assertThat(routing.missed(deliveries.getLast())).isEqualTo(IncidentFacts.Hearing.SPARED);
+        assertThat(deliveries.getLast().notice().transition()).isEqualTo(IncidentTransition.ESCALATES);
+        assertThat(routing.stateIfNotNotified(deliveries.getLast())).isEqualTo(IncidentFacts.NotificationState.SPARED);
     }
 
     @Test
     void routesToFallbackOnlyAfterFailure() {
-        Target pager = Target.mail("boss@example.com");
+        ReceiverId pager = ReceiverId.mail("boss@example.com");
         Routing routing = new Routing(List.of(new Subscription(
                 "all",
-                Match.EVERYTHING,
-                List.of(Target.webhook("hook")),
+                EventMatcher.EVERYTHING,
+                List.of(ReceiverId.webhook("hook")),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.of(new Subscription.Fallback(3, List.of(pager))),
@@ -219,11 +219,11 @@ class RoutingTest {
                 routing.deliveries(Notice.of(Events.failover("orders"))).getFirst();
 
         assertThat(routing.deliveries(Notice.of(Events.failover("orders")))).hasSize(1);
-        assertThat(routing.patience(failed)).isEqualTo(3);
-        Delivery instead = routing.instead(failed).getFirst();
-        assertThat(instead.target()).isEqualTo(pager);
-        assertThat(instead.id()).isNotEqualTo(failed.id());
-        assertThat(routing.instead(instead))
+        assertThat(routing.fallbackThreshold(failed)).isEqualTo(3);
+        Delivery fallback = routing.fallbackDeliveries(failed).getFirst();
+        assertThat(fallback.target()).isEqualTo(pager);
+        assertThat(fallback.id()).isNotEqualTo(failed.id());
+        assertThat(routing.fallbackDeliveries(fallback))
                 .as("a fallback has no further fallback")
                 .isEmpty();
     }

@@ -8,13 +8,13 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.notifier.Events;
 import io.pgbaton.notifier.config.section.SecretReader;
-import io.pgbaton.notifier.config.section.Section;
+import io.pgbaton.notifier.config.section.ConfigNode;
 import io.pgbaton.notifier.contract.ContractServer;
-import io.pgbaton.notifier.contract.ContractServer.Answer;
+import io.pgbaton.notifier.contract.ContractServer.Reply;
 import io.pgbaton.notifier.contract.ContractServer.Request;
 import io.pgbaton.notifier.contract.JsonShape;
 import io.pgbaton.notifier.delivery.AttemptOutcome;
-import io.pgbaton.notifier.endpoint.Endpoint;
+import io.pgbaton.notifier.endpoint.NotificationReceiver;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -25,28 +25,28 @@ class TemplatedPostTest {
     private static final JsonShape ON_CALL = JsonShape.fields()
             .with("alert_uid", JsonShape.text(1_000))
             .with("title", JsonShape.text(1_000))
-            .with("state", JsonShape.word("alerting", "ok"))
-            .may("link_to_upstream_details", JsonShape.matching("https?://.*"))
-            .may("image_url", JsonShape.text(1_000))
+            .with("state", JsonShape.oneOf("alerting", "ok"))
+            .optional("link_to_upstream_details", JsonShape.matching("https?://.*"))
+            .optional("image_url", JsonShape.text(1_000))
             .with("message", JsonShape.text(10_000));
     private static final JsonShape NTFY = JsonShape.fields()
             .with("topic", JsonShape.matching("[-_A-Za-z0-9]{1,64}"))
             .with("title", JsonShape.text(1_000))
             .with("message", JsonShape.text(10_000))
-            .may("priority", JsonShape.number(1, 5))
-            .may("click", JsonShape.text(1_000));
+            .optional("priority", JsonShape.number(1, 5))
+            .optional("click", JsonShape.text(1_000));
 
-    private final ContractServer server = new ContractServer(TemplatedPostTest::answer);
+    private final ContractServer server = new ContractServer(TemplatedPostTest::validate);
 
-    private static Answer answer(Request request) {
+    private static Reply validate(Request request) {
         return switch (request.path()) {
             case "/integrations/v1/formatted_webhook/x/" ->
-                Answer.unless(request.problems(ON_CALL), 400, new Answer(200, "Ok."));
+                Reply.unless(request.problems(ON_CALL), 400, new Reply(200, "Ok."));
             case "/" ->
                 request.header("authorization").equals("Bearer tk_secret")
-                        ? Answer.unless(request.problems(NTFY), 400, new Answer(200, "{}"))
-                        : new Answer(403, "forbidden");
-            default -> new Answer(200, "");
+                        ? Reply.unless(request.problems(NTFY), 400, new Reply(200, "{}"))
+                        : new Reply(403, "forbidden");
+            default -> new Reply(200, "");
         };
     }
 
@@ -55,18 +55,18 @@ class TemplatedPostTest {
         server.close();
     }
 
-    private Endpoint read(String path, String rest) throws Exception {
+    private NotificationReceiver read(String path, String rest) throws Exception {
         JsonNode to = new YAMLMapper()
                 .readTree("post: " + server.address(path).url() + "\nname: x\nallow-private: true\n" + rest);
         SecretReader secrets = new SecretReader(name -> "NTFY_TOKEN".equals(name) ? "tk_secret" : null);
         return new TemplatedPostReader(secrets)
-                .read(new Section(Path.of("s.yaml"), "to", to))
+                .read(new ConfigNode(Path.of("s.yaml"), "to", to))
                 .getFirst();
     }
 
     @Test
     void deliversEveryEventTypeToGrafanaOnCall() throws Exception {
-        Endpoint onCall = read("/integrations/v1/formatted_webhook/x/", """
+        NotificationReceiver onCall = read("/integrations/v1/formatted_webhook/x/", """
                 json:
                   alert_uid: ${incident}
                   title: ${title}
@@ -76,30 +76,30 @@ class TemplatedPostTest {
                 """);
 
         assertThat(Events.all())
-                .allSatisfy(event -> assertThat(ContractServer.tell(onCall, event))
+                .allSatisfy(event -> assertThat(ContractServer.deliver(onCall, event))
                         .isEqualTo(new AttemptOutcome.Delivered("HTTP 200")));
-        ContractServer.tell(onCall, Events.of(EventKind.FAILOVER_STARTED, "orders", "primary n1 is lost"));
+        ContractServer.deliver(onCall, Events.of(EventKind.FAILOVER_STARTED, "orders", "primary n1 is lost"));
         assertThat(server.last().json().path("state").asText()).isEqualTo("alerting");
-        ContractServer.tell(onCall, Events.failover("orders"));
+        ContractServer.deliver(onCall, Events.failover("orders"));
         assertThat(server.last().json().path("state").asText()).isEqualTo("ok");
     }
 
     @Test
     void deliversEveryEventTypeToNtfyWithoutExposingToken() throws Exception {
-        Endpoint ntfy = read("/", """
+        NotificationReceiver ntfy = read("/", """
                 headers: {Authorization: "Bearer ${env:NTFY_TOKEN}"}
                 json: {topic: postgres, title: "${title}", message: "${details}", priority: "${priority}", click: "${link}"}
                 """);
 
         assertThat(Events.all())
-                .allSatisfy(event -> assertThat(ContractServer.tell(ntfy, event))
+                .allSatisfy(event -> assertThat(ContractServer.deliver(ntfy, event))
                         .isEqualTo(new AttemptOutcome.Delivered("HTTP 200")));
         assertThat(ntfy.toString()).doesNotContain("tk_secret");
     }
 
     @Test
     void expandsEventDataInTextBody() throws Exception {
-        ContractServer.tell(
+        ContractServer.deliver(
                 read("/text", "text: \"${cluster} at ${data.lsn}${data.none}\""), Events.failover("orders"));
 
         assertThat(server.last().body()).isEqualTo("orders at 0/5000060");

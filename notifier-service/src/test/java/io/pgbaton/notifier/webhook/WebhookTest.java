@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.notifier.Events;
 import io.pgbaton.notifier.contract.ContractServer;
-import io.pgbaton.notifier.contract.ContractServer.Answer;
+import io.pgbaton.notifier.contract.ContractServer.Reply;
 import io.pgbaton.notifier.contract.ContractServer.Request;
 import io.pgbaton.notifier.contract.JsonShape;
 import io.pgbaton.notifier.delivery.AttemptOutcome;
@@ -35,21 +35,21 @@ class WebhookTest {
     private static final String OLD = "whsec_b2xkIG9sZCBvbGQgb2xkIG9sZCBvbGQgb2xk";
 
     private static final JsonShape CLOUD_EVENT = JsonShape.fields()
-            .with("specversion", JsonShape.word("1.0"))
+            .with("specversion", JsonShape.oneOf("1.0"))
             .with("id", JsonShape.text(100))
             .with("source", JsonShape.matching("/pgbaton/clusters/.*"))
             .with("type", JsonShape.matching("io\\.pgbaton\\.cluster\\..*\\.v1"))
-            .may("subject", JsonShape.text(100))
-            .may("time", JsonShape.time())
-            .may("datacontenttype", JsonShape.word("application/json"))
-            .may("partitionkey", JsonShape.text(100))
-            .may("severitytext", JsonShape.text(20))
-            .may("data", (at, value) -> value.has("id") ? List.of() : List.of(at + " is not an event"));
+            .optional("subject", JsonShape.text(100))
+            .optional("time", JsonShape.time())
+            .optional("datacontenttype", JsonShape.oneOf("application/json"))
+            .optional("partitionkey", JsonShape.text(100))
+            .optional("severitytext", JsonShape.text(20))
+            .optional("data", (at, value) -> value.has("id") ? List.of() : List.of(at + " is not an event"));
 
-    private final ContractServer server = new ContractServer(WebhookTest::answer);
+    private final ContractServer server = new ContractServer(WebhookTest::validate);
 
-    private static Answer answer(Request request) {
-        return Answer.unless(problems(request), 400, new Answer(204, ""));
+    private static Reply validate(Request request) {
+        return Reply.unless(problems(request), 400, new Reply(204, ""));
     }
 
     private static List<String> problems(Request request) {
@@ -86,7 +86,7 @@ class WebhookTest {
         server.close();
     }
 
-    private Webhook webhook(Payload payload, String... keys) {
+    private Webhook webhook(WebhookFormat payload, String... keys) {
         return new Webhook(
                 "hook",
                 server.address("/hook"),
@@ -117,11 +117,11 @@ class WebhookTest {
 
     @ParameterizedTest
     @EnumSource
-    void deliversEveryEventTypeInEveryFormat(Payload payload) {
+    void deliversEveryEventTypeInEveryFormat(WebhookFormat payload) {
         Webhook webhook = webhook(payload, NEW);
 
         assertThat(Events.all())
-                .allSatisfy(event -> assertThat(ContractServer.tell(webhook, event))
+                .allSatisfy(event -> assertThat(ContractServer.deliver(webhook, event))
                         .as(event.subject().kind())
                         .isEqualTo(new AttemptOutcome.Delivered("HTTP 204")));
         assertThat(server.requests()).allMatch(request -> isSignedWith(request, NEW));
@@ -130,7 +130,7 @@ class WebhookTest {
     @Test
     void sendsStructuredCloudEvent() throws Exception {
         ClusterEvent event = Events.failover("orders");
-        ContractServer.tell(webhook(Payload.STRUCTURED, NEW), event);
+        ContractServer.deliver(webhook(WebhookFormat.STRUCTURED, NEW), event);
 
         JsonNode body = server.last().json();
         assertThat(body.get("type").asText()).isEqualTo("io.pgbaton.cluster.failover_promote.v1");
@@ -141,7 +141,7 @@ class WebhookTest {
     @Test
     void putsEnvelopeInHeadersInBinaryMode() throws Exception {
         ClusterEvent event = Events.failover("orders");
-        ContractServer.tell(webhook(Payload.BINARY, NEW), event);
+        ContractServer.deliver(webhook(WebhookFormat.BINARY, NEW), event);
 
         assertThat(server.last().header("ce-type")).isEqualTo("io.pgbaton.cluster.failover_promote.v1");
         assertThat(URLDecoder.decode(server.last().header("ce-subject"), StandardCharsets.UTF_8))
@@ -151,7 +151,7 @@ class WebhookTest {
 
     @Test
     void signsWithOldAndNewSecretDuringRotation() throws Exception {
-        ContractServer.tell(webhook(Payload.STRUCTURED, NEW, OLD), Events.failover("orders"));
+        ContractServer.deliver(webhook(WebhookFormat.STRUCTURED, NEW, OLD), Events.failover("orders"));
 
         assertThat(isSignedWith(server.last(), NEW)).isTrue();
         assertThat(isSignedWith(server.last(), OLD)).isTrue();
@@ -165,7 +165,7 @@ class WebhookTest {
         byte[] seed = ((EdECPrivateKey) pair.getPrivate()).getBytes().orElseThrow();
         String key = "whsk_" + Base64.getEncoder().encodeToString(seed);
 
-        ContractServer.tell(webhook(Payload.STRUCTURED, key, NEW), Events.failover("orders"));
+        ContractServer.deliver(webhook(WebhookFormat.STRUCTURED, key, NEW), Events.failover("orders"));
 
         String header = server.last().header("webhook-signature");
         assertThat(header).startsWith("v1a,").contains(" v1,");

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class AccessTable {
 
     /// The clusters for which the caller needs the role.
-    private enum Extent {
+    private enum Scope {
         /// The cluster in the path.
         NAMED,
         /// At least one cluster. The response is filtered by the caller's grants, or the body names the cluster.
@@ -31,70 +31,70 @@ public final class AccessTable {
 
     /// `role` is the required role. `dryRunRole` is sufficient for a dry run, and is also checked before the body
     /// is parsed.
-    private record Row(Pattern method, Pattern path, AccessRole role, AccessRole least, Extent extent) {
+    private record Rule(Pattern method, Pattern path, AccessRole role, AccessRole dryRunRole, Scope scope) {
 
-        Row from(AccessRole lowest) {
-            return new Row(method, path, role, lowest, extent);
+        Rule withDryRunRole(AccessRole lowest) {
+            return new Rule(method, path, role, lowest, scope);
         }
     }
 
-    private static final List<Row> ROWS = List.of(
+    private static final List<Rule> RULES = List.of(
             // unauthenticated callers get only the status
-            row(Extent.NONE, VIEWER, "GET", "/q/health(/[a-z]+)?"),
-            row(Extent.NONE, VIEWER, "GET", "/(assets|webjars)/[\\w./@+-]+"),
-            row(Extent.NONE, VIEWER, "GET", "/login(/(oidc|certificate))?"),
-            row(Extent.NONE, VIEWER, "GET|POST|DELETE", "/api/v1/session"),
-            row(Extent.SOME, VIEWER, "POST", "/api/v1/session/link"),
+            rule(Scope.NONE, VIEWER, "GET", "/q/health(/[a-z]+)?"),
+            rule(Scope.NONE, VIEWER, "GET", "/(assets|webjars)/[\\w./@+-]+"),
+            rule(Scope.NONE, VIEWER, "GET", "/login(/(oidc|certificate))?"),
+            rule(Scope.NONE, VIEWER, "GET|POST|DELETE", "/api/v1/session"),
+            rule(Scope.SOME, VIEWER, "POST", "/api/v1/session/link"),
             // these requests are authenticated by a join token or a signature
-            row(Extent.NONE, VIEWER, "GET", "/api/v1/credentials/trust"),
-            row(Extent.NONE, VIEWER, "POST", "/api/v1/credentials/(join|renew)"),
-            row(Extent.NONE, VIEWER, "POST", "/api/v1/hooks/(pagerduty|slack)"),
-            row(Extent.SOME, VIEWER, "GET|POST", "/api/v1/credentials/token"),
-            row(Extent.ALL, ADMIN, "GET|POST|DELETE", "/api/v1/credentials(/[\\w./-]+)?"),
-            row(Extent.ALL, VIEWER, "GET", "/metrics"),
-            row(Extent.SOME, VIEWER, "GET", "/q/openapi"),
+            rule(Scope.NONE, VIEWER, "GET", "/api/v1/credentials/trust"),
+            rule(Scope.NONE, VIEWER, "POST", "/api/v1/credentials/(join|renew)"),
+            rule(Scope.NONE, VIEWER, "POST", "/api/v1/hooks/(pagerduty|slack)"),
+            rule(Scope.SOME, VIEWER, "GET|POST", "/api/v1/credentials/token"),
+            rule(Scope.ALL, ADMIN, "GET|POST|DELETE", "/api/v1/credentials(/[\\w./-]+)?"),
+            rule(Scope.ALL, VIEWER, "GET", "/metrics"),
+            rule(Scope.SOME, VIEWER, "GET", "/q/openapi"),
             // web UI pages and their live updates
-            row(Extent.SOME, VIEWER, "GET", "/"),
-            row(Extent.SOME, VIEWER, "GET", "/(events|findings|live/fleet|live/events)"),
-            row(Extent.ALL, VIEWER, "GET", "/notifications"),
-            row(Extent.NAMED, VIEWER, "GET", "(/live)?/clusters/{cluster}"),
+            rule(Scope.SOME, VIEWER, "GET", "/"),
+            rule(Scope.SOME, VIEWER, "GET", "/(events|findings|live/fleet|live/events)"),
+            rule(Scope.ALL, VIEWER, "GET", "/notifications"),
+            rule(Scope.NAMED, VIEWER, "GET", "(/live)?/clusters/{cluster}"),
             // monitor
-            row(Extent.SOME, VIEWER, "GET", "/api/v1/(clusters|fleet|events|history|findings|stream)"),
-            row(Extent.NAMED, VIEWER, "GET", "/api/v1/clusters/{cluster}(/(readiness|series))?"),
-            row(Extent.SOME, ADMIN, "POST", "/api/v1/history/cleanup").from(OPERATOR),
-            row(Extent.ALL, ADMIN, "GET", "/api/v1/audit"),
+            rule(Scope.SOME, VIEWER, "GET", "/api/v1/(clusters|fleet|events|history|findings|stream)"),
+            rule(Scope.NAMED, VIEWER, "GET", "/api/v1/clusters/{cluster}(/(readiness|series))?"),
+            rule(Scope.SOME, ADMIN, "POST", "/api/v1/history/cleanup").withDryRunRole(OPERATOR),
+            rule(Scope.ALL, ADMIN, "GET", "/api/v1/audit"),
             // failover service
-            row(Extent.NAMED, VIEWER, "GET", "/api/v1/clusters/{cluster}/(view|explanations|what-if)"),
-            row(Extent.NAMED, OPERATOR, "POST", "/api/v1/clusters/{cluster}/requests"),
-            row(Extent.SOME, VIEWER, "GET", "/api/v1/requests/[^/;%]+"),
-            row(Extent.SOME, VIEWER, "GET", "/api/v1/ownership"),
+            rule(Scope.NAMED, VIEWER, "GET", "/api/v1/clusters/{cluster}/(view|explanations|what-if)"),
+            rule(Scope.NAMED, OPERATOR, "POST", "/api/v1/clusters/{cluster}/requests"),
+            rule(Scope.SOME, VIEWER, "GET", "/api/v1/requests/[^/;%]+"),
+            rule(Scope.SOME, VIEWER, "GET", "/api/v1/ownership"),
             // notifier
-            row(Extent.ALL, VIEWER, "GET", "/api/v1/(deliveries|incidents|silences|targets|subscriptions/schema)"),
-            row(Extent.ALL, OPERATOR, "GET", "/api/v1/(targets/preview|subscriptions)"),
+            rule(Scope.ALL, VIEWER, "GET", "/api/v1/(deliveries|incidents|silences|targets|subscriptions/schema)"),
+            rule(Scope.ALL, OPERATOR, "GET", "/api/v1/(targets/preview|subscriptions)"),
             // a dry run changes nothing
-            row(Extent.ALL, ADMIN, "PUT", "/api/v1/subscriptions").from(OPERATOR),
-            row(Extent.ALL, ADMIN, "PUT|DELETE", "/api/v1/subscriptions/[\\w.-]{1,100}")
-                    .from(OPERATOR),
-            row(Extent.ALL, OPERATOR, "POST", "/api/v1/(deliveries/replay|silences|targets/test|subscriptions/check)"),
-            row(Extent.ALL, OPERATOR, "POST", "/api/v1/incidents/[^/;%]+/resolve"),
-            row(Extent.ALL, OPERATOR, "POST", "/api/v1/(incidents/[^/;%]+/acknowledge|silences/[^/;%]+/end)"));
+            rule(Scope.ALL, ADMIN, "PUT", "/api/v1/subscriptions").withDryRunRole(OPERATOR),
+            rule(Scope.ALL, ADMIN, "PUT|DELETE", "/api/v1/subscriptions/[\\w.-]{1,100}")
+                    .withDryRunRole(OPERATOR),
+            rule(Scope.ALL, OPERATOR, "POST", "/api/v1/(deliveries/replay|silences|targets/test|subscriptions/check)"),
+            rule(Scope.ALL, OPERATOR, "POST", "/api/v1/incidents/[^/;%]+/resolve"),
+            rule(Scope.ALL, OPERATOR, "POST", "/api/v1/(incidents/[^/;%]+/acknowledge|silences/[^/;%]+/end)"));
 
     private AccessTable() {}
 
-    private static Row row(Extent extent, AccessRole role, String method, String path) {
-        return new Row(
+    private static Rule rule(Scope scope, AccessRole role, String method, String path) {
+        return new Rule(
                 Pattern.compile(method),
                 Pattern.compile(path.replace("{cluster}", "(?<cluster>[a-z0-9][a-z0-9_-]{0,62})")),
                 role,
                 role,
-                extent);
+                scope);
     }
 
-    private static Optional<Row> find(String method, String path) {
-        return ROWS.stream()
-                .filter(row -> !path.contains("..")
-                        && row.method().matcher(method).matches()
-                        && row.path().matcher(path).matches())
+    private static Optional<Rule> find(String method, String path) {
+        return RULES.stream()
+                .filter(rule -> !path.contains("..")
+                        && rule.method().matcher(method).matches()
+                        && rule.path().matcher(path).matches())
                 .findFirst();
     }
 
@@ -104,9 +104,9 @@ public final class AccessTable {
 
     /// Returns the cluster that the path names, if any.
     public static Optional<ClusterId> clusterIn(String path) {
-        return ROWS.stream()
-                .filter(row -> row.extent() == Extent.NAMED)
-                .map(row -> row.path().matcher(path))
+        return RULES.stream()
+                .filter(rule -> rule.scope() == Scope.NAMED)
+                .map(rule -> rule.path().matcher(path))
                 .filter(Matcher::matches)
                 .findFirst()
                 .map(found -> new ClusterId(found.group("cluster")));
@@ -114,19 +114,19 @@ public final class AccessTable {
 
     /// `caller` is empty for an unauthenticated request.
     public static AccessVerdict decide(Optional<Caller> caller, AccessRequest request) {
-        Optional<Row> row = find(request.method(), request.path());
-        if (row.isPresent() && row.get().extent() == Extent.NONE) {
+        Optional<Rule> rule = find(request.method(), request.path());
+        if (rule.isPresent() && rule.get().scope() == Scope.NONE) {
             return new AccessVerdict.Allowed();
         }
         if (caller.isEmpty()) {
             return new AccessVerdict.LoginNeeded();
         }
-        return row.map(found -> decide(caller.get(), request, found))
+        return rule.map(found -> decide(caller.get(), request, found))
                 .orElseGet(() -> new AccessVerdict.Hidden("No resource at " + request.path()));
     }
 
-    private static AccessVerdict decide(Caller caller, AccessRequest request, Row row) {
-        AccessRole role = roleFor(request.body(), row);
+    private static AccessVerdict decide(Caller caller, AccessRequest request, Rule rule) {
+        AccessRole role = roleFor(request.body(), rule);
         Optional<ClusterId> named = clusterIn(request.path())
                 .or(() -> Optional.ofNullable(request.body()).map(AccessRequest.Body::cluster));
         if (named.isPresent() && caller.sees(named.get()) && changesRights(request.body())) {
@@ -135,8 +135,8 @@ public final class AccessTable {
         if (named.isPresent()) {
             return decide(caller, role, named.get());
         }
-        return row.extent() == Extent.SOME
-                ? verdict(caller.maySomewhere(role), caller, role, "a cluster")
+        return rule.scope() == Scope.SOME
+                ? verdict(caller.hasRoleOnAnyCluster(role), caller, role, "a cluster")
                 : verdict(caller.may(role, ClusterId.FLEET), caller, role, "all clusters");
     }
 
@@ -151,20 +151,20 @@ public final class AccessTable {
         return body != null && !body.dryRun() && body.wish() instanceof Request.LabelCluster;
     }
 
-    private static AccessVerdict verdict(boolean allowed, Caller caller, AccessRole role, String what) {
+    private static AccessVerdict verdict(boolean allowed, Caller caller, AccessRole role, String scopeName) {
         if (allowed) {
             return new AccessVerdict.Allowed();
         }
         String rights = caller.rights().isEmpty() ? " has no role" : " is " + caller.rights();
         return new AccessVerdict.Refused(
-                caller.name() + rights + ": this request requires the " + role.word() + " role for " + what);
+                caller.name() + rights + ": this request requires the " + role.word() + " role for " + scopeName);
     }
 
-    private static AccessRole roleFor(AccessRequest.@Nullable Body body, Row row) {
+    private static AccessRole roleFor(AccessRequest.@Nullable Body body, Rule rule) {
         if (body == null || body.dryRun()) {
-            return row.least();
+            return rule.dryRunRole();
         }
-        return body.wish() == null ? row.role() : roleFor(body.wish());
+        return body.wish() == null ? rule.role() : roleFor(body.wish());
     }
 
     /// Operators may request actions that are reversible and lose no data.

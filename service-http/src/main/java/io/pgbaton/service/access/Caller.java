@@ -18,11 +18,11 @@ import org.jspecify.annotations.Nullable;
 ///   stream
 public record Caller(String name, List<Grant> grants, String proof, Instant until, CommandLabels labels) {
 
-    public static final String BY_CERTIFICATE = "certificate ";
+    public static final String CERTIFICATE_PREFIX = "certificate ";
 
     /// The caller of a service with authentication disabled. It has all permissions and uses the name that it
     /// supplies.
-    public static final Caller ANYBODY =
+    public static final Caller ANONYMOUS =
             new Caller("", List.of(Grant.everywhere(AccessRole.ADMIN)), "no login", Instant.MAX);
 
     public Caller {
@@ -39,8 +39,8 @@ public record Caller(String name, List<Grant> grants, String proof, Instant unti
 
     /// Returns the serial number of the caller's certificate, or empty for other authentication methods.
     public Optional<String> certificate() {
-        return proof.startsWith(BY_CERTIFICATE)
-                ? Optional.of(proof.substring(BY_CERTIFICATE.length()))
+        return proof.startsWith(CERTIFICATE_PREFIX)
+                ? Optional.of(proof.substring(CERTIFICATE_PREFIX.length()))
                 : Optional.empty();
     }
 
@@ -56,7 +56,7 @@ public record Caller(String name, List<Grant> grants, String proof, Instant unti
                         : grant.allows(role, cluster, labels.labelsOf(cluster)));
     }
 
-    public boolean maySomewhere(AccessRole role) {
+    public boolean hasRoleOnAnyCluster(AccessRole role) {
         return grants.stream().anyMatch(grant -> grant.role().includes(role));
     }
 
@@ -73,7 +73,7 @@ public record Caller(String name, List<Grant> grants, String proof, Instant unti
 
     /// Returns the name followed by the caller's remark, as in `alice (planned maintenance)`. For an anonymous
     /// caller, returns only the remark.
-    public String signed(@Nullable String remark) {
+    public String nameWithRemark(@Nullable String remark) {
         if (remark == null || remark.isBlank() || remark.equals(name)) {
             return name;
         }

@@ -1,7 +1,7 @@
 package io.pgbaton.service.access;
 
 /// Routes that this service proxies to another service, which audits them.
-public interface RoutesOfOthers {
+public interface ProxiedRoutes {
 
-    boolean has(String path);
+    boolean contains(String path);
 }

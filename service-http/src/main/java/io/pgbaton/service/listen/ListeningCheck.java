@@ -4,7 +4,7 @@ import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.service.AuditTrail;
 import io.pgbaton.service.SecurityConfig;
-import io.pgbaton.service.login.CallerLogin;
+import io.pgbaton.service.login.CallerAuthenticator;
 import io.quarkus.runtime.StartupEvent;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import jakarta.annotation.Priority;
@@ -22,42 +22,42 @@ import org.slf4j.LoggerFactory;
 /// Prevents a service from starting on a non-loopback address without TLS and authentication, unless its
 /// configuration explicitly allows it.
 @ApplicationScoped
-public class ListeningCheck {
+public class ExposureCheck {
 
-    private static final Logger LOG = LoggerFactory.getLogger(ListeningCheck.class);
-    private static final String PLAIN = "enabled";
+    private static final Logger LOG = LoggerFactory.getLogger(ExposureCheck.class);
+    private static final String PLAINTEXT_ENABLED = "enabled";
 
     private final Optional<String> problem;
-    private final boolean isMeant;
+    private final boolean insecureAllowed;
 
-    private ListeningCheck() {
+    private ExposureCheck() {
         this.problem = Optional.empty();
-        this.isMeant = false;
+        this.insecureAllowed = false;
     }
 
     @Inject
-    ListeningCheck(
+    ExposureCheck(
             SecurityConfig config,
-            CallerLogin logins,
+            CallerAuthenticator logins,
             @ConfigProperty(name = "quarkus.http.host") String host,
-            @ConfigProperty(name = "quarkus.http.insecure-requests", defaultValue = PLAIN) String plain) {
-        this.problem = new Exposure(host, !plain.equalsIgnoreCase(PLAIN), logins.isOn()).problem();
-        this.isMeant = config.insecure();
+            @ConfigProperty(name = "quarkus.http.insecure-requests", defaultValue = PLAINTEXT_ENABLED) String insecureRequests) {
+        this.problem = new Exposure(host, !insecureRequests.equalsIgnoreCase(PLAINTEXT_ENABLED), logins.isEnabled()).problem();
+        this.insecureAllowed = config.insecure();
     }
 
     /// Returns the check for a service that listens only on loopback.
-    public static ListeningCheck onLoopback() {
-        return new ListeningCheck();
+    public static ExposureCheck onLoopback() {
+        return new ExposureCheck();
     }
 
     /// Runs before all other startup observers. The port opens after them.
     void check(@Observes @Priority(Interceptor.Priority.PLATFORM_BEFORE) StartupEvent event, AuditTrail audit) {
         problem.ifPresent(line -> {
-            if (!isMeant) {
+            if (!insecureAllowed) {
                 throw new ConfigurationException(line + ". To start anyway, set pgbaton.security.insecure=true");
             }
             LOG.warn(line);
-            audit.tell(EventKind.CONFIG_INSECURE, ClusterId.FLEET, line, Map.of());
+            audit.publish(EventKind.CONFIG_INSECURE, ClusterId.FLEET, line, Map.of());
         });
     }
 

@@ -13,22 +13,22 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 /// Configures HTTPS with the service's certificate, including renewed ones, and requests an optional client
 /// certificate. A certificate configured in Quarkus takes precedence, because browsers may trust its CA.
 @ApplicationScoped
-public class LiveTls implements HttpServerOptionsCustomizer {
+public class HttpsCustomizer implements HttpServerOptionsCustomizer {
 
     private final ServiceCredentials credentials;
-    private final boolean isWanted;
+    private final boolean enabled;
 
-    LiveTls(
+    HttpsCustomizer(
             SecurityConfig config,
             ServiceCredentials credentials,
             @ConfigProperty(name = "quarkus.http.host") String host) {
         this.credentials = credentials;
-        this.isWanted = Exposure.wantsTls(config.https(), credentials.own().isPresent(), host);
+        this.enabled = Exposure.wantsTls(config.https(), credentials.own().isPresent(), host);
     }
 
     @Override
     public void customizeHttpsServer(HttpServerOptions options) {
-        if (!isWanted) {
+        if (!enabled) {
             return;
         }
         credentials.own().ifPresent(own -> {

@@ -17,29 +17,29 @@ public class SafetyWarnings {
     /// Read by `pgbaton cluster show`.
     static final String HEADER = "Pgbaton-Warning";
 
-    private static final String CLUSTERS = "/api/v1/clusters";
+    private static final String CLUSTERS_PATH = "/api/v1/clusters";
     /// Runs after unauthenticated requests have been rejected.
     private static final int AFTER_ACCESS = 100;
 
     private final List<String> lines;
 
     SafetyWarnings(
-            ListeningCheck listening,
+            ExposureCheck listening,
             ServiceCredentials credentials,
-            @ConfigProperty(name = "pgbaton.bus", defaultValue = ServiceCredentials.DEFAULT_BUS) String servers) {
+            @ConfigProperty(name = "pgbaton.bus", defaultValue = ServiceCredentials.DEFAULT_BOOTSTRAP_SERVERS) String servers) {
         this.lines = Stream.concat(
-                        listening.warnings().stream(), credentials.bus(servers).warning("pgbaton.kafka.").stream())
+                        listening.warnings().stream(), credentials.kafkaEndpoint(servers).warning("pgbaton.kafka.").stream())
                 .toList();
     }
 
     void register(@Observes Filters filters) {
         if (!lines.isEmpty()) {
-            filters.register(this::tell, AFTER_ACCESS);
+            filters.register(this::addHeader, AFTER_ACCESS);
         }
     }
 
-    private void tell(RoutingContext exchange) {
-        if (exchange.normalizedPath().startsWith(CLUSTERS)) {
+    private void addHeader(RoutingContext exchange) {
+        if (exchange.normalizedPath().startsWith(CLUSTERS_PATH)) {
             exchange.response().putHeader(HEADER, lines);
         }
         exchange.next();

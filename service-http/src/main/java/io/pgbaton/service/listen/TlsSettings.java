@@ -19,12 +19,12 @@ public final class TlsSettings implements ConfigSourceInterceptor {
     private static final long serialVersionUID = 1;
 
     /// The lowest ordinal of a configuration file or environment variable. Quarkus defaults rank below it.
-    private static final int SET_BY_SOMEBODY = 100;
+    private static final int EXPLICIT_ORDINAL = 100;
 
     @Override
     public @Nullable ConfigValue getValue(ConfigSourceInterceptorContext context, String name) {
         ConfigValue found = context.proceed(name);
-        if (found != null && found.getConfigSourceOrdinal() >= SET_BY_SOMEBODY) {
+        if (found != null && found.getConfigSourceOrdinal() >= EXPLICIT_ORDINAL) {
             return found;
         }
         String derived = switch (name) {
@@ -42,7 +42,7 @@ public final class TlsSettings implements ConfigSourceInterceptor {
                         .withValue(derived)
                         .withRawValue(derived)
                         .withConfigSourceName("pgbaton")
-                        .withConfigSourceOrdinal(SET_BY_SOMEBODY)
+                        .withConfigSourceOrdinal(EXPLICIT_ORDINAL)
                         .build();
     }
 

@@ -22,77 +22,77 @@ import java.util.regex.Pattern;
 @ApplicationScoped
 class AccessAudit {
 
-    private static final Duration QUIET = Duration.ofSeconds(10);
+    private static final Duration REPORT_INTERVAL = Duration.ofSeconds(10);
     /// RFC 7239. An IPv6 address is enclosed in brackets.
     private static final Pattern FORWARDED =
             Pattern.compile("for=\"?\\[?([0-9a-fA-F.:]{3,45})]?\"?", Pattern.CASE_INSENSITIVE);
 
     private final AuditTrail trail;
-    private final Counter refused;
-    private final QuietPeriods logins = new QuietPeriods(QUIET);
+    private final Counter denied;
+    private final AuditRateLimiter loginLimiter = new AuditRateLimiter(REPORT_INTERVAL);
 
     AccessAudit(AuditTrail trail, MeterRegistry metrics) {
         this.trail = trail;
-        this.refused = Counter.builder("pgbaton.logins.refused")
+        this.denied = Counter.builder("pgbaton.logins.refused")
                 .description("Requests rejected because of an invalid token, certificate or password")
                 .register(metrics);
     }
 
     /// `action` describes the request. `extraData` is added to the event's data.
-    void allowed(Caller caller, RoutingContext exchange, ClusterId cluster, String action, Map<String, String> more) {
-        trail.tell(
+    void allowed(Caller caller, RoutingContext exchange, ClusterId cluster, String action, Map<String, String> extraData) {
+        trail.publish(
                 EventKind.ACCESS_GRANTED,
                 cluster,
                 "Access granted to " + caller.name() + ": " + action,
-                facts(caller, exchange, action, more));
+                eventData(caller, exchange, action, extraData));
     }
 
-    void refused(Caller caller, RoutingContext exchange, ClusterId cluster, String action, String why) {
-        trail.tell(
+    void denied(Caller caller, RoutingContext exchange, ClusterId cluster, String action, String reason) {
+        trail.publish(
                 EventKind.ACCESS_DENIED,
                 cluster,
                 "Access denied to " + caller.name() + ": " + action,
-                facts(caller, exchange, action, Map.of("why", why)));
+                eventData(caller, exchange, action, Map.of("why", reason)));
     }
 
-    private static Map<String, String> facts(
-            Caller caller, RoutingContext exchange, String action, Map<String, String> more) {
-        Map<String, String> facts = new HashMap<>(more);
-        facts.put("principal", caller.name());
-        facts.put("rights", caller.rights());
-        facts.put("proof", caller.proof());
-        facts.put("address", addressOf(exchange));
-        clientOf(exchange).ifPresent(client -> facts.put("client", client));
-        facts.put("action", action);
-        return facts;
+    private static Map<String, String> eventData(
+            Caller caller, RoutingContext exchange, String action, Map<String, String> extraData) {
+        Map<String, String> eventData = new HashMap<>(extraData);
+        eventData.put("principal", caller.name());
+        eventData.put("rights", caller.rights());
+        eventData.put("proof", caller.proof());
+        eventData.put("address", addressOf(exchange));
+        clientOf(exchange).ifPresent(client -> eventData.put("client", client));
+        eventData.put("action", action);
+        return eventData;
     }
 
     /// Counts every failure, but publishes at most one event per address every ten seconds.
-    void loginRefused(RoutingContext exchange, String why) {
-        refused.increment();
+    void authenticationFailed(RoutingContext exchange, String reason) {
+        denied.increment();
         String address = addressOf(exchange);
-        OptionalInt silenced = logins.admit(address, System.nanoTime());
-        if (silenced.isPresent()) {
-            trail.tell(
+        OptionalInt suppressed = loginLimiter.admit(address, System.nanoTime());
+        if (suppressed.isPresent()) {
+            trail.publish(
                     EventKind.ACCESS_DENIED,
                     ClusterId.FLEET,
-                    "Authentication from " + address + " failed: " + why,
+                    "Authentication from " + address + " failed: " + reason,
                     Map.of(
                             "address",
                             address,
                             "action",
                             "login",
                             "why",
-                            why,
+                            reason,
                             "more",
-                            Integer.toString(silenced.getAsInt())));
+                            Integer.toString(suppressed.getAsInt())));
         }
     }
 
     /// Audits failures of the OIDC mechanism.
-    void providerRefused(@Observes AuthenticationFailureEvent event) {
+    void onOidcFailure(@Observes AuthenticationFailureEvent event) {
         if (event.getEventProperties().get(RoutingContext.class.getName()) instanceof RoutingContext exchange) {
-            loginRefused(exchange, "The OIDC token is invalid or has expired");
+            authenticationFailed(exchange, "The OIDC token is invalid or has expired");
         }
     }
 

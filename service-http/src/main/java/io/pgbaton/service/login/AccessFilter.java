@@ -5,7 +5,7 @@ import io.pgbaton.service.access.AccessRequest;
 import io.pgbaton.service.access.AccessTable;
 import io.pgbaton.service.access.AccessVerdict;
 import io.pgbaton.service.access.Caller;
-import io.pgbaton.service.access.RoutesOfOthers;
+import io.pgbaton.service.access.ProxiedRoutes;
 import io.pgbaton.service.problem.Problem;
 import io.quarkus.vertx.http.runtime.filters.Filters;
 import io.quarkus.vertx.http.runtime.security.QuarkusHttpUser;
@@ -30,26 +30,26 @@ class AccessFilter {
     private static final int AFTER_LOGIN = 150;
 
     /// For these routes, [CurrentCaller] audits granted requests once the body has been parsed.
-    private static final Pattern TOLD_LATER =
+    private static final Pattern AUDITED_BY_RESOURCE =
             Pattern.compile("/api/v1/(clusters/.*/requests|history/cleanup|subscriptions(/.*)?)");
 
-    private final CallerLogin logins;
+    private final CallerAuthenticator logins;
     private final AccessAudit audit;
     private final HealthStatus health;
     private final Optional<String> loginPage;
-    private final Instance<RoutesOfOthers> others;
+    private final Instance<ProxiedRoutes> proxiedRoutes;
 
     AccessFilter(
-            CallerLogin logins,
+            CallerAuthenticator logins,
             AccessAudit audit,
             HealthStatus health,
             @ConfigProperty(name = "pgbaton.web.login") Optional<String> loginPage,
-            Instance<RoutesOfOthers> others) {
+            Instance<ProxiedRoutes> proxiedRoutes) {
         this.logins = logins;
         this.audit = audit;
         this.health = health;
         this.loginPage = loginPage;
-        this.others = others;
+        this.proxiedRoutes = proxiedRoutes;
     }
 
     void register(@Observes Filters filters) {
@@ -57,26 +57,26 @@ class AccessFilter {
     }
 
     private void check(RoutingContext exchange) {
-        if (!logins.isOn()) {
+        if (!logins.isEnabled()) {
             exchange.next();
             return;
         }
-        Optional<Caller> caller = callerOf(exchange).map(logins::amongClusters);
+        Optional<Caller> caller = callerOf(exchange).map(logins::withClusterLabels);
         caller.ifPresent(known -> exchange.put(LoginMechanism.CALLER, known));
         String rejected = exchange.get(LoginMechanism.REJECTED);
-        if (rejected != null && !isOldCookie(exchange)) {
-            audit.loginRefused(exchange, rejected);
+        if (rejected != null && !usesSessionCookie(exchange)) {
+            audit.authenticationFailed(exchange, rejected);
         }
         AccessRequest request = new AccessRequest(methodOf(exchange), exchange.normalizedPath(), null);
         AccessVerdict verdict = AccessTable.decide(caller, request);
         if (!request.method().equals("GET")) {
-            caller.ifPresent(known -> tell(known, exchange, request, verdict));
+            caller.ifPresent(known -> auditChange(known, exchange, request, verdict));
         }
         switch (verdict) {
-            case AccessVerdict.Allowed _ -> pass(exchange, request, caller.isPresent());
-            case AccessVerdict.LoginNeeded _ -> askWho(exchange, rejected == null ? "Authentication required" : rejected);
-            case AccessVerdict.Refused(String why) -> refuse(exchange, 403, why);
-            case AccessVerdict.Hidden(String why) -> refuse(exchange, 404, why);
+            case AccessVerdict.Allowed _ -> allow(exchange, request, caller.isPresent());
+            case AccessVerdict.LoginNeeded _ -> challenge(exchange, rejected == null ? "Authentication required" : rejected);
+            case AccessVerdict.Refused(String reason) -> reject(exchange, 403, reason);
+            case AccessVerdict.Hidden(String reason) -> reject(exchange, 404, reason);
         }
     }
 
@@ -95,16 +95,16 @@ class AccessFilter {
     }
 
     /// Logging in or out is not audited as a change.
-    private void tell(Caller caller, RoutingContext exchange, AccessRequest request, AccessVerdict verdict) {
+    private void auditChange(Caller caller, RoutingContext exchange, AccessRequest request, AccessVerdict verdict) {
         ClusterId cluster = AccessTable.clusterIn(request.path()).orElse(ClusterId.FLEET);
         String action = request.method() + " " + request.path();
         switch (verdict) {
-            case AccessVerdict.Refused(String why) -> audit.refused(caller, exchange, cluster, action, why);
-            case AccessVerdict.Hidden(String why) -> audit.refused(caller, exchange, ClusterId.FLEET, action, why);
+            case AccessVerdict.Refused(String reason) -> audit.denied(caller, exchange, cluster, action, reason);
+            case AccessVerdict.Hidden(String reason) -> audit.denied(caller, exchange, ClusterId.FLEET, action, reason);
             case AccessVerdict.Allowed _ -> {
-                if (!TOLD_LATER.matcher(request.path()).matches()
-                        && !request.path().equals(PageSession.PATH)
-                        && others.stream().noneMatch(routes -> routes.has(request.path()))) {
+                if (!AUDITED_BY_RESOURCE.matcher(request.path()).matches()
+                        && !request.path().equals(SessionEndpoint.PATH)
+                        && proxiedRoutes.stream().noneMatch(routes -> routes.contains(request.path()))) {
                     audit.allowed(caller, exchange, cluster, action, Map.of());
                 }
             }
@@ -115,14 +115,14 @@ class AccessFilter {
     }
 
     /// An expired session is not audited as a failed login.
-    private static boolean isOldCookie(RoutingContext exchange) {
+    private static boolean usesSessionCookie(RoutingContext exchange) {
         return exchange.request().getHeader(HttpHeaders.AUTHORIZATION) == null
-                && exchange.request().getCookie(CallerLogin.COOKIE) != null;
+                && exchange.request().getCookie(CallerAuthenticator.COOKIE) != null;
     }
 
-    private void pass(RoutingContext exchange, AccessRequest request, boolean isKnown) {
-        if (!isKnown && request.path().startsWith(HealthStatus.PATH)) {
-            health.answer(exchange);
+    private void allow(RoutingContext exchange, AccessRequest request, boolean authenticated) {
+        if (!authenticated && request.path().startsWith(HealthStatus.PATH)) {
+            health.respond(exchange);
             return;
         }
         if (!(AccessTable.decide(Optional.empty(), request) instanceof AccessVerdict.Allowed)) {
@@ -132,27 +132,27 @@ class AccessFilter {
         exchange.next();
     }
 
-    private void askWho(RoutingContext exchange, String why) {
+    private void challenge(RoutingContext exchange, String reason) {
         String accepted = exchange.request().getHeader(HttpHeaders.ACCEPT);
         if (loginPage.isPresent() && accepted != null && accepted.contains("text/html")) {
             exchange.response()
                     .setStatusCode(303)
-                    .putHeader(HttpHeaders.LOCATION, loginPage.get() + "?to=" + shown(exchange))
+                    .putHeader(HttpHeaders.LOCATION, loginPage.get() + "?to=" + returnPath(exchange))
                     .end();
             return;
         }
         exchange.response().putHeader("WWW-Authenticate", "Bearer realm=\"pgbaton\"");
-        refuse(exchange, 401, why);
+        reject(exchange, 401, reason);
     }
 
     /// Returns the path and query to return to after login.
-    private static String shown(RoutingContext exchange) {
+    private static String returnPath(RoutingContext exchange) {
         String query = exchange.request().query();
         return exchange.normalizedPath()
                 + (query == null ? "" : URLEncoder.encode("?" + query, StandardCharsets.UTF_8));
     }
 
-    private static void refuse(RoutingContext exchange, int status, String why) {
-        Problem.of(status, why).end(exchange.response());
+    private static void reject(RoutingContext exchange, int status, String reason) {
+        Problem.of(status, reason).end(exchange.response());
     }
 }

@@ -26,36 +26,36 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 /// Authenticates callers by bearer token, session cookie, client certificate or OpenID Connect (OIDC). Quarkus
 /// implements the OIDC flow.
 @ApplicationScoped
-public class CallerLogin {
+public class CallerAuthenticator {
 
     /// The cookie contains the token itself, so every instance accepts it and the session ends when the token
     /// expires or is revoked.
     static final String COOKIE = "pgbaton_session";
 
-    private static final String NAMELESS = "(no name)";
+    private static final String UNNAMED = "(no name)";
     /// The attribute in which Quarkus stores the `exp` claim of an OIDC token, in epoch seconds.
-    private static final String TOKEN_END = "quarkus.identity.expire-time";
+    private static final String TOKEN_EXPIRY_ATTRIBUTE = "quarkus.identity.expire-time";
     private static final String BEARER = "Bearer ";
 
-    private final boolean isOn;
+    private final boolean isEnabled;
     private final boolean hasProvider;
     private final Optional<LiveCredentials> own;
-    private final Optional<TokenReader> tokens;
+    private final Optional<TokenVerifier> tokens;
     private final RoleGrants roles;
     private final CommandLabels labels;
     private final InstantSource clock = InstantSource.system();
 
-    CallerLogin(
+    CallerAuthenticator(
             SecurityConfig config,
             ServiceCredentials credentials,
             CommandLabels labels,
             @ConfigProperty(name = "quarkus.oidc.auth-server-url") Optional<String> provider) {
         this.own = credentials.own();
-        this.tokens = own.map(known -> new TokenReader(known, clock));
+        this.tokens = own.map(known -> new TokenVerifier(known, clock));
         this.labels = labels;
         this.hasProvider = provider.isPresent();
         boolean isPossible = own.isPresent() || hasProvider;
-        this.isOn = isPossible && config.login() != SecurityConfig.Choice.OFF;
+        this.isEnabled = isPossible && config.login() != SecurityConfig.Choice.OFF;
         if (!isPossible && config.login() == SecurityConfig.Choice.ON) {
             throw new ConfigurationException(
                     "pgbaton.security.login=on requires an authentication method. Set"
@@ -75,17 +75,17 @@ public class CallerLogin {
     }
 
     /// Returns a copy of the caller whose grants also match clusters by label.
-    Caller amongClusters(Caller caller) {
+    Caller withClusterLabels(Caller caller) {
         return caller.with(labels);
     }
 
     /// Whether authentication is enabled. If it is not, every caller has all permissions.
-    public boolean isOn() {
-        return isOn;
+    public boolean isEnabled() {
+        return isEnabled;
     }
 
     public boolean hasProvider() {
-        return isOn && hasProvider;
+        return isEnabled && hasProvider;
     }
 
     /// The `Authorization` header takes precedence over credentials that a browser adds automatically.
@@ -104,13 +104,13 @@ public class CallerLogin {
     }
 
     /// Whether the token or certificate of this request would now be rejected.
-    public boolean isOver(RoutingContext exchange) {
+    public boolean isNoLongerValid(RoutingContext exchange) {
         return of(exchange.request()) instanceof LoginResult.Rejected;
     }
 
     /// Returns a token with which another service can authenticate the same caller: the bearer token, the session
     /// token or the OIDC ID token. Empty for a client certificate, which is valid only for its own connection.
-    public Optional<String> proofFor(RoutingContext exchange) {
+    public Optional<String> forwardableToken(RoutingContext exchange) {
         HttpServerRequest request = exchange.request();
         if (request.getHeader(HttpHeaders.AUTHORIZATION) != null) {
             return bearer(request);
@@ -132,7 +132,7 @@ public class CallerLogin {
     }
 
     LoginResult ofToken(String token) {
-        return tokens.map(reader -> reader.read(token)).orElseGet(LoginResult.None::new);
+        return tokens.map(reader -> reader.verify(token)).orElseGet(LoginResult.None::new);
     }
 
     private LoginResult ofCertificate(HttpServerRequest request) {
@@ -140,8 +140,8 @@ public class CallerLogin {
             return new LoginResult.None();
         }
         try {
-            return request.sslSession().getPeerCertificates()[0] instanceof X509Certificate shown
-                    ? PersonCertificate.read(shown, own.get().current(), clock.instant())
+            return request.sslSession().getPeerCertificates()[0] instanceof X509Certificate presented
+                    ? UserCertificate.read(presented, own.get().current(), clock.instant())
                     : new LoginResult.None();
         } catch (SSLPeerUnverifiedException e) {
             return new LoginResult.None();
@@ -153,10 +153,10 @@ public class CallerLogin {
     Caller ofProvider(SecurityIdentity identity) {
         String name = identity.getPrincipal().getName();
         return new Caller(
-                name == null || name.isBlank() ? NAMELESS : name,
+                name == null || name.isBlank() ? UNNAMED : name,
                 roles.of(identity.getRoles()),
                 "provider",
-                identity.getAttribute(TOKEN_END) instanceof Number seconds
+                identity.getAttribute(TOKEN_EXPIRY_ATTRIBUTE) instanceof Number seconds
                         ? Instant.ofEpochSecond(seconds.longValue())
                         : Instant.MAX);
     }

@@ -34,7 +34,7 @@ public class CurrentCaller {
     }
 
     /// Returns an instance for a service with authentication disabled.
-    public static CurrentCaller anybody() {
+    public static CurrentCaller anonymous() {
         return new CurrentCaller();
     }
 
@@ -42,7 +42,7 @@ public class CurrentCaller {
     public Caller get() {
         RoutingContext exchange = exchange();
         Caller known = exchange == null ? null : exchange.get(LoginMechanism.CALLER);
-        return known == null ? Caller.ANYBODY : known;
+        return known == null ? Caller.ANONYMOUS : known;
     }
 
     private @Nullable RoutingContext exchange() {
@@ -51,7 +51,7 @@ public class CurrentCaller {
 
     /// Authorizes the operation in the request body. Denials are audited, and so are grants except for dry runs.
     /// `auditData` is added to the audit event.
-    public AccessVerdict mayAsk(AccessRequest.Body wanted, Map<String, String> facts) {
+    public AccessVerdict authorize(AccessRequest.Body body, Map<String, String> auditData) {
         Caller caller = get();
         RoutingContext exchange = exchange();
         if (!caller.isKnown() || exchange == null || audit == null) {
@@ -59,12 +59,12 @@ public class CurrentCaller {
         }
         AccessVerdict verdict = AccessTable.decide(
                 Optional.of(caller),
-                new AccessRequest(exchange.request().method().name(), exchange.normalizedPath(), wanted));
-        String action = actionOf(wanted, exchange);
+                new AccessRequest(exchange.request().method().name(), exchange.normalizedPath(), body));
+        String action = actionOf(body, exchange);
         switch (verdict) {
-            case AccessVerdict.Refused(String why) -> audit.refused(caller, exchange, wanted.cluster(), action, why);
+            case AccessVerdict.Refused(String reason) -> audit.denied(caller, exchange, body.cluster(), action, reason);
             case AccessVerdict.Allowed _
-            when !wanted.dryRun() -> audit.allowed(caller, exchange, wanted.cluster(), action, facts);
+            when !body.dryRun() -> audit.allowed(caller, exchange, body.cluster(), action, auditData);
             case AccessVerdict.Allowed _, AccessVerdict.Hidden _, AccessVerdict.LoginNeeded _ -> {
                 // nothing to audit
             }
@@ -73,9 +73,9 @@ public class CurrentCaller {
     }
 
     /// Returns the operation as JSON, such as `{"type":"switchover","to":2}`, or else the method and path.
-    private static String actionOf(AccessRequest.Body wanted, RoutingContext exchange) {
-        return wanted.wish() == null
+    private static String actionOf(AccessRequest.Body body, RoutingContext exchange) {
+        return body.wish() == null
                 ? exchange.request().method().name() + " " + exchange.normalizedPath()
-                : new String(JsonCodec.write(wanted.wish()), StandardCharsets.UTF_8);
+                : new String(JsonCodec.write(body.wish()), StandardCharsets.UTF_8);
     }
 }

@@ -22,13 +22,13 @@ class HealthStatus {
         this.reporter = reporter;
     }
 
-    void answer(RoutingContext exchange) {
-        asked(exchange.normalizedPath())
+    void respond(RoutingContext exchange) {
+        healthFor(exchange.normalizedPath())
                 .subscribe()
-                .with(health -> answer(exchange, health.isDown()), problem -> answer(exchange, true));
+                .with(health -> respond(exchange, health.isDown()), failure -> respond(exchange, true));
     }
 
-    private Uni<SmallRyeHealth> asked(String path) {
+    private Uni<SmallRyeHealth> healthFor(String path) {
         return switch (path.substring(PATH.length())) {
             case "/live" -> reporter.getLivenessAsync();
             case "/ready" -> reporter.getReadinessAsync();
@@ -37,7 +37,7 @@ class HealthStatus {
         };
     }
 
-    private static void answer(RoutingContext exchange, boolean isDown) {
+    private static void respond(RoutingContext exchange, boolean isDown) {
         exchange.response()
                 .setStatusCode(isDown ? UNAVAILABLE : 200)
                 .putHeader(HttpHeaders.CONTENT_TYPE, "application/json")

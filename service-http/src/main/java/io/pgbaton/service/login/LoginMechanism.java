@@ -19,17 +19,17 @@ class LoginMechanism implements HttpAuthenticationMechanism {
     static final String CALLER = Caller.class.getName();
     static final String REJECTED = LoginResult.Rejected.class.getName();
 
-    private static final int FIRST = 2 * DEFAULT_PRIORITY;
+    private static final int PRIORITY = 2 * DEFAULT_PRIORITY;
 
-    private final CallerLogin logins;
+    private final CallerAuthenticator logins;
 
-    LoginMechanism(CallerLogin logins) {
+    LoginMechanism(CallerAuthenticator logins) {
         this.logins = logins;
     }
 
     @Override
     public Uni<SecurityIdentity> authenticate(RoutingContext exchange, IdentityProviderManager manager) {
-        LoginResult result = logins.isOn() ? logins.of(exchange.request()) : new LoginResult.None();
+        LoginResult result = logins.isEnabled() ? logins.of(exchange.request()) : new LoginResult.None();
         return switch (result) {
             case LoginResult.None _ -> Uni.createFrom().nullItem();
             case LoginResult.Accepted(Caller caller) -> {
@@ -39,8 +39,8 @@ class LoginMechanism implements HttpAuthenticationMechanism {
                                 .setPrincipal(new QuarkusPrincipal(caller.name()))
                                 .build());
             }
-            case LoginResult.Rejected(String why) -> {
-                exchange.put(REJECTED, why);
+            case LoginResult.Rejected(String reason) -> {
+                exchange.put(REJECTED, reason);
                 yield Uni.createFrom()
                         .item(QuarkusSecurityIdentity.builder()
                                 .setAnonymous(true)
@@ -57,6 +57,6 @@ class LoginMechanism implements HttpAuthenticationMechanism {
 
     @Override
     public int getPriority() {
-        return FIRST;
+        return PRIORITY;
     }
 }

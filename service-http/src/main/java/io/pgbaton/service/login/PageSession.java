@@ -31,79 +31,79 @@ import org.jspecify.annotations.Nullable;
 /// - `POST /api/v1/session/link` exchanges a bearer token for a single-use login code.
 /// - `/login/oidc` redirects to the OIDC provider.
 @ApplicationScoped
-class PageSession {
+class SessionEndpoint {
 
     static final String PATH = "/api/v1/session";
 
     private static final String LINK = PATH + "/link";
-    private static final String AT_PROVIDER = "/login/oidc";
-    private static final String PROVIDERS_COOKIES = "q_session";
-    private static final long MOST_BYTES = 16_384;
-    private static final Duration LONGEST = Duration.ofDays(400);
+    private static final String OIDC_PATH = "/login/oidc";
+    private static final String OIDC_COOKIE_PREFIX = "q_session";
+    private static final long MAX_BODY_BYTES = 16_384;
+    private static final Duration MAX_COOKIE_AGE = Duration.ofDays(400);
 
-    private final CallerLogin logins;
+    private final CallerAuthenticator logins;
     private final AccessAudit audit;
     private final LoginCodes codes = new LoginCodes();
 
-    PageSession(CallerLogin logins, AccessAudit audit) {
+    SessionEndpoint(CallerAuthenticator logins, AccessAudit audit) {
         this.logins = logins;
         this.audit = audit;
     }
 
     void register(@Observes Router router) {
         router.post(PATH)
-                .handler(BodyHandler.create(false).setBodyLimit(MOST_BYTES))
-                .handler(this::begin);
-        router.post(LINK).handler(this::lend);
-        router.get(PATH).handler(this::tell);
+                .handler(BodyHandler.create(false).setBodyLimit(MAX_BODY_BYTES))
+                .handler(this::logIn);
+        router.post(LINK).handler(this::createLoginLink);
+        router.get(PATH).handler(this::describeSession);
         router.delete(PATH).handler(this::end);
-        router.get(AT_PROVIDER).handler(this::toProvider);
+        router.get(OIDC_PATH).handler(this::redirectToOidc);
     }
 
-    private void begin(RoutingContext exchange) {
-        String code = textIn(exchange, "code");
+    private void logIn(RoutingContext exchange) {
+        String code = stringField(exchange, "code");
         String token = code == null
-                ? textIn(exchange, "token")
-                : codes.take(code, System.nanoTime()).orElse("");
+                ? stringField(exchange, "token")
+                : codes.redeem(code, System.nanoTime()).orElse("");
         if (token == null) {
-            refuse(exchange, 400, "The request body must contain a token: {\"token\":\"…\"}");
+            reject(exchange, 400, "The request body must contain a token: {\"token\":\"…\"}");
             return;
         }
         if (code != null && token.isEmpty()) {
-            refuse(exchange, "This login link has already been used or has expired. Run `pgbaton token link` to create a new one");
+            reject(exchange, "This login link has already been used or has expired. Run `pgbaton token link` to create a new one");
             return;
         }
         switch (logins.ofToken(token)) {
             case LoginResult.Accepted(Caller caller) -> {
                 exchange.response().addCookie(cookie(exchange, token, caller.until()));
-                answer(exchange, 200, described(caller));
+                respond(exchange, 200, toJson(caller));
             }
-            case LoginResult.Rejected(String why) -> refuse(exchange, why);
+            case LoginResult.Rejected(String reason) -> reject(exchange, reason);
             case LoginResult.None _ ->
-                refuse(exchange, "This is not a token of this fleet. Run `pgbaton token create` to create one");
+                reject(exchange, "This is not a token of this fleet. Run `pgbaton token create` to create one");
         }
     }
 
     /// Requires a bearer token rather than a cookie, so that a script in the web UI cannot create login links.
-    private void lend(RoutingContext exchange) {
-        Optional<String> token = CallerLogin.bearer(exchange.request())
+    private void createLoginLink(RoutingContext exchange) {
+        Optional<String> token = CallerAuthenticator.bearer(exchange.request())
                 .filter(sent -> logins.ofToken(sent) instanceof LoginResult.Accepted);
         if (token.isEmpty()) {
-            answer(
+            respond(
                     exchange,
                     409,
                     JsonObject.of(
                             "error",
-                            logins.isOn()
+                            logins.isEnabled()
                                     ? "A login link requires a bearer token. Run `pgbaton token create` to create one"
                                     : "Authentication is disabled. Open the web UI without a login link"));
             return;
         }
-        String code = codes.lend(token.get(), System.nanoTime());
-        answer(exchange, 200, JsonObject.of("code", code, "seconds", LoginCodes.LIFE.toSeconds()));
+        String code = codes.issue(token.get(), System.nanoTime());
+        respond(exchange, 200, JsonObject.of("code", code, "seconds", LoginCodes.LIFETIME.toSeconds()));
     }
 
-    private static @Nullable String textIn(RoutingContext exchange, String name) {
+    private static @Nullable String stringField(RoutingContext exchange, String name) {
         Buffer sent = exchange.body().buffer();
         try {
             // valid JSON may also be a number or an array
@@ -117,52 +117,52 @@ class PageSession {
         }
     }
 
-    private void refuse(RoutingContext exchange, String why) {
-        audit.loginRefused(exchange, why);
-        refuse(exchange, 401, why);
+    private void reject(RoutingContext exchange, String reason) {
+        audit.authenticationFailed(exchange, reason);
+        reject(exchange, 401, reason);
     }
 
-    private static void refuse(RoutingContext exchange, int status, String why) {
+    private static void reject(RoutingContext exchange, int status, String reason) {
         exchange.response().putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
-        Problem.of(status, why).end(exchange.response());
+        Problem.of(status, reason).end(exchange.response());
     }
 
     private static Cookie cookie(RoutingContext exchange, String value, Instant end) {
-        Duration left = Duration.between(Instant.now(), end);
-        return Cookie.cookie(CallerLogin.COOKIE, value)
+        Duration remaining = Duration.between(Instant.now(), end);
+        return Cookie.cookie(CallerAuthenticator.COOKIE, value)
                 .setPath("/")
                 .setHttpOnly(true)
                 .setSameSite(CookieSameSite.STRICT)
                 .setSecure(exchange.request().isSSL())
-                .setMaxAge(Math.clamp(left.toSeconds(), 0, LONGEST.toSeconds()));
+                .setMaxAge(Math.clamp(remaining.toSeconds(), 0, MAX_COOKIE_AGE.toSeconds()));
     }
 
-    private void tell(RoutingContext exchange) {
+    private void describeSession(RoutingContext exchange) {
         Caller caller = exchange.get(LoginMechanism.CALLER);
-        if (caller == null && logins.isOn()) {
-            refuse(exchange, 401, "Not logged in");
+        if (caller == null && logins.isEnabled()) {
+            reject(exchange, 401, "Not logged in");
             return;
         }
-        answer(exchange, 200, described(caller == null ? Caller.ANYBODY : caller));
+        respond(exchange, 200, toJson(caller == null ? Caller.ANONYMOUS : caller));
     }
 
-    private static JsonObject described(Caller caller) {
+    private static JsonObject toJson(Caller caller) {
         return JsonObject.of("name", caller.name(), "rights", caller.rights());
     }
 
     private void end(RoutingContext exchange) {
         exchange.response().addCookie(cookie(exchange, "", Instant.EPOCH));
-        List<String> theirs = exchange.request().cookies().stream()
+        List<String> oidcCookies = exchange.request().cookies().stream()
                 .map(Cookie::getName)
-                .filter(name -> name.startsWith(PROVIDERS_COOKIES))
+                .filter(name -> name.startsWith(OIDC_COOKIE_PREFIX))
                 .toList();
-        theirs.forEach(name -> exchange.response()
+        oidcCookies.forEach(name -> exchange.response()
                 .addCookie(Cookie.cookie(name, "").setPath("/").setMaxAge(0)));
-        answer(exchange, 200, new JsonObject());
+        respond(exchange, 200, new JsonObject());
     }
 
     /// The provider redirects back to this route after a successful login.
-    private void toProvider(RoutingContext exchange) {
+    private void redirectToOidc(RoutingContext exchange) {
         if (exchange.get(LoginMechanism.CALLER) != null || !logins.hasProvider()) {
             exchange.response()
                     .setStatusCode(303)
@@ -183,7 +183,7 @@ class PageSession {
                         exchange::fail);
     }
 
-    private static void answer(RoutingContext exchange, int status, JsonObject body) {
+    private static void respond(RoutingContext exchange, int status, JsonObject body) {
         exchange.response()
                 .setStatusCode(status)
                 .putHeader(HttpHeaders.CONTENT_TYPE, "application/json")

@@ -12,11 +12,11 @@ import java.util.List;
 import java.util.Optional;
 
 /// Authenticates a user by a TLS client certificate, which contains the user's role and clusters.
-final class PersonCertificate {
+final class UserCertificate {
 
     private static final int HEXADECIMAL = 16;
 
-    private PersonCertificate() {}
+    private UserCertificate() {}
 
     /// Returns [LoginResult.None] for a node or service certificate, which grants no API access. The certificate is
     /// validated again, because the TLS handshake may have happened long ago.
@@ -37,7 +37,7 @@ final class PersonCertificate {
         return new LoginResult.Accepted(new Caller(
                 person.name(),
                 List.of(new Grant(role.get(), person.clusters())),
-                Caller.BY_CERTIFICATE + certificate.getSerialNumber().toString(HEXADECIMAL),
+                Caller.CERTIFICATE_PREFIX + certificate.getSerialNumber().toString(HEXADECIMAL),
                 certificate.getNotAfter().toInstant()));
     }
 }

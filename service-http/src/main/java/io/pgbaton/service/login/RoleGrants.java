@@ -19,16 +19,16 @@ record RoleGrants(Map<String, List<Grant>> grants) {
                         Map.Entry::getKey, setting -> parse(setting.getKey(), setting.getValue()))));
     }
 
-    private static List<Grant> parse(String name, String written) {
-        return Arrays.stream(written.strip().split("\\s+"))
+    private static List<Grant> parse(String name, String value) {
+        return Arrays.stream(value.strip().split("\\s+"))
                 .map(one -> one.split(":", 2))
-                .map(words -> new Grant(
-                        AccessRole.named(words[0])
+                .map(fields -> new Grant(
+                        AccessRole.named(fields[0])
                                 .orElseThrow(() -> new IllegalArgumentException("pgbaton.security.roles." + name
                                         + " is \""
-                                        + written + "\": expected viewer, operator or admin, optionally followed by clusters, such as"
+                                        + value + "\": expected viewer, operator or admin, optionally followed by clusters, such as"
                                         + " operator:orders-*")),
-                        words.length == 1 ? "*" : words[1]))
+                        fields.length == 1 ? "*" : fields[1]))
                 .toList();
     }
 

@@ -14,11 +14,11 @@ public class ErrorMapper implements ExceptionMapper<RuntimeException> {
     private static final Logger LOG = LoggerFactory.getLogger(ErrorMapper.class);
 
     @Override
-    public Response toResponse(RuntimeException problem) {
-        if (problem instanceof WebApplicationException known) {
+    public Response toResponse(RuntimeException exception) {
+        if (exception instanceof WebApplicationException known) {
             return known.getResponse();
         }
-        LOG.error("Failed to handle an HTTP request", problem);
+        LOG.error("Failed to handle an HTTP request", exception);
         return Problem.of(500, "Internal server error. See the service log for details")
                 .response();
     }

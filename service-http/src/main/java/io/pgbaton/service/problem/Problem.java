@@ -13,12 +13,12 @@ public record Problem(String type, String title, int status, String detail, Stri
     public static final String MEDIA_TYPE = "application/problem+json";
 
     /// Indicates that the status code alone identifies the problem.
-    private static final String PLAIN = "about:blank";
+    private static final String DEFAULT_TYPE = "about:blank";
 
     private static final int MISDIRECTED = 421;
 
     public static Problem of(int status, String detail) {
-        return new Problem(PLAIN, title(status), status, detail, detail);
+        return new Problem(DEFAULT_TYPE, title(status), status, detail, detail);
     }
 
     private static String title(int status) {

@@ -16,7 +16,7 @@ public class ProblemFilter implements ContainerResponseFilter {
     private static final int FIRST_ERROR = 400;
     private static final MediaType PROBLEM = MediaType.valueOf(Problem.MEDIA_TYPE);
 
-    private record Told(@Nullable String error) {}
+    private record ErrorBody(@Nullable String error) {}
 
     @Override
     public void filter(ContainerRequestContext request, ContainerResponseContext response) {
@@ -25,15 +25,15 @@ public class ProblemFilter implements ContainerResponseFilter {
             return;
         }
         if (!response.hasEntity()) {
-            answer(response, Problem.of(status, sentence(status, request.getMethod(), path(request))));
+            setProblem(response, Problem.of(status, defaultDetail(status, request.getMethod(), path(request))));
         } else if (response.getEntity() instanceof byte[] json
-                && JsonCodec.read(json, Told.class) instanceof JsonCodec.Known<Told>(Told(String error))
+                && JsonCodec.read(json, ErrorBody.class) instanceof JsonCodec.Known<ErrorBody>(ErrorBody(String error))
                 && error != null) {
-            answer(response, Problem.of(status, error));
+            setProblem(response, Problem.of(status, error));
         }
     }
 
-    private static void answer(ContainerResponseContext response, Problem problem) {
+    private static void setProblem(ContainerResponseContext response, Problem problem) {
         response.setEntity(JsonCodec.write(problem), null, PROBLEM);
     }
 
@@ -41,7 +41,7 @@ public class ProblemFilter implements ContainerResponseFilter {
         return "/" + request.getUriInfo().getPath().replaceFirst("^/+", "");
     }
 
-    static String sentence(int status, String method, String path) {
+    static String defaultDetail(int status, String method, String path) {
         return switch (status) {
             case 400 -> "The request is malformed";
             case 404 -> "No resource at " + path;

@@ -10,30 +10,30 @@ import jakarta.enterprise.event.Observes;
 @ApplicationScoped
 class RouterProblems {
 
-    private static final int CLIENTS_FAULT = 400;
-    private static final int OWN_FAULT = 500;
+    private static final int FIRST_CLIENT_ERROR = 400;
+    private static final int FIRST_SERVER_ERROR = 500;
     private static final int NOT_FOUND = 404;
 
     void register(@Observes Router router) {
         router.route().order(Integer.MIN_VALUE).failureHandler(RouterProblems::fail);
-        router.route().order(Integer.MAX_VALUE).handler(exchange -> answer(exchange, NOT_FOUND));
+        router.route().order(Integer.MAX_VALUE).handler(exchange -> respond(exchange, NOT_FOUND));
     }
 
     private static void fail(RoutingContext exchange) {
         int status = exchange.statusCode();
-        boolean isTheirs = status >= CLIENTS_FAULT && status < OWN_FAULT && status != 401 && status != 403;
-        if (isTheirs && !exchange.response().headWritten()) {
-            answer(exchange, status);
+        boolean isClientError = status >= FIRST_CLIENT_ERROR && status < FIRST_SERVER_ERROR && status != 401 && status != 403;
+        if (isClientError && !exchange.response().headWritten()) {
+            respond(exchange, status);
         } else {
             exchange.next();
         }
     }
 
-    private static void answer(RoutingContext exchange, int status) {
-        String sentence = ProblemFilter.sentence(
+    private static void respond(RoutingContext exchange, int status) {
+        String detail = ProblemFilter.defaultDetail(
                 status,
                 exchange.request().method().name(),
                 String.valueOf(exchange.request().path()));
-        Problem.of(status, sentence).end(exchange.response());
+        Problem.of(status, detail).end(exchange.response());
     }
 }

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// with only a status, and Quarkus does not expose the server on which a handler could be set. A tracer is the only
 /// hook that sees such a request before the response.
 @ApplicationScoped
-class UnreadableRequests implements VertxOptionsCustomizer {
+class InvalidRequestHandler implements VertxOptionsCustomizer {
 
     /// A client that is still sending when the connection closes cannot read the response.
     private static final long LINGER_MILLIS = 2_000;
@@ -32,10 +32,10 @@ class UnreadableRequests implements VertxOptionsCustomizer {
     @Override
     @SuppressWarnings("deprecation") // the replacement is a builder that Quarkus does not expose
     public void accept(VertxOptions options) {
-        options.setTracingOptions(new TracingOptions().setFactory(_ -> new Watch()));
+        options.setTracingOptions(new TracingOptions().setFactory(_ -> new InterceptingTracer()));
     }
 
-    private static final class Watch implements VertxTracer<Void, Void> {
+    private static final class InterceptingTracer implements VertxTracer<Void, Void> {
 
         @Override
         public <R> @Nullable Void receiveRequest(
@@ -49,20 +49,20 @@ class UnreadableRequests implements VertxOptionsCustomizer {
             if (request instanceof HttpServerRequest http
                     && http.decoderResult().isFailure()
                     && http.connection() instanceof HttpServerConnection connection) {
-                connection.invalidRequestHandler(unreadable -> refuse(unreadable, context.owner()));
+                connection.invalidRequestHandler(unreadable -> reject(unreadable, context.owner()));
             }
             return null;
         }
     }
 
     /// Closes the connection, because the start of the next request can no longer be found.
-    private static void refuse(HttpServerRequest request, Vertx vertx) {
+    private static void reject(HttpServerRequest request, Vertx vertx) {
         int status = switch (request.decoderResult().cause()) {
             case TooLongHttpLineException _ -> 414;
             case TooLongHttpHeaderException _ -> 431;
             default -> 400;
         };
-        Buffer problem = Buffer.buffer(JsonCodec.write(Problem.of(status, ProblemFilter.sentence(status, "", ""))));
+        Buffer problem = Buffer.buffer(JsonCodec.write(Problem.of(status, ProblemFilter.defaultDetail(status, "", ""))));
         request.response()
                 .setStatusCode(status)
                 .putHeader(HttpHeaders.CONTENT_TYPE, Problem.MEDIA_TYPE)

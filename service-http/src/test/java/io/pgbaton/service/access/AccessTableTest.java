@@ -107,11 +107,11 @@ class AccessTableTest {
                 "/q/health/../../metrics"
             })
     void treatsMalformedPathsAsUnknownRoutes(String path) {
-        assertThat(decide(Optional.of(Caller.ANYBODY), "GET", path)).isEqualTo("H");
+        assertThat(decide(Optional.of(Caller.ANONYMOUS), "GET", path)).isEqualTo("H");
         assertThat(decide(Optional.empty(), "GET", path)).isEqualTo("L");
     }
 
-    private static String ask(AccessRole role, Request.Wish wish, boolean dryRun) {
+    private static String decideRequest(AccessRole role, Request.Wish wish, boolean dryRun) {
         AccessRequest.Body body = new AccessRequest.Body(new ClusterId("orders"), wish, dryRun);
         return letter(AccessTable.decide(
                 Optional.of(alice(role, "orders")),
@@ -143,13 +143,13 @@ class AccessTableTest {
                 new Request.ServeNode(SECOND, ServiceAction.RESTART));
 
         assertThat(operators).allSatisfy(wish -> {
-            assertThat(ask(AccessRole.VIEWER, wish, true)).isEqualTo("R");
-            assertThat(ask(AccessRole.OPERATOR, wish, false)).isEqualTo("A");
+            assertThat(decideRequest(AccessRole.VIEWER, wish, true)).isEqualTo("R");
+            assertThat(decideRequest(AccessRole.OPERATOR, wish, false)).isEqualTo("A");
         });
         assertThat(admins).allSatisfy(wish -> {
-            assertThat(ask(AccessRole.OPERATOR, wish, false)).isEqualTo("R");
-            assertThat(ask(AccessRole.OPERATOR, wish, true)).isEqualTo("A");
-            assertThat(ask(AccessRole.ADMIN, wish, false)).isEqualTo("A");
+            assertThat(decideRequest(AccessRole.OPERATOR, wish, false)).isEqualTo("R");
+            assertThat(decideRequest(AccessRole.OPERATOR, wish, true)).isEqualTo("A");
+            assertThat(decideRequest(AccessRole.ADMIN, wish, false)).isEqualTo("A");
         });
     }
 
@@ -181,8 +181,8 @@ class AccessTableTest {
                 "/api/v1/clusters/orders/requests",
                 new AccessRequest.Body(new ClusterId("orders"), label, false));
 
-        assertThat(ask(AccessRole.OPERATOR, label, true)).isEqualTo("A");
-        assertThat(ask(AccessRole.ADMIN, label, false)).isEqualTo("R");
+        assertThat(decideRequest(AccessRole.OPERATOR, label, true)).isEqualTo("A");
+        assertThat(decideRequest(AccessRole.ADMIN, label, false)).isEqualTo("R");
         assertThat(letter(AccessTable.decide(Optional.of(alice(AccessRole.OPERATOR, "*")), request)))
                 .isEqualTo("R");
         assertThat(letter(AccessTable.decide(Optional.of(alice(AccessRole.ADMIN, "*")), request)))
@@ -211,12 +211,12 @@ class AccessTableTest {
     void requiresAdminToChangeSubscriptionsAndOperatorForDryRun() {
         for (boolean dryRun : new boolean[] {true, false}) {
             AccessRequest.Body body = new AccessRequest.Body(ClusterId.FLEET, null, dryRun);
-            AccessRequest wanted = new AccessRequest("PUT", "/api/v1/subscriptions/orders-team", body);
-            assertThat(letter(AccessTable.decide(Optional.of(alice(AccessRole.OPERATOR, "*")), wanted)))
+            AccessRequest request = new AccessRequest("PUT", "/api/v1/subscriptions/orders-team", body);
+            assertThat(letter(AccessTable.decide(Optional.of(alice(AccessRole.OPERATOR, "*")), request)))
                     .isEqualTo(dryRun ? "A" : "R");
-            assertThat(letter(AccessTable.decide(Optional.of(alice(AccessRole.ADMIN, "*")), wanted)))
+            assertThat(letter(AccessTable.decide(Optional.of(alice(AccessRole.ADMIN, "*")), request)))
                     .isEqualTo("A");
-            assertThat(letter(AccessTable.decide(Optional.of(alice(AccessRole.ADMIN, "orders")), wanted)))
+            assertThat(letter(AccessTable.decide(Optional.of(alice(AccessRole.ADMIN, "orders")), request)))
                     .isEqualTo("H");
         }
     }
@@ -233,9 +233,9 @@ class AccessTableTest {
     @Test
     void appendsRemarkToName() {
         Caller alice = alice(AccessRole.VIEWER, "*");
-        assertThat(alice.signed("new disks")).isEqualTo("alice (new disks)");
-        assertThat(alice.signed("alice")).isEqualTo("alice");
-        assertThat(alice.signed(null)).isEqualTo("alice");
-        assertThat(Caller.ANYBODY.signed("bob")).isEqualTo("bob");
+        assertThat(alice.nameWithRemark("new disks")).isEqualTo("alice (new disks)");
+        assertThat(alice.nameWithRemark("alice")).isEqualTo("alice");
+        assertThat(alice.nameWithRemark(null)).isEqualTo("alice");
+        assertThat(Caller.ANONYMOUS.nameWithRemark("bob")).isEqualTo("bob");
     }
 }

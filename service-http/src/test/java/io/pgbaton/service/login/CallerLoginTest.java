@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-class CallerLoginTest {
+class CallerAuthenticatorTest {
 
     private record Settings(Map<String, String> roles) implements SecurityConfig {
 
@@ -52,7 +52,7 @@ class CallerLoginTest {
     /// A blank name must not be mistaken for the anonymous caller, which has all permissions.
     @Test
     void limitsUnnamedOidcUserToMappedRole() {
-        CallerLogin logins = new CallerLogin(
+        CallerAuthenticator logins = new CallerAuthenticator(
                 new Settings(Map.of("on-call", "operator:orders")),
                 ServiceCredentials.none(),
                 CommandLabels.NONE,
@@ -65,7 +65,7 @@ class CallerLoginTest {
 
         assertThat(caller.isKnown()).isTrue();
         assertThat(caller.name()).isEqualTo("(no name)");
-        assertThat(caller.maySomewhere(AccessRole.OPERATOR)).isTrue();
-        assertThat(caller.maySomewhere(AccessRole.ADMIN)).isFalse();
+        assertThat(caller.hasRoleOnAnyCluster(AccessRole.OPERATOR)).isTrue();
+        assertThat(caller.hasRoleOnAnyCluster(AccessRole.ADMIN)).isFalse();
     }
 }

@@ -1,8 +1,8 @@
 package io.pgbaton.service.login;
 
-import io.pgbaton.authority.Authority;
+import io.pgbaton.authority.CertificateAuthority;
 import io.pgbaton.credentials.Identity;
-import io.pgbaton.credentials.renewal.FreshKeys;
+import io.pgbaton.credentials.renewal.KeyPairs;
 import java.security.KeyPair;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -17,9 +17,9 @@ import org.jose4j.jwt.NumericDate;
 import org.jose4j.lang.JoseException;
 
 /// Builds valid tokens, as `pgbaton token create` does, and invalid ones.
-record MadeToken(KeyPair key, X509Certificate certificate, Map<String, Object> claims) {
+record TestToken(KeyPair key, X509Certificate certificate, Map<String, Object> claims) {
 
-    static MadeToken by(Authority authority, String fleet) {
+    static TestToken by(CertificateAuthority authority, String fleet) {
         return signedAs(authority, new Identity.Server(authority.fleet(), "tokens"))
                 .with("iss", fleet)
                 .with("sub", "alice")
@@ -29,27 +29,27 @@ record MadeToken(KeyPair key, X509Certificate certificate, Map<String, Object> c
                 .with("exp", Instant.now().plusSeconds(3_600).getEpochSecond());
     }
 
-    static MadeToken signedAs(Authority authority, Identity identity) {
-        KeyPair key = FreshKeys.forTls();
-        return new MadeToken(key, authority.issue(identity, key.getPublic(), List.of(), Duration.ofDays(1)), Map.of());
+    static TestToken signedAs(CertificateAuthority authority, Identity identity) {
+        KeyPair key = KeyPairs.forTls();
+        return new TestToken(key, authority.issue(identity, key.getPublic(), List.of(), Duration.ofDays(1)), Map.of());
     }
 
-    MadeToken with(String claim, Object value) {
+    TestToken with(String claim, Object value) {
         Map<String, Object> more = new HashMap<>(claims);
         more.put(claim, value);
-        return new MadeToken(key, certificate, more);
+        return new TestToken(key, certificate, more);
     }
 
-    MadeToken claiming(MadeToken other) {
-        return new MadeToken(key, certificate, other.claims());
+    TestToken withClaimsOf(TestToken other) {
+        return new TestToken(key, certificate, other.claims());
     }
 
-    MadeToken ended() {
+    TestToken expired() {
         return with("exp", Instant.now().minusSeconds(60).getEpochSecond());
     }
 
     /// Returns the compact serialization.
-    String written() {
+    String serialize() {
         JwtClaims all = new JwtClaims();
         claims.forEach(all::setClaim);
         all.setIssuedAt(NumericDate.now());

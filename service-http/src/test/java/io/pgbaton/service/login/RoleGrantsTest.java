@@ -30,7 +30,7 @@ class RoleGrantsTest {
 
     @Test
     void rateLimiterAdmitsOneEventPerInterval() {
-        QuietPeriods periods = new QuietPeriods(Duration.ofNanos(10));
+        AuditRateLimiter periods = new AuditRateLimiter(Duration.ofNanos(10));
 
         assertThat(periods.admit("a", 0)).isEqualTo(OptionalInt.of(0));
         assertThat(periods.admit("a", 5)).isEmpty();

@@ -2,18 +2,18 @@ package io.pgbaton.service.login;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.authority.Authority;
-import io.pgbaton.authority.AuthorityFolder;
-import io.pgbaton.authority.NewCredentials;
+import io.pgbaton.authority.CertificateAuthority;
+import io.pgbaton.authority.CaDirectory;
+import io.pgbaton.authority.CredentialsWriter;
 import io.pgbaton.authority.TokenIssuer;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
-import io.pgbaton.credentials.CredentialsFolder;
+import io.pgbaton.credentials.CredentialsDirectory;
 import io.pgbaton.credentials.Identity;
 import io.pgbaton.credentials.LiveCredentials;
 import io.pgbaton.credentials.access.AccessRole;
 import io.pgbaton.credentials.access.Grant;
-import io.pgbaton.credentials.renewal.FreshKeys;
+import io.pgbaton.credentials.renewal.KeyPairs;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -30,32 +30,32 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class TokenReaderTest {
+class TokenVerifierTest {
 
     private static final InstantSource CLOCK = InstantSource.system();
 
     @TempDir
-    Path folder;
+    Path directory;
 
     @SuppressWarnings("NullAway.Init")
-    private Authority authority;
+    private CertificateAuthority authority;
 
     @BeforeEach
-    void make() {
-        authority = Authority.create(new AuthorityFolder(folder.resolve("authority")), "prod", CLOCK);
+    void createCa() {
+        authority = CertificateAuthority.create(new CaDirectory(directory.resolve("authority")), "prod", CLOCK);
     }
 
     private LiveCredentials monitor() {
-        CredentialsFolder own = new NewCredentials(authority, NewCredentials.USUAL_LIFE)
+        CredentialsDirectory own = new CredentialsWriter(authority, CredentialsWriter.DEFAULT_VALIDITY)
                 .write(
                         new Identity.Service("prod", Identity.Kind.MONITOR, "s1"),
                         List.of("localhost"),
-                        folder.resolve("monitor"));
+                        directory.resolve("monitor"));
         return new LiveCredentials(own);
     }
 
     private LoginResult read(String token) {
-        return new TokenReader(monitor(), CLOCK).read(token);
+        return new TokenVerifier(monitor(), CLOCK).verify(token);
     }
 
     private void assertRejected(String token, String why) {
@@ -69,7 +69,7 @@ class TokenReaderTest {
 
     @Test
     void acceptsValidTokenWithItsNameAndGrants() {
-        assertThat(read(MadeToken.by(authority, "prod").written()))
+        assertThat(read(TestToken.by(authority, "prod").serialize()))
                 .isInstanceOfSatisfying(LoginResult.Accepted.class, accepted -> {
                     assertThat(accepted.caller().name()).isEqualTo("alice");
                     assertThat(accepted.caller().grants()).containsExactly(new Grant(AccessRole.OPERATOR, "orders-*"));
@@ -79,21 +79,21 @@ class TokenReaderTest {
 
     @Test
     void rejectsExpiredTokenAndTokenWithoutExpiry() {
-        assertRejected(MadeToken.by(authority, "prod").ended().written(), "expired at");
+        assertRejected(TestToken.by(authority, "prod").expired().serialize(), "expired at");
         assertRejected(
-                MadeToken.signedAs(authority, new Identity.Server("prod", "tokens"))
+                TestToken.signedAs(authority, new Identity.Server("prod", "tokens"))
                         .with("iss", "prod")
                         .with("sub", "alice")
                         .with("role", "admin")
                         .with("clusters", "*")
                         .with("jti", "1")
-                        .written(),
+                        .serialize(),
                 "expired at 1970");
     }
 
     @Test
     void rejectsRevokedToken() {
-        String token = MadeToken.by(authority, "prod").written();
+        String token = TestToken.by(authority, "prod").serialize();
         authority.revoke(List.of(new BigInteger("1f2e3d", 16)));
         assertRejected(token, "alice is revoked");
     }
@@ -101,20 +101,20 @@ class TokenReaderTest {
     @Test
     void cachedSignatureBypassesNeitherTamperingNorExpiryChecks() {
         AtomicReference<Instant> now = new AtomicReference<>(CLOCK.instant());
-        TokenReader reader = new TokenReader(monitor(), now::get);
-        String token = MadeToken.by(authority, "prod").written();
+        TokenVerifier reader = new TokenVerifier(monitor(), now::get);
+        String token = TestToken.by(authority, "prod").serialize();
         String[] parts = token.split("\\.", -1);
         String[] bobs =
-                MadeToken.by(authority, "prod").with("sub", "bob").written().split("\\.", -1);
-        assertThat(reader.read(token)).isInstanceOf(LoginResult.Accepted.class);
+                TestToken.by(authority, "prod").with("sub", "bob").serialize().split("\\.", -1);
+        assertThat(reader.verify(token)).isInstanceOf(LoginResult.Accepted.class);
 
         for (int again = 0; again < 2; again++) {
-            assertThat(reader.read(parts[0] + "." + bobs[1] + "." + parts[2]))
+            assertThat(reader.verify(parts[0] + "." + bobs[1] + "." + parts[2]))
                     .isEqualTo(new LoginResult.Rejected("The token is not valid: its signature does not match its contents"));
         }
-        assertThat(reader.read(token)).isInstanceOf(LoginResult.Accepted.class);
+        assertThat(reader.verify(token)).isInstanceOf(LoginResult.Accepted.class);
         now.set(now.get().plus(Duration.ofHours(2)));
-        assertThat(reader.read(token))
+        assertThat(reader.verify(token))
                 .isInstanceOfSatisfying(
                         LoginResult.Rejected.class,
                         rejected -> assertThat(rejected.why()).contains("of alice expired at"));
@@ -122,14 +122,14 @@ class TokenReaderTest {
 
     @Test
     void rejectsTokenOfRevokedIssuer() {
-        MadeToken token = MadeToken.by(authority, "prod");
+        TestToken token = TestToken.by(authority, "prod");
         authority.revoke(List.of(token.certificate().getSerialNumber()));
-        assertRejected(token.written(), "its signing certificate was rejected because it is revoked");
+        assertRejected(token.serialize(), "its signing certificate was rejected because it is revoked");
     }
 
     @Test
     void rejectsTamperedToken() {
-        String[] parts = MadeToken.by(authority, "prod").written().split("\\.");
+        String[] parts = TestToken.by(authority, "prod").serialize().split("\\.");
         String more = new String(Base64.getUrlDecoder().decode(parts[1]), StandardCharsets.UTF_8)
                 .replace("operator", "admin");
         parts[1] = Base64.getUrlEncoder().withoutPadding().encodeToString(more.getBytes(StandardCharsets.UTF_8));
@@ -138,23 +138,23 @@ class TokenReaderTest {
 
     @Test
     void rejectsTokensOfAnotherFleet() {
-        Authority other = Authority.create(new AuthorityFolder(folder.resolve("other")), "prod", CLOCK);
-        assertRejected(MadeToken.by(other, "prod").written(), "it was not issued by this fleet's CA");
-        Authority test = Authority.create(new AuthorityFolder(folder.resolve("test")), "test", CLOCK);
-        assertRejected(MadeToken.by(test, "test").written(), "may not issue tokens for prod");
-        assertRejected(MadeToken.by(authority, "test").written(), "no valid user name or role for this fleet");
+        CertificateAuthority other = CertificateAuthority.create(new CaDirectory(directory.resolve("other")), "prod", CLOCK);
+        assertRejected(TestToken.by(other, "prod").serialize(), "it was not issued by this fleet's CA");
+        CertificateAuthority test = CertificateAuthority.create(new CaDirectory(directory.resolve("test")), "test", CLOCK);
+        assertRejected(TestToken.by(test, "test").serialize(), "may not issue tokens for prod");
+        assertRejected(TestToken.by(authority, "test").serialize(), "no valid user name or role for this fleet");
     }
 
     @Test
     void rejectsTokensSignedByOtherFleetCertificates() {
-        MadeToken good = MadeToken.by(authority, "prod");
+        TestToken good = TestToken.by(authority, "prod");
         for (Identity identity : List.of(
                 new Identity.Node("prod", new ClusterId("orders"), new NodeId(1)),
                 new Identity.Service("prod", Identity.Kind.FAILOVER, "tokens"),
                 new Identity.Person("prod", "carol", "admin", "*"),
                 new Identity.Server("prod", "kafka-1"))) {
             assertRejected(
-                    MadeToken.signedAs(authority, identity).claiming(good).written(), "may not issue tokens for prod");
+                    TestToken.signedAs(authority, identity).withClaimsOf(good).serialize(), "may not issue tokens for prod");
         }
     }
 
@@ -170,9 +170,9 @@ class TokenReaderTest {
     /// Some OIDC tokens also contain a certificate.
     @Test
     void ignoresOidcTokenWithCertificate() throws Exception {
-        KeyPair key = FreshKeys.forTls();
-        Authority provider = Authority.create(new AuthorityFolder(folder.resolve("provider")), "company", CLOCK);
-        assertThat(read(new MadeToken(key, provider.certificate(), Map.of()).written()))
+        KeyPair key = KeyPairs.forTls();
+        CertificateAuthority provider = CertificateAuthority.create(new CaDirectory(directory.resolve("provider")), "company", CLOCK);
+        assertThat(read(new TestToken(key, provider.certificate(), Map.of()).serialize()))
                 .isInstanceOf(LoginResult.None.class);
     }
 
@@ -191,25 +191,25 @@ class TokenReaderTest {
         assertRejected(token, "alice is revoked");
     }
 
-    private X509Certificate certificate(Authority by, Identity identity) {
-        return by.issue(identity, FreshKeys.forTls().getPublic(), List.of(), NewCredentials.USUAL_LIFE);
+    private X509Certificate certificate(CertificateAuthority by, Identity identity) {
+        return by.issue(identity, KeyPairs.forTls().getPublic(), List.of(), CredentialsWriter.DEFAULT_VALIDITY);
     }
 
     @Test
     void acceptsUserCertificateUntilRevoked() {
         X509Certificate alices = certificate(authority, new Identity.Person("prod", "alice", "viewer", "orders-*"));
-        assertThat(PersonCertificate.read(alices, monitor().current(), Instant.now()))
+        assertThat(UserCertificate.read(alices, monitor().current(), Instant.now()))
                 .isInstanceOfSatisfying(
                         LoginResult.Accepted.class,
                         accepted -> assertThat(accepted.caller().rights()).isEqualTo("viewer of orders-*"));
-        assertThat(PersonCertificate.read(
+        assertThat(UserCertificate.read(
                         certificate(authority, new Identity.Node("prod", new ClusterId("orders"), new NodeId(1))),
                         monitor().current(),
                         Instant.now()))
                 .isInstanceOf(LoginResult.None.class);
 
         authority.revoke(List.of(alices.getSerialNumber()));
-        assertThat(PersonCertificate.read(alices, monitor().current(), Instant.now()))
+        assertThat(UserCertificate.read(alices, monitor().current(), Instant.now()))
                 .isEqualTo(new LoginResult.Rejected("The certificate of alice is not valid: it is revoked"));
     }
 }

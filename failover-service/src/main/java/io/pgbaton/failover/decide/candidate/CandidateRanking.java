@@ -22,10 +22,10 @@ public record CandidateRanking(
         Optional<Lsn> knownEnd,
         String location,
         ElectionInitiator initiator,
-        Map<NodeId, Disqualification> barred) {
+        Map<NodeId, Disqualification> excluded) {
 
     public CandidateRanking {
-        barred = Map.copyOf(barred);
+        excluded = Map.copyOf(excluded);
     }
 
     public CandidateRanking(long maximumLag, Optional<Lsn> knownEnd, String location, ElectionInitiator initiator) {
@@ -35,21 +35,21 @@ public record CandidateRanking(
     public RankingResult rank(List<Candidate> promised) {
         List<Candidate> ranked = promised.stream().sorted(order()).toList();
         List<Candidate> eligible = ranked.stream()
-                .filter(candidate -> against(candidate, ranked).isEmpty())
+                .filter(candidate -> disqualification(candidate, ranked).isEmpty())
                 .toList();
         Optional<Candidate> chosen = choose(eligible);
-        Reason reason = chosen.map(best -> whyChosen(best, eligible)).orElseGet(() -> whyNobody(ranked));
-        List<Explanation.Weighed> weighed = ranked.stream()
-                .map(candidate -> weigh(candidate, ranked, chosen, reason))
+        Reason reason = chosen.map(best -> whyChosen(best, eligible)).orElseGet(() -> whyNoneChosen(ranked));
+        List<Explanation.Weighed> evaluated = ranked.stream()
+                .map(candidate -> evaluate(candidate, ranked, chosen, reason))
                 .toList();
-        return new RankingResult(chosen, reason, account(weighed), weighed);
+        return new RankingResult(chosen, reason, summary(evaluated), evaluated);
     }
 
     private Comparator<Candidate> order() {
         return Comparator.comparing(
                         (Candidate candidate) -> candidate.position().timeline(), Comparator.reverseOrder())
                 .thenComparing(Candidate::furthest, Comparator.reverseOrder())
-                .thenComparing(ReplayLeft::of)
+                .thenComparing(ReplayBacklog::of)
                 .thenComparing(candidate -> candidate.profile().election().priority(), Comparator.reverseOrder())
                 .thenComparing(candidate -> !isAtLocation(candidate))
                 .thenComparing(Candidate::node);
@@ -63,12 +63,12 @@ public record CandidateRanking(
     /// data.
     private Optional<Candidate> choose(List<Candidate> eligible) {
         Optional<Candidate> best = eligible.stream().findFirst();
-        return best.flatMap(first -> named(eligible)
-                .filter(named -> named.furthest().equals(first.furthest()))
+        return best.flatMap(first -> requested(eligible)
+                .filter(requested -> requested.furthest().equals(first.furthest()))
                 .or(() -> best));
     }
 
-    private Optional<Candidate> named(List<Candidate> eligible) {
+    private Optional<Candidate> requested(List<Candidate> eligible) {
         return initiator instanceof ElectionInitiator.ByOperator(NodeId to)
                 ? eligible.stream()
                         .filter(candidate -> candidate.node().equals(to))
@@ -76,10 +76,10 @@ public record CandidateRanking(
                 : Optional.empty();
     }
 
-    private Optional<Disqualification> against(Candidate candidate, List<Candidate> all) {
-        Disqualification bar = barred.get(candidate.node());
-        if (bar != null) {
-            return Optional.of(bar);
+    private Optional<Disqualification> disqualification(Candidate candidate, List<Candidate> all) {
+        Disqualification exclusion = excluded.get(candidate.node());
+        if (exclusion != null) {
+            return Optional.of(exclusion);
         }
         if (candidate.profile().election().priority() == 0) {
             return Optional.of(Disqualification.PRIORITY_ZERO);
@@ -90,7 +90,7 @@ public record CandidateRanking(
         if (candidate.position().timeline().compareTo(newest(all)) < 0) {
             return Optional.of(Disqualification.OLDER_TIMELINE);
         }
-        return isAutomatic() && behind(candidate, all) > maximumLag
+        return isAutomatic() && lagBytes(candidate, all) > maximumLag
                 ? Optional.of(Disqualification.LAG)
                 : Optional.empty();
     }
@@ -107,7 +107,7 @@ public record CandidateRanking(
     }
 
     /// Returns how many bytes this candidate is behind the furthest known WAL position.
-    private long behind(Candidate candidate, List<Candidate> all) {
+    private long lagBytes(Candidate candidate, List<Candidate> all) {
         Lsn end = all.stream().map(Candidate::furthest).reduce(knownEnd.orElse(candidate.furthest()), Lsn::furthest);
         return end.bytesAheadOf(candidate.furthest());
     }
@@ -119,9 +119,9 @@ public record CandidateRanking(
         return eligible.size() == 1 ? Reason.ONLY_CANDIDATE : Reason.FURTHEST_LSN;
     }
 
-    private Reason whyNobody(List<Candidate> ranked) {
+    private Reason whyNoneChosen(List<Candidate> ranked) {
         List<Disqualification> all = ranked.stream()
-                .flatMap(candidate -> against(candidate, ranked).stream())
+                .flatMap(candidate -> disqualification(candidate, ranked).stream())
                 .toList();
         if (all.contains(Disqualification.LAG)) {
             return Reason.LAG_ABOVE_LIMIT;
@@ -138,23 +138,23 @@ public record CandidateRanking(
         return all.contains(Disqualification.MANUAL) ? Reason.FAILOVER_MANUAL : Reason.NO_CANDIDATE;
     }
 
-    private Explanation.Weighed weigh(
+    private Explanation.Weighed evaluate(
             Candidate candidate, List<Candidate> ranked, Optional<Candidate> chosen, Reason reason) {
         boolean isChosen = chosen.filter(candidate::equals).isPresent();
-        String why = isChosen ? reason.meaning() + ReplayLeft.words(candidate) : whyNot(candidate, ranked, chosen);
+        String why = isChosen ? reason.meaning() + ReplayBacklog.describe(candidate) : whyNot(candidate, ranked, chosen);
         return new Explanation.Weighed(candidate.node(), candidate.name(), candidate.furthest(), isChosen, why);
     }
 
-    private static String account(List<Explanation.Weighed> weighed) {
-        List<String> said = weighed.stream()
+    private static String summary(List<Explanation.Weighed> evaluated) {
+        List<String> lines = evaluated.stream()
                 .map(one -> one.name() + " " + one.end() + " " + (one.chosen() ? "chosen" : one.why()))
                 .toList();
-        return said.isEmpty() ? "no standby promised" : String.join("; ", said);
+        return lines.isEmpty() ? "no standby promised" : String.join("; ", lines);
     }
 
     private String whyNot(Candidate candidate, List<Candidate> ranked, Optional<Candidate> chosen) {
-        return against(candidate, ranked)
-                .map(against -> switch (against) {
+        return disqualification(candidate, ranked)
+                .map(disqualification -> switch (disqualification) {
                     case PRIORITY_ZERO -> "has priority 0";
                     case MANUAL -> "has failover=manual";
                     case OLDER_TIMELINE ->
@@ -167,7 +167,7 @@ public record CandidateRanking(
                         String.format(
                                 Locale.ROOT,
                                 "is behind by %d bytes, above the limit of %d",
-                                behind(candidate, ranked),
+                                lagBytes(candidate, ranked),
                                 maximumLag);
                 })
                 .orElseGet(() -> lostTo(candidate, chosen.orElseThrow()));
@@ -182,8 +182,8 @@ public record CandidateRanking(
                 && winner.node().equals(to)) {
             return "was not the requested node";
         }
-        if (ReplayLeft.of(candidate).compareTo(ReplayLeft.of(winner)) > 0) {
-            return "would take longer to promote" + ReplayLeft.words(candidate);
+        if (ReplayBacklog.of(candidate).compareTo(ReplayBacklog.of(winner)) > 0) {
+            return "would take longer to promote" + ReplayBacklog.describe(candidate);
         }
         int priority = candidate.profile().election().priority();
         if (priority < winner.profile().election().priority()) {

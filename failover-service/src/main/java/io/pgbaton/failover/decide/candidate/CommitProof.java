@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 /// `activeSets` are the synchronous sets that commits may have waited for. A commit is acknowledged once `required`
 /// members of one set have it. When enough members of each set have promised, the furthest of them therefore has
 /// every commit. The list is empty if replication was asynchronous or an operator accepted the loss.
-public record CommitProof(List<ClusterPolicy.Synchronous> inForce, List<Candidate> promised) {
+public record CommitProof(List<ClusterPolicy.Synchronous> activeSets, List<Candidate> promised) {
 
     private static final Comparator<Candidate> POSITION = Comparator.comparing(
                     (Candidate candidate) -> candidate.position().timeline())
@@ -26,50 +26,50 @@ public record CommitProof(List<ClusterPolicy.Synchronous> inForce, List<Candidat
 
     public static CommitProof in(Situation situation, Phase.Freezing freezing, FreezeAnswers answers) {
         boolean lossAccepted = freezing.cause() == Reason.LOSS_ACCEPTED;
-        return new CommitProof(lossAccepted ? List.of() : situation.confirming(), answers.promised());
+        return new CommitProof(lossAccepted ? List.of() : situation.synchronousSets(), answers.promised());
     }
 
     /// Whether too few synchronous standbys have promised for a proof.
     public boolean isMissing() {
-        return !areCoveredBy(inForce, promised.stream().map(Candidate::node).collect(Collectors.toSet()));
+        return !areCoveredBy(activeSets, promised.stream().map(Candidate::node).collect(Collectors.toSet()));
     }
 
     public static boolean areCoveredBy(List<ClusterPolicy.Synchronous> sets, Set<NodeId> nodes) {
         return sets.stream().allMatch(set -> set.isCoveredBy(nodes));
     }
 
-    public Map<NodeId, Disqualification> barred() {
-        Map<NodeId, Disqualification> barred = new HashMap<>();
+    public Map<NodeId, Disqualification> excluded() {
+        Map<NodeId, Disqualification> excluded = new HashMap<>();
         promised.stream()
-                .filter(candidate -> isMissing() || !hasEverything(candidate))
-                .forEach(candidate -> barred.put(candidate.node(), Disqualification.NOT_SYNCHRONOUS));
-        return barred;
+                .filter(candidate -> isMissing() || !hasAllCommits(candidate))
+                .forEach(candidate -> excluded.put(candidate.node(), Disqualification.NOT_SYNCHRONOUS));
+        return excluded;
     }
 
     /// Whether the candidate is at least as far as every member of every set, including those that are
     /// disqualified.
-    private boolean hasEverything(Candidate candidate) {
+    private boolean hasAllCommits(Candidate candidate) {
         Optional<Candidate> furthest =
                 promised.stream().filter(other -> isInAny(other.node())).max(POSITION);
-        return inForce.stream().allMatch(set -> set.has(candidate.node()))
+        return activeSets.stream().allMatch(set -> set.has(candidate.node()))
                 && furthest.filter(other -> POSITION.compare(candidate, other) < 0)
                         .isEmpty();
     }
 
     private boolean isInAny(NodeId node) {
-        return inForce.stream().anyMatch(set -> set.has(node));
+        return activeSets.stream().anyMatch(set -> set.has(node));
     }
 
     /// Only the last of the former primaries is guaranteed to have the commits that it acknowledged.
-    public List<Candidate> formers(Situation situation, List<Candidate> lastResort) {
+    public List<Candidate> eligibleFormerPrimaries(Situation situation, List<Candidate> lastResort) {
         return lastResort.stream()
-                .filter(former -> inForce.isEmpty() || situation.view().isPrimary(former.node()))
+                .filter(former -> activeSets.isEmpty() || situation.view().isPrimary(former.node()))
                 .toList();
     }
 
     /// The members that have not promised.
     public List<NodeId> missing() {
-        return inForce.stream()
+        return activeSets.stream()
                 .flatMap(set -> set.standbys().stream())
                 .filter(node -> promised.stream()
                         .noneMatch(candidate -> candidate.node().equals(node)))

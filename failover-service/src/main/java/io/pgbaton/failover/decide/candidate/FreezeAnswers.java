@@ -21,7 +21,7 @@ import java.util.Optional;
 ///
 /// `formerPrimaries` are fenced former primaries that promised. They are chosen only if no standby can be.
 public record FreezeAnswers(
-        List<Candidate> promised, List<NodeId> alive, List<NodeId> missing, List<Candidate> lastResort) {
+        List<Candidate> promised, List<NodeId> alive, List<NodeId> missing, List<Candidate> formerPrimaries) {
 
     public static FreezeAnswers count(Situation situation, Term next) {
         FreezeAnswers answers =
@@ -43,13 +43,13 @@ public record FreezeAnswers(
                         member.profile(),
                         position,
                         answer.map(FreezeAnswer::refused).isPresent()));
-        if (situation.view().isPrimary(member.node()) || !mayStand(situation, member, next)) {
+        if (situation.view().isPrimary(member.node()) || !mayBeCandidate(situation, member, next)) {
             candidate
                     .filter(_ -> situation.view().isPrimary(member.node()) || wasPrimary(situation, node))
-                    .ifPresent(lastResort::add);
+                    .ifPresent(formerPrimaries::add);
         } else if (candidate.isPresent()) {
-            candidate.filter(one -> !hasLeft(situation, one.position())).ifPresent(promised::add);
-        } else if (answer.isPresent() && situation.isHeard(member.node())) {
+            candidate.filter(one -> !hasDiverged(situation, one.position())).ifPresent(promised::add);
+        } else if (answer.isPresent() && situation.isReporting(member.node())) {
             // an "alive" response is ignored once its agent has gone silent
             alive.add(member.node());
         } else if (member.electable()) {
@@ -59,7 +59,7 @@ public record FreezeAnswers(
 
     /// Standbys that were detached before the primary was lost lack its later commits. They are candidates only if
     /// an operator accepted the loss and no voter has promised.
-    private static boolean mayStand(Situation situation, ClusterView.Member member, Term next) {
+    private static boolean mayBeCandidate(Situation situation, ClusterView.Member member, Term next) {
         return situation.mayVote(member)
                 || (isAnyLossAccepted(situation)
                         && !situation.orders().resting().contains(member.node())
@@ -81,7 +81,7 @@ public record FreezeAnswers(
 
     /// Whether the node is on a timeline that no election opened. It was promoted manually and has diverged from
     /// the primary, whatever its position. It is a candidate only if an operator accepted the loss.
-    public static boolean hasLeft(Situation situation, FreezeAnswer.Position position) {
+    public static boolean hasDiverged(Situation situation, FreezeAnswer.Position position) {
         Timeline last = situation.view().reign().timeline();
         return last != null
                 && !isAnyLossAccepted(situation)
@@ -96,8 +96,8 @@ public record FreezeAnswers(
                 .reign()
                 .held()
                 .filter(held -> heartbeat
-                        .filter(said -> said.node().equals(held.node()))
-                        .filter(said -> said.releases(held.term()))
+                        .filter(heartbeatSent -> heartbeatSent.node().equals(held.node()))
+                        .filter(heartbeatSent -> heartbeatSent.releases(held.term()))
                         .isPresent())
                 .isPresent();
     }
@@ -116,7 +116,7 @@ public record FreezeAnswers(
     /// held, only the last primary can be chosen, because the others were never asked for a grant. Excluded
     /// standbys are kept, so that the ranking can report on them.
     public FreezeAnswers admitted(Situation situation, LeaseEndProof leaseEnd) {
-        List<Candidate> former = lastResort.stream()
+        List<Candidate> former = formerPrimaries.stream()
                 .filter(candidate -> situation.view().isPrimary(candidate.node()) || leaseEnd.certain())
                 .toList();
         return new FreezeAnswers(promised, alive, missing, former);
@@ -128,11 +128,11 @@ public record FreezeAnswers(
     }
 
     public boolean isEmpty() {
-        return promised.isEmpty() && lastResort.isEmpty();
+        return promised.isEmpty() && formerPrimaries.isEmpty();
     }
 
     public boolean hasPromised(NodeId node) {
         return isStandby(node)
-                || lastResort.stream().anyMatch(candidate -> candidate.node().equals(node));
+                || formerPrimaries.stream().anyMatch(candidate -> candidate.node().equals(node));
     }
 }

@@ -7,7 +7,7 @@ import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.report.FreezeAnswer;
 import io.pgbaton.failover.decide.lease.LeaseExtension;
 import io.pgbaton.failover.decide.state.Situation;
-import io.pgbaton.failover.evidence.Condition;
+import io.pgbaton.failover.evidence.NodeCondition;
 import io.pgbaton.failover.evidence.NodeEvidence;
 import java.util.HashMap;
 import java.util.List;
@@ -23,9 +23,9 @@ import java.util.Optional;
 /// L8, L9). While it is present, no other node may be chosen.
 public record LeaseEndProof(Situation situation, boolean certain, Optional<Reason> extendedBy) {
 
-    public static LeaseEndProof to(Situation situation, Phase.Freezing freezing) {
+    public static LeaseEndProof of(Situation situation, Phase.Freezing freezing) {
         boolean over =
-                freezing.released() || situation.lease().isOverForCertain() || hasCandidateStepped(situation, freezing);
+                freezing.released() || situation.lease().hasCertainlyEnded() || hasCandidateSteppedDown(situation, freezing);
         if (over) {
             return new LeaseEndProof(situation, true, Optional.empty());
         }
@@ -35,16 +35,16 @@ public record LeaseEndProof(Situation situation, boolean certain, Optional<Reaso
         }
         return new LeaseEndProof(
                 situation,
-                situation.state().leaseHistory().isBusOnly(),
+                situation.state().leaseHistory().isKafkaOnly(),
                 extension.mayHoldMajority() ? Optional.of(Reason.GRACE_PERIOD) : Optional.empty());
     }
 
     /// Whether a failed candidate has promised the next term. It never became writable under its own term and
     /// cannot do so later, because it refuses a promotion below its promise (rules F7, F9).
-    public static boolean hasCandidateStepped(Situation situation, Phase.Freezing freezing) {
+    public static boolean hasCandidateSteppedDown(Situation situation, Phase.Freezing freezing) {
         NodeEvidence candidate = situation.of(situation.primary());
         return (freezing.cause() == Reason.PROMOTION_TIMED_OUT || neverBegan(situation))
-                && !candidate.is(Condition.WRITABLE)
+                && !candidate.is(NodeCondition.WRITABLE)
                 && !candidate.isDuplicate(situation.moment())
                 && candidate
                         .answerTo(freezing.next())
@@ -69,12 +69,12 @@ public record LeaseEndProof(Situation situation, boolean certain, Optional<Reaso
                         .isPresent();
     }
 
-    public Map<NodeId, Disqualification> barred(List<Candidate> candidates) {
-        Map<NodeId, Disqualification> barred = new HashMap<>();
+    public Map<NodeId, Disqualification> excluded(List<Candidate> candidates) {
+        Map<NodeId, Disqualification> excluded = new HashMap<>();
         candidates.stream()
                 .map(Candidate::node)
                 .filter(node -> !allows(node))
-                .forEach(node -> barred.put(node, Disqualification.GRANT_NOT_NEEDED));
-        return barred;
+                .forEach(node -> excluded.put(node, Disqualification.GRANT_NOT_NEEDED));
+        return excluded;
     }
 }

@@ -19,7 +19,7 @@ import io.pgbaton.failover.decide.membership.Membership;
 import io.pgbaton.failover.decide.result.DecisionBuilder;
 import io.pgbaton.failover.decide.result.EventDraft;
 import io.pgbaton.failover.decide.result.SwitchoverEvents;
-import io.pgbaton.failover.decide.state.LeaseFinding;
+import io.pgbaton.failover.decide.state.LeaseStatus;
 import io.pgbaton.failover.decide.state.Milestone;
 import io.pgbaton.failover.decide.state.Situation;
 import java.util.ArrayList;
@@ -61,9 +61,9 @@ public final class ElectionChoice {
         OldPrimaryPreference old = new OldPrimaryPreference(situation, freezing, answers);
         boolean automatic = initiator() instanceof ElectionInitiator.Automatic;
         boolean alone = old.isAlone(automatic);
-        boolean oldFirst = alone || old.matters(automatic);
-        if (oldFirst && old.isOnItsWay(alone)) {
-            ElectionCommands.askAgain(situation, draft, freezing);
+        boolean oldFirst = alone || old.applies(automatic);
+        if (oldFirst && old.isExpectedBack(alone)) {
+            ElectionCommands.resendFreeze(situation, draft, freezing);
             return;
         }
         if (oldFirst) {
@@ -73,66 +73,66 @@ public final class ElectionChoice {
                 if (alone) {
                     draft.mark(Milestone.of(Milestone.Kind.ALONE_CHOSEN));
                 }
-                takeFormer(together, alone ? Reason.ALONE_ON_TIMELINE : Reason.OLD_PRIMARY_AGAIN);
+                promoteFormer(together, alone ? Reason.ALONE_ON_TIMELINE : Reason.OLD_PRIMARY_AGAIN);
                 return;
             }
         }
         if (chosen.isPresent()) {
-            Decision.Tail tail = WalTailSource.offer(situation, freezing, chosen.get(), old.matters(automatic))
+            Decision.Tail tail = WalTailSource.offer(situation, freezing, chosen.get(), old.applies(automatic))
                     .orElse(null);
             ElectionCommands.promote(
                     situation,
                     draft,
                     freezing,
-                    new ElectionCommands.Choice(chosen.get(), ranking.reason(), ranking.account(), tail));
-            draft.explain(explaining().chosen(chosen.get(), ranking.reason(), ranking.weighed()));
+                    new ElectionCommands.Choice(chosen.get(), ranking.reason(), ranking.summary(), tail));
+            draft.explain(explanationBuilder().chosen(chosen.get(), ranking.reason(), ranking.evaluated()));
             return;
         }
-        if (!formers().isEmpty()) {
+        if (!formerPrimaries().isEmpty()) {
             chooseFormer(ranking);
             return;
         }
-        chooseNobody(ranking);
+        handleNoCandidate(ranking);
     }
 
     /// The flapping limit keeps the role where it is (rule F11).
     private void resumeOldPrimary() {
-        List<Candidate> old = formers().stream()
+        List<Candidate> old = formerPrimaries().stream()
                 .filter(former -> situation.view().isPrimary(former.node()))
                 .toList();
-        RankingResult ranking = byWhatTheyHold(Map.of()).rank(old);
+        RankingResult ranking = rankingByPosition(Map.of()).rank(old);
         if (ranking.chosen().isPresent()) {
-            takeFormer(ranking, Reason.OLD_PRIMARY_AGAIN);
+            promoteFormer(ranking, Reason.OLD_PRIMARY_AGAIN);
         } else {
-            ElectionCommands.askAgain(situation, draft, freezing);
+            ElectionCommands.resendFreeze(situation, draft, freezing);
         }
     }
 
     /// Chooses the fenced old primary, which has the most WAL, when no standby can be chosen.
     private void chooseFormer(RankingResult standbys) {
-        RankingResult among = byWhatTheyHold(refused(formers())).rank(formers());
+        RankingResult among = rankingByPosition(refused(formerPrimaries())).rank(formerPrimaries());
         if (among.chosen().isEmpty()) {
-            chooseNobody(standbys);
+            handleNoCandidate(standbys);
             return;
         }
-        List<Explanation.Weighed> weighed = new ArrayList<>(among.weighed());
-        weighed.addAll(standbys.weighed());
-        String account = answers.promised().isEmpty() ? among.account() : among.account() + "; " + standbys.account();
-        takeFormer(new RankingResult(among.chosen(), among.reason(), account, weighed), Reason.OLD_PRIMARY_AGAIN);
+        List<Explanation.Weighed> evaluated = new ArrayList<>(among.evaluated());
+        evaluated.addAll(standbys.evaluated());
+        String summary = answers.promised().isEmpty() ? among.summary() : among.summary() + "; " + standbys.summary();
+        promoteFormer(new RankingResult(among.chosen(), among.reason(), summary, evaluated), Reason.OLD_PRIMARY_AGAIN);
     }
 
-    private void takeFormer(RankingResult ranking, Reason reason) {
+    private void promoteFormer(RankingResult ranking, Reason reason) {
         Candidate former = ranking.chosen().orElseThrow();
         ElectionCommands.promote(
-                situation, draft, freezing, new ElectionCommands.Choice(former, reason, ranking.account(), null));
-        draft.explain(explaining().chosen(former, reason, ranking.weighed()));
+                situation, draft, freezing, new ElectionCommands.Choice(former, reason, ranking.summary(), null));
+        draft.explain(explanationBuilder().chosen(former, reason, ranking.evaluated()));
     }
 
     /// Omits a candidate whose promotion just failed. It was never primary, unless it is `alone` on the timeline
     /// that it opened.
     private List<Candidate> oldPrimaries(boolean alone) {
         boolean failed = freezing.cause() == Reason.PROMOTION_TIMED_OUT && !alone;
-        return formers().stream()
+        return formerPrimaries().stream()
                 .filter(former -> !failed || !situation.view().isPrimary(former.node()))
                 .toList();
     }
@@ -141,35 +141,35 @@ public final class ElectionChoice {
     private RankingResult rankingWithFormers(LeaseEndProof leaseEnd, List<Candidate> former) {
         List<Candidate> all = new ArrayList<>(former);
         all.addAll(answers.promised());
-        Map<NodeId, Disqualification> barred = new HashMap<>(refused(formers()));
-        barred.putAll(barred(leaseEnd));
-        return byWhatTheyHold(barred).rank(all);
+        Map<NodeId, Disqualification> excluded = new HashMap<>(refused(formerPrimaries()));
+        excluded.putAll(excluded(leaseEnd));
+        return rankingByPosition(excluded).rank(all);
     }
 
     /// Ignores the lag limit and `failover = manual`.
-    private CandidateRanking byWhatTheyHold(Map<NodeId, Disqualification> barred) {
+    private CandidateRanking rankingByPosition(Map<NodeId, Disqualification> excluded) {
         return new CandidateRanking(
-                Long.MAX_VALUE, Optional.empty(), location(), new ElectionInitiator.ByOperator(null), barred);
+                Long.MAX_VALUE, Optional.empty(), location(), new ElectionInitiator.ByOperator(null), excluded);
     }
 
     /// Omits a former primary that lacks WAL which a standby streamed from it: its host was restored from a backup.
-    private List<Candidate> formers() {
+    private List<Candidate> formerPrimaries() {
         boolean automatic = initiator() instanceof ElectionInitiator.Automatic;
-        return proof.formers(situation, answers.lastResort()).stream()
+        return proof.eligibleFormerPrimaries(situation, answers.formerPrimaries()).stream()
                 .filter(former ->
-                        !automatic || answers.promised().stream().noneMatch(standby -> hasTooMuchMore(standby, former)))
+                        !automatic || answers.promised().stream().noneMatch(standby -> isTooFarAhead(standby, former)))
                 .toList();
     }
 
-    private boolean hasTooMuchMore(Candidate standby, Candidate former) {
+    private boolean isTooFarAhead(Candidate standby, Candidate former) {
         return standby.position().timeline().equals(former.position().timeline())
                 && standby.furthest().bytesAheadOf(former.furthest())
                         > situation.rules().maximumLag();
     }
 
-    private void chooseNobody(RankingResult ranking) {
+    private void handleNoCandidate(RankingResult ranking) {
         // a node whose agent was replaced may have the missing WAL (rule D2)
-        Membership.succeed(situation, draft);
+        Membership.replaceAgents(situation, draft);
         if (draft.hasChange()) {
             return;
         }
@@ -183,11 +183,11 @@ public final class ElectionChoice {
                 && answers.alive().isEmpty()) {
             String advice = "start " + situation.primaryName()
                     + " again, or accept the data loss by running `pgbaton standby switchover` to one of these standbys: "
-                    + ranking.account();
+                    + ranking.summary();
             halt(ranking, advice);
             return;
         }
-        goOnWaiting(ranking);
+        keepWaiting(ranking);
     }
 
     /// A standby that has not promised may have the only copy of an acknowledged commit (rule S3).
@@ -196,8 +196,8 @@ public final class ElectionChoice {
         RankingResult outcome = new RankingResult(
                 Optional.empty(),
                 Reason.SYNCHRONOUS_QUORUM_MISSING,
-                ranking.account() + "; no response from: " + missing,
-                ranking.weighed());
+                ranking.summary() + "; no response from: " + missing,
+                ranking.evaluated());
         if (situation.phaseLasted(situation.rules().timeouts().promotion())
                 && answers.alive().isEmpty()) {
             String advice = "bring back " + missing + " or " + situation.primaryName()
@@ -205,57 +205,57 @@ public final class ElectionChoice {
             halt(outcome, advice);
             return;
         }
-        goOnWaiting(outcome);
+        keepWaiting(outcome);
     }
 
-    private void goOnWaiting(RankingResult outcome) {
+    private void keepWaiting(RankingResult outcome) {
         if (situation.phaseLasted(situation.rules().timeouts().election())) {
             new ElectionEvents(situation, freezing, answers, draft).refuseOnce(outcome);
         }
-        ElectionCommands.askAgain(situation, draft, freezing);
+        ElectionCommands.resendFreeze(situation, draft, freezing);
     }
 
     /// Whether the old primary's agent is reporting and has fenced it. The node will return as a standby with all
     /// WAL.
     private boolean mayFormerReturn() {
-        return situation.lease() instanceof LeaseFinding.Released
-                && situation.isHeard(situation.primary())
+        return situation.lease() instanceof LeaseStatus.Released
+                && situation.isReporting(situation.primary())
                 && !situation.phaseLasted(situation.rules().timeouts().promotion());
     }
 
     private void halt(RankingResult outcome, String remedy) {
         String advice = remedy + HALT_HELP;
         Reason reason = outcome.reason();
-        String account = outcome.account();
-        draft.phase(new Phase.Halted(reason, advice), new DecisionBuilder.Why(reason, account));
-        draft.tell(
-                EventDraft.of(EventKind.FAILOVER_HALTED, "Failover halted: " + reason.meaning() + " (" + account + ")")
+        String summary = outcome.summary();
+        draft.phase(new Phase.Halted(reason, advice), new DecisionBuilder.Justification(reason, summary));
+        draft.emit(
+                EventDraft.of(EventKind.FAILOVER_HALTED, "Failover halted: " + reason.meaning() + " (" + summary + ")")
                         .failed()
                         .because(reason)
-                        .with("candidates", account)
+                        .with("candidates", summary)
                         .with("advice", advice));
-        draft.explainNow(explaining().nobody(Explanation.Kind.HALTED, outcome), "");
+        draft.explainNow(explanationBuilder().noneChosen(Explanation.Kind.HALTED, outcome), "");
         SwitchoverEvents.fail(draft, freezing.switchover(), reason);
     }
 
-    private ExplanationBuilder explaining() {
+    private ExplanationBuilder explanationBuilder() {
         return new ExplanationBuilder(situation, freezing, answers);
     }
 
     private CandidateRanking ranking(LeaseEndProof leaseEnd) {
         return new CandidateRanking(
-                situation.rules().maximumLag(), lag.end(), location(), initiator(), barred(leaseEnd));
+                situation.rules().maximumLag(), lag.end(), location(), initiator(), excluded(leaseEnd));
     }
 
-    private Map<NodeId, Disqualification> barred(LeaseEndProof leaseEnd) {
-        Map<NodeId, Disqualification> barred = new HashMap<>();
+    private Map<NodeId, Disqualification> excluded(LeaseEndProof leaseEnd) {
+        Map<NodeId, Disqualification> excluded = new HashMap<>();
         if (initiator() instanceof ElectionInitiator.Automatic && lag.isUnknown()) {
-            answers.promised().forEach(standby -> barred.put(standby.node(), Disqualification.LAG_UNKNOWN));
+            answers.promised().forEach(standby -> excluded.put(standby.node(), Disqualification.LAG_UNKNOWN));
         }
-        barred.putAll(refused(answers.promised()));
-        barred.putAll(proof.barred());
-        barred.putAll(leaseEnd.barred(answers.promised()));
-        return barred;
+        excluded.putAll(refused(answers.promised()));
+        excluded.putAll(proof.excluded());
+        excluded.putAll(leaseEnd.excluded(answers.promised()));
+        return excluded;
     }
 
     private ElectionInitiator initiator() {

@@ -25,18 +25,18 @@ import org.jspecify.annotations.Nullable;
 /// The steps of an election: open it, promote a candidate, or reaffirm the current primary.
 public final class ElectionCommands {
 
-    private static final Duration FREEZE_AGAIN = Duration.ofSeconds(1);
+    private static final Duration FREEZE_RESEND_INTERVAL = Duration.ofSeconds(1);
 
     private ElectionCommands() {}
 
     /// Opens the election of `freezing.next()` (rule F4).
     public static void open(Situation situation, DecisionBuilder draft, Phase.Freezing freezing, String explanation) {
-        draft.phase(freezing, new DecisionBuilder.Why(freezing.cause(), explanation));
+        draft.phase(freezing, new DecisionBuilder.Justification(freezing.cause(), explanation));
         if (situation.view().phase() instanceof Phase.Steady || situation.view().phase() instanceof Phase.Stopping) {
-            draft.clear(Milestone.of(Milestone.Kind.START_TOLD));
+            draft.clear(Milestone.of(Milestone.Kind.START_REPORTED));
             situation
                     .of(situation.primary())
-                    .heard()
+                    .lastHeartbeat()
                     .map(LastHeartbeat::at)
                     .ifPresent(at -> draft.mark(Milestone.of(Milestone.Kind.SUSPECTED), at));
         }
@@ -51,15 +51,15 @@ public final class ElectionCommands {
                 new Decision.Freeze(situation.view().cluster(), version, freezing.next(), freezing.released()));
     }
 
-    public static void askAgain(Situation situation, DecisionBuilder draft, Phase.Freezing freezing) {
-        if (situation.isDue(Milestone.of(Milestone.Kind.FREEZE_SENT), FREEZE_AGAIN)) {
+    public static void resendFreeze(Situation situation, DecisionBuilder draft, Phase.Freezing freezing) {
+        if (situation.isDue(Milestone.of(Milestone.Kind.FREEZE_SENT), FREEZE_RESEND_INTERVAL)) {
             sendFreeze(situation, draft, freezing);
         }
     }
 
-    public static void tellStarted(Situation situation, DecisionBuilder draft, Reason cause) {
-        draft.mark(Milestone.of(Milestone.Kind.START_TOLD));
-        draft.tell(EventDraft.of(
+    public static void emitFailoverStarted(Situation situation, DecisionBuilder draft, Reason cause) {
+        draft.mark(Milestone.of(Milestone.Kind.START_REPORTED));
+        draft.emit(EventDraft.of(
                         EventKind.FAILOVER_STARTED,
                         "Primary " + situation.primaryName() + " is down, failover started: " + cause.meaning())
                 .about(situation.primary())
@@ -67,7 +67,7 @@ public final class ElectionCommands {
     }
 
     /// The chosen candidate. `reason` is why it was chosen, and `summary` is why the others were not.
-    record Choice(Candidate candidate, Reason reason, String account, Decision.@Nullable Tail tail) {}
+    record Choice(Candidate candidate, Reason reason, String summary, Decision.@Nullable Tail tail) {}
 
     /// The view, the command and the reason are written in one transaction (rule F6).
     static void promote(Situation situation, DecisionBuilder draft, Phase.Freezing freezing, Choice choice) {
@@ -86,16 +86,16 @@ public final class ElectionCommands {
                 old.held().orElse(null));
         Phase promoting = new Phase.Promoting(situation.primary(), freezing.cause(), freezing.switchover());
         ClusterPolicy policy = new SynchronousSet(situation, draft)
-                .ledBy(chosen, answers)
+                .afterPromotionOf(chosen, answers)
                 .with(situation.view().policy().leaseTerms().withoutStandalone());
         boolean failedOver = freezing.switchover() == null && !situation.view().isPrimary(chosen);
-        draft.bind(
+        draft.setPolicy(
                 failedOver
                         ? policy.with(
                                 new ClusterPolicy.LastFailover(situation.now().instant(), freezing.next(), false))
                         : policy);
-        draft.change(reign, promoting, members, new DecisionBuilder.Why(choice.reason(), choice.account()));
-        draft.fact("candidates", choice.account());
+        draft.change(reign, promoting, members, new DecisionBuilder.Justification(choice.reason(), choice.summary()));
+        draft.fact("candidates", choice.summary());
         situation
                 .knownEnd(situation.primary())
                 .ifPresent(end -> draft.fact(
@@ -139,7 +139,7 @@ public final class ElectionCommands {
                 reign,
                 new Phase.Promoting(same, Reason.PRIMARY_CAME_BACK, freezing.switchover()),
                 situation.view().members(),
-                new DecisionBuilder.Why(Reason.PRIMARY_CAME_BACK, explanation));
+                new DecisionBuilder.Justification(Reason.PRIMARY_CAME_BACK, explanation));
         draft.mark(Milestone.of(Milestone.Kind.DECIDED));
         sendPromote(situation, draft, freezing.next(), new Target(same, null));
     }

@@ -13,7 +13,7 @@ import io.pgbaton.failover.decide.explain.ExplanationBuilder;
 import io.pgbaton.failover.decide.lease.LeaseExtension;
 import io.pgbaton.failover.decide.result.DecisionBuilder;
 import io.pgbaton.failover.decide.result.EventDraft;
-import io.pgbaton.failover.decide.state.LeaseFinding;
+import io.pgbaton.failover.decide.state.LeaseStatus;
 import io.pgbaton.failover.decide.state.Milestone;
 import io.pgbaton.failover.decide.state.Situation;
 import java.time.Duration;
@@ -43,35 +43,35 @@ public final class ElectionEvents {
     ///
     /// Unless the service is `choosing`, the event waits briefly for the other promises, because its transaction
     /// would delay the promotion.
-    public void tellStartOnce(LeaseFinding lease, boolean choosing) {
+    public void emitStartOnce(LeaseStatus lease, boolean choosing) {
         Milestone first = Milestone.of(Milestone.Kind.FIRST_PROMISE);
         boolean due = choosing || (situation.isMarked(first) && situation.isDue(first, PROMISE_SPREAD));
         boolean lost = switch (freezing.cause()) {
-            case PRIMARY_SILENT -> !answers.promised().isEmpty() && lease.isOver() && due;
-            case SERVER_CRASHED, SERVER_HUNG -> lease.isOver();
+            case PRIMARY_SILENT -> !answers.promised().isEmpty() && lease.hasEnded() && due;
+            case SERVER_CRASHED, SERVER_HUNG -> lease.hasEnded();
             default -> false;
         };
-        if (lost && freezing.switchover() == null && !situation.isMarked(Milestone.of(Milestone.Kind.START_TOLD))) {
-            ElectionCommands.tellStarted(situation, draft, freezing.cause());
+        if (lost && freezing.switchover() == null && !situation.isMarked(Milestone.of(Milestone.Kind.START_REPORTED))) {
+            ElectionCommands.emitFailoverStarted(situation, draft, freezing.cause());
         }
     }
 
     /// Describes why no standby has promised: the electable ones have not responded, or none was electable.
-    public String silence() {
+    public String describeMissingPromises() {
         if (!answers.missing().isEmpty()) {
             return "no standby has responded for term " + freezing.next() + "; waiting for " + names(answers.missing());
         }
-        List<NodeId> unfit = situation.view().members().stream()
+        List<NodeId> notElectable = situation.view().members().stream()
                 .filter(member -> member.profile().kind() == NodeProfile.Kind.SERVER && !member.electable())
                 .map(ClusterView.Member::node)
                 .filter(node -> !situation.view().isPrimary(node))
                 .toList();
-        return unfit.isEmpty()
+        return notElectable.isEmpty()
                 ? "there is no standby"
                 : "no standby was electable when " + situation.primaryName() + " was lost; down, detached or priority 0: "
-                        + names(unfit) + "; run `" + acceptLoss()
+                        + names(notElectable) + "; run `" + acceptLoss()
                         + (new LeaseExtension(situation).mayRunStandalone()
-                                        && !situation.lease().isOverForCertain()
+                                        && !situation.lease().hasCertainlyEnded()
                                 ? " --unreachable-stopped"
                                 : "")
                         + "` to continue with the standbys that respond";
@@ -83,21 +83,21 @@ public final class ElectionEvents {
 
     /// Just after a host fails, its standbys still report recent contact. The event is emitted only if that
     /// persists.
-    public void tellUnreachableOnce() {
-        Milestone told = Milestone.of(Milestone.Kind.UNREACHABLE_TOLD);
-        if (situation.isMarked(told)
+    public void emitUnreachableOnce() {
+        Milestone emitted = Milestone.of(Milestone.Kind.UNREACHABLE_REPORTED);
+        if (situation.isMarked(emitted)
                 || !situation.phaseLasted(situation.rules().lease().dividedBy(2))) {
             return;
         }
-        String hearing = names(answers.alive());
-        draft.mark(told);
-        draft.tell(EventDraft.of(
+        String receiving = names(answers.alive());
+        draft.mark(emitted);
+        draft.emit(EventDraft.of(
                         EventKind.PRIMARY_AGENT_UNREACHABLE,
-                        "No failover: the agent of " + situation.primaryName() + " is not sending heartbeats, but its server is still streaming to " + hearing
+                        "No failover: the agent of " + situation.primaryName() + " is not sending heartbeats, but its server is still streaming to " + receiving
                                 )
                 .about(situation.primary())
                 .because(Reason.PRIMARY_AGENT_UNREACHABLE)
-                .with("alive", hearing));
+                .with("alive", receiving));
     }
 
     /// The promises of healthy voters arrive within moments of each other, so only a longer wait is reported.
@@ -126,18 +126,18 @@ public final class ElectionEvents {
 
     public void refuseOnce(RankingResult ranking) {
         Reason reason = ranking.reason();
-        Milestone told = Milestone.of(Milestone.Kind.REFUSAL_TOLD);
-        if (situation.isMarked(told)) {
+        Milestone emitted = Milestone.of(Milestone.Kind.REFUSAL_REPORTED);
+        if (situation.isMarked(emitted)) {
             return;
         }
-        draft.mark(told);
-        draft.tell(EventDraft.of(
+        draft.mark(emitted);
+        draft.emit(EventDraft.of(
                         EventKind.FAILOVER_REFUSED,
-                        "No failover: " + reason.meaning() + " (" + ranking.account() + ")")
+                        "No failover: " + reason.meaning() + " (" + ranking.summary() + ")")
                 .failed()
-                .occurring(reason.name())
+                .withOccurrence(reason.name())
                 .because(reason));
-        ExplanationBuilder explaining = new ExplanationBuilder(situation, freezing, answers);
-        draft.explainNow(explaining.nobody(Explanation.Kind.REFUSED, ranking), reason.name());
+        ExplanationBuilder explanationBuilder = new ExplanationBuilder(situation, freezing, answers);
+        draft.explainNow(explanationBuilder.noneChosen(Explanation.Kind.REFUSED, ranking), reason.name());
     }
 }

@@ -10,7 +10,7 @@ import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.NodeProfile;
 import io.pgbaton.failover.decide.candidate.FreezeAnswers;
 import io.pgbaton.failover.decide.state.FailoverRules;
-import io.pgbaton.failover.decide.state.LeaseFinding;
+import io.pgbaton.failover.decide.state.LeaseStatus;
 import io.pgbaton.failover.decide.state.Milestone;
 import io.pgbaton.failover.decide.state.Situation;
 import io.pgbaton.failover.evidence.LastHeartbeat;
@@ -28,19 +28,19 @@ import java.util.Optional;
 record OldPrimaryPreference(Situation situation, Phase.Freezing freezing, FreezeAnswers answers) {
 
     /// Prevents a server that always crashes before a standby reaches it from being chosen indefinitely.
-    private static final Duration ONCE_WITHIN = Duration.ofMinutes(10);
+    private static final Duration MIN_REPEAT_INTERVAL = Duration.ofMinutes(10);
 
     /// The preference does not override an operator who requests a standby or accepts the loss. It is also
     /// unnecessary with synchronous replication, where every eligible candidate has all acknowledged commits.
-    boolean matters(boolean automatic) {
+    boolean applies(boolean automatic) {
         return automatic
-                && situation.rules().conduct().onServerCrash() == FailoverRules.OnServerCrash.RESTART
-                && situation.confirming().isEmpty();
+                && situation.rules().options().onServerCrash() == FailoverRules.OnServerCrash.RESTART
+                && situation.synchronousSets().isEmpty();
     }
 
     /// Whether the old primary's agent is reporting and its server is about to return. The wait is limited to the
     /// promotion timeout.
-    boolean isOnItsWay(boolean alone) {
+    boolean isExpectedBack(boolean alone) {
         if (alone) {
             return !answers.hasPromised(situation.primary());
         }
@@ -58,17 +58,17 @@ record OldPrimaryPreference(Situation situation, Phase.Freezing freezing, Freeze
         NodeId last = situation.primary();
         return automatic
                 && !answers.promised().isEmpty()
-                && situation.confirming().isEmpty()
-                && situation.isDue(Milestone.of(Milestone.Kind.ALONE_CHOSEN), ONCE_WITHIN)
+                && situation.synchronousSets().isEmpty()
+                && situation.isDue(Milestone.of(Milestone.Kind.ALONE_CHOSEN), MIN_REPEAT_INTERVAL)
                 && !situation.of(last).isDuplicate(situation.moment())
                 && (isBack(last) || mayComeBack(last));
     }
 
     /// Whether its agent is reporting, so that its server is about to return.
     private boolean isBack(NodeId last) {
-        return (freezing.released() || situation.lease() instanceof LeaseFinding.Released)
-                && situation.isHeard(last)
-                && (isOnNewestTimeline(last) || mayHaveOpenedOne(last))
+        return (freezing.released() || situation.lease() instanceof LeaseStatus.Released)
+                && situation.isReporting(last)
+                && (isOnNewestTimeline(last) || mayHaveOpenedTimeline(last))
                 && (answers.hasPromised(last)
                         || !situation.phaseLasted(situation.rules().timeouts().promotion()));
     }
@@ -78,18 +78,18 @@ record OldPrimaryPreference(Situation situation, Phase.Freezing freezing, Freeze
     private boolean mayComeBack(NodeId last) {
         Timeline opened = situation.view().reign().timeline();
         return (opened == null || isNewerThanAll(opened))
-                && situation.lease() instanceof LeaseFinding.Lapsed
-                && !situation.isHeard(last)
+                && situation.lease() instanceof LeaseStatus.Lapsed
+                && !situation.isReporting(last)
                 && !situation.phaseLasted(situation.rules().lease());
     }
 
     private boolean isOnNewestTimeline(NodeId last) {
-        return answers.lastResort().stream()
+        return answers.formerPrimaries().stream()
                 .filter(candidate -> candidate.node().equals(last))
                 .map(candidate -> candidate.position().timeline())
                 .findFirst()
                 .or(() -> Optional.ofNullable(situation.view().reign().timeline()))
-                .or(() -> situation.of(last).heard().map(LastHeartbeat::wal).map(Heartbeat.Wal::timeline))
+                .or(() -> situation.of(last).lastHeartbeat().map(LastHeartbeat::wal).map(Heartbeat.Wal::timeline))
                 .filter(this::isNewerThanAll)
                 .isPresent();
     }
@@ -101,7 +101,7 @@ record OldPrimaryPreference(Situation situation, Phase.Freezing freezing, Freeze
 
     /// Whether the node claimed its term and may have accepted writes that were never reported before it failed.
     /// Only its response to the freeze shows how far it got.
-    private boolean mayHaveOpenedOne(NodeId last) {
+    private boolean mayHaveOpenedTimeline(NodeId last) {
         return situation.view().reign().timeline() == null
                 && !answers.hasPromised(last)
                 && !situation.state().leaseHistory().neverBegan(Term.NONE);
@@ -109,7 +109,7 @@ record OldPrimaryPreference(Situation situation, Phase.Freezing freezing, Freeze
 
     private boolean isReturning(NodeId node) {
         return !situation.view().isPrimary(node)
-                && situation.isHeard(node)
+                && situation.isReporting(node)
                 && !situation.of(node).isDuplicate(situation.moment())
                 && FreezeAnswers.wasPrimary(situation, situation.of(node))
                 && !answers.hasPromised(node);

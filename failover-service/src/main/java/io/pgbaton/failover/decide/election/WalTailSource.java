@@ -6,7 +6,7 @@ import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.failover.decide.candidate.Candidate;
-import io.pgbaton.failover.decide.state.LeaseFinding;
+import io.pgbaton.failover.decide.state.LeaseStatus;
 import io.pgbaton.failover.decide.state.Situation;
 import java.util.Optional;
 
@@ -22,17 +22,17 @@ final class WalTailSource {
         // also check the stored phase: an instance that just took over may have no heartbeat of the old primary
         // yet
         boolean served =
-                freezing.released() || (situation.lease() instanceof LeaseFinding.Released && situation.isHeard(old));
+                freezing.released() || (situation.lease() instanceof LeaseStatus.Released && situation.isReporting(old));
         boolean everPrimary = freezing.cause() != Reason.PROMOTION_TIMED_OUT;
         if (!served || !everPrimary || chosen.node().equals(old) || isComplete(situation, freezing, chosen)) {
             return Optional.empty();
         }
-        long patience = situation.rules().timeouts().tailRescue().toMillis();
+        long timeoutMillis = situation.rules().timeouts().tailRescue().toMillis();
         return situation
                 .view()
                 .member(old)
                 .map(ClusterView.Member::profile)
-                .map(profile -> new Decision.Tail(old, profile.address().forPeers(), patience, required));
+                .map(profile -> new Decision.Tail(old, profile.address().forPeers(), timeoutMillis, required));
     }
 
     /// After a clean shutdown the last reported position is the end of the WAL. After a crash there may be more.

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public record ExplanationBuilder(Situation situation, Phase.Freezing freezing, FreezeAnswers answers) {
 
     /// Explains the choice of a candidate. [PromotionEvents] emits it when the promotion has completed.
-    public Explanation chosen(Candidate candidate, Reason reason, List<Explanation.Weighed> weighed) {
+    public Explanation chosen(Candidate candidate, Reason reason, List<Explanation.Weighed> evaluated) {
         NodeId to = candidate.node();
         return explanation(
                 new Explanation.Decided(
@@ -29,7 +29,7 @@ public record ExplanationBuilder(Situation situation, Phase.Freezing freezing, F
                         reason,
                         new Explanation.Change(freezing.next(), former(), to, gap(candidate)),
                         situation.name(to) + " was chosen as primary"),
-                others(weighed));
+                withUnranked(evaluated));
     }
 
     /// The primary proved alive (rule F10).
@@ -43,20 +43,20 @@ public record ExplanationBuilder(Situation situation, Phase.Freezing freezing, F
                         Reason.PRIMARY_CAME_BACK,
                         change,
                         situation.primaryName() + " stays primary"),
-                others(List.of(new Explanation.Weighed(
+                withUnranked(List.of(new Explanation.Weighed(
                         same, situation.primaryName(), null, true, Reason.PRIMARY_CAME_BACK.meaning()))));
     }
 
     /// Explains why no candidate was chosen, either for now or until an operator intervenes.
-    public Explanation nobody(Explanation.Kind kind, RankingResult ranking) {
+    public Explanation noneChosen(Explanation.Kind kind, RankingResult ranking) {
         return explanation(
                 new Explanation.Decided(
                         kind,
                         freezing.cause(),
                         ranking.reason(),
-                        new Explanation.Change(situation.view().term(), former(), null, leastGap()),
+                        new Explanation.Change(situation.view().term(), former(), null, smallestGap()),
                         "No failover: " + ranking.reason().meaning()),
-                others(ranking.weighed()));
+                withUnranked(ranking.evaluated()));
     }
 
     private Explanation explanation(Explanation.Decided decided, List<Explanation.Weighed> candidates) {
@@ -88,7 +88,7 @@ public record ExplanationBuilder(Situation situation, Phase.Freezing freezing, F
         return WalLoss.from(situation, candidate.furthest()).orElse(null);
     }
 
-    private @Nullable Long leastGap() {
+    private @Nullable Long smallestGap() {
         return answers.promised().stream()
                 .flatMap(candidate -> Optional.ofNullable(gap(candidate)).stream())
                 .min(Long::compare)
@@ -96,8 +96,8 @@ public record ExplanationBuilder(Situation situation, Phase.Freezing freezing, F
     }
 
     /// Appends the servers that were not ranked.
-    private List<Explanation.Weighed> others(List<Explanation.Weighed> weighed) {
-        List<Explanation.Weighed> all = new ArrayList<>(weighed);
+    private List<Explanation.Weighed> withUnranked(List<Explanation.Weighed> evaluated) {
+        List<Explanation.Weighed> all = new ArrayList<>(evaluated);
         situation.view().members().stream()
                 .filter(member -> member.profile().kind() == NodeProfile.Kind.SERVER)
                 .filter(member -> all.stream().noneMatch(one -> one.node().equals(member.node())))
@@ -130,17 +130,17 @@ public record ExplanationBuilder(Situation situation, Phase.Freezing freezing, F
         if (answers.missing().contains(node)) {
             return "did not respond";
         }
-        return hasLeft(node)
+        return hasDiverged(node)
                 ? "is on a timeline that no election opened"
                 : "was not asked, or its response was not trusted";
     }
 
-    private boolean hasLeft(NodeId node) {
+    private boolean hasDiverged(NodeId node) {
         return situation
                 .of(node)
                 .answerTo(freezing.next())
                 .map(FreezeAnswer::position)
-                .filter(position -> FreezeAnswers.hasLeft(situation, position))
+                .filter(position -> FreezeAnswers.hasDiverged(situation, position))
                 .isPresent();
     }
 }

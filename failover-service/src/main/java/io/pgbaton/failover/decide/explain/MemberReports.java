@@ -23,34 +23,34 @@ public record MemberReports(Situation situation, Term election) {
 
     private Explanation.Observation of(ClusterView.Member member) {
         NodeEvidence node = situation.of(member.node());
-        Long age = node.heard()
-                .map(heard -> situation.moment().since(heard.sentAt()).toMillis())
+        Long age = node.lastHeartbeat()
+                .map(last -> situation.moment().since(last.sentAt()).toMillis())
                 .orElse(null);
-        return new Explanation.Observation(member.node(), situation.name(member.node()), says(node), age);
+        return new Explanation.Observation(member.node(), situation.name(member.node()), describe(node), age);
     }
 
-    private String says(NodeEvidence node) {
-        List<String> said = new ArrayList<>();
+    private String describe(NodeEvidence node) {
+        List<String> parts = new ArrayList<>();
         if (node.isDuplicate(situation.moment())) {
-            said.add("two agents use its node ID");
+            parts.add("two agents use its node ID");
         }
-        node.heard().ifPresent(heard -> {
-            said.add(condition(heard));
-            standing(heard.heartbeat().standing(), said);
-            sight(heard.heartbeat(), said);
+        node.lastHeartbeat().ifPresent(last -> {
+            parts.add(condition(last));
+            addFencing(last.heartbeat().standing(), parts);
+            addPeerContact(last.heartbeat(), parts);
         });
-        node.answerTo(election).ifPresent(answer -> said.add(answer(answer)));
-        return said.isEmpty() ? "no report" : String.join(", ", said);
+        node.answerTo(election).ifPresent(answer -> parts.add(answer(answer)));
+        return parts.isEmpty() ? "no report" : String.join(", ", parts);
     }
 
-    private String condition(LastHeartbeat heard) {
-        Heartbeat heartbeat = heard.heartbeat();
-        return switch (heard.condition()) {
+    private String condition(LastHeartbeat last) {
+        Heartbeat heartbeat = last.heartbeat();
+        return switch (last.condition()) {
             case WRITABLE ->
-                "primary under term " + heartbeat.standing().term() + position(heard);
+                "primary under term " + heartbeat.standing().term() + position(last);
             case STREAMING ->
-                "standby, streaming from " + heard.upstream().map(situation::name).orElse("an unknown node") + position(heard);
-            case DETACHED -> "standby, not streaming" + position(heard);
+                "standby, streaming from " + last.upstream().map(situation::name).orElse("an unknown node") + position(last);
+            case DETACHED -> "standby, not streaming" + position(last);
             case BUSY, DOWN ->
                 "server is "
                         + heartbeat
@@ -58,14 +58,14 @@ public record MemberReports(Situation situation, Term election) {
                                 .state()
                                 .name()
                                 .toLowerCase(Locale.ROOT)
-                                .replace('_', ' ') + position(heard);
+                                .replace('_', ' ') + position(last);
             case EMPTY -> "data directory is empty";
             case WITNESS -> "witness";
         };
     }
 
-    private static String position(LastHeartbeat heard) {
-        Heartbeat.Wal wal = heard.wal();
+    private static String position(LastHeartbeat last) {
+        Heartbeat.Wal wal = last.wal();
         if (wal == null) {
             return "";
         }
@@ -73,18 +73,18 @@ public record MemberReports(Situation situation, Term election) {
         return end == null ? "" : " at " + end;
     }
 
-    private void standing(Heartbeat.Standing standing, List<String> said) {
-        if (standing.fenced().isAbove(Term.NONE)
-                && standing.fenced().isAtLeast(situation.view().term())) {
-            said.add("fenced up to term " + standing.fenced());
+    private void addFencing(Heartbeat.Standing addFencing, List<String> parts) {
+        if (addFencing.fenced().isAbove(Term.NONE)
+                && addFencing.fenced().isAtLeast(situation.view().term())) {
+            parts.add("fenced up to term " + addFencing.fenced());
         }
     }
 
-    private void sight(Heartbeat heartbeat, List<String> said) {
-        Heartbeat.Sight sight = heartbeat.sight();
-        if (sight != null) {
-            String seen = sight.answeredMillisAgo() == null ? "never" : sight.answeredMillisAgo() + " ms earlier";
-            said.add("last response from the agent of " + situation.name(sight.primary()) + ": " + seen);
+    private void addPeerContact(Heartbeat heartbeat, List<String> parts) {
+        Heartbeat.Sight addPeerContact = heartbeat.sight();
+        if (addPeerContact != null) {
+            String seen = addPeerContact.answeredMillisAgo() == null ? "never" : addPeerContact.answeredMillisAgo() + " ms earlier";
+            parts.add("last response from the agent of " + situation.name(addPeerContact.primary()) + ": " + seen);
         }
     }
 

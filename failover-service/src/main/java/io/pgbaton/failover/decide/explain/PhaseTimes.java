@@ -75,7 +75,7 @@ record PhaseTimes(Situation situation) {
                 : view.term().next();
         return situation
                 .of(WalLoss.lastPrimary(situation))
-                .heard()
+                .lastHeartbeat()
                 .flatMap(heard -> heard.writes().lastWritableBefore(elected));
     }
 

@@ -22,30 +22,30 @@ public record PromotionEvents(Situation situation, Phase.Promoting promoting, De
 
     private static final String LSN_GAP = "lsn_gap_bytes";
 
-    public void tell(@Nullable Timeline timeline) {
+    public void emit(@Nullable Timeline timeline) {
         Phase.Switchover switchover = promoting.switchover();
         if (promoting.cause() == Reason.PRIMARY_REGISTERED) {
-            draft.tell(arrival(EventKind.PRIMARY_REGISTER, name() + " is registered as the primary", timeline)
-                    .answering(switchover == null ? null : switchover.request()));
+            draft.emit(promotionEvent(EventKind.PRIMARY_REGISTER, name() + " is registered as the primary", timeline)
+                    .forRequest(switchover == null ? null : switchover.request()));
         } else if (promoting.cause() == Reason.PRIMARY_CAME_BACK) {
-            tellAborted(switchover);
+            emitAborted(switchover);
         } else if (switchover != null) {
-            tellAndExplain(switchover(switchover, timeline));
+            emitAndExplain(switchover(switchover, timeline));
         } else {
-            String details = name() + " is primary " + (isBack() ? "again " : "") + "under term "
-                    + situation.view().term() + ", after " + (isBack() ? "it" : former()) + " was lost" + total();
-            tellAndExplain(arrival(EventKind.FAILOVER_PROMOTE, details, timeline));
+            String details = name() + " is primary " + (isSamePrimary() ? "again " : "") + "under term "
+                    + situation.view().term() + ", after " + (isSamePrimary() ? "it" : former()) + " was lost" + total();
+            emitAndExplain(promotionEvent(EventKind.FAILOVER_PROMOTE, details, timeline));
         }
         PhaseTimes.reset(draft);
     }
 
-    private void tellAndExplain(EventDraft arrival) {
-        draft.tell(arrival);
-        explain(arrival.outcome().details());
+    private void emitAndExplain(EventDraft promotionEvent) {
+        draft.emit(promotionEvent);
+        explain(promotionEvent.outcome().details());
     }
 
-    private void tellAborted(Phase.@Nullable Switchover switchover) {
-        tellAndExplain(EventDraft.of(
+    private void emitAborted(Phase.@Nullable Switchover switchover) {
+        emitAndExplain(EventDraft.of(
                         EventKind.FAILOVER_ABORTED,
                         name() + " is alive and stays primary under term "
                                 + situation.view().term())
@@ -55,35 +55,35 @@ public record PromotionEvents(Situation situation, Phase.Promoting promoting, De
     }
 
     private EventDraft switchover(Phase.Switchover switchover, @Nullable Timeline timeline) {
-        String details = isBack()
-                ? name() + " is primary again" + total() + otherwise(switchover, ": no standby could take over")
-                : "Primary changed from " + former() + " to " + name() + total() + otherwise(switchover, "");
-        EventDraft told =
-                arrival(EventKind.STANDBY_SWITCHOVER, details, timeline).answering(switchover.request());
-        return isBack() || isAnother(switchover) ? told.failed() : told;
+        String details = isSamePrimary()
+                ? name() + " is primary again" + total() + mismatchSuffix(switchover, ": no standby could take over")
+                : "Primary changed from " + former() + " to " + name() + total() + mismatchSuffix(switchover, "");
+        EventDraft event =
+                promotionEvent(EventKind.STANDBY_SWITCHOVER, details, timeline).forRequest(switchover.request());
+        return isSamePrimary() || isNotRequestedNode(switchover) ? event.failed() : event;
     }
 
-    private boolean isAnother(Phase.Switchover switchover) {
+    private boolean isNotRequestedNode(Phase.Switchover switchover) {
         return switchover.to() != null && !switchover.to().equals(situation.primary());
     }
 
-    private String otherwise(Phase.Switchover switchover, String unnamed) {
+    private String mismatchSuffix(Phase.Switchover switchover, String fallback) {
         NodeId to = switchover.to();
-        return to == null || !isAnother(switchover)
-                ? unnamed
-                : ", not " + (isBack() ? "" : "to ") + situation.name(to) + " as requested";
+        return to == null || !isNotRequestedNode(switchover)
+                ? fallback
+                : ", not " + (isSamePrimary() ? "" : "to ") + situation.name(to) + " as requested";
     }
 
-    private EventDraft arrival(EventKind kind, String details, @Nullable Timeline timeline) {
-        EventDraft arrival = EventDraft.of(kind, details)
+    private EventDraft promotionEvent(EventKind kind, String details, @Nullable Timeline timeline) {
+        EventDraft promotionEvent = EventDraft.of(kind, details)
                 .about(situation.primary())
                 .because(promoting.cause())
                 .with(durations())
                 .with(facts());
-        EventDraft told = lastPrimary()
-                .map(former -> arrival.with("former_primary", former.toString()))
-                .orElse(arrival);
-        return timeline == null ? told : told.with("timeline", timeline.toString());
+        EventDraft event = lastPrimary()
+                .map(former -> promotionEvent.with("former_primary", former.toString()))
+                .orElse(promotionEvent);
+        return timeline == null ? event : event.with("timeline", timeline.toString());
     }
 
     /// The remembered facts describe the last choice, which may belong to an earlier term. Its loss figure predates
@@ -115,7 +115,7 @@ public record PromotionEvents(Situation situation, Phase.Promoting promoting, De
     }
 
     /// Whether the previous primary was promoted again, after every chosen standby failed.
-    private boolean isBack() {
+    private boolean isSamePrimary() {
         return lastPrimary().filter(situation.primary()::equals).isPresent();
     }
 
@@ -142,12 +142,12 @@ public record PromotionEvents(Situation situation, Phase.Promoting promoting, De
     }
 
     private void explain(String summary) {
-        Explanation choice = choice().orElseGet(this::takenOver);
+        Explanation choice = choice().orElseGet(this::reconstructExplanation);
         Explanation.Decided decided = choice.decided();
         Explanation.Change chosen = decided.change();
         Explanation.Change change =
                 new Explanation.Change(chosen.term(), chosen.former(), chosen.chosen(), loss().orElse(null));
-        draft.tell(EventDraft.explained(new Explanation(
+        draft.emit(EventDraft.explained(new Explanation(
                 choice.at(),
                 new Explanation.Decided(decided.kind(), decided.cause(), decided.reason(), change, summary),
                 choice.evidence(),
@@ -159,7 +159,7 @@ public record PromotionEvents(Situation situation, Phase.Promoting promoting, De
 
     /// Builds a minimal explanation when another service process made the choice, whose evidence is not available
     /// here.
-    private Explanation takenOver() {
+    private Explanation reconstructExplanation() {
         NodeId former = WalLoss.lastPrimary(situation);
         boolean same = situation.primary().equals(former) || promoting.cause() == Reason.PRIMARY_CAME_BACK;
         Explanation.Kind changed =

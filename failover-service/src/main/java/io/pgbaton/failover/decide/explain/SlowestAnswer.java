@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Reports which response the election of `next` waited for, between its opening in the decision log and its
 /// decision (rule F4). It is used for explanations only.
-record SlowestAnswer(Situation situation, Term next, FreezeAnswers ballots) {
+record SlowestAnswer(Situation situation, Term next, FreezeAnswers responses) {
 
     /// Returns the responses in the order in which they were read. Among those read together, the slowest is last.
     List<Explanation.Answer> answers() {
@@ -33,30 +33,30 @@ record SlowestAnswer(Situation situation, Term next, FreezeAnswers ballots) {
     /// Describes the nodes that had not promised at the timeout, or else the last promise and its longest step.
     @Nullable
     String last() {
-        List<NodeId> silent = Stream.concat(ballots.missing().stream(), ballots.alive().stream())
+        List<NodeId> silent = Stream.concat(responses.missing().stream(), responses.alive().stream())
                 .toList();
         if (!silent.isEmpty()) {
             return silent.stream().map(situation::name).collect(Collectors.joining(", "))
                     + " (no promise before the election timeout)";
         }
         return answers().reversed().stream()
-                .filter(answer -> ballots.promised().isEmpty() || ballots.isStandby(answer.node()))
+                .filter(answer -> responses.promised().isEmpty() || responses.isStandby(answer.node()))
                 .findFirst()
-                .flatMap(this::words)
+                .flatMap(this::describe)
                 .orElse(null);
     }
 
-    private Optional<String> words(Explanation.Answer answer) {
-        return frozen().map(since -> {
+    private Optional<String> describe(Explanation.Answer answer) {
+        return frozenMillis().map(since -> {
             String took = answer.name() + ", " + (answer.readMillis() - since) + " ms";
             return answer.steps().entrySet().stream()
                     .max(Map.Entry.<String, Long>comparingByValue().thenComparing(Map.Entry.comparingByKey()))
-                    .map(longest -> took + ", of which " + longest.getValue() + " ms: " + words(longest.getKey()))
+                    .map(longest -> took + ", of which " + longest.getValue() + " ms: " + describe(longest.getKey()))
                     .orElse(took);
         });
     }
 
-    private static String words(String step) {
+    private static String describe(String step) {
         return Stream.of(FreezeAnswer.Step.values())
                 .filter(known -> known.key().equals(step))
                 .map(FreezeAnswer.Step::words)
@@ -85,7 +85,7 @@ record SlowestAnswer(Situation situation, Term next, FreezeAnswers ballots) {
         }
         if (!steps.isEmpty()) {
             long own = ownMillis(steps);
-            frozen().ifPresent(since -> steps.put(Explanation.Answer.BUS, Math.max(0, read - since - own)));
+            frozenMillis().ifPresent(since -> steps.put(Explanation.Answer.BUS, Math.max(0, read - since - own)));
         }
         return steps;
     }
@@ -97,7 +97,7 @@ record SlowestAnswer(Situation situation, Term next, FreezeAnswers ballots) {
                 .sum();
     }
 
-    private Optional<Long> frozen() {
+    private Optional<Long> frozenMillis() {
         return Optional.ofNullable(new PhaseTimes(situation).soFar().get("frozen"));
     }
 }

@@ -17,8 +17,8 @@ public record LeaseExtension(Situation situation) {
     /// Whether neither Kafka nor the electable standbys together can renew the lease (rules L1, L2).
     public boolean haveFullRenewalsEnded() {
         LeaseHistory history = situation.state().leaseHistory();
-        return situation.lease().isOver()
-                && (history.isBusOnly()
+        return situation.lease().hasEnded()
+                && (history.isKafkaOnly()
                         || promised().stream()
                                 .filter(member -> situation.isServer(member.node()))
                                 .anyMatch(history::neededGrantOf));

@@ -20,8 +20,8 @@ public record LeaseTermsUpdate(Situation situation) {
         ClusterPolicy.Lease next = new ClusterPolicy.Lease(
                 situation.rules().leaseGrace().toMillis(), witnesses(), standalone(current), acknowledged(current));
         if (!next.equals(current)) {
-            draft.bind(view.policy().with(next));
-            draft.phase(view.phase(), new DecisionBuilder.Why(Reason.LEASE_TERMS_CHANGED, describe(next)));
+            draft.setPolicy(view.policy().with(next));
+            draft.phase(view.phase(), new DecisionBuilder.Justification(Reason.LEASE_TERMS_CHANGED, describe(next)));
         }
     }
 
@@ -65,15 +65,15 @@ public record LeaseTermsUpdate(Situation situation) {
         if (situation.view().policy().leaseTerms().witnesses().contains(witness)) {
             return situation
                     .of(situation.primary())
-                    .heard()
+                    .lastHeartbeat()
                     .filter(heard -> situation
                                     .evidence()
                                     .silence(witness, heard.at())
-                                    .compareTo(situation.rules().standbySilence())
+                                    .compareTo(situation.rules().standbySilenceTimeout())
                             >= 0)
                     .isEmpty();
         }
-        return situation.isHeard(witness)
+        return situation.isReporting(witness)
                 && situation
                         .of(witness)
                         .heartbeat()

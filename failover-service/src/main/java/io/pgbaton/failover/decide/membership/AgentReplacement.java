@@ -21,9 +21,9 @@ public final class AgentReplacement {
 
     /// Returns the profile of the agent that takes over `member`, if there is one.
     static Optional<NodeProfile> of(Situation situation, ClusterView.Member member) {
-        boolean leads = situation.view().isPrimary(member.node());
-        boolean elects = situation.view().phase() instanceof Phase.Freezing;
-        return successor(situation, member).filter(next -> !leads || (elects && isLeaseGone(situation, member, next)));
+        boolean isPrimary = situation.view().isPrimary(member.node());
+        boolean electionOpen = situation.view().phase() instanceof Phase.Freezing;
+        return successor(situation, member).filter(next -> !isPrimary || (electionOpen && isLeaseGone(situation, member, next)));
     }
 
     /// Whether a new election would find a new agent on the lost primary's host.
@@ -40,9 +40,9 @@ public final class AgentReplacement {
         boolean silent = situation
                         .evidence()
                         .silence(member.node(), situation.moment())
-                        .compareTo(situation.rules().silence())
+                        .compareTo(situation.rules().silenceTimeout())
                 >= 0;
-        return node.secondAgentNow(situation.moment())
+        return node.activeSecondAgent(situation.moment())
                 .flatMap(SecondAgent::profile)
                 .filter(_ -> silent)
                 .filter(profile -> profile.installation() != null)
@@ -58,7 +58,7 @@ public final class AgentReplacement {
                 .address()
                 .forPeers()
                 .equals(primary.profile().address().forPeers());
-        return situation.lease().isOverForCertain()
+        return situation.lease().hasCertainlyEnded()
                 || (extension.haveFullRenewalsEnded()
                         && !extension.mayHoldMajority()
                         && (sameAddress || !extension.mayRunStandalone()));

@@ -5,7 +5,7 @@ import io.pgbaton.contracts.decision.StandingOrders;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.report.NodeProfile;
 import io.pgbaton.failover.decide.state.Situation;
-import io.pgbaton.failover.evidence.Condition;
+import io.pgbaton.failover.evidence.NodeCondition;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -13,27 +13,27 @@ import org.jspecify.annotations.Nullable;
 /// Chooses the upstream of a cascaded standby (repmgr's `upstream_node_id`): the configured upstream while that
 /// node is streaming, and otherwise the primary. A cascaded standby is not electable, because its upstream always
 /// has at least as much WAL.
-public record Cascade(Situation situation) {
+public record CascadingReplication(Situation situation) {
 
     /// A reconnecting WAL receiver or a restarting agent must not move the downstream standbys.
-    private static final Duration GONE_FOR = Duration.ofSeconds(5);
+    private static final Duration MIN_OUTAGE = Duration.ofSeconds(5);
 
     /// Each move costs a reconnection, and an upstream that has just recovered may fail again.
-    private static final Duration BACK_FOR = Duration.ofSeconds(30);
+    private static final Duration MIN_STABLE_TIME = Duration.ofSeconds(30);
 
     @Nullable
     NodeId upstreamOf(ClusterView.Member member, NodeProfile profile) {
-        NodeId present = member.upstream();
-        if (present == null) {
+        NodeId current = member.upstream();
+        if (current == null) {
             return null;
         }
-        return wanted(member, profile)
-                .filter(node -> node.equals(present) ? !situation.hasLeftPrimary(node, GONE_FOR) : isBack(node))
+        return configuredUpstream(member, profile)
+                .filter(node -> node.equals(current) ? !situation.isDetached(node, MIN_OUTAGE) : isStable(node))
                 .orElse(situation.primary());
     }
 
     /// An operator's request overrides the configuration. An unregistered or stopped node is never an upstream.
-    private Optional<NodeId> wanted(ClusterView.Member member, NodeProfile profile) {
+    private Optional<NodeId> configuredUpstream(ClusterView.Member member, NodeProfile profile) {
         StandingOrders orders = situation.orders();
         Optional<NodeId> named = orders.courseOf(member.node())
                 .map(course -> Optional.ofNullable(course.upstream()))
@@ -47,7 +47,7 @@ public record Cascade(Situation situation) {
 
     /// Returns why `node` cannot stream from `upstream` at the moment, or null if it can.
     @Nullable
-    public String against(NodeId node, NodeId upstream) {
+    public String objection(NodeId node, NodeId upstream) {
         String name = situation.name(upstream);
         if (!situation.isServer(upstream) || upstream.equals(node)) {
             return "node " + upstream + " is not another server of this cluster";
@@ -58,7 +58,7 @@ public record Cascade(Situation situation) {
         if (!leadsToPrimary(upstream, node)) {
             return name + " streams from " + situation.name(node) + ", so this would create a replication cycle";
         }
-        boolean streams = situation.isHeard(upstream) && situation.of(upstream).is(Condition.STREAMING);
+        boolean streams = situation.isReporting(upstream) && situation.of(upstream).is(NodeCondition.STREAMING);
         return streams ? null : name + " is not streaming";
     }
 
@@ -77,13 +77,13 @@ public record Cascade(Situation situation) {
         return false;
     }
 
-    private boolean isBack(NodeId node) {
-        return situation.isHeard(node)
+    private boolean isStable(NodeId node) {
+        return situation.isReporting(node)
                 && situation
                         .of(node)
-                        .heard()
-                        .filter(heard -> heard.condition() == Condition.STREAMING)
-                        .filter(heard -> heard.lasted(situation.moment()).compareTo(BACK_FOR) >= 0)
+                        .lastHeartbeat()
+                        .filter(last -> last.condition() == NodeCondition.STREAMING)
+                        .filter(last -> last.lasted(situation.moment()).compareTo(MIN_STABLE_TIME) >= 0)
                         .isPresent();
     }
 }

@@ -6,7 +6,7 @@ import io.pgbaton.contracts.id.RequestId;
 import io.pgbaton.failover.decide.result.DecisionBuilder;
 import io.pgbaton.failover.decide.state.Milestone;
 import io.pgbaton.failover.decide.state.Situation;
-import io.pgbaton.failover.evidence.Condition;
+import io.pgbaton.failover.evidence.NodeCondition;
 import io.pgbaton.failover.evidence.LastHeartbeat;
 import java.time.Duration;
 import java.util.Optional;
@@ -17,14 +17,14 @@ import org.jspecify.annotations.Nullable;
 public final class FollowCommands {
 
     /// Gives an agent time to follow the view on its own first.
-    private static final Duration PATIENCE = Duration.ofSeconds(3);
+    private static final Duration CORRECTION_DELAY = Duration.ofSeconds(3);
 
-    private static final Duration FOLLOW_AGAIN = Duration.ofSeconds(5);
-    private static final Duration REJOIN_AGAIN = Duration.ofSeconds(10);
+    private static final Duration FOLLOW_RESEND_INTERVAL = Duration.ofSeconds(5);
+    private static final Duration REJOIN_RESEND_INTERVAL = Duration.ofSeconds(10);
 
     private FollowCommands() {}
 
-    public enum Way {
+    public enum Method {
         /// The server is running as a standby and only needs to connect to its upstream.
         FOLLOW,
         /// The server is down or was the primary, and may need a rewind (rule R2).
@@ -32,24 +32,24 @@ public final class FollowCommands {
     }
 
     /// Does nothing for a node that an operator has stopped.
-    public static void direct(Situation situation, DecisionBuilder draft, NodeId node, Way way) {
-        direct(situation, draft, node, way, null);
+    public static void send(Situation situation, DecisionBuilder draft, NodeId node, Method method) {
+        send(situation, draft, node, method, null);
     }
 
     /// Sends the rejoin command for an operator's `request`.
     public static void rejoin(Situation situation, DecisionBuilder draft, NodeId node, RequestId request) {
-        direct(situation, draft, node, Way.REJOIN, request);
+        send(situation, draft, node, Method.REJOIN, request);
     }
 
-    private static void direct(
-            Situation situation, DecisionBuilder draft, NodeId node, Way way, @Nullable RequestId request) {
+    private static void send(
+            Situation situation, DecisionBuilder draft, NodeId node, Method method, @Nullable RequestId request) {
         if (situation.orders().resting().contains(node)) {
             return;
         }
         var cluster = situation.view().cluster();
         var term = situation.view().term();
         NodeId upstream = situation.upstreamOf(node);
-        switch (way) {
+        switch (method) {
             case FOLLOW -> {
                 draft.mark(Milestone.of(Milestone.Kind.FOLLOW_SENT, node));
                 draft.command(version -> new Decision.Follow(cluster, version, term, node, upstream));
@@ -62,7 +62,7 @@ public final class FollowCommands {
         }
     }
 
-    public static boolean needsRejoin(Condition condition) {
+    public static boolean needsRejoin(NodeCondition condition) {
         return switch (condition) {
             case WRITABLE, DOWN -> true;
             case STREAMING, DETACHED, BUSY, EMPTY, WITNESS -> false;
@@ -70,52 +70,52 @@ public final class FollowCommands {
     }
 
     static void correct(Situation situation, DecisionBuilder draft, NodeId node) {
-        if (!situation.isHeard(node)) {
+        if (!situation.isReporting(node)) {
             return;
         }
-        LastHeartbeat heard = situation.of(node).heard().orElseThrow();
-        if (heard.lasted(situation.moment()).compareTo(PATIENCE) < 0 || !situation.phaseLasted(PATIENCE)) {
+        LastHeartbeat last = situation.of(node).lastHeartbeat().orElseThrow();
+        if (last.lasted(situation.moment()).compareTo(CORRECTION_DELAY) < 0 || !situation.phaseLasted(CORRECTION_DELAY)) {
             return;
         }
-        wayBack(situation, heard)
-                .filter(way -> situation.isDue(lastSent(way, node), again(way)))
-                .ifPresent(way -> direct(situation, draft, node, way));
+        requiredMethod(situation, last)
+                .filter(method -> situation.isDue(lastSent(method, node), resendInterval(method)))
+                .ifPresent(method -> send(situation, draft, node, method));
     }
 
-    private static Optional<Way> wayBack(Situation situation, LastHeartbeat heard) {
-        return switch (heard.condition()) {
-            case WRITABLE, DOWN -> Optional.of(Way.REJOIN);
-            case DETACHED -> Optional.of(Way.FOLLOW);
+    private static Optional<Method> requiredMethod(Situation situation, LastHeartbeat last) {
+        return switch (last.condition()) {
+            case WRITABLE, DOWN -> Optional.of(Method.REJOIN);
+            case DETACHED -> Optional.of(Method.FOLLOW);
             case STREAMING ->
-                streamsElsewhere(situation, heard) || isUnderOlderTerm(situation, heard)
-                        ? Optional.of(Way.FOLLOW)
+                streamsElsewhere(situation, last) || isUnderOlderTerm(situation, last)
+                        ? Optional.of(Method.FOLLOW)
                         : Optional.empty();
             case BUSY, EMPTY, WITNESS -> Optional.empty();
         };
     }
 
-    private static boolean streamsElsewhere(Situation situation, LastHeartbeat heard) {
-        return heard.upstream()
+    private static boolean streamsElsewhere(Situation situation, LastHeartbeat last) {
+        return last.upstream()
                 .filter(upstream ->
-                        !upstream.equals(situation.upstreamOf(heard.heartbeat().node())))
+                        !upstream.equals(situation.upstreamOf(last.heartbeat().node())))
                 .isPresent();
     }
 
-    private static boolean isUnderOlderTerm(Situation situation, LastHeartbeat heard) {
-        return situation.view().term().isAbove(heard.heartbeat().standing().term());
+    private static boolean isUnderOlderTerm(Situation situation, LastHeartbeat last) {
+        return situation.view().term().isAbove(last.heartbeat().standing().term());
     }
 
-    private static Milestone lastSent(Way way, NodeId node) {
-        return switch (way) {
+    private static Milestone lastSent(Method method, NodeId node) {
+        return switch (method) {
             case FOLLOW -> Milestone.of(Milestone.Kind.FOLLOW_SENT, node);
             case REJOIN -> Milestone.of(Milestone.Kind.REJOIN_SENT, node);
         };
     }
 
-    private static Duration again(Way way) {
-        return switch (way) {
-            case FOLLOW -> FOLLOW_AGAIN;
-            case REJOIN -> REJOIN_AGAIN;
+    private static Duration resendInterval(Method method) {
+        return switch (method) {
+            case FOLLOW -> FOLLOW_RESEND_INTERVAL;
+            case REJOIN -> REJOIN_RESEND_INTERVAL;
         };
     }
 }

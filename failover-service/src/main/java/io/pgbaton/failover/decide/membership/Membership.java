@@ -11,7 +11,7 @@ import io.pgbaton.contracts.report.Role;
 import io.pgbaton.failover.decide.result.DecisionBuilder;
 import io.pgbaton.failover.decide.result.EventDraft;
 import io.pgbaton.failover.decide.state.Situation;
-import io.pgbaton.failover.evidence.Condition;
+import io.pgbaton.failover.evidence.NodeCondition;
 import io.pgbaton.failover.evidence.LastHeartbeat;
 import io.pgbaton.failover.evidence.NodeEvidence;
 import java.time.Duration;
@@ -26,11 +26,11 @@ import java.util.Optional;
 public final class Membership {
 
     /// A reconnecting WAL receiver or a restarting agent must not cause a new view version.
-    static final Duration STRAYED_FOR = Duration.ofSeconds(5);
+    static final Duration MIN_DETACHED_TIME = Duration.ofSeconds(5);
 
     private final Situation situation;
     private final DecisionBuilder draft;
-    private final List<DecisionBuilder.Why> changes = new ArrayList<>();
+    private final List<DecisionBuilder.Justification> changes = new ArrayList<>();
 
     private Membership(Situation situation, DecisionBuilder draft) {
         this.situation = situation;
@@ -43,7 +43,7 @@ public final class Membership {
                 .filter(membership::stays)
                 .map(membership::current)
                 .toList());
-        members.addAll(membership.newcomers());
+        members.addAll(membership.newMembers());
         membership.write(members);
     }
 
@@ -53,13 +53,13 @@ public final class Membership {
         boolean needed = !situation.orders().unregistered().contains(node)
                 || member.electable()
                 || situation.view().isPrimary(node)
-                || situation.confirming().stream().anyMatch(set -> set.has(node))
+                || situation.synchronousSets().stream().anyMatch(set -> set.has(node))
                 || situation.view().members().stream().anyMatch(other -> node.equals(other.upstream()));
         if (!needed) {
             boolean witness = member.profile().kind() == NodeProfile.Kind.WITNESS;
             String name = member.profile().name();
-            changes.add(new DecisionBuilder.Why(Reason.NODE_UNREGISTERED, name + " left the cluster"));
-            draft.tell(EventDraft.of(
+            changes.add(new DecisionBuilder.Justification(Reason.NODE_UNREGISTERED, name + " left the cluster"));
+            draft.emit(EventDraft.of(
                             witness ? EventKind.WITNESS_UNREGISTER : EventKind.STANDBY_UNREGISTER,
                             name + " was removed from the cluster")
                     .about(node)
@@ -70,7 +70,7 @@ public final class Membership {
 
     /// Makes standbys electable that return during a promotion and are bound to its term. They can be chosen if the
     /// promotion fails (rule F9).
-    public static void welcomeDuringPromotion(Situation situation, DecisionBuilder draft) {
+    public static void updateDuringPromotion(Situation situation, DecisionBuilder draft) {
         Membership membership = new Membership(situation, draft);
         membership.write(situation.view().members().stream()
                 .map(membership::boundToThisTerm)
@@ -78,20 +78,20 @@ public final class Membership {
     }
 
     /// Hands over nodes whose agent was replaced (rule D2), unless this decision already changes the view.
-    public static void succeed(Situation situation, DecisionBuilder draft) {
+    public static void replaceAgents(Situation situation, DecisionBuilder draft) {
         if (!draft.hasChange()) {
             Membership membership = new Membership(situation, draft);
             membership.write(situation.view().members().stream()
-                    .map(membership::succeeded)
+                    .map(membership::withReplacedAgent)
                     .toList());
         }
     }
 
-    private ClusterView.Member succeeded(ClusterView.Member member) {
+    private ClusterView.Member withReplacedAgent(ClusterView.Member member) {
         return AgentReplacement.of(situation, member)
                 .map(successor -> {
                     String name = member.profile().name();
-                    changes.add(new DecisionBuilder.Why(
+                    changes.add(new DecisionBuilder.Justification(
                             Reason.NODE_CHANGED, name + " has a new agent, which replaces the previous one"));
                     // keep the name, since the new one may be in use; it is updated when there is a primary again
                     NodeProfile profile = new NodeProfile(
@@ -111,19 +111,19 @@ public final class Membership {
         if (changes.isEmpty()) {
             return;
         }
-        List<String> said =
-                changes.stream().map(DecisionBuilder.Why::explanation).toList();
-        draft.members(members, new DecisionBuilder.Why(changes.getFirst().reason(), String.join("; ", said)));
+        List<String> explanations =
+                changes.stream().map(DecisionBuilder.Justification::explanation).toList();
+        draft.members(members, new DecisionBuilder.Justification(changes.getFirst().reason(), String.join("; ", explanations)));
     }
 
     private ClusterView.Member current(ClusterView.Member member) {
         NodeProfile profile = profileNow(member);
         if (!profile.equals(member.profile())) {
-            changes.add(new DecisionBuilder.Why(Reason.NODE_CHANGED, profile.name() + " has a new configuration"));
+            changes.add(new DecisionBuilder.Justification(Reason.NODE_CHANGED, profile.name() + " has a new configuration"));
         }
-        NodeId upstream = new Cascade(situation).upstreamOf(member, profile);
+        NodeId upstream = new CascadingReplication(situation).upstreamOf(member, profile);
         if (upstream != null && !upstream.equals(member.upstream())) {
-            changes.add(new DecisionBuilder.Why(
+            changes.add(new DecisionBuilder.Justification(
                     Reason.UPSTREAM_CHANGED,
                     profile.name() + " changes its upstream to " + situation.name(upstream) + ""));
         }
@@ -135,10 +135,10 @@ public final class Membership {
         return new ClusterView.Member(member.node(), profile, electable, upstream);
     }
 
-    private static DecisionBuilder.Why electability(String name, boolean electable) {
+    private static DecisionBuilder.Justification electability(String name, boolean electable) {
         return electable
-                ? new DecisionBuilder.Why(Reason.NODE_ELECTABLE, name + " is electable")
-                : new DecisionBuilder.Why(Reason.NODE_NOT_ELECTABLE, name + " is not electable at the moment");
+                ? new DecisionBuilder.Justification(Reason.NODE_ELECTABLE, name + " is electable")
+                : new DecisionBuilder.Justification(Reason.NODE_NOT_ELECTABLE, name + " is not electable at the moment");
     }
 
     /// Keeps the existing profile of a node with two agents, which would otherwise alternate between theirs.
@@ -148,16 +148,16 @@ public final class Membership {
                 ? member.profile()
                 : AgentReplacement.of(situation, member)
                         .or(node::described)
-                        .filter(described -> mayBeCalled(described, member))
+                        .filter(described -> mayUseName(described, member))
                         .orElse(member.profile());
     }
 
-    private boolean mayBeCalled(NodeProfile described, ClusterView.Member member) {
-        return NodeName.same(described.name(), member.profile().name()) || isFree(described.name(), member.node());
+    private boolean mayUseName(NodeProfile described, ClusterView.Member member) {
+        return NodeName.same(described.name(), member.profile().name()) || isNameFree(described.name(), member.node());
     }
 
     /// Node names must be unique, because `synchronous_standby_names` and operators identify standbys by name.
-    private boolean isFree(String name, NodeId node) {
+    private boolean isNameFree(String name, NodeId node) {
         return situation.view().members().stream()
                 .noneMatch(other -> !other.node().equals(node)
                         && NodeName.same(other.profile().name(), name));
@@ -168,39 +168,39 @@ public final class Membership {
             return true;
         }
         NodeEvidence node = situation.of(member.node());
-        boolean mayEver =
+        boolean promotable =
                 profile.kind() == NodeProfile.Kind.SERVER && profile.election().priority() > 0;
-        boolean ordered = situation.orders().unregistered().contains(member.node())
+        boolean excludedByOperator = situation.orders().unregistered().contains(member.node())
                 || situation.orders().resting().contains(member.node());
-        if (!mayEver || ordered || node.isDuplicate(situation.moment())) {
+        if (!promotable || excludedByOperator || node.isDuplicate(situation.moment())) {
             return false;
         }
         if (member.electable()) {
-            return !hasStrayed(member.node());
+            return !isDetached(member.node());
         }
-        return node.heard().filter(this::followsThisReign).isPresent() && situation.isHeard(member.node());
+        return node.lastHeartbeat().filter(this::followsCurrentPrimary).isPresent() && situation.isReporting(member.node());
     }
 
-    private boolean followsThisReign(LastHeartbeat heard) {
-        Heartbeat heartbeat = heard.heartbeat();
-        boolean here = heard.upstream().filter(situation.primary()::equals).isPresent();
-        return heard.condition() == Condition.STREAMING
-                && here
+    private boolean followsCurrentPrimary(LastHeartbeat last) {
+        Heartbeat heartbeat = last.heartbeat();
+        boolean followsPrimary = last.upstream().filter(situation.primary()::equals).isPresent();
+        return last.condition() == NodeCondition.STREAMING
+                && followsPrimary
                 && isOfThisSystem(heartbeat)
                 && heartbeat.standing().term().isAtLeast(situation.view().term());
     }
 
     /// Whether the standby has been silent or detached for long while the primary is healthy. No standby can stream
     /// from an unhealthy primary.
-    private boolean hasStrayed(NodeId node) {
-        boolean primaryWell = situation.of(situation.primary()).is(Condition.WRITABLE)
-                && situation.phaseLasted(STRAYED_FOR)
+    private boolean isDetached(NodeId node) {
+        boolean primaryHealthy = situation.of(situation.primary()).is(NodeCondition.WRITABLE)
+                && situation.phaseLasted(MIN_DETACHED_TIME)
                 && situation
                                 .evidence()
                                 .silence(situation.primary(), situation.moment())
                                 .compareTo(situation.rules().lease().dividedBy(2))
                         < 0;
-        return primaryWell && situation.hasLeftPrimary(node, STRAYED_FOR);
+        return primaryHealthy && situation.isDetached(node, MIN_DETACHED_TIME);
     }
 
     private boolean isOfThisSystem(Heartbeat heartbeat) {
@@ -208,22 +208,22 @@ public final class Membership {
                 && heartbeat.server().systemId().equals(situation.view().reign().systemId());
     }
 
-    private List<ClusterView.Member> newcomers() {
+    private List<ClusterView.Member> newMembers() {
         return situation.evidence().nodes().values().stream()
                 .filter(node -> situation.view().member(node.node()).isEmpty())
                 .filter(node -> !situation.orders().unregistered().contains(node.node()))
                 .filter(node -> !node.isDuplicate(situation.moment()))
                 .sorted(Comparator.comparing(NodeEvidence::node))
-                .flatMap(node -> welcome(node).stream())
+                .flatMap(node -> admit(node).stream())
                 .toList();
     }
 
-    private Optional<ClusterView.Member> welcome(NodeEvidence node) {
-        if (node.described().isEmpty() || node.heartbeat().isEmpty() || !situation.isHeard(node.node())) {
+    private Optional<ClusterView.Member> admit(NodeEvidence node) {
+        if (node.described().isEmpty() || node.heartbeat().isEmpty() || !situation.isReporting(node.node())) {
             return Optional.empty();
         }
         NodeProfile profile = node.described().orElseThrow();
-        if (!isFree(profile.name(), node.node())) {
+        if (!isNameFree(profile.name(), node.node())) {
             return Optional.empty();
         }
         Heartbeat heartbeat = node.heartbeat().orElseThrow();
@@ -231,15 +231,15 @@ public final class Membership {
         if (!witness && !(heartbeat.servesAs(Role.STANDBY) && isOfThisSystem(heartbeat))) {
             return Optional.empty();
         }
-        changes.add(new DecisionBuilder.Why(Reason.NODE_REGISTERED, profile.name() + " joined the cluster"));
+        changes.add(new DecisionBuilder.Justification(Reason.NODE_REGISTERED, profile.name() + " joined the cluster"));
         String details = profile.name() + (witness ? " joined as a witness" : " joined as a standby");
-        draft.tell(EventDraft.of(witness ? EventKind.WITNESS_REGISTER : EventKind.STANDBY_REGISTER, details)
+        draft.emit(EventDraft.of(witness ? EventKind.WITNESS_REGISTER : EventKind.STANDBY_REGISTER, details)
                 .about(node.node())
                 .because(Reason.NODE_REGISTERED)
                 .with(primary()));
         if (!witness) {
             // following this view binds the standby to the term and makes it electable (rule M2)
-            FollowCommands.direct(situation, draft, node.node(), FollowCommands.Way.FOLLOW);
+            FollowCommands.send(situation, draft, node.node(), FollowCommands.Method.FOLLOW);
         }
         return Optional.of(new ClusterView.Member(node.node(), profile, false, witness ? null : situation.primary()));
     }
@@ -263,7 +263,7 @@ public final class Membership {
                 && !situation.view().isPrimary(member.node())
                 && member.profile().kind() == NodeProfile.Kind.SERVER
                 && member.profile().election().priority() > 0
-                && situation.isHeard(member.node())
+                && situation.isReporting(member.node())
                 && situation.of(member.node()).heartbeat().filter(this::isBound).isPresent();
         if (!bound) {
             return member;
@@ -275,7 +275,7 @@ public final class Membership {
     private boolean isBound(Heartbeat heartbeat) {
         return heartbeat.servesAs(Role.STANDBY)
                 && isOfThisSystem(heartbeat)
-                && situation.hasFollowedTheLast(heartbeat)
+                && situation.hasFollowedLastPrimary(heartbeat)
                 && heartbeat.standing().promised().isAtLeast(situation.view().term());
     }
 }

@@ -26,111 +26,111 @@ public final class RefusedAgents {
         this.draft = draft;
     }
 
-    public void look() {
+    public void check() {
         situation.evidence().nodes().values().forEach(node -> {
-            lookForTwins(node);
-            lookForAnotherSystem(node);
-            lookForNamesake(node);
+            checkDuplicateId(node);
+            checkSystemId(node);
+            checkDuplicateName(node);
         });
     }
 
     /// A node cannot join with, or be renamed to, the name of another member.
-    private void lookForNamesake(NodeEvidence node) {
-        Milestone told = Milestone.of(Milestone.Kind.NAMESAKE, node.node());
-        Optional<ClusterView.Member> namesake = node.described()
+    private void checkDuplicateName(NodeEvidence node) {
+        Milestone emitted = Milestone.of(Milestone.Kind.DUPLICATE_NAME, node.node());
+        Optional<ClusterView.Member> sameName = node.described()
                 .flatMap(profile -> situation.view().members().stream()
                         .filter(other -> !other.node().equals(node.node()))
                         .filter(other -> NodeName.same(other.profile().name(), profile.name()))
                         .findFirst());
-        if (namesake.isPresent() && !situation.isMarked(told)) {
+        if (sameName.isPresent() && !situation.isMarked(emitted)) {
             refuse(
                     node,
                     Reason.DUPLICATE_NODE,
-                    "namesake of " + namesake.get().node() + spoken(node),
+                    "namesake of " + sameName.get().node() + bootSuffix(node),
                     "Node " + node.node() + " uses the name "
-                            + namesake.get().profile().name() + ", which belongs to node "
-                            + namesake.get().node() + ". Give it a unique node_name.");
-            draft.mark(told);
-        } else if (namesake.isEmpty() && situation.isMarked(told)) {
-            draft.clear(told);
+                            + sameName.get().profile().name() + ", which belongs to node "
+                            + sameName.get().node() + ". Give it a unique node_name.");
+            draft.mark(emitted);
+        } else if (sameName.isEmpty() && situation.isMarked(emitted)) {
+            draft.clear(emitted);
         }
     }
 
-    private void lookForTwins(NodeEvidence node) {
-        Milestone told = Milestone.of(Milestone.Kind.DUPLICATED, node.node());
+    private void checkDuplicateId(NodeEvidence node) {
+        Milestone emitted = Milestone.of(Milestone.Kind.DUPLICATED, node.node());
         // an old description that is read again does not prove that the agent is running
         Optional<SecondAgent> secondAgent =
-                node.secondAgentNow(situation.moment()).filter(second -> second.heartbeat() != null);
+                node.activeSecondAgent(situation.moment()).filter(describeSecondAgent -> describeSecondAgent.heartbeat() != null);
         boolean duplicate = secondAgent.isPresent() || node.isDuplicate(situation.moment());
-        if (duplicate && !situation.isMarked(told)) {
+        if (duplicate && !situation.isMarked(emitted)) {
             refuse(
                     node,
                     Reason.DUPLICATE_NODE,
-                    "second agent " + secondAgent.map(RefusedAgents::who).orElseGet(() -> spoken(node)),
+                    "second agent " + secondAgent.map(RefusedAgents::installationOf).orElseGet(() -> bootSuffix(node)),
                     secondAgent
-                            .map(second -> second(node, second))
+                            .map(describeSecondAgent -> describeSecondAgent(node, describeSecondAgent))
                             .orElse("Two agents use node ID " + node.node() + ". Stop the incorrect one."));
-            draft.mark(told);
-        } else if (!duplicate && situation.isMarked(told)) {
-            draft.clear(told);
+            draft.mark(emitted);
+        } else if (!duplicate && situation.isMarked(emitted)) {
+            draft.clear(emitted);
         }
     }
 
-    private String second(NodeEvidence node, SecondAgent secondAgent) {
+    private String describeSecondAgent(NodeEvidence node, SecondAgent secondAgent) {
         String where = secondAgent
                 .profile()
                 .map(profile -> " at " + profile.address().url() + "")
                 .orElse("");
-        String inForce = situation
+        String registered = situation
                 .view()
                 .member(node.node())
                 .map(member -> " (" + member.profile().address().url() + ")")
                 .orElse("");
         return "A second agent" + where + " uses node ID " + node.node() + " of "
-                + situation.name(node.node()) + inForce
+                + situation.name(node.node()) + registered
                 + " and is ignored. Stop it, or give it a unique node_id.";
     }
 
-    private void lookForAnotherSystem(NodeEvidence node) {
+    private void checkSystemId(NodeEvidence node) {
         SystemId expected = situation.view().reign().systemId();
         Optional<SystemId> reported = node.systemId();
         if (expected == null || reported.isEmpty()) {
             return;
         }
-        Milestone told = Milestone.of(Milestone.Kind.MISMATCHED, node.node());
+        Milestone emitted = Milestone.of(Milestone.Kind.MISMATCHED, node.node());
         boolean differs = !reported.get().equals(expected);
-        if (differs && !situation.isMarked(told)) {
+        if (differs && !situation.isMarked(emitted)) {
             refuse(
                     node,
                     Reason.SYSTEM_ID_MISMATCH,
-                    "system " + reported.get() + spoken(node),
+                    "system " + reported.get() + bootSuffix(node),
                     situation.name(node.node()) + " has a data directory with system identifier " + reported.get()
                             + ", but the cluster's is " + expected + ". Clone the node or correct its configuration.");
-            draft.mark(told);
-        } else if (!differs && situation.isMarked(told)) {
-            draft.clear(told);
+            draft.mark(emitted);
+        } else if (!differs && situation.isMarked(emitted)) {
+            draft.clear(emitted);
         }
     }
 
     /// Identifies the agent across restarts.
-    private static String who(SecondAgent secondAgent) {
+    private static String installationOf(SecondAgent secondAgent) {
         String boot = Optional.ofNullable(secondAgent.heartbeat())
                 .map(heartbeat -> heartbeat.beat().boot())
                 .orElse("");
         return Boot.of(boot).map(Boot::installation).orElse(boot);
     }
 
-    private static String spoken(NodeEvidence node) {
+    private static String bootSuffix(NodeEvidence node) {
         return node.heartbeat().map(heartbeat -> " " + heartbeat.beat().boot()).orElse("");
     }
 
     /// `occurrence` distinguishes one refused agent from the next, because the view version may not change for
     /// months.
-    private void refuse(NodeEvidence node, Reason reason, String which, String details) {
-        draft.tell(EventDraft.of(EventKind.AGENT_REFUSED, details)
+    private void refuse(NodeEvidence node, Reason reason, String occurrence, String details) {
+        draft.emit(EventDraft.of(EventKind.AGENT_REFUSED, details)
                 .failed()
                 .about(node.node())
                 .because(reason)
-                .occurring(which));
+                .withOccurrence(occurrence));
     }
 }

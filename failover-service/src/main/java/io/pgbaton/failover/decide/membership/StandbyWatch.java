@@ -8,80 +8,80 @@ import io.pgbaton.failover.decide.result.DecisionBuilder;
 import io.pgbaton.failover.decide.result.EventDraft;
 import io.pgbaton.failover.decide.state.Milestone;
 import io.pgbaton.failover.decide.state.Situation;
-import io.pgbaton.failover.evidence.Condition;
+import io.pgbaton.failover.evidence.NodeCondition;
 import io.pgbaton.failover.evidence.LastHeartbeat;
 import java.time.Duration;
 
 /// Emits one event when a standby goes down and one when it recovers.
-public final class StandbyWatch {
+public final class StandbyHealthEvents {
 
-    private static final Duration DOWN_FOR = Duration.ofSeconds(3);
-    private static final Duration UP_FOR = Duration.ofSeconds(1);
+    private static final Duration MIN_DOWN_TIME = Duration.ofSeconds(3);
+    private static final Duration MIN_UP_TIME = Duration.ofSeconds(1);
 
     private final Situation situation;
     private final DecisionBuilder draft;
 
-    public StandbyWatch(Situation situation, DecisionBuilder draft) {
+    public StandbyHealthEvents(Situation situation, DecisionBuilder draft) {
         this.situation = situation;
         this.draft = draft;
     }
 
-    public void look() {
+    public void check() {
         situation.view().members().stream()
                 .filter(member -> member.profile().kind() == NodeProfile.Kind.SERVER)
                 .filter(member -> !situation.view().isPrimary(member.node()))
                 .map(ClusterView.Member::node)
-                .forEach(this::look);
+                .forEach(this::check);
     }
 
-    private void look(NodeId node) {
+    private void check(NodeId node) {
         Milestone down = Milestone.of(Milestone.Kind.DOWN, node);
-        boolean rests = situation.orders().resting().contains(node);
-        if (!situation.isMarked(down) && isDown(node) && (!rests || isSilent(node))) {
+        boolean stoppedByOperator = situation.orders().resting().contains(node);
+        if (!situation.isMarked(down) && isDown(node) && (!stoppedByOperator || isSilent(node))) {
             draft.mark(down);
-            draft.tell(EventDraft.of(EventKind.STANDBY_FAILURE, situation.name(node) + " is down: " + whatIsWrong(node))
+            draft.emit(EventDraft.of(EventKind.STANDBY_FAILURE, situation.name(node) + " is down: " + describeFailure(node))
                     .failed()
                     .about(node)
-                    .occurring(occurrence(node)));
+                    .withOccurrence(occurrence(node)));
         } else if (situation.isMarked(down) && isUp(node)) {
             draft.clear(down);
-            draft.tell(EventDraft.of(EventKind.STANDBY_RECOVERY, situation.name(node) + " is running as a standby again")
+            draft.emit(EventDraft.of(EventKind.STANDBY_RECOVERY, situation.name(node) + " is running as a standby again")
                     .about(node)
-                    .occurring(occurrence(node)));
+                    .withOccurrence(occurrence(node)));
         }
         FollowCommands.correct(situation, draft, node);
     }
 
     private boolean isDown(NodeId node) {
-        return isSilent(node) || lastsAs(node, Condition.DOWN, DOWN_FOR);
+        return isSilent(node) || hasBeenIn(node, NodeCondition.DOWN, MIN_DOWN_TIME);
     }
 
     private boolean isUp(NodeId node) {
-        boolean runs = lastsAs(node, Condition.STREAMING, UP_FOR) || lastsAs(node, Condition.DETACHED, UP_FOR);
-        return runs && situation.isHeard(node);
+        boolean runs = hasBeenIn(node, NodeCondition.STREAMING, MIN_UP_TIME) || hasBeenIn(node, NodeCondition.DETACHED, MIN_UP_TIME);
+        return runs && situation.isReporting(node);
     }
 
     private boolean isSilent(NodeId node) {
         return situation
                         .evidence()
                         .silence(node, situation.moment())
-                        .compareTo(situation.rules().standbySilence())
+                        .compareTo(situation.rules().standbySilenceTimeout())
                 >= 0;
     }
 
-    private boolean lastsAs(NodeId node, Condition condition, Duration atLeast) {
+    private boolean hasBeenIn(NodeId node, NodeCondition condition, Duration atLeast) {
         return situation
                 .of(node)
-                .heard()
-                .filter(heard -> heard.condition() == condition)
-                .filter(heard -> heard.lasted(situation.moment()).compareTo(atLeast) >= 0)
+                .lastHeartbeat()
+                .filter(last -> last.condition() == condition)
+                .filter(last -> last.lasted(situation.moment()).compareTo(atLeast) >= 0)
                 .isPresent();
     }
 
-    private String whatIsWrong(NodeId node) {
+    private String describeFailure(NodeId node) {
         if (isSilent(node)) {
             return "no heartbeat from its agent for more than "
-                    + situation.rules().standbySilence().toMillis() + " ms";
+                    + situation.rules().standbySilenceTimeout().toMillis() + " ms";
         }
         return situation
                 .of(node)
@@ -94,7 +94,7 @@ public final class StandbyWatch {
     private String occurrence(NodeId node) {
         return situation
                 .of(node)
-                .heard()
+                .lastHeartbeat()
                 .map(LastHeartbeat::heartbeat)
                 .map(heartbeat ->
                         heartbeat.beat().boot() + "/" + heartbeat.beat().sequence())

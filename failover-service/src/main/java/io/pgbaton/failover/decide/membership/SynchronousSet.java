@@ -13,7 +13,7 @@ import io.pgbaton.failover.decide.result.DecisionBuilder;
 import io.pgbaton.failover.decide.result.EventDraft;
 import io.pgbaton.failover.decide.state.Situation;
 import io.pgbaton.failover.decide.state.SynchronousRules;
-import io.pgbaton.failover.evidence.Condition;
+import io.pgbaton.failover.evidence.NodeCondition;
 import java.util.Collection;
 import java.util.List;
 import java.util.NavigableSet;
@@ -25,49 +25,49 @@ import java.util.stream.Collectors;
 /// afterwards, so an election consults the members of every set that may be in effect.
 public final class SynchronousSet {
 
-    private static final ClusterPolicy.Synchronous NOBODY = new ClusterPolicy.Synchronous(0, List.of());
+    private static final ClusterPolicy.Synchronous EMPTY = new ClusterPolicy.Synchronous(0, List.of());
 
     /// A heartbeat lists at most this many attached standbys.
-    private static final int MOST_SHOWN = 32;
+    private static final int MAX_REPORTED_STANDBYS = 32;
 
     private final Situation situation;
     private final DecisionBuilder draft;
     private final SynchronousRules.Rule rule;
-    private final Optional<ClusterPolicy.Synchronous> inForce;
+    private final Optional<ClusterPolicy.Synchronous> current;
 
     public SynchronousSet(Situation situation, DecisionBuilder draft) {
         this.situation = situation;
         this.draft = draft;
         this.rule =
-                situation.rules().conduct().synchronous().of(situation.view().cluster());
-        this.inForce = situation.view().policy().commitsWaitFor();
+                situation.rules().options().synchronous().of(situation.view().cluster());
+        this.current = situation.view().policy().commitsWaitFor();
     }
 
     /// Updates the set while the primary is writable. A standby leaves the set when it stops being electable, which
     /// takes a sustained outage.
-    public void keep() {
-        if (!situation.of(situation.primary()).is(Condition.WRITABLE)) {
+    public void update() {
+        if (!situation.of(situation.primary()).is(NodeCondition.WRITABLE)) {
             return;
         }
-        wanted().filter(next -> !next.equals(inForce.orElse(NOBODY))).ifPresent(this::change);
+        desired().filter(next -> !next.equals(current.orElse(EMPTY))).ifPresent(this::change);
     }
 
-    private Optional<ClusterPolicy.Synchronous> wanted() {
-        NavigableSet<NodeId> fit = situation.view().members().stream()
-                .filter(this::isFit)
+    private Optional<ClusterPolicy.Synchronous> desired() {
+        NavigableSet<NodeId> eligible = situation.view().members().stream()
+                .filter(this::isEligible)
                 .map(ClusterView.Member::node)
                 .collect(Collectors.toCollection(TreeSet::new));
         return switch (rule.mode()) {
-            case OFF -> Optional.of(NOBODY);
-            case ON -> Optional.of(of(fit));
-            case STRICT -> strictly(fit);
+            case OFF -> Optional.of(EMPTY);
+            case ON -> Optional.of(of(eligible));
+            case STRICT -> strictSet(eligible);
         };
     }
 
     /// Whether strict mode would have too few synchronous standbys without this node.
-    public static boolean cannotSpare(Situation situation, NodeId node) {
+    public static boolean isIndispensable(Situation situation, NodeId node) {
         SynchronousRules.Rule rule =
-                situation.rules().conduct().synchronous().of(situation.view().cluster());
+                situation.rules().options().synchronous().of(situation.view().cluster());
         boolean waitsForIt = situation.view().policy().commitsWaitFor().stream().anyMatch(set -> set.has(node));
         long others = situation.view().members().stream()
                 .filter(member -> !member.node().equals(node))
@@ -82,20 +82,20 @@ public final class SynchronousSet {
 
     /// Strict mode starts once enough standbys are available. After that the set never shrinks below the required
     /// size, and commits wait for standbys that are down.
-    private Optional<ClusterPolicy.Synchronous> strictly(NavigableSet<NodeId> fit) {
-        boolean begun = inForce.filter(set -> set.required() > 0).isPresent();
-        if (fit.size() < rule.standbys()) {
-            if (!begun) {
+    private Optional<ClusterPolicy.Synchronous> strictSet(NavigableSet<NodeId> eligible) {
+        boolean active = current.filter(set -> set.required() > 0).isPresent();
+        if (eligible.size() < rule.standbys()) {
+            if (!active) {
                 return Optional.empty();
             }
-            inForce.stream()
+            current.stream()
                     .flatMap(set -> set.standbys().stream())
-                    .filter(node -> !situation.view().isPrimary(node) && !fit.contains(node))
-                    .limit(rule.standbys() - fit.size())
+                    .filter(node -> !situation.view().isPrimary(node) && !eligible.contains(node))
+                    .limit(rule.standbys() - eligible.size())
                     .toList()
-                    .forEach(fit::add);
+                    .forEach(eligible::add);
         }
-        return Optional.of(of(fit));
+        return Optional.of(of(eligible));
     }
 
     private static boolean mayConfirm(Situation situation, ClusterView.Member member) {
@@ -106,21 +106,21 @@ public final class SynchronousSet {
                 && situation.primary().equals(member.upstream());
     }
 
-    private boolean isFit(ClusterView.Member member) {
+    private boolean isEligible(ClusterView.Member member) {
         return mayConfirm(situation, member)
-                && (inForce.filter(set -> set.has(member.node())).isPresent()
-                        || (hasStreamedForLong(member.node()) && isShown(member)));
+                && (current.filter(set -> set.has(member.node())).isPresent()
+                        || (isStreamingSteadily(member.node()) && isAttached(member)));
     }
 
     /// Commits must never wait for a name that is ambiguous or that the primary does not list as attached.
-    private boolean isShown(ClusterView.Member member) {
+    private boolean isAttached(ClusterView.Member member) {
         String name = member.profile().name();
-        boolean alone = situation.view().members().stream()
+        boolean uniqueName = situation.view().members().stream()
                 .noneMatch(other -> !other.node().equals(member.node())
                         && NodeName.same(other.profile().name(), name));
         List<String> attached = attached();
-        boolean shown = attached.size() >= MOST_SHOWN || attached.stream().anyMatch(child -> isStream(child, name));
-        return NodeName.isUsable(name) && alone && shown;
+        boolean listed = attached.size() >= MAX_REPORTED_STANDBYS || attached.stream().anyMatch(child -> isStream(child, name));
+        return NodeName.isUsable(name) && uniqueName && listed;
     }
 
     private List<String> attached() {
@@ -140,37 +140,37 @@ public final class SynchronousSet {
                 && NodeName.same(child.substring(0, colon), name);
     }
 
-    private boolean hasStreamedForLong(NodeId node) {
-        return situation.isHeard(node)
+    private boolean isStreamingSteadily(NodeId node) {
+        return situation.isReporting(node)
                 && situation
                         .of(node)
-                        .heard()
-                        .filter(heard -> heard.condition() == Condition.STREAMING)
-                        .filter(heard -> heard.upstream()
+                        .lastHeartbeat()
+                        .filter(last -> last.condition() == NodeCondition.STREAMING)
+                        .filter(last -> last.upstream()
                                 .filter(situation.primary()::equals)
                                 .isPresent())
-                        .filter(heard -> heard.lasted(situation.moment()).compareTo(Membership.STRAYED_FOR) >= 0)
+                        .filter(last -> last.lasted(situation.moment()).compareTo(Membership.MIN_DETACHED_TIME) >= 0)
                         .isPresent();
     }
 
     private void change(ClusterPolicy.Synchronous next) {
         boolean lost = next.required() == 0 && rule.mode() != SynchronousRules.Mode.OFF;
         Reason reason = lost ? Reason.SYNCHRONOUS_SET_EMPTY : Reason.SYNCHRONOUS_SET_CHANGED;
-        draft.bind(situation.view().policy().with(next));
-        draft.phase(situation.view().phase(), new DecisionBuilder.Why(reason, words(next)));
-        tell(next, reason);
+        draft.setPolicy(situation.view().policy().with(next));
+        draft.phase(situation.view().phase(), new DecisionBuilder.Justification(reason, describe(next)));
+        emit(next, reason);
     }
 
-    private void tell(ClusterPolicy.Synchronous next, Reason reason) {
+    private void emit(ClusterPolicy.Synchronous next, Reason reason) {
         EventKind kind =
                 reason == Reason.SYNCHRONOUS_SET_EMPTY ? EventKind.SYNCHRONOUS_DEGRADED : EventKind.SYNCHRONOUS_CHANGED;
-        draft.tell(EventDraft.of(kind, words(next))
+        draft.emit(EventDraft.of(kind, describe(next))
                 .because(reason)
                 .with("required", Integer.toString(next.required()))
                 .with("standbys", names(next)));
     }
 
-    private String words(ClusterPolicy.Synchronous set) {
+    private String describe(ClusterPolicy.Synchronous set) {
         return set.required() == 0
                 ? "Commits do not wait for any standby"
                 : "Commits wait for " + set.required() + " of " + names(set);
@@ -182,15 +182,15 @@ public final class SynchronousSet {
 
     /// Returns the policy that applies from the first commit of `chosen`, which leaves the set. In strict mode the
     /// former primary fills its place if necessary. Otherwise only the standbys that promised remain.
-    public ClusterPolicy ledBy(NodeId chosen, FreezeAnswers answers) {
+    public ClusterPolicy afterPromotionOf(NodeId chosen, FreezeAnswers answers) {
         ClusterPolicy policy = situation.view().policy();
-        if (inForce.filter(set -> set.required() > 0).isEmpty()
+        if (current.filter(set -> set.required() > 0).isEmpty()
                 || situation.view().isPrimary(chosen)) {
             return policy;
         }
-        NavigableSet<NodeId> left = new TreeSet<>(inForce.orElseThrow().standbys());
+        NavigableSet<NodeId> left = new TreeSet<>(current.orElseThrow().standbys());
         left.remove(chosen);
-        int required = inForce.orElseThrow().required();
+        int required = current.orElseThrow().required();
         if (rule.mode() == SynchronousRules.Mode.STRICT) {
             if (left.size() < required) {
                 left.add(situation.primary());
@@ -201,7 +201,7 @@ public final class SynchronousSet {
         ClusterPolicy.Synchronous next =
                 new ClusterPolicy.Synchronous(Math.min(required, left.size()), List.copyOf(left));
         if (next.required() == 0) {
-            tell(next, Reason.SYNCHRONOUS_SET_EMPTY);
+            emit(next, Reason.SYNCHRONOUS_SET_EMPTY);
         }
         return policy.with(next);
     }

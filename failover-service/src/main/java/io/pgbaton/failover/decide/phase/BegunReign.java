@@ -8,9 +8,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Completes the view's `Reign` with the system identifier and timeline from the new primary's heartbeat.
-final class BegunReign {
+final class ConfirmedReign {
 
-    private BegunReign() {}
+    private ConfirmedReign() {}
 
     static ClusterView.Reign of(ClusterView.Reign before, Heartbeat heartbeat) {
         Heartbeat.Wal wal = heartbeat.server().wal();

@@ -9,10 +9,10 @@ import io.pgbaton.failover.decide.explain.MemberReports;
 import io.pgbaton.failover.decide.result.DecisionBuilder;
 import io.pgbaton.failover.decide.result.EventDraft;
 import io.pgbaton.failover.decide.state.FailoverRules;
-import io.pgbaton.failover.decide.state.LeaseFinding;
+import io.pgbaton.failover.decide.state.LeaseStatus;
 import io.pgbaton.failover.decide.state.Milestone;
 import io.pgbaton.failover.decide.state.Situation;
-import io.pgbaton.failover.evidence.Condition;
+import io.pgbaton.failover.evidence.NodeCondition;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -23,11 +23,11 @@ import java.util.Optional;
 public record FailoverHold(Reason reason, String details, String advice) {
 
     public static Optional<FailoverHold> of(Situation situation) {
-        return paused(situation).or(() -> lately(situation));
+        return paused(situation).or(() -> recentFailover(situation));
     }
 
     static boolean limitsFlapping(Situation situation) {
-        return lately(situation).isPresent();
+        return recentFailover(situation).isPresent();
     }
 
     private static Optional<FailoverHold> paused(Situation situation) {
@@ -47,10 +47,10 @@ public record FailoverHold(Reason reason, String details, String advice) {
     }
 
     /// Limits flapping: whatever made one primary fail may make the next one fail too.
-    private static Optional<FailoverHold> lately(Situation situation) {
-        FailoverRules.Conduct conduct = situation.rules().conduct();
-        boolean gone = situation.lease() instanceof LeaseFinding.Lapsed;
-        if (gone && conduct.whenPrimaryGone()) {
+    private static Optional<FailoverHold> recentFailover(Situation situation) {
+        FailoverRules.Options options = situation.rules().options();
+        boolean gone = situation.lease() instanceof LeaseStatus.Lapsed;
+        if (gone && options.whenPrimaryGone()) {
             return Optional.empty();
         }
         return situation
@@ -58,12 +58,12 @@ public record FailoverHold(Reason reason, String details, String advice) {
                 .policy()
                 .failedOver()
                 .filter(last -> !last.acknowledged())
-                .filter(last -> age(situation, last).compareTo(conduct.minimumInterval()) < 0)
+                .filter(last -> age(situation, last).compareTo(options.minimumInterval()) < 0)
                 .map(last -> new FailoverHold(
                         Reason.FAILED_OVER_LATELY,
                         "the last failover was " + age(situation, last).toSeconds()
                                 + " s ago, minimum-failover-interval is "
-                                + conduct.minimumInterval().toSeconds() + " s",
+                                + options.minimumInterval().toSeconds() + " s",
                         "run `pgbaton cluster acknowledge` to acknowledge the last failover and allow this one"));
     }
 
@@ -73,19 +73,19 @@ public record FailoverHold(Reason reason, String details, String advice) {
     }
 
     /// Emits one event per loss of the primary.
-    void tellOnce(Situation situation, DecisionBuilder draft) {
-        Milestone told = Milestone.of(Milestone.Kind.REFUSAL_TOLD);
-        if (situation.isMarked(told)) {
+    void emitOnce(Situation situation, DecisionBuilder draft) {
+        Milestone emitted = Milestone.of(Milestone.Kind.REFUSAL_REPORTED);
+        if (situation.isMarked(emitted)) {
             return;
         }
-        draft.mark(told);
-        draft.tell(EventDraft.of(
+        draft.mark(emitted);
+        draft.emit(EventDraft.of(
                         EventKind.FAILOVER_REFUSED,
                         "Primary " + situation.primaryName() + " is down, but no failover was started: " + reason.meaning()
                                 + " (" + details + ")")
                 .failed()
                 .about(situation.primary())
-                .occurring(reason.name() + situation.now().instant())
+                .withOccurrence(reason.name() + situation.now().instant())
                 .because(reason)
                 .with("advice", advice));
         draft.explainNow(explanation(situation), reason.name() + situation.now().instant());
@@ -93,24 +93,24 @@ public record FailoverHold(Reason reason, String details, String advice) {
 
     /// Reports that a primary whose loss was reported is writable again without an election. A heartbeat from its
     /// agent is not enough.
-    static void tellReturn(Situation situation, DecisionBuilder draft) {
-        Milestone told = Milestone.of(Milestone.Kind.REFUSAL_TOLD);
-        if (!situation.isMarked(told) || !situation.of(situation.primary()).is(Condition.WRITABLE)) {
+    static void emitPrimaryReturned(Situation situation, DecisionBuilder draft) {
+        Milestone emitted = Milestone.of(Milestone.Kind.REFUSAL_REPORTED);
+        if (!situation.isMarked(emitted) || !situation.of(situation.primary()).is(NodeCondition.WRITABLE)) {
             return;
         }
-        draft.clear(told);
-        draft.tell(EventDraft.of(
+        draft.clear(emitted);
+        draft.emit(EventDraft.of(
                         EventKind.FAILOVER_ABORTED,
                         situation.primaryName() + " recovered and stays primary under term "
                                 + situation.view().term())
                 .about(situation.primary())
-                .occurring(situation.now().instant().toString())
+                .withOccurrence(situation.now().instant().toString())
                 .because(Reason.PRIMARY_CAME_BACK));
     }
 
     /// Explains a hold, for which there is no election to explain.
     private Explanation explanation(Situation situation) {
-        boolean released = situation.lease() instanceof LeaseFinding.Released;
+        boolean released = situation.lease() instanceof LeaseStatus.Released;
         Term term = situation.view().term();
         return new Explanation(
                 situation.now().instant(),

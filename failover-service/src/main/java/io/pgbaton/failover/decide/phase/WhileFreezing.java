@@ -12,10 +12,10 @@ import io.pgbaton.failover.decide.explain.ExplanationBuilder;
 import io.pgbaton.failover.decide.lease.LeaseExtension;
 import io.pgbaton.failover.decide.membership.Membership;
 import io.pgbaton.failover.decide.result.DecisionBuilder;
-import io.pgbaton.failover.decide.state.LeaseFinding;
+import io.pgbaton.failover.decide.state.LeaseStatus;
 import io.pgbaton.failover.decide.state.Milestone;
 import io.pgbaton.failover.decide.state.Situation;
-import io.pgbaton.failover.evidence.Condition;
+import io.pgbaton.failover.evidence.NodeCondition;
 import java.time.Duration;
 
 /// Decides while an election is open. It counts the responses and then chooses a candidate (rule F6), reaffirms the
@@ -23,12 +23,12 @@ import java.time.Duration;
 public final class WhileFreezing {
 
     /// How long to wait for the standby that an operator requested before another may be chosen.
-    private static final Duration NAMED_PATIENCE = Duration.ofSeconds(2);
+    private static final Duration REQUESTED_NODE_TIMEOUT = Duration.ofSeconds(2);
 
     private final Situation situation;
     private final Phase.Freezing freezing;
     private final DecisionBuilder draft;
-    private final LeaseFinding lease;
+    private final LeaseStatus lease;
     private final LeaseEndProof leaseEnd;
     private final FreezeAnswers answers;
     private final ElectionEvents events;
@@ -38,7 +38,7 @@ public final class WhileFreezing {
         this.freezing = freezing;
         this.draft = draft;
         this.lease = situation.lease();
-        this.leaseEnd = LeaseEndProof.to(situation, freezing);
+        this.leaseEnd = LeaseEndProof.of(situation, freezing);
         this.answers = FreezeAnswers.count(situation, freezing.next()).admitted(situation, leaseEnd);
         this.events = new ElectionEvents(situation, freezing, answers, draft);
     }
@@ -49,8 +49,8 @@ public final class WhileFreezing {
             draft.explain(new ExplanationBuilder(situation, freezing, answers).reaffirmed());
             return;
         }
-        if (isPromisedAway()) {
-            askForNewerTerm();
+        if (isNewerTermPromised()) {
+            reopenWithNewerTerm();
             return;
         }
         if (freezing.cause() == Reason.FAILED_OVER_LATELY && !FailoverHold.limitsFlapping(situation)) {
@@ -58,36 +58,36 @@ public final class WhileFreezing {
             Reason cause = Reason.PRIMARY_RELEASED;
             draft.phase(
                     new Phase.Freezing(freezing.next(), cause, freezing.released(), null),
-                    new DecisionBuilder.Why(cause, "minimum-failover-interval no longer applies"));
+                    new DecisionBuilder.Justification(cause, "minimum-failover-interval no longer applies"));
             return;
         }
         SilenceProof.prove(situation, draft, lease);
-        events.tellStartOnce(lease, mayChoose() && leaseEnd.extendedBy().isEmpty());
-        noteFirstPromise();
+        events.emitStartOnce(lease, mayChoose() && leaseEnd.extendedBy().isEmpty());
+        markFirstPromise();
         new LeaseExtension(situation).startGracePeriod(draft);
         if (!mayChoose()) {
-            waitOn();
+            keepWaiting();
         } else if (leaseEnd.extendedBy().isPresent()) {
             events.reportLeaseExtensionOnce(leaseEnd.extendedBy().get());
-            ElectionCommands.askAgain(situation, draft, freezing);
+            ElectionCommands.resendFreeze(situation, draft, freezing);
         } else {
             new ElectionChoice(situation, freezing, answers, draft).choose(leaseEnd);
         }
-        Membership.succeed(situation, draft);
+        Membership.replaceAgents(situation, draft);
     }
 
     /// Whether the primary has reported since the election opened and is still writable and not fenced. A stored
     /// release is final.
     private boolean cameBack() {
-        boolean heardSince = situation
+        boolean reportedSince = situation
                 .of(situation.primary())
-                .heard()
-                .filter(heard -> heard.at().compareTo(situation.state().memory().phaseSince()) > 0)
-                .filter(heard -> heard.condition() == Condition.WRITABLE)
+                .lastHeartbeat()
+                .filter(last -> last.at().compareTo(situation.state().memory().phaseSince()) > 0)
+                .filter(last -> last.condition() == NodeCondition.WRITABLE)
                 .isPresent();
-        return heardSince
+        return reportedSince
                 && !freezing.released()
-                && lease instanceof LeaseFinding.Running
+                && lease instanceof LeaseStatus.Running
                 && !situation.of(situation.primary()).isDuplicate(situation.moment());
     }
 
@@ -95,7 +95,7 @@ public final class WhileFreezing {
     /// standby that is still in contact with the primary is waited for as long as one that has not responded. One
     /// promise is enough (rule F3).
     private boolean mayChoose() {
-        if (!freezing.released() && !lease.isOver() && !LeaseEndProof.hasCandidateStepped(situation, freezing)) {
+        if (!freezing.released() && !lease.hasEnded() && !LeaseEndProof.hasCandidateSteppedDown(situation, freezing)) {
             return false;
         }
         return answers.isComplete() || (!answers.isEmpty() && hasWaitedForOthers());
@@ -105,27 +105,27 @@ public final class WhileFreezing {
     /// timeout from that point.
     private boolean hasWaitedForOthers() {
         Milestone first = Milestone.of(Milestone.Kind.FIRST_PROMISE);
-        return situation.phaseLasted(patience())
-                && (answers.alive().isEmpty() || (situation.isMarked(first) && situation.isDue(first, patience())));
+        return situation.phaseLasted(responseTimeout())
+                && (answers.alive().isEmpty() || (situation.isMarked(first) && situation.isDue(first, responseTimeout())));
     }
 
     /// Whether a node that was unavailable when this election opened had promised a later term, in an election that
     /// had no result. It can never promise this term (rule S2).
-    private boolean isPromisedAway() {
+    private boolean isNewerTermPromised() {
         return situation.nextTerm().isAbove(freezing.next().next());
     }
 
-    private void askForNewerTerm() {
+    private void reopenWithNewerTerm() {
         Phase.Freezing newer =
                 new Phase.Freezing(situation.nextTerm(), freezing.cause(), freezing.released(), freezing.switchover());
         draft.phase(
                 newer,
-                new DecisionBuilder.Why(
+                new DecisionBuilder.Justification(
                         freezing.cause(), "A term above " + freezing.next() + " was already promised; opening a new election"));
         ElectionCommands.sendFreeze(situation, draft, newer);
     }
 
-    private void noteFirstPromise() {
+    private void markFirstPromise() {
         Milestone first = Milestone.of(Milestone.Kind.FIRST_PROMISE);
         if (!answers.isEmpty() && !situation.isMarked(first)) {
             draft.mark(first);
@@ -133,32 +133,32 @@ public final class WhileFreezing {
         }
     }
 
-    private Duration patience() {
-        NodeId named =
+    private Duration responseTimeout() {
+        NodeId requested =
                 freezing.switchover() == null ? null : freezing.switchover().to();
         Duration election = situation.rules().timeouts().election();
-        boolean waitsForNamed = named != null && !answers.hasPromised(named);
-        return waitsForNamed && election.compareTo(NAMED_PATIENCE) < 0 ? NAMED_PATIENCE : election;
+        boolean waitsForRequested = requested != null && !answers.hasPromised(requested);
+        return waitsForRequested && election.compareTo(REQUESTED_NODE_TIMEOUT) < 0 ? REQUESTED_NODE_TIMEOUT : election;
     }
 
-    private void waitOn() {
-        if (!freezing.released() && lease instanceof LeaseFinding.Released) {
+    private void keepWaiting() {
+        if (!freezing.released() && lease instanceof LeaseStatus.Released) {
             // notify the standbys, so that none waits because of recent contact with the primary (rule F3)
             Phase.Freezing released =
                     new Phase.Freezing(freezing.next(), freezing.cause(), true, freezing.switchover());
             draft.phase(
                     released,
-                    new DecisionBuilder.Why(Reason.PRIMARY_RELEASED, situation.primaryName() + " released its lease"));
+                    new DecisionBuilder.Justification(Reason.PRIMARY_RELEASED, situation.primaryName() + " released its lease"));
             ElectionCommands.sendFreeze(situation, draft, released);
             return;
         }
         if (!answers.alive().isEmpty()) {
-            events.tellUnreachableOnce();
+            events.emitUnreachableOnce();
         } else if (answers.isEmpty()
                 && situation.phaseLasted(situation.rules().timeouts().election())) {
-            events.refuseOnce(Reason.NO_CANDIDATE, events.silence());
+            events.refuseOnce(Reason.NO_CANDIDATE, events.describeMissingPromises());
         }
         // an agent responds to every freeze, so a lost response costs one second instead of a new election
-        ElectionCommands.askAgain(situation, draft, freezing);
+        ElectionCommands.resendFreeze(situation, draft, freezing);
     }
 }

@@ -12,11 +12,11 @@ import io.pgbaton.failover.decide.candidate.CommitProof;
 import io.pgbaton.failover.decide.election.ElectionCommands;
 import io.pgbaton.failover.decide.membership.AgentReplacement;
 import io.pgbaton.failover.decide.membership.Membership;
-import io.pgbaton.failover.decide.request.RequestIntake;
+import io.pgbaton.failover.decide.request.RequestDispatcher;
 import io.pgbaton.failover.decide.result.DecisionBuilder;
-import io.pgbaton.failover.decide.state.LeaseFinding;
+import io.pgbaton.failover.decide.state.LeaseStatus;
 import io.pgbaton.failover.decide.state.Situation;
-import io.pgbaton.failover.evidence.Condition;
+import io.pgbaton.failover.evidence.NodeCondition;
 import io.pgbaton.failover.evidence.LastHeartbeat;
 import io.pgbaton.failover.evidence.ReceivedAnswer;
 import java.time.Duration;
@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
 public final class WhileHalted {
 
     /// How long a server must have been up before it is considered.
-    private static final Duration SETTLED = Duration.ofSeconds(1);
+    private static final Duration SETTLE_TIME = Duration.ofSeconds(1);
 
     private final Situation situation;
     private final Phase.Halted halted;
@@ -42,19 +42,19 @@ public final class WhileHalted {
     }
 
     public void decide() {
-        LeaseFinding lease = situation.lease();
-        boolean released = lease instanceof LeaseFinding.Released;
+        LeaseStatus lease = situation.lease();
+        boolean released = lease instanceof LeaseStatus.Released;
         boolean paused = situation.view().policy().paused().isPresent();
         boolean quorum = halted.reason() == Reason.SYNCHRONOUS_QUORUM_MISSING;
-        boolean leaves = quorum || halted.reason() == Reason.LAG_ABOVE_LIMIT || halted.reason() == Reason.LAG_UNKNOWN;
-        boolean electable = leaves
-                && (isBack(released)
+        boolean recoverable = quorum || halted.reason() == Reason.LAG_ABOVE_LIMIT || halted.reason() == Reason.LAG_UNKNOWN;
+        boolean electable = recoverable
+                && (isPrimaryBack(released)
                         || AgentReplacement.isPrimaryReplaced(situation)
-                        || (quorum ? areCommitsProvable() : isFitStandbyUp()));
+                        || (quorum ? areCommitsProvable() : isEligibleStandbyUp()));
         if (paused || !electable) {
             SilenceProof.prove(situation, draft, lease);
-            RequestIntake.answer(situation, draft);
-            Membership.succeed(situation, draft);
+            RequestDispatcher.process(situation, draft);
+            Membership.replaceAgents(situation, draft);
             return;
         }
         Reason cause = released ? Reason.PRIMARY_RELEASED : Reason.PRIMARY_SILENT;
@@ -72,12 +72,12 @@ public final class WhileHalted {
                 .map(ClusterView.Member::node)
                 .filter(this::isStandbyUp)
                 .collect(Collectors.toSet());
-        return CommitProof.areCoveredBy(situation.confirming(), up);
+        return CommitProof.areCoveredBy(situation.synchronousSets(), up);
     }
 
     /// Whether a standby that had not responded is up and within the lag limit. This requires a known position of
     /// the primary.
-    private boolean isFitStandbyUp() {
+    private boolean isEligibleStandbyUp() {
         return situation.knownEnd(situation.primary()).isPresent()
                 && situation.view().members().stream()
                         .filter(ClusterView.Member::electable)
@@ -85,13 +85,13 @@ public final class WhileHalted {
                                 && member.profile().election().automatic())
                         .map(ClusterView.Member::node)
                         .filter(this::isStandbyUp)
-                        .filter(node -> !wasWeighed(node))
+                        .filter(node -> !wasEvaluated(node))
                         .anyMatch(this::isFarEnough);
     }
 
     /// Whether the node had promised before the halt and was disqualified. Another election would have the same
     /// result.
-    private boolean wasWeighed(NodeId node) {
+    private boolean wasEvaluated(NodeId node) {
         ReceivedAnswer answer = situation.of(node).lastAnswer();
         return answer != null
                 && answer.last().position() != null
@@ -117,44 +117,44 @@ public final class WhileHalted {
     }
 
     private Optional<Timeline> timelineOf(NodeId node) {
-        return situation.of(node).heard().map(LastHeartbeat::wal).map(Heartbeat.Wal::timeline);
+        return situation.of(node).lastHeartbeat().map(LastHeartbeat::wal).map(Heartbeat.Wal::timeline);
     }
 
     private boolean isStandbyUp(NodeId node) {
-        return situation.isHeard(node)
+        return situation.isReporting(node)
                 && !situation.view().isPrimary(node)
                 && !situation.of(node).isDuplicate(situation.moment())
                 && situation
                         .of(node)
-                        .heard()
-                        .filter(heard -> heard.lasted(situation.moment()).compareTo(SETTLED) >= 0)
-                        .filter(heard -> heard.heartbeat().servesAs(Role.STANDBY))
+                        .lastHeartbeat()
+                        .filter(last -> last.lasted(situation.moment()).compareTo(SETTLE_TIME) >= 0)
+                        .filter(last -> last.heartbeat().servesAs(Role.STANDBY))
                         .isPresent();
     }
 
     /// Whether the primary has reported since the halt, and is either still writable or fenced and running as a
     /// standby.
-    private boolean isBack(boolean released) {
+    private boolean isPrimaryBack(boolean released) {
         return situation
                 .of(situation.primary())
-                .heard()
-                .filter(heard -> heard.at().compareTo(situation.state().memory().phaseSince()) > 0)
-                .filter(heard -> heard.lasted(situation.moment()).compareTo(SETTLED) >= 0)
-                .filter(_ -> situation.isHeard(situation.primary()))
+                .lastHeartbeat()
+                .filter(last -> last.at().compareTo(situation.state().memory().phaseSince()) > 0)
+                .filter(last -> last.lasted(situation.moment()).compareTo(SETTLE_TIME) >= 0)
+                .filter(_ -> situation.isReporting(situation.primary()))
                 .filter(_ -> !situation.of(situation.primary()).isDuplicate(situation.moment()))
-                .filter(_ -> !lacksWhatOthersHave())
-                .map(heard -> heard.condition())
-                .filter(condition -> condition == Condition.WRITABLE
+                .filter(_ -> !isPrimaryBehindStandbys())
+                .map(last -> last.condition())
+                .filter(condition -> condition == NodeCondition.WRITABLE
                         ? !released
-                        : released && (condition == Condition.DETACHED || condition == Condition.STREAMING))
+                        : released && (condition == NodeCondition.DETACHED || condition == NodeCondition.STREAMING))
                 .isPresent();
     }
 
     /// Detects a primary whose host was restored from a backup, so that it lacks the missing WAL.
-    private boolean lacksWhatOthersHave() {
+    private boolean isPrimaryBehindStandbys() {
         Heartbeat.Wal own = situation
                 .of(situation.primary())
-                .heard()
+                .lastHeartbeat()
                 .map(LastHeartbeat::wal)
                 .orElse(null);
         Optional<Lsn> end = situation.reportedEnd(situation.primary());
@@ -164,7 +164,7 @@ public final class WhileHalted {
                         .map(ClusterView.Member::node)
                         .filter(node -> situation
                                 .of(node)
-                                .heard()
+                                .lastHeartbeat()
                                 .map(LastHeartbeat::wal)
                                 .filter(wal -> own.timeline().equals(wal.timeline()))
                                 .isPresent())

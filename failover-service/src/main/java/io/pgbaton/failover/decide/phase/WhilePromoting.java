@@ -17,7 +17,7 @@ import io.pgbaton.failover.decide.membership.FollowCommands;
 import io.pgbaton.failover.decide.membership.Membership;
 import io.pgbaton.failover.decide.result.DecisionBuilder;
 import io.pgbaton.failover.decide.result.EventDraft;
-import io.pgbaton.failover.decide.state.LeaseFinding;
+import io.pgbaton.failover.decide.state.LeaseStatus;
 import io.pgbaton.failover.decide.state.Milestone;
 import io.pgbaton.failover.decide.state.Situation;
 import io.pgbaton.failover.evidence.LastHeartbeat;
@@ -30,9 +30,9 @@ import org.jspecify.annotations.Nullable;
 /// F9).
 public final class WhilePromoting {
 
-    private static final Duration PROMOTE_AGAIN = Duration.ofSeconds(5);
+    private static final Duration PROMOTE_RESEND_INTERVAL = Duration.ofSeconds(5);
     /// A candidate that is still replaying received WAL gets more time.
-    private static final int PATIENCE_WHILE_REPLAYING = 10;
+    private static final int REPLAY_TIMEOUT_FACTOR = 10;
 
     private final Situation situation;
     private final Phase.Promoting promoting;
@@ -45,17 +45,17 @@ public final class WhilePromoting {
     }
 
     public void decide() {
-        LeaseFinding lease = situation.lease();
+        LeaseStatus lease = situation.lease();
         Optional<Heartbeat> promoted = promoted();
         if (promoted.isPresent()) {
             becomeSteady(promoted.get());
             return;
         }
         switch (lease) {
-            case LeaseFinding.Released _ -> openAgain(Reason.PRIMARY_RELEASED);
-            case LeaseFinding.Lapsed _, LeaseFinding.NeverBegan _ -> openAgain(Reason.PRIMARY_SILENT);
-            case LeaseFinding.Unproven _ -> SilenceProof.prove(situation, draft, lease);
-            case LeaseFinding.Running _ -> waitForPromotion();
+            case LeaseStatus.Released _ -> reopenElection(Reason.PRIMARY_RELEASED);
+            case LeaseStatus.Lapsed _, LeaseStatus.NeverBegan _ -> reopenElection(Reason.PRIMARY_SILENT);
+            case LeaseStatus.Unproven _ -> SilenceProof.prove(situation, draft, lease);
+            case LeaseStatus.Running _ -> waitForPromotion();
         }
     }
 
@@ -72,18 +72,18 @@ public final class WhilePromoting {
 
     private void waitForPromotion() {
         if (situation.phaseLasted(timeout())) {
-            openAgain(Reason.PROMOTION_TIMED_OUT);
-        } else if (situation.isDue(Milestone.of(Milestone.Kind.PROMOTE_SENT), PROMOTE_AGAIN)) {
+            reopenElection(Reason.PROMOTION_TIMED_OUT);
+        } else if (situation.isDue(Milestone.of(Milestone.Kind.PROMOTE_SENT), PROMOTE_RESEND_INTERVAL)) {
             ElectionCommands.sendPromote(
                     situation, draft, situation.view().term(), new ElectionCommands.Target(situation.primary(), null));
         } else {
-            Membership.welcomeDuringPromotion(situation, draft);
+            Membership.updateDuringPromotion(situation, draft);
         }
     }
 
     private Duration timeout() {
-        Duration patience = situation.rules().timeouts().promotion();
-        return isReplaying() ? patience.multipliedBy(PATIENCE_WHILE_REPLAYING) : patience;
+        Duration base = situation.rules().timeouts().promotion();
+        return isReplaying() ? base.multipliedBy(REPLAY_TIMEOUT_FACTOR) : base;
     }
 
     private boolean isReplaying() {
@@ -93,11 +93,11 @@ public final class WhilePromoting {
                 .map(Heartbeat::server)
                 .filter(server -> server.state() == ServerState.RUNNING)
                 .map(Heartbeat.Server::wal)
-                .filter(WhilePromoting::isBehindItself)
+                .filter(WhilePromoting::hasUnreplayedWal)
                 .isPresent();
     }
 
-    private static boolean isBehindItself(Heartbeat.Wal wal) {
+    private static boolean hasUnreplayedWal(Heartbeat.Wal wal) {
         Lsn received = wal.received();
         Lsn replayed = wal.replayed();
         return received != null && replayed != null && received.bytesAheadOf(replayed) > 0;
@@ -105,32 +105,32 @@ public final class WhilePromoting {
 
     /// The failed candidate is treated as the primary. It may have become writable unnoticed, so its lease must end
     /// too.
-    private void openAgain(Reason cause) {
+    private void reopenElection(Reason cause) {
         boolean released = cause == Reason.PRIMARY_RELEASED;
-        Reason told = promoting.cause() == Reason.PRIMARY_CAME_BACK ? cause : Reason.PROMOTION_TIMED_OUT;
+        Reason recordedCause = promoting.cause() == Reason.PRIMARY_CAME_BACK ? cause : Reason.PROMOTION_TIMED_OUT;
         String failure = situation.primaryName() + " did not become primary under term "
                 + situation.view().term() + ": " + cause.meaning();
         ElectionCommands.open(
                 situation,
                 draft,
-                new Phase.Freezing(situation.nextTerm(), told, released, promoting.switchover()),
+                new Phase.Freezing(situation.nextTerm(), recordedCause, released, promoting.switchover()),
                 failure);
-        draft.tell(EventDraft.of(EventKind.PROMOTE_ERROR, failure)
+        draft.emit(EventDraft.of(EventKind.PROMOTE_ERROR, failure)
                 .failed()
                 .about(situation.primary())
                 .because(cause));
     }
 
     private void becomeSteady(Heartbeat heartbeat) {
-        ClusterView.Reign reign = BegunReign.of(situation.view().reign(), heartbeat);
+        ClusterView.Reign reign = ConfirmedReign.of(situation.view().reign(), heartbeat);
         String explanation = situation.primaryName() + " is primary under term " + reign.term();
         draft.change(
-                reign, new Phase.Steady(), following(reign), new DecisionBuilder.Why(Reason.PROMOTED, explanation));
-        new PromotionEvents(situation, promoting, draft).tell(reign.timeline());
+                reign, new Phase.Steady(), following(reign), new DecisionBuilder.Justification(Reason.PROMOTED, explanation));
+        new PromotionEvents(situation, promoting, draft).emit(reign.timeline());
         situation.view().members().stream()
                 .filter(member -> !situation.view().isPrimary(member.node()))
                 .filter(member -> member.profile().kind() == NodeProfile.Kind.SERVER)
-                .forEach(member -> FollowCommands.direct(situation, draft, member.node(), wayOf(member.node())));
+                .forEach(member -> FollowCommands.send(situation, draft, member.node(), followMethodOf(member.node())));
     }
 
     private List<ClusterView.Member> following(ClusterView.Reign reign) {
@@ -139,20 +139,20 @@ public final class WhilePromoting {
                 .map(member -> new ClusterView.Member(
                         member.node(),
                         member.profile(),
-                        member.node().equals(primary) || (member.electable() && !hasOneOfItsOwn(member.node(), reign)),
+                        member.node().equals(primary) || (member.electable() && !mayHaveOwnTimeline(member.node(), reign)),
                         upstreamOf(member)))
                 .toList();
     }
 
     /// A failed candidate may still have opened a timeline that diverges from this primary's. Until it streams, it
     /// must not be chosen for being on the newest timeline (rules F5, R4).
-    private boolean hasOneOfItsOwn(NodeId node, ClusterView.Reign reign) {
+    private boolean mayHaveOwnTimeline(NodeId node, ClusterView.Reign reign) {
         Timeline opened = reign.timeline();
         return opened != null
                 && !opened.equals(situation.view().reign().timeline())
                 && situation
                         .of(node)
-                        .heard()
+                        .lastHeartbeat()
                         .map(LastHeartbeat::wal)
                         .map(Heartbeat.Wal::timeline)
                         .filter(timeline -> timeline.compareTo(opened) >= 0)
@@ -166,14 +166,14 @@ public final class WhilePromoting {
         return streams ? situation.upstreamOf(member.node()) : null;
     }
 
-    private FollowCommands.Way wayOf(NodeId node) {
+    private FollowCommands.Method followMethodOf(NodeId node) {
         boolean wasPrimary = node.equals(promoting.former())
                 || situation
                         .of(node)
-                        .heard()
+                        .lastHeartbeat()
                         .map(LastHeartbeat::condition)
                         .filter(FollowCommands::needsRejoin)
                         .isPresent();
-        return wasPrimary ? FollowCommands.Way.REJOIN : FollowCommands.Way.FOLLOW;
+        return wasPrimary ? FollowCommands.Method.REJOIN : FollowCommands.Method.FOLLOW;
     }
 }

@@ -9,15 +9,15 @@ import io.pgbaton.contracts.report.Role;
 import io.pgbaton.failover.decide.election.ElectionCommands;
 import io.pgbaton.failover.decide.lease.LeaseTermsUpdate;
 import io.pgbaton.failover.decide.membership.Membership;
-import io.pgbaton.failover.decide.membership.StandbyWatch;
+import io.pgbaton.failover.decide.membership.StandbyHealthEvents;
 import io.pgbaton.failover.decide.membership.SynchronousSet;
 import io.pgbaton.failover.decide.request.PlannedSwitchover;
-import io.pgbaton.failover.decide.request.RequestIntake;
+import io.pgbaton.failover.decide.request.RequestDispatcher;
 import io.pgbaton.failover.decide.result.DecisionBuilder;
-import io.pgbaton.failover.decide.state.LeaseFinding;
+import io.pgbaton.failover.decide.state.LeaseStatus;
 import io.pgbaton.failover.decide.state.Milestone;
 import io.pgbaton.failover.decide.state.Situation;
-import io.pgbaton.failover.evidence.Condition;
+import io.pgbaton.failover.evidence.NodeCondition;
 import io.pgbaton.failover.evidence.LastHeartbeat;
 import io.pgbaton.failover.evidence.NodeEvidence;
 import java.time.Duration;
@@ -27,8 +27,8 @@ import java.util.Optional;
 /// membership and the standbys, and handles requests.
 public final class WhileSteady {
 
-    private static final Duration KEEP_FIRST = Duration.ofHours(1);
-    private static final Duration KEEP_AGAIN = Duration.ofDays(1);
+    private static final Duration FIRST_REWRITE_DELAY = Duration.ofHours(1);
+    private static final Duration REWRITE_INTERVAL = Duration.ofDays(1);
 
     private final Situation situation;
     private final DecisionBuilder draft;
@@ -39,23 +39,23 @@ public final class WhileSteady {
     }
 
     public void decide() {
-        LeaseFinding lease = situation.lease();
+        LeaseStatus lease = situation.lease();
         switch (lease) {
-            case LeaseFinding.Released _ -> begin(Reason.PRIMARY_RELEASED);
-            case LeaseFinding.Lapsed _, LeaseFinding.NeverBegan _ -> begin(Reason.PRIMARY_SILENT);
-            case LeaseFinding.Unproven _ -> SilenceProof.prove(situation, draft, lease);
-            case LeaseFinding.Running _ ->
+            case LeaseStatus.Released _ -> startFailover(Reason.PRIMARY_RELEASED);
+            case LeaseStatus.Lapsed _, LeaseStatus.NeverBegan _ -> startFailover(Reason.PRIMARY_SILENT);
+            case LeaseStatus.Unproven _ -> SilenceProof.prove(situation, draft, lease);
+            case LeaseStatus.Running _ ->
                 suspected()
                         .filter(_ -> FailoverHold.of(situation).isEmpty())
-                        .ifPresentOrElse(this::open, this::keepInOrder);
+                        .ifPresentOrElse(this::open, this::maintain);
         }
     }
 
     /// Starts an automatic failover. If a [FailoverHold] applies, it waits for an operator instead.
-    private void begin(Reason cause) {
-        if (RequestIntake.isStopConfirmed(situation)) {
+    private void startFailover(Reason cause) {
+        if (RequestDispatcher.isStopConfirmed(situation)) {
             // the request that restored the view names the candidate
-            RequestIntake.answer(situation, draft);
+            RequestDispatcher.process(situation, draft);
             return;
         }
         Optional<FailoverHold> hold = FailoverHold.of(situation);
@@ -69,14 +69,14 @@ public final class WhileSteady {
             return;
         }
         if (hold.isPresent()) {
-            hold.get().tellOnce(situation, draft);
-            RequestIntake.answer(situation, draft);
-            Membership.succeed(situation, draft);
+            hold.get().emitOnce(situation, draft);
+            RequestDispatcher.process(situation, draft);
+            Membership.replaceAgents(situation, draft);
             return;
         }
         open(cause);
         if (cause == Reason.PRIMARY_RELEASED) {
-            ElectionCommands.tellStarted(situation, draft, cause);
+            ElectionCommands.emitFailoverStarted(situation, draft, cause);
         }
     }
 
@@ -85,25 +85,25 @@ public final class WhileSteady {
     private boolean canResume(Reason cause) {
         NodeEvidence primary = situation.of(situation.primary());
         boolean restarted = cause == Reason.PRIMARY_RELEASED
-                && situation.isHeard(situation.primary())
+                && situation.isReporting(situation.primary())
                 && primary.heartbeat()
                         .filter(heartbeat -> heartbeat.servesAs(Role.STANDBY))
                         .isPresent();
-        return restarted || primary.secondAgentNow(situation.moment()).isPresent();
+        return restarted || primary.activeSecondAgent(situation.moment()).isPresent();
     }
 
     /// The reason to open an election while the lease still runs (rule F1): the server has crashed or hangs, or
     /// its agent has been silent for most of a lease. Only a release or a proven silence ends the lease (rule F6).
     private Optional<Reason> suspected() {
         NodeEvidence primary = situation.of(situation.primary());
-        boolean anybodyElse = situation.view().members().stream()
+        boolean hasElectableStandby = situation.view().members().stream()
                 .anyMatch(member -> member.electable() && !situation.view().isPrimary(member.node()));
-        if (!anybodyElse || primary.isDuplicate(situation.moment())) {
+        if (!hasElectableStandby || primary.isDuplicate(situation.moment())) {
             return Optional.empty();
         }
         if (situation
                 .evidence()
-                .isOnlySilent(situation.primary(), situation.rules().suspicion(), situation.moment())) {
+                .isOnlySilent(situation.primary(), situation.rules().suspicionTimeout(), situation.moment())) {
             return Optional.of(Reason.PRIMARY_SILENT);
         }
         return primary.heartbeat().map(heartbeat -> heartbeat.server().state()).flatMap(state -> switch (state) {
@@ -124,11 +124,11 @@ public final class WhileSteady {
 
     /// Rewrites the current view, because the decision log retains records for only two weeks (rule O5). The timers
     /// start with the service, so the first rewrite comes after one hour instead of one day.
-    private void keepInLog() {
-        if (situation.phaseLasted(KEEP_FIRST) && situation.isDue(Milestone.of(Milestone.Kind.VIEW_KEPT), KEEP_AGAIN)) {
-            draft.mark(Milestone.of(Milestone.Kind.VIEW_KEPT));
-            draft.keep(
-                    new DecisionBuilder.Why(Reason.VIEW_REPEATED, "Periodic rewrite of the current view"));
+    private void rewriteViewPeriodically() {
+        if (situation.phaseLasted(FIRST_REWRITE_DELAY) && situation.isDue(Milestone.of(Milestone.Kind.VIEW_REWRITTEN), REWRITE_INTERVAL)) {
+            draft.mark(Milestone.of(Milestone.Kind.VIEW_REWRITTEN));
+            draft.rewriteView(
+                    new DecisionBuilder.Justification(Reason.VIEW_REPEATED, "Periodic rewrite of the current view"));
         }
     }
 
@@ -138,14 +138,14 @@ public final class WhileSteady {
         return timeline != null
                 && situation.view().members().stream()
                         .map(ClusterView.Member::node)
-                        .filter(node -> !situation.view().isPrimary(node) && situation.isHeard(node))
-                        .flatMap(node -> situation.of(node).heard().map(LastHeartbeat::wal).stream())
+                        .filter(node -> !situation.view().isPrimary(node) && situation.isReporting(node))
+                        .flatMap(node -> situation.of(node).lastHeartbeat().map(LastHeartbeat::wal).stream())
                         .anyMatch(wal -> timeline.equals(wal.timeline()));
     }
 
     /// Records the timeline of a primary that did not report it at promotion. Until then the previous primary is
     /// treated as the last one (rule F5), although it lacks the new primary's writes.
-    private void noteTimeline() {
+    private void recordTimeline() {
         if (situation.view().reign().timeline() != null) {
             return;
         }
@@ -158,12 +158,12 @@ public final class WhileSteady {
                                 .standing()
                                 .term()
                                 .isAtLeast(situation.view().term()))
-                .map(heartbeat -> BegunReign.of(situation.view().reign(), heartbeat))
+                .map(heartbeat -> ConfirmedReign.of(situation.view().reign(), heartbeat))
                 .ifPresent(reign -> draft.change(
                         reign,
                         situation.view().phase(),
                         situation.view().members(),
-                        new DecisionBuilder.Why(
+                        new DecisionBuilder.Justification(
                                 Reason.PROMOTED, situation.primaryName() + " is on timeline " + reign.timeline())));
     }
 
@@ -173,34 +173,34 @@ public final class WhileSteady {
         Term next = situation.nextTerm();
         boolean promised = situation.view().members().stream()
                 .map(ClusterView.Member::node)
-                .filter(situation::isHeard)
+                .filter(situation::isReporting)
                 .anyMatch(node ->
                         situation.of(node).hasPromisedAbove(situation.view().term()));
         if (promised
                 && next.isAbove(situation.view().term().next())
-                && situation.of(situation.primary()).is(Condition.WRITABLE)) {
+                && situation.of(situation.primary()).is(NodeCondition.WRITABLE)) {
             ElectionCommands.reaffirm(
                     situation, draft, new Phase.Freezing(next, Reason.PRIMARY_CAME_BACK, false, null));
         }
     }
 
-    private void keepInOrder() {
-        FailoverHold.tellReturn(situation, draft);
+    private void maintain() {
+        FailoverHold.emitPrimaryReturned(situation, draft);
         if (situation.isMarked(Milestone.of(Milestone.Kind.ALONE_CHOSEN)) && isFollowed()) {
             draft.clear(Milestone.of(Milestone.Kind.ALONE_CHOSEN));
         }
-        RequestIntake.answer(situation, draft);
+        RequestDispatcher.process(situation, draft);
         if (!draft.hasChange()) {
-            PlannedSwitchover.beginInTime(situation, draft);
+            PlannedSwitchover.startIfDue(situation, draft);
         }
         if (!draft.hasChange()) {
-            noteTimeline();
+            recordTimeline();
         }
         if (!draft.hasChange()) {
             Membership.update(situation, draft);
         }
         if (!draft.hasChange()) {
-            new SynchronousSet(situation, draft).keep();
+            new SynchronousSet(situation, draft).update();
         }
         if (!draft.hasChange()) {
             new LeaseTermsUpdate(situation).apply(draft);
@@ -209,8 +209,8 @@ public final class WhileSteady {
             overtakePromises();
         }
         if (!draft.hasChange()) {
-            new StandbyWatch(situation, draft).look();
-            keepInLog();
+            new StandbyHealthEvents(situation, draft).check();
+            rewriteViewPeriodically();
         }
     }
 }

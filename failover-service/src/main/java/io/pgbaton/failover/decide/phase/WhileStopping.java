@@ -9,10 +9,10 @@ import io.pgbaton.failover.decide.request.SwitchoverStart;
 import io.pgbaton.failover.decide.result.DecisionBuilder;
 import io.pgbaton.failover.decide.result.EventDraft;
 import io.pgbaton.failover.decide.result.SwitchoverEvents;
-import io.pgbaton.failover.decide.state.LeaseFinding;
+import io.pgbaton.failover.decide.state.LeaseStatus;
 import io.pgbaton.failover.decide.state.Milestone;
 import io.pgbaton.failover.decide.state.Situation;
-import io.pgbaton.failover.evidence.Condition;
+import io.pgbaton.failover.evidence.NodeCondition;
 import io.pgbaton.failover.evidence.MonotonicTime;
 import java.time.Duration;
 import java.util.List;
@@ -22,10 +22,10 @@ import java.util.Optional;
 /// fenced. The election opens when the primary releases its lease or goes silent.
 public final class WhileStopping {
 
-    private static final Duration FENCE_AGAIN = Duration.ofSeconds(2);
+    private static final Duration FENCE_RESEND_INTERVAL = Duration.ofSeconds(2);
 
     /// How long open transactions in a pooler have to finish. New transactions wait for the same time.
-    private static final Duration POOLERS = Duration.ofSeconds(5);
+    private static final Duration POOLER_PAUSE_TIMEOUT = Duration.ofSeconds(5);
 
     private final Situation situation;
     private final Phase.Stopping stopping;
@@ -38,9 +38,9 @@ public final class WhileStopping {
     }
 
     public void decide() {
-        LeaseFinding lease = situation.lease();
+        LeaseStatus lease = situation.lease();
         switch (lease) {
-            case LeaseFinding.Released _ -> {
+            case LeaseStatus.Released _ -> {
                 SwitchoverEvents.step(
                         draft,
                         stopping.switchover(),
@@ -49,10 +49,10 @@ public final class WhileStopping {
                 open(new Phase.Freezing(
                         situation.nextTerm(), Reason.SWITCHOVER_REQUESTED, true, stopping.switchover()));
             }
-            case LeaseFinding.Lapsed _, LeaseFinding.NeverBegan _ ->
+            case LeaseStatus.Lapsed _, LeaseStatus.NeverBegan _ ->
                 open(new Phase.Freezing(situation.nextTerm(), Reason.PRIMARY_SILENT, false, stopping.switchover()));
-            case LeaseFinding.Unproven _ -> SilenceProof.prove(situation, draft, lease);
-            case LeaseFinding.Running _ -> waitForRelease();
+            case LeaseStatus.Unproven _ -> SilenceProof.prove(situation, draft, lease);
+            case LeaseStatus.Running _ -> waitForRelease();
         }
     }
 
@@ -71,25 +71,25 @@ public final class WhileStopping {
         Optional<MonotonicTime> since = situation.state().memory().when(started);
         if (since.isEmpty()) {
             draft.mark(Milestone.of(Milestone.Kind.OUTAGE_START_UNKNOWN));
-        } else if (new Poolers(situation).areThere()) {
+        } else if (new Poolers(situation).exist()) {
             draft.mark(Milestone.of(Milestone.Kind.SUSPECTED), since.get());
         }
         draft.clear(started);
     }
 
     private void waitForRelease() {
-        boolean asked = situation.isMarked(Milestone.of(Milestone.Kind.FENCE_SENT));
-        if (!asked) {
+        boolean fenceSent = situation.isMarked(Milestone.of(Milestone.Kind.FENCE_SENT));
+        if (!fenceSent) {
             waitForPoolers();
             return;
         }
         boolean timedOut = situation.phaseLasted(situation.rules().timeouts().switchover());
         if (timedOut && isWritable()) {
-            goBack(
+            abort(
                     Reason.SWITCHOVER_TIMED_OUT,
                     situation.primaryName() + " is still writable after "
                             + situation.rules().timeouts().switchover().toSeconds() + " s");
-        } else if (!timedOut && situation.isDue(Milestone.of(Milestone.Kind.FENCE_SENT), FENCE_AGAIN)) {
+        } else if (!timedOut && situation.isDue(Milestone.of(Milestone.Kind.FENCE_SENT), FENCE_RESEND_INTERVAL)) {
             SwitchoverStart.fence(situation, draft);
         }
     }
@@ -97,33 +97,33 @@ public final class WhileStopping {
     /// An instance that took over does not know whether the fence was sent, so it may check paused poolers again.
     private void waitForPoolers() {
         List<String> open =
-                new Poolers(situation).notHolding(stopping.switchover().request());
+                new Poolers(situation).notPaused(stopping.switchover().request());
         if (open.isEmpty()) {
-            if (new Poolers(situation).areThere()) {
+            if (new Poolers(situation).exist()) {
                 SwitchoverEvents.step(draft, stopping.switchover(), "The poolers have paused their clients");
             }
             SwitchoverStart.fence(situation, draft);
-        } else if (situation.phaseLasted(POOLERS) && isWritable()) {
-            goBack(
+        } else if (situation.phaseLasted(POOLER_PAUSE_TIMEOUT) && isWritable()) {
+            abort(
                     Reason.POOLER_NOT_PAUSED,
                     "the PgBouncer of " + String.join(", ", open) + " still has open transactions after "
-                            + POOLERS.toSeconds() + " s");
+                            + POOLER_PAUSE_TIMEOUT.toSeconds() + " s");
         }
     }
 
     /// A switchover cannot be aborted once the primary has begun to stop. It will release its lease or go silent.
     private boolean isWritable() {
-        return situation.of(situation.primary()).is(Condition.WRITABLE);
+        return situation.of(situation.primary()).is(NodeCondition.WRITABLE);
     }
 
-    private void goBack(Reason reason, String why) {
+    private void abort(Reason reason, String why) {
         draft.clear(Milestone.of(Milestone.Kind.SWITCHOVER_STARTED));
-        draft.phase(new Phase.Steady(), new DecisionBuilder.Why(reason, why));
-        draft.tell(EventDraft.of(
+        draft.phase(new Phase.Steady(), new DecisionBuilder.Justification(reason, why));
+        draft.emit(EventDraft.of(
                         EventKind.REQUEST_FAILED,
                         "Switchover failed and " + situation.primaryName() + " stays primary: " + why)
                 .failed()
                 .because(reason)
-                .answering(stopping.switchover().request()));
+                .forRequest(stopping.switchover().request()));
     }
 }

@@ -5,12 +5,12 @@ import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.report.NodeProfile;
-import io.pgbaton.failover.decide.request.RequestIntake;
+import io.pgbaton.failover.decide.request.RequestDispatcher;
 import io.pgbaton.failover.decide.result.DecisionBuilder;
 import io.pgbaton.failover.decide.result.EventDraft;
 import io.pgbaton.failover.decide.state.Milestone;
 import io.pgbaton.failover.decide.state.Situation;
-import io.pgbaton.failover.evidence.Condition;
+import io.pgbaton.failover.evidence.NodeCondition;
 import io.pgbaton.failover.evidence.StoredViews;
 import java.time.Duration;
 import java.util.List;
@@ -28,7 +28,7 @@ public final class WhileUnregistered {
     private static final Duration COLLECT_OFFERS = Duration.ofSeconds(6);
 
     private static final Duration REPORT_AFTER = Duration.ofSeconds(30);
-    private static final Milestone FIRST_OFFER = Milestone.of(Milestone.Kind.OFFER_HEARD);
+    private static final Milestone FIRST_OFFER = Milestone.of(Milestone.Kind.OFFER_RECEIVED);
 
     private final Situation situation;
     private final DecisionBuilder draft;
@@ -43,7 +43,7 @@ public final class WhileUnregistered {
     public void decide() {
         Optional<ClusterView> newest = stored.newest();
         if (newest.isEmpty()) {
-            RequestIntake.answer(situation, draft);
+            RequestDispatcher.process(situation, draft);
             return;
         }
         Optional<ClusterView> proven = ofLeaseHolder().or(() -> newest.filter(this::isSafe));
@@ -56,14 +56,14 @@ public final class WhileUnregistered {
         } else if (situation.isDue(FIRST_OFFER, REPORT_AFTER)) {
             reportOnce(newest.get());
         }
-        RequestIntake.answer(situation, draft);
+        RequestDispatcher.process(situation, draft);
     }
 
     private Optional<ClusterView> ofLeaseHolder() {
         return stored.offers().values().stream()
                 .filter(StoredViews.Offer::byLeaseHolder)
                 .map(StoredViews.Offer::view)
-                .filter(view -> !isOvertaken(view))
+                .filter(view -> !isSuperseded(view))
                 .findFirst();
     }
 
@@ -74,13 +74,13 @@ public final class WhileUnregistered {
         NodeId primary = view.primary().orElseThrow();
         boolean running = view.equals(stored.recalled())
                 && hasNoNewerView(view, primary)
-                && situation.of(primary).is(Condition.WRITABLE);
-        return RequestIntake.isStopConfirmed(situation)
-                || (!isOvertaken(view) && (running || missing(view).isEmpty()));
+                && situation.of(primary).is(NodeCondition.WRITABLE);
+        return RequestDispatcher.isStopConfirmed(situation)
+                || (!isSuperseded(view) && (running || missing(view).isEmpty()));
     }
 
     /// A node acts under a newer term, so a newer view exists.
-    private boolean isOvertaken(ClusterView view) {
+    private boolean isSuperseded(ClusterView view) {
         return situation.evidence().nodes().values().stream()
                 .flatMap(node -> node.heartbeat().stream())
                 .filter(heartbeat ->
@@ -102,7 +102,7 @@ public final class WhileUnregistered {
 
     /// An agent of an earlier release, or an agent that has stored no view yet, sends heartbeats but no offer.
     private boolean hasNoNewerView(ClusterView view, NodeId node) {
-        return situation.isHeard(node)
+        return situation.isReporting(node)
                 && situation
                         .of(node)
                         .heartbeat()
@@ -115,14 +115,14 @@ public final class WhileUnregistered {
         String details = "The decision log had no view of this cluster. Restored version " + view.version()
                 + " with term " + view.term() + " and primary "
                 + view.nameOf(view.primary().orElseThrow()) + ".";
-        draft.write(view, new DecisionBuilder.Why(Reason.VIEW_RESTORED, details));
-        draft.tell(EventDraft.of(EventKind.VIEW_RESTORED, details)
-                .occurring(situation.now().instant().toString())
+        draft.write(view, new DecisionBuilder.Justification(Reason.VIEW_RESTORED, details));
+        draft.emit(EventDraft.of(EventKind.VIEW_RESTORED, details)
+                .withOccurrence(situation.now().instant().toString())
                 .because(Reason.VIEW_RESTORED));
     }
 
     private void reportOnce(ClusterView view) {
-        Milestone reported = Milestone.of(Milestone.Kind.REFUSAL_TOLD);
+        Milestone reported = Milestone.of(Milestone.Kind.REFUSAL_REPORTED);
         if (situation.isMarked(reported)) {
             return;
         }
@@ -131,11 +131,11 @@ public final class WhileUnregistered {
         String advice = "Start the agent of " + (missing.isEmpty() ? "the last primary" : missing)
                 + ". If that is impossible, make sure that every unreachable node is stopped, then run: "
                 + "pgbaton cluster accept-loss --cluster " + view.cluster() + " --unreachable-stopped";
-        draft.tell(EventDraft.of(
+        draft.emit(EventDraft.of(
                         EventKind.FAILOVER_REFUSED,
                         "Automatic failover is unavailable: " + Reason.VIEW_UNCONFIRMED.meaning() + ". " + advice)
                 .failed()
-                .occurring(situation.now().instant().toString())
+                .withOccurrence(situation.now().instant().toString())
                 .because(Reason.VIEW_UNCONFIRMED)
                 .with("advice", advice));
     }

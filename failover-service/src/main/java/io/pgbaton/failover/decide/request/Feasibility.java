@@ -21,7 +21,7 @@ public sealed interface Feasibility {
     record Refused(Reason reason, String why) implements Feasibility {}
 
     /// Returns why no operation can start in this phase, or empty if the cluster is steady.
-    static Optional<Feasibility> againstPhase(Phase phase) {
+    static Optional<Feasibility> checkPhase(Phase phase) {
         return switch (phase) {
             case Phase.Steady _ -> Optional.empty();
             case Phase.Unregistered _ -> Optional.of(refused("the cluster has no primary yet; register one first"));

@@ -26,52 +26,52 @@ record LabelRequests(Situation situation) {
         if (wish.labels().isEmpty() && wish.removed().isEmpty()) {
             return Feasibility.refused("no label was given; specify name=value or a label to remove");
         }
-        if (!areLabels(wish.labels())) {
+        if (!areValid(wish.labels())) {
             return Feasibility.refused("labels must be " + Labels.RULE);
         }
-        Optional<String> foreign = wish.removed().stream()
+        Optional<String> notSet = wish.removed().stream()
                 .filter(name -> !situation.orders().labels().containsKey(name))
                 .findFirst();
-        if (foreign.isPresent()) {
-            boolean configured = situation.view().labels().containsKey(foreign.get());
-            return Feasibility.refused("label " + foreign.get() + " was not set by a command"
+        if (notSet.isPresent()) {
+            boolean configured = situation.view().labels().containsKey(notSet.get());
+            return Feasibility.refused("label " + notSet.get() + " was not set by a command"
                     + (configured ? "; it is set in the nodes' agent.conf" : ""));
         }
         Map<String, String> all = after(wish).labels();
-        return areLabels(set(wish)) && areLabels(all)
-                ? Feasibility.possible("set the cluster's labels to: " + written(all))
+        return areValid(labelsAfter(wish)) && areValid(all)
+                ? Feasibility.possible("set the cluster's labels to: " + format(all))
                 : Feasibility.refused("a cluster can have at most 16 labels; remove some first");
     }
 
-    void takeUp(DecisionBuilder draft, Request request, Request.LabelCluster wish) {
-        ClusterView labelled = after(wish);
-        String details = request.asked().by() + " set the cluster's labels to: " + written(labelled.labels());
-        draft.bind(labelled.policy());
-        draft.phase(situation.view().phase(), new DecisionBuilder.Why(Reason.LABELLED, details));
-        draft.tell(EventDraft.of(EventKind.CLUSTER_LABELLED, details)
+    void execute(DecisionBuilder draft, Request request, Request.LabelCluster wish) {
+        ClusterView labeled = after(wish);
+        String details = request.asked().by() + " set the cluster's labels to: " + format(labeled.labels());
+        draft.setPolicy(labeled.policy());
+        draft.phase(situation.view().phase(), new DecisionBuilder.Justification(Reason.LABELLED, details));
+        draft.emit(EventDraft.of(EventKind.CLUSTER_LABELLED, details)
                 .because(Reason.LABELLED)
-                .answering(request.id()));
+                .forRequest(request.id()));
     }
 
     /// Returns the labels set by commands after this request.
-    private Map<String, String> set(Request.LabelCluster wish) {
-        Map<String, String> set = new TreeMap<>(situation.orders().labels());
-        wish.removed().forEach(set::remove);
-        set.putAll(wish.labels());
-        return set;
+    private Map<String, String> labelsAfter(Request.LabelCluster wish) {
+        Map<String, String> labelsAfter = new TreeMap<>(situation.orders().labels());
+        wish.removed().forEach(labelsAfter::remove);
+        labelsAfter.putAll(wish.labels());
+        return labelsAfter;
     }
 
     private ClusterView after(Request.LabelCluster wish) {
         ClusterView view = situation.view();
-        ClusterPolicy policy = view.policy().with(situation.orders().label(set(wish)));
+        ClusterPolicy policy = view.policy().with(situation.orders().label(labelsAfter(wish)));
         return new ClusterView(view.cluster(), view.version(), view.reign(), view.phase(), view.members(), policy);
     }
 
-    private static boolean areLabels(Map<String, String> said) {
-        return Labels.of(said).size() == said.size();
+    private static boolean areValid(Map<String, String> labels) {
+        return Labels.of(labels).size() == labels.size();
     }
 
-    private static String written(Map<String, String> labels) {
+    private static String format(Map<String, String> labels) {
         return labels.isEmpty()
                 ? "none"
                 : labels.entrySet().stream()

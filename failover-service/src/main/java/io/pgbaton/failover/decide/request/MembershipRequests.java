@@ -9,7 +9,7 @@ import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.NodeName;
 import io.pgbaton.contracts.id.SystemId;
 import io.pgbaton.contracts.request.Request;
-import io.pgbaton.failover.decide.membership.Cascade;
+import io.pgbaton.failover.decide.membership.CascadingReplication;
 import io.pgbaton.failover.decide.membership.SynchronousSet;
 import io.pgbaton.failover.decide.result.DecisionBuilder;
 import io.pgbaton.failover.decide.result.EventDraft;
@@ -33,17 +33,17 @@ final class MembershipRequests {
         if (situation.view().member(node).isPresent()) {
             return Feasibility.refused(situation.name(node) + " is already a member of the cluster");
         }
-        if (situation.of(node).described().isEmpty() || !situation.isHeard(node)) {
+        if (situation.of(node).described().isEmpty() || !situation.isReporting(node)) {
             return Feasibility.notYet(
                     "no recent heartbeat from the agent of node " + node + "; start the agent, and the node joins automatically");
         }
-        return againstJoining(node)
-                .or(this::whileSteady)
+        return checkJoin(node)
+                .or(this::requireSteady)
                 .orElse(Feasibility.possible("add " + situation.name(node) + " to the cluster"));
     }
 
     /// Refuses a node that can never join, instead of waiting for it.
-    private Optional<Feasibility> againstJoining(NodeId node) {
+    private Optional<Feasibility> checkJoin(NodeId node) {
         String name = situation.name(node);
         SystemId system = situation.view().reign().systemId();
         if (situation.view().members().stream()
@@ -73,15 +73,15 @@ final class MembershipRequests {
             return Feasibility.refused(String.join(", ", downstream) + " streams from " + situation.name(node)
                     + "; change its upstream with `pgbaton standby follow` first, or unregister with --force");
         }
-        if (SynchronousSet.cannotSpare(situation, node)) {
-            return Feasibility.refused(notSpared(node));
+        if (SynchronousSet.isIndispensable(situation, node)) {
+            return Feasibility.refused(indispensableMessage(node));
         }
-        return whileSteady()
+        return requireSteady()
                 .orElse(Feasibility.possible(
                         "remove " + situation.name(node) + " from the cluster without stopping its server"));
     }
 
-    private String notSpared(NodeId node) {
+    private String indispensableMessage(NodeId node) {
         return "strict synchronous mode requires " + situation.name(node)
                 + ", and no other standby can replace it; add another standby first, or set synchronous-mode to on";
     }
@@ -101,15 +101,15 @@ final class MembershipRequests {
         if (situation.view().isPrimary(node)) {
             return Feasibility.refused(situation.name(node) + " is the primary and cannot follow another node");
         }
-        if (!situation.isHeard(node)) {
+        if (!situation.isReporting(node)) {
             return Feasibility.notYet("no recent heartbeat from the agent of " + situation.name(node));
         }
         NodeId upstream = wish.upstream();
-        String against = upstream == null ? null : new Cascade(situation).against(node, upstream);
-        if (against != null) {
-            return Feasibility.refused(against);
+        String objection = upstream == null ? null : new CascadingReplication(situation).objection(node, upstream);
+        if (objection != null) {
+            return Feasibility.refused(objection);
         }
-        return whileSteady()
+        return requireSteady()
                 .orElse(Feasibility.possible(
                         "make " + situation.name(node) + " stream from " + nameOf(upstream)));
     }
@@ -118,20 +118,20 @@ final class MembershipRequests {
         return upstream == null ? "the current primary" : situation.name(upstream);
     }
 
-    void takeUp(DecisionBuilder draft, Request request) {
+    void execute(DecisionBuilder draft, Request request) {
         StandingOrders orders = situation.orders();
         String by = request.asked().by();
         switch (request.wish()) {
             case Request.RegisterNode(NodeId node) ->
-                order(
+                storeOrders(
                         draft,
                         orders.register(node),
-                        new DecisionBuilder.Why(Reason.NODE_REGISTERED, by + " registered node " + node + ""));
+                        new DecisionBuilder.Justification(Reason.NODE_REGISTERED, by + " registered node " + node + ""));
             case Request.UnregisterNode(NodeId node, boolean _) ->
-                order(
+                storeOrders(
                         draft,
                         orders.unregister(node),
-                        new DecisionBuilder.Why(
+                        new DecisionBuilder.Justification(
                                 Reason.NODE_UNREGISTERED, by + " unregistered " + situation.name(node)));
             case Request.FollowUpstream wish -> follow(draft, request, wish);
             default -> throw new IllegalArgumentException("not a membership request: " + request.wish());
@@ -139,11 +139,11 @@ final class MembershipRequests {
     }
 
     /// For a node that is not a member yet, the upstream applies as soon as it joins.
-    void keepCourse(DecisionBuilder draft, Request request, NodeId node, NodeId upstream) {
-        order(
+    void recordUpstream(DecisionBuilder draft, Request request, NodeId node, NodeId upstream) {
+        storeOrders(
                 draft,
                 situation.orders().with(new StandingOrders.Course(node, upstream)),
-                new DecisionBuilder.Why(
+                new DecisionBuilder.Justification(
                         Reason.UPSTREAM_CHANGED,
                         request.asked().by() + " requested that " + situation.name(node) + " is cloned from and streams from "
                                 + situation.name(upstream)));
@@ -153,31 +153,31 @@ final class MembershipRequests {
         NodeId node = wish.node();
         NodeId upstream = wish.upstream() == null ? situation.primary() : wish.upstream();
         StandingOrders orders = situation.orders().with(new StandingOrders.Course(node, wish.upstream()));
-        draft.bind(situation.view().policy().with(orders));
+        draft.setPolicy(situation.view().policy().with(orders));
         List<ClusterView.Member> members = situation.view().members().stream()
                 .map(member -> member.node().equals(node) ? moved(member, upstream) : member)
                 .toList();
         draft.members(
                 members,
-                new DecisionBuilder.Why(
+                new DecisionBuilder.Justification(
                         Reason.UPSTREAM_CHANGED,
                         request.asked().by() + " changed the upstream of " + situation.name(node) + " to "
                                 + situation.name(upstream)));
         draft.mark(Milestone.of(Milestone.Kind.FOLLOW_SENT, node));
         draft.command(version -> new Decision.Follow(
                 situation.view().cluster(), version, situation.view().term(), node, upstream));
-        boolean there = situation
+        boolean alreadyFollowing = situation
                 .of(node)
-                .heard()
-                .flatMap(heard -> heard.upstream())
+                .lastHeartbeat()
+                .flatMap(last -> last.upstream())
                 .filter(upstream::equals)
                 .isPresent();
-        if (there) {
-            draft.tell(EventDraft.of(
+        if (alreadyFollowing) {
+            draft.emit(EventDraft.of(
                             EventKind.STANDBY_FOLLOW,
                             situation.name(node) + " is already streaming from " + situation.name(upstream))
                     .about(node)
-                    .answering(request.id()));
+                    .forRequest(request.id()));
         }
     }
 
@@ -187,13 +187,13 @@ final class MembershipRequests {
         return new ClusterView.Member(member.node(), member.profile(), electable, upstream);
     }
 
-    private void order(DecisionBuilder draft, StandingOrders orders, DecisionBuilder.Why why) {
-        draft.bind(situation.view().policy().with(orders));
+    private void storeOrders(DecisionBuilder draft, StandingOrders orders, DecisionBuilder.Justification why) {
+        draft.setPolicy(situation.view().policy().with(orders));
         draft.phase(situation.view().phase(), why);
     }
 
     /// The membership cannot change during a failover or switchover.
-    private Optional<Feasibility> whileSteady() {
-        return Feasibility.againstPhase(situation.view().phase());
+    private Optional<Feasibility> requireSteady() {
+        return Feasibility.checkPhase(situation.view().phase());
     }
 }

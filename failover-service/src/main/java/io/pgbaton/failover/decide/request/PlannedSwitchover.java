@@ -18,7 +18,7 @@ import java.util.Optional;
 public final class PlannedSwitchover {
 
     /// After this delay the maintenance window has probably ended, and operators would not expect a switchover.
-    private static final Duration TOO_LATE = Duration.ofMinutes(5);
+    private static final Duration MAX_START_DELAY = Duration.ofMinutes(5);
 
     private PlannedSwitchover() {}
 
@@ -32,34 +32,34 @@ public final class PlannedSwitchover {
 
     static void plan(Situation situation, DecisionBuilder draft, Request request, Request.Switchover wish) {
         Instant at = wish.at() == null ? situation.now().instant() : wish.at();
-        situation.orders().plannedSwitchover().ifPresent(before -> end(draft, before, "it was replaced by another planned switchover"));
-        String words = request.asked().by() + " planned a switchover for " + at;
-        keep(
+        situation.orders().plannedSwitchover().ifPresent(before -> emitFailure(draft, before, "it was replaced by another planned switchover"));
+        String details = request.asked().by() + " planned a switchover for " + at;
+        store(
                 situation,
                 draft,
                 situation
                         .orders()
                         .with(new StandingOrders.Planned(
                                 request.id(), request.asked().by(), at, wish)),
-                words);
-        draft.tell(EventDraft.of(EventKind.SWITCHOVER_PLANNED, words)
+                details);
+        draft.emit(EventDraft.of(EventKind.SWITCHOVER_PLANNED, details)
                 .because(Reason.SWITCHOVER_PLANNED)
-                .answering(request.id()));
+                .forRequest(request.id()));
     }
 
     static void cancel(Situation situation, DecisionBuilder draft, Request request) {
         situation.orders().plannedSwitchover().ifPresent(planned -> {
-            String words = request.asked().by() + " canceled the switchover planned for " + planned.at();
-            forget(situation, draft, words);
-            end(draft, planned, words);
-            draft.tell(EventDraft.of(EventKind.SWITCHOVER_PLANNED, words)
+            String details = request.asked().by() + " canceled the switchover planned for " + planned.at();
+            remove(situation, draft, details);
+            emitFailure(draft, planned, details);
+            draft.emit(EventDraft.of(EventKind.SWITCHOVER_PLANNED, details)
                     .because(Reason.SWITCHOVER_PLANNED)
-                    .answering(request.id()));
+                    .forRequest(request.id()));
         });
     }
 
     /// Starts the switchover when it is due. Temporary obstacles are retried for up to [#TOO_LATE].
-    public static void beginInTime(Situation situation, DecisionBuilder draft) {
+    public static void startIfDue(Situation situation, DecisionBuilder draft) {
         Optional<StandingOrders.Planned> due = situation
                 .orders()
                 .plannedSwitchover()
@@ -68,60 +68,60 @@ public final class PlannedSwitchover {
             return;
         }
         StandingOrders.Planned planned = due.get();
-        boolean late = Duration.between(planned.at(), situation.now().instant()).compareTo(TOO_LATE) > 0;
+        boolean late = Duration.between(planned.at(), situation.now().instant()).compareTo(MAX_START_DELAY) > 0;
         Request.Switchover now =
                 new Request.Switchover(planned.wish().to(), planned.wish().force(), null);
         switch (new SwitchoverCheck(situation, now).check()) {
             case Feasibility.Possible(List<String> _) -> {
                 if (late) {
-                    giveUp(situation, draft, planned, "it could not start within " + TOO_LATE.toMinutes() + " minutes");
+                    abandon(situation, draft, planned, "it could not start within " + MAX_START_DELAY.toMinutes() + " minutes");
                 } else {
                     begin(situation, draft, planned);
                 }
             }
             case Feasibility.NotYet(Reason _, String why) -> {
                 if (late) {
-                    giveUp(situation, draft, planned, why);
+                    abandon(situation, draft, planned, why);
                 }
             }
-            case Feasibility.Refused(Reason _, String why) -> giveUp(situation, draft, planned, why);
+            case Feasibility.Refused(Reason _, String why) -> abandon(situation, draft, planned, why);
         }
     }
 
     private static void begin(Situation situation, DecisionBuilder draft, StandingOrders.Planned planned) {
         StandingOrders.Planned none = null;
-        draft.bind(situation.view().policy().with(situation.orders().with(none)));
+        draft.setPolicy(situation.view().policy().with(situation.orders().with(none)));
         SwitchoverStart.begin(
                 situation,
                 draft,
                 new Phase.Switchover(planned.request(), planned.wish().to()));
-        draft.tell(EventDraft.of(
+        draft.emit(EventDraft.of(
                         EventKind.REQUEST_STEP,
                         "Starting the switchover that " + planned.by() + " planned for " + planned.at())
-                .answering(planned.request()));
+                .forRequest(planned.request()));
     }
 
-    private static void giveUp(Situation situation, DecisionBuilder draft, StandingOrders.Planned planned, String why) {
-        forget(situation, draft, "The switchover planned for " + planned.at() + " was abandoned: " + why);
-        end(draft, planned, why);
+    private static void abandon(Situation situation, DecisionBuilder draft, StandingOrders.Planned planned, String why) {
+        remove(situation, draft, "The switchover planned for " + planned.at() + " was abandoned: " + why);
+        emitFailure(draft, planned, why);
     }
 
-    private static void forget(Situation situation, DecisionBuilder draft, String words) {
+    private static void remove(Situation situation, DecisionBuilder draft, String details) {
         StandingOrders.Planned none = null;
-        keep(situation, draft, situation.orders().with(none), words);
+        store(situation, draft, situation.orders().with(none), details);
     }
 
-    private static void keep(Situation situation, DecisionBuilder draft, StandingOrders orders, String words) {
-        draft.bind(situation.view().policy().with(orders));
-        draft.phase(situation.view().phase(), new DecisionBuilder.Why(Reason.SWITCHOVER_PLANNED, words));
+    private static void store(Situation situation, DecisionBuilder draft, StandingOrders orders, String details) {
+        draft.setPolicy(situation.view().policy().with(orders));
+        draft.phase(situation.view().phase(), new DecisionBuilder.Justification(Reason.SWITCHOVER_PLANNED, details));
     }
 
-    private static void end(DecisionBuilder draft, StandingOrders.Planned planned, String why) {
-        draft.tell(EventDraft.of(
+    private static void emitFailure(DecisionBuilder draft, StandingOrders.Planned planned, String why) {
+        draft.emit(EventDraft.of(
                         EventKind.REQUEST_FAILED,
                         "The switchover planned for " + planned.at() + " will not run: " + why)
                 .failed()
                 .because(Reason.SWITCHOVER_PLANNED)
-                .answering(planned.request()));
+                .forRequest(planned.request()));
     }
 }

@@ -62,18 +62,18 @@ public final class PolicyRequests {
                 situation,
                 draft,
                 situation.view().policy().with(pause),
-                new DecisionBuilder.Why(Reason.PAUSED, details));
-        draft.tell(EventDraft.of(EventKind.FAILOVER_PAUSED, details)
+                new DecisionBuilder.Justification(Reason.PAUSED, details));
+        draft.emit(EventDraft.of(EventKind.FAILOVER_PAUSED, details)
                 .because(Reason.PAUSED)
-                .answering(request.id()));
+                .forRequest(request.id()));
     }
 
     static void resume(Situation situation, DecisionBuilder draft, Request request) {
         String details = request.asked().by() + " resumed automatic failover";
         unpause(situation, draft, details);
-        draft.tell(EventDraft.of(EventKind.FAILOVER_RESUMED, details)
+        draft.emit(EventDraft.of(EventKind.FAILOVER_RESUMED, details)
                 .because(Reason.RESUMED)
-                .answering(request.id()));
+                .forRequest(request.id()));
     }
 
     static void acknowledge(Situation situation, DecisionBuilder draft, Request request) {
@@ -84,13 +84,13 @@ public final class PolicyRequests {
                 situation,
                 draft,
                 policy.with(new ClusterPolicy.LastFailover(last.at(), last.term(), true)),
-                new DecisionBuilder.Why(Reason.ACKNOWLEDGED, details));
-        draft.tell(EventDraft.of(EventKind.FAILOVER_ACKNOWLEDGED, details)
+                new DecisionBuilder.Justification(Reason.ACKNOWLEDGED, details));
+        draft.emit(EventDraft.of(EventKind.FAILOVER_ACKNOWLEDGED, details)
                 .because(Reason.ACKNOWLEDGED)
-                .answering(request.id()));
+                .forRequest(request.id()));
     }
 
-    public static void endPauseInTime(Situation situation, DecisionBuilder draft) {
+    public static void endExpiredPause(Situation situation, DecisionBuilder draft) {
         situation
                 .view()
                 .policy()
@@ -99,7 +99,7 @@ public final class PolicyRequests {
                 .ifPresent(pause -> {
                     String details = "The pause requested by " + pause.by() + " expired at " + pause.until();
                     unpause(situation, draft, details);
-                    draft.tell(
+                    draft.emit(
                             EventDraft.of(EventKind.FAILOVER_RESUMED, details).because(Reason.RESUMED));
                 });
     }
@@ -107,19 +107,19 @@ public final class PolicyRequests {
     private static void unpause(Situation situation, DecisionBuilder draft, String details) {
         if (situation.view().phase() instanceof Phase.Steady) {
             // report any other hold on failover again
-            draft.clear(Milestone.of(Milestone.Kind.REFUSAL_TOLD));
+            draft.clear(Milestone.of(Milestone.Kind.REFUSAL_REPORTED));
         }
         ClusterPolicy.@Nullable Pause none = null;
         change(
                 situation,
                 draft,
                 situation.view().policy().with(none),
-                new DecisionBuilder.Why(Reason.RESUMED, details));
+                new DecisionBuilder.Justification(Reason.RESUMED, details));
     }
 
     private static void change(
-            Situation situation, DecisionBuilder draft, ClusterPolicy policy, DecisionBuilder.Why why) {
-        draft.bind(policy);
+            Situation situation, DecisionBuilder draft, ClusterPolicy policy, DecisionBuilder.Justification why) {
+        draft.setPolicy(policy);
         draft.phase(situation.view().phase(), why);
     }
 }

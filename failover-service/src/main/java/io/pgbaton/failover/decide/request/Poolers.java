@@ -13,16 +13,16 @@ public record Poolers(Situation situation) {
 
     /// Returns the names of the nodes whose pooler is not paused yet. A silent agent cannot pause its pooler and is
     /// not waited for.
-    public List<String> notHolding(RequestId switchover) {
+    public List<String> notPaused(RequestId switchover) {
         return situation.view().members().stream()
                 .map(ClusterView.Member::node)
-                .filter(situation::isHeard)
-                .filter(node -> isLettingThrough(node, switchover))
+                .filter(situation::isReporting)
+                .filter(node -> isUnpaused(node, switchover))
                 .map(situation::name)
                 .toList();
     }
 
-    private boolean isLettingThrough(NodeId node, RequestId switchover) {
+    private boolean isUnpaused(NodeId node, RequestId switchover) {
         return situation
                 .of(node)
                 .pooler()
@@ -31,10 +31,10 @@ public record Poolers(Situation situation) {
                 .orElse(situation.of(node).pooler().isPresent());
     }
 
-    public boolean areThere() {
+    public boolean exist() {
         return situation.view().members().stream()
                 .map(ClusterView.Member::node)
                 .anyMatch(node ->
-                        situation.isHeard(node) && situation.of(node).pooler().isPresent());
+                        situation.isReporting(node) && situation.of(node).pooler().isPresent());
     }
 }

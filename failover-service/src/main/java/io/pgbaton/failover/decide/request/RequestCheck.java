@@ -8,9 +8,9 @@ import io.pgbaton.contracts.report.NodeProfile;
 import io.pgbaton.contracts.report.ServerState;
 import io.pgbaton.contracts.request.Request;
 import io.pgbaton.failover.decide.candidate.FreezeAnswers;
-import io.pgbaton.failover.decide.membership.Cascade;
+import io.pgbaton.failover.decide.membership.CascadingReplication;
 import io.pgbaton.failover.decide.state.Situation;
-import io.pgbaton.failover.evidence.Condition;
+import io.pgbaton.failover.evidence.NodeCondition;
 import io.pgbaton.failover.evidence.NodeEvidence;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -48,8 +48,8 @@ public record RequestCheck(Situation situation) {
         }
         String target = to == null ? "the best standby that responds" : situation.name(to);
         boolean mayRun = situation.view().policy().leaseTerms().standalone()
-                && !situation.lease().isOverForCertain();
-        Feasibility doable = mayRun && !stopConfirmed
+                && !situation.lease().hasCertainlyEnded();
+        Feasibility feasible = mayRun && !stopConfirmed
                 ? new Feasibility.Refused(
                         Reason.PRIMARY_MAY_BE_RUNNING,
                         Reason.PRIMARY_MAY_BE_RUNNING.meaning() + ": make sure that " + situation.primaryName()
@@ -57,11 +57,11 @@ public record RequestCheck(Situation situation) {
                 : Feasibility.possible("promote " + target + ", even if acknowledged commits are lost");
         return switch (situation.view().phase()) {
             case Phase.Unregistered _ -> Feasibility.refused("the cluster has no primary yet; register one first");
-            case Phase.Halted _, Phase.Freezing _ -> doable;
+            case Phase.Halted _, Phase.Freezing _ -> feasible;
             case Phase.Stopping _, Phase.Promoting _ -> Feasibility.notYet("a failover or switchover is in progress");
             case Phase.Steady _ ->
-                situation.lease().isOver()
-                        ? doable
+                situation.lease().hasEnded()
+                        ? feasible
                         : Feasibility.refused("primary " + situation.primaryName()
                                 + " is not down; use a switchover to replace it");
         };
@@ -76,15 +76,15 @@ public record RequestCheck(Situation situation) {
             return Feasibility.refused("node " + to + " is not a server of this cluster");
         }
         String name = situation.name(to);
-        Feasibility doable = Feasibility.possible(
+        Feasibility feasible = Feasibility.possible(
                 "open a new election", "promote " + name + " unless another standby has more WAL; WAL that neither has is lost");
         return switch (situation.view().phase()) {
             case Phase.Unregistered _ -> Feasibility.refused("the cluster has no primary yet; register one first");
-            case Phase.Halted _, Phase.Freezing _ -> unlessAllHadLeft(to, doable);
+            case Phase.Halted _, Phase.Freezing _ -> requireCandidate(to, feasible);
             case Phase.Stopping _, Phase.Promoting _ -> Feasibility.notYet("a failover or switchover is in progress");
             case Phase.Steady _ -> {
-                if (situation.lease().isOver()) {
-                    yield unlessAllHadLeft(to, doable);
+                if (situation.lease().hasEnded()) {
+                    yield requireCandidate(to, feasible);
                 }
                 yield Feasibility.refused(
                         situation.view().isPrimary(to)
@@ -97,17 +97,17 @@ public record RequestCheck(Situation situation) {
 
     /// If no standby was following the primary when it was lost, the election would wait forever. That case
     /// requires `accept-loss`.
-    private Feasibility unlessAllHadLeft(NodeId to, Feasibility doable) {
+    private Feasibility requireCandidate(NodeId to, Feasibility feasible) {
         boolean isFormer = situation.view().isPrimary(to) || FreezeAnswers.wasPrimary(situation, situation.of(to));
-        boolean isAnyFit = situation.view().members().stream()
+        boolean hasVoter = situation.view().members().stream()
                 .anyMatch(member -> !situation.view().isPrimary(member.node()) && situation.mayVote(member));
-        return isFormer || isAnyFit
-                ? doable
+        return isFormer || hasVoter
+                ? feasible
                 : Feasibility.refused(situation.name(to) + " was down, detached or had priority 0 when " + situation.primaryName()
                         + " was lost, so it may lack acknowledged commits; run"
                         + " `pgbaton cluster accept-loss --cluster "
                         + situation.view().cluster() + " --to-node-id "
-                        + to + (situation.lease().isOverForCertain() ? "" : " --unreachable-stopped")
+                        + to + (situation.lease().hasCertainlyEnded() ? "" : " --unreachable-stopped")
                         + "` to promote it anyway");
     }
 
@@ -117,14 +117,14 @@ public record RequestCheck(Situation situation) {
             return Feasibility.refused("the cluster already has a primary: " + primary);
         }
         NodeEvidence node = situation.of(id);
-        if (node.described().isEmpty() || node.heard().isEmpty() || !situation.isHeard(id)) {
+        if (node.described().isEmpty() || node.lastHeartbeat().isEmpty() || !situation.isReporting(id)) {
             return Feasibility.notYet("no recent heartbeat from the agent of node " + id);
         }
         if (node.isDuplicate(situation.moment())) {
             return new Feasibility.Refused(Reason.DUPLICATE_NODE, "two agents use node ID " + id);
         }
         String name = situation.name(id);
-        return switch (node.heard().orElseThrow().condition()) {
+        return switch (node.lastHeartbeat().orElseThrow().condition()) {
             case WRITABLE ->
                 Feasibility.possible("adopt " + name + ", which is already writable, as the first primary");
             case STREAMING, DETACHED -> Feasibility.possible("promote " + name + " as the first primary");
@@ -136,12 +136,12 @@ public record RequestCheck(Situation situation) {
     }
 
     private Feasibility clone(NodeId id, @Nullable NodeId upstream) {
-        Optional<Feasibility> against = againstPrimary();
-        if (against.isPresent()) {
-            return against.get();
+        Optional<Feasibility> obstacle = checkPrimary();
+        if (obstacle.isPresent()) {
+            return obstacle.get();
         }
         NodeEvidence node = situation.of(id);
-        if (node.described().isEmpty() || !situation.isHeard(id)) {
+        if (node.described().isEmpty() || !situation.isReporting(id)) {
             return Feasibility.notYet("no recent heartbeat from the agent of node " + id);
         }
         String name = situation.name(id);
@@ -149,13 +149,13 @@ public record RequestCheck(Situation situation) {
             return Feasibility.refused(
                     name + " is being rebuilt; wait until it finishes (`pgbaton cluster show` shows the progress)");
         }
-        if (!node.is(Condition.EMPTY)) {
+        if (!node.is(NodeCondition.EMPTY)) {
             return Feasibility.refused(
                     "the data directory of " + name + " is not empty; empty it first, or rejoin the node");
         }
-        String unfit = upstream == null ? null : new Cascade(situation).against(id, upstream);
-        if (unfit != null) {
-            return Feasibility.refused(unfit);
+        String objection = upstream == null ? null : new CascadingReplication(situation).objection(id, upstream);
+        if (objection != null) {
+            return Feasibility.refused(objection);
         }
         String source = upstream == null ? situation.primaryName() : situation.name(upstream);
         return Feasibility.possible("copy " + source + " to " + name, "start it and stream from " + source);
@@ -167,9 +167,9 @@ public record RequestCheck(Situation situation) {
                     ? Feasibility.possible("open a new election that includes " + situation.name(id))
                     : Feasibility.refused("node " + id + " is not a server of this cluster");
         }
-        Optional<Feasibility> against = againstPrimary();
-        if (against.isPresent()) {
-            return against.get();
+        Optional<Feasibility> obstacle = checkPrimary();
+        if (obstacle.isPresent()) {
+            return obstacle.get();
         }
         Optional<ClusterView.Member> member = situation.view().member(id);
         if (member.isEmpty() || member.get().profile().kind() == NodeProfile.Kind.WITNESS) {
@@ -178,32 +178,32 @@ public record RequestCheck(Situation situation) {
         if (situation.view().isPrimary(id)) {
             return Feasibility.refused(situation.name(id) + " is the primary");
         }
-        if (!situation.isHeard(id)) {
+        if (!situation.isReporting(id)) {
             return Feasibility.notYet("no recent heartbeat from the agent of " + situation.name(id));
         }
         if (situation.orders().resting().contains(id)) {
             return Feasibility.refused(
                     situation.name(id) + " was stopped by an operator; start it with `pgbaton node service --action=start`");
         }
-        if (situation.of(id).hangs()) {
-            return Feasibility.refused(situation.name(id) + ServerActionRequests.RESTART_IT);
+        if (situation.of(id).isHung()) {
+            return Feasibility.refused(situation.name(id) + ServerActionRequests.HUNG_SERVER_ADVICE);
         }
         // the agent would do nothing, so no event would complete the request
-        if (situation.of(id).is(Condition.STREAMING)) {
+        if (situation.of(id).is(NodeCondition.STREAMING)) {
             return Feasibility.refused(situation.name(id) + " is already a streaming standby");
         }
         return Feasibility.possible("rejoin " + situation.name(id) + " as a standby of " + situation.primaryName());
     }
 
     /// Returns empty if there is a healthy primary to copy from.
-    private Optional<Feasibility> againstPrimary() {
-        return Feasibility.againstPhase(situation.view().phase()).or(this::primaryNotWell);
+    private Optional<Feasibility> checkPrimary() {
+        return Feasibility.checkPhase(situation.view().phase()).or(this::checkPrimaryHealth);
     }
 
-    private Optional<Feasibility> primaryNotWell() {
-        boolean well =
-                situation.of(situation.primary()).is(Condition.WRITABLE) && situation.isHeard(situation.primary());
-        return well
+    private Optional<Feasibility> checkPrimaryHealth() {
+        boolean healthy =
+                situation.of(situation.primary()).is(NodeCondition.WRITABLE) && situation.isReporting(situation.primary());
+        return healthy
                 ? Optional.empty()
                 : Optional.of(Feasibility.notYet("primary " + situation.primaryName() + " is unhealthy"));
     }

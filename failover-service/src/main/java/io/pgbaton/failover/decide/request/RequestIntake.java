@@ -15,7 +15,7 @@ import io.pgbaton.failover.decide.membership.FollowCommands;
 import io.pgbaton.failover.decide.result.DecisionBuilder;
 import io.pgbaton.failover.decide.result.EventDraft;
 import io.pgbaton.failover.decide.result.SwitchoverEvents;
-import io.pgbaton.failover.decide.state.LeaseFinding;
+import io.pgbaton.failover.decide.state.LeaseStatus;
 import io.pgbaton.failover.decide.state.Milestone;
 import io.pgbaton.failover.decide.state.ServiceMemory;
 import io.pgbaton.failover.decide.state.Situation;
@@ -25,34 +25,34 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Accepts or refuses pending requests, one at a time. Every request gets an event as its response.
-public final class RequestIntake {
+public final class RequestDispatcher {
 
     /// How long a request waits for a temporary condition, such as a missing node description or an open election.
-    private static final Duration PATIENCE = Duration.ofSeconds(15);
+    private static final Duration PRECONDITION_TIMEOUT = Duration.ofSeconds(15);
 
     /// A request of this age was sent while no service was running, and its sender has stopped waiting.
     private static final Duration EXPIRY = Duration.ofSeconds(60);
 
-    private static final DecisionBuilder.Why LOSS_ACCEPTED =
-            new DecisionBuilder.Why(Reason.LOSS_ACCEPTED, "an operator accepted that commits may be lost");
-    private static final DecisionBuilder.Why CHOSEN =
-            new DecisionBuilder.Why(Reason.CHOSEN_BY_OPERATOR, "an operator requested the new primary");
+    private static final DecisionBuilder.Justification LOSS_ACCEPTED =
+            new DecisionBuilder.Justification(Reason.LOSS_ACCEPTED, "an operator accepted that commits may be lost");
+    private static final DecisionBuilder.Justification CHOSEN =
+            new DecisionBuilder.Justification(Reason.CHOSEN_BY_OPERATOR, "an operator requested the new primary");
 
     private final Situation situation;
     private final DecisionBuilder draft;
 
-    private RequestIntake(Situation situation, DecisionBuilder draft) {
+    private RequestDispatcher(Situation situation, DecisionBuilder draft) {
         this.situation = situation;
         this.draft = draft;
     }
 
-    public static void answer(Situation situation, DecisionBuilder draft) {
-        RequestIntake intake = new RequestIntake(situation, draft);
+    public static void process(Situation situation, DecisionBuilder draft) {
+        RequestDispatcher dispatcher = new RequestDispatcher(situation, draft);
         for (ServiceMemory.PendingRequest pending : situation.state().memory().pendingRequests()) {
             if (draft.hasChange()) {
                 return;
             }
-            intake.answer(pending);
+            dispatcher.process(pending);
         }
     }
 
@@ -68,7 +68,7 @@ public final class RequestIntake {
                 .anyMatch(request -> request.wish() instanceof Request.AcceptLoss wish && wish.confirmsStopped());
     }
 
-    private void answer(ServiceMemory.PendingRequest pending) {
+    private void process(ServiceMemory.PendingRequest pending) {
         Request request = pending.request();
         Duration waited = situation.moment().since(pending.since());
         Duration age = Duration.between(request.asked().at(), situation.now().instant())
@@ -80,7 +80,7 @@ public final class RequestIntake {
                     "it expired, because it was sent " + age.toSeconds() + " s before it was read");
             return;
         }
-        if (isOvertaken(pending)) {
+        if (isSuperseded(pending)) {
             refuse(request, Reason.SWITCHOVER_REFUSED, "the primary has changed since the request was sent");
             return;
         }
@@ -88,7 +88,7 @@ public final class RequestIntake {
             case Feasibility.Possible(List<String> steps) -> accept(request, steps);
             case Feasibility.Refused(Reason reason, String why) -> refuse(request, reason, why);
             case Feasibility.NotYet(Reason reason, String missing) -> {
-                if (waited.compareTo(PATIENCE) >= 0 || request.asked().dryRun()) {
+                if (waited.compareTo(PRECONDITION_TIMEOUT) >= 0 || request.asked().dryRun()) {
                     refuse(request, reason, missing);
                 }
             }
@@ -97,7 +97,7 @@ public final class RequestIntake {
 
     /// A switchover without a target is meant to move away from the primary at the time of the request. It must not
     /// move a newer primary.
-    private boolean isOvertaken(ServiceMemory.PendingRequest pending) {
+    private boolean isSuperseded(ServiceMemory.PendingRequest pending) {
         return pending.request().wish() instanceof Request.Switchover wish
                 && wish.to() == null
                 && wish.at() == null
@@ -111,44 +111,44 @@ public final class RequestIntake {
 
     private void refuse(Request request, Reason reason, String why) {
         draft.settle(request.id());
-        draft.tell(EventDraft.of(
+        draft.emit(EventDraft.of(
                         EventKind.REQUEST_REFUSED,
                         "Request from " + request.asked().by() + " refused: " + why)
                 .failed()
                 .because(reason)
-                .answering(request.id()));
+                .forRequest(request.id()));
     }
 
     private void accept(Request request, List<String> steps) {
         draft.settle(request.id());
         String plan = String.join("; ", steps);
         String what = request.asked().dryRun() ? " requested a dry run (no changes made): " : " requested: ";
-        draft.tell(EventDraft.of(EventKind.REQUEST_ACCEPTED, request.asked().by() + what + plan)
-                .answering(request.id())
+        draft.emit(EventDraft.of(EventKind.REQUEST_ACCEPTED, request.asked().by() + what + plan)
+                .forRequest(request.id())
                 .with("dry_run", Boolean.toString(request.asked().dryRun())));
         if (!request.asked().dryRun()) {
-            takeUp(request);
+            execute(request);
         }
     }
 
-    private void takeUp(Request request) {
+    private void execute(Request request) {
         switch (request.wish()) {
             case Request.RegisterPrimary(NodeId node) -> register(request, node);
             case Request.Switchover wish -> switchOver(request, wish);
             case Request.CancelSwitchover _ -> PlannedSwitchover.cancel(situation, draft, request);
             case Request.RegisterNode _, Request.UnregisterNode _, Request.FollowUpstream _ ->
-                new MembershipRequests(situation).takeUp(draft, request);
-            case Request.ServeNode wish -> new ServerActionRequests(situation).takeUp(draft, request, wish);
+                new MembershipRequests(situation).execute(draft, request);
+            case Request.ServeNode wish -> new ServerActionRequests(situation).execute(draft, request, wish);
             case Request.PromoteStandby(NodeId to) -> choose(new Phase.Switchover(request.id(), to), CHOSEN);
             case Request.CloneStandby wish -> clone(request, wish);
             case Request.RejoinNode(NodeId node) -> rejoin(node, request.id());
             case Request.Pause wish -> PolicyRequests.pause(situation, draft, request, wish);
             case Request.Resume _ -> PolicyRequests.resume(situation, draft, request);
             case Request.Acknowledge _ -> PolicyRequests.acknowledge(situation, draft, request);
-            case Request.LabelCluster wish -> new LabelRequests(situation).takeUp(draft, request, wish);
+            case Request.LabelCluster wish -> new LabelRequests(situation).execute(draft, request, wish);
             case Request.AcceptLoss wish -> acceptLoss(request, wish);
             case Request.RepeatView _ ->
-                draft.keep(new DecisionBuilder.Why(
+                draft.rewriteView(new DecisionBuilder.Justification(
                         Reason.VIEW_REPEATED, request.asked().by() + " requested a rewrite of the view"));
         }
     }
@@ -156,13 +156,13 @@ public final class RequestIntake {
     private void acceptLoss(Request request, Request.AcceptLoss wish) {
         if (wish.confirmsStopped()) {
             ClusterPolicy policy = situation.view().policy();
-            draft.bind(policy.with(policy.leaseTerms().withoutStandalone()));
+            draft.setPolicy(policy.with(policy.leaseTerms().withoutStandalone()));
         }
         choose(new Phase.Switchover(request.id(), wish.to()), LOSS_ACCEPTED);
     }
 
     /// Continues an open election under its term, or else opens a new one.
-    private void choose(Phase.Switchover wish, DecisionBuilder.Why why) {
+    private void choose(Phase.Switchover wish, DecisionBuilder.Justification why) {
         if (situation.view().phase() instanceof Phase.Freezing open) {
             SwitchoverEvents.fail(draft, open.switchover(), why.reason());
             Phase.Freezing next = new Phase.Freezing(open.next(), why.reason(), open.released(), wish);
@@ -170,7 +170,7 @@ public final class RequestIntake {
             ElectionCommands.sendFreeze(situation, draft, next);
             return;
         }
-        boolean released = situation.lease() instanceof LeaseFinding.Released;
+        boolean released = situation.lease() instanceof LeaseStatus.Released;
         ElectionCommands.open(
                 situation,
                 draft,
@@ -195,7 +195,7 @@ public final class RequestIntake {
                 reign,
                 promoting,
                 List.of(member),
-                new DecisionBuilder.Why(
+                new DecisionBuilder.Justification(
                         Reason.PRIMARY_REGISTERED, request.asked().by() + " registered " + situation.name(id)));
         ElectionCommands.sendPromote(situation, draft, first, new ElectionCommands.Target(id, null));
     }
@@ -204,15 +204,15 @@ public final class RequestIntake {
         if (wish.at() != null) {
             PlannedSwitchover.plan(situation, draft, request, wish);
         } else if (situation.view().phase() instanceof Phase.Halted) {
-            openAnew(new Phase.Switchover(request.id(), wish.to()));
+            openNewElection(new Phase.Switchover(request.id(), wish.to()));
         } else {
             SwitchoverStart.begin(situation, draft, new Phase.Switchover(request.id(), wish.to()));
         }
     }
 
-    private void openAnew(Phase.@Nullable Switchover switchover) {
+    private void openNewElection(Phase.@Nullable Switchover switchover) {
         Reason cause = switchover == null ? Reason.PRIMARY_RELEASED : Reason.CHOSEN_BY_OPERATOR;
-        boolean released = situation.lease() instanceof LeaseFinding.Released;
+        boolean released = situation.lease() instanceof LeaseStatus.Released;
         ElectionCommands.open(
                 situation,
                 draft,
@@ -227,7 +227,7 @@ public final class RequestIntake {
     private void clone(Request request, Request.CloneStandby wish) {
         NodeId upstream = wish.upstream() == null ? situation.primary() : wish.upstream();
         if (wish.upstream() != null) {
-            new MembershipRequests(situation).keepCourse(draft, request, wish.node(), upstream);
+            new MembershipRequests(situation).recordUpstream(draft, request, wish.node(), upstream);
         }
         draft.command(version -> new Decision.Clone(
                 situation.view().cluster(),
@@ -241,7 +241,7 @@ public final class RequestIntake {
 
     private void rejoin(NodeId node, RequestId request) {
         if (situation.view().phase() instanceof Phase.Halted) {
-            openAnew(null);
+            openNewElection(null);
         } else {
             FollowCommands.rejoin(situation, draft, node, request);
         }

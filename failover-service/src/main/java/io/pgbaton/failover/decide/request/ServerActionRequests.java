@@ -11,14 +11,14 @@ import io.pgbaton.contracts.request.ServiceAction;
 import io.pgbaton.failover.decide.membership.SynchronousSet;
 import io.pgbaton.failover.decide.result.DecisionBuilder;
 import io.pgbaton.failover.decide.state.Situation;
-import io.pgbaton.failover.evidence.Condition;
+import io.pgbaton.failover.evidence.NodeCondition;
 import java.util.Optional;
 
 /// Handles requests to start, stop, restart, reload or checkpoint one server. The primary cannot be stopped this
 /// way, because the end of its lease would cause a failover.
 final class ServerActionRequests {
 
-    static final String RESTART_IT =
+    static final String HUNG_SERVER_ADVICE =
             "'s server is hung; run `pgbaton node service --action=restart` to kill and restart it";
 
     private final Situation situation;
@@ -36,14 +36,14 @@ final class ServerActionRequests {
         if (member.get().profile().kind() == NodeProfile.Kind.WITNESS) {
             return Feasibility.refused(situation.name(node) + " is a witness and has no server");
         }
-        if (!situation.isHeard(node)) {
+        if (!situation.isReporting(node)) {
             return Feasibility.notYet("no recent heartbeat from the agent of " + situation.name(node));
         }
         // starting is allowed in every phase, because an election may be waiting for the stopped standby
-        Optional<Feasibility> against = wish.action() == ServiceAction.START
+        Optional<Feasibility> obstacle = wish.action() == ServiceAction.START
                 ? Optional.empty()
-                : Feasibility.againstPhase(situation.view().phase());
-        return against.orElseGet(() -> situation.view().isPrimary(node) ? ofPrimary(wish) : ofStandby(wish));
+                : Feasibility.checkPhase(situation.view().phase());
+        return obstacle.orElseGet(() -> situation.view().isPrimary(node) ? ofPrimary(wish) : ofStandby(wish));
     }
 
     private Feasibility ofPrimary(Request.ServeNode wish) {
@@ -60,14 +60,14 @@ final class ServerActionRequests {
 
     private Feasibility ofStandby(Request.ServeNode wish) {
         String name = situation.name(wish.node());
-        boolean hangs = situation.of(wish.node()).hangs();
-        boolean down = situation.of(wish.node()).is(Condition.DOWN) && !hangs;
+        boolean hangs = situation.of(wish.node()).isHung();
+        boolean down = situation.of(wish.node()).is(NodeCondition.DOWN) && !hangs;
         return switch (wish.action()) {
-            case START -> hangs ? Feasibility.refused(name + RESTART_IT) : start(wish.node(), down);
+            case START -> hangs ? Feasibility.refused(name + HUNG_SERVER_ADVICE) : start(wish.node(), down);
             case STOP -> stop(wish.node(), down);
             case RESTART ->
                 hangs ? Feasibility.possible("kill the hung server of " + name + " and start it again") : whenUp(wish, down);
-            case RELOAD, CHECKPOINT -> hangs ? Feasibility.refused(name + RESTART_IT) : whenUp(wish, down);
+            case RELOAD, CHECKPOINT -> hangs ? Feasibility.refused(name + HUNG_SERVER_ADVICE) : whenUp(wish, down);
         };
     }
 
@@ -77,7 +77,7 @@ final class ServerActionRequests {
             return Feasibility.possible(wish.action().word() + " " + name);
         }
         return Feasibility.refused(
-                isOrderedToRest(wish.node())
+                isStoppedByOperator(wish.node())
                         ? name + " is down; start it with `pgbaton node service --action=start`"
                         : name
                                 + " is down and its agent restarts it automatically; see the agent's log, or run `pgbaton node rejoin`");
@@ -85,10 +85,10 @@ final class ServerActionRequests {
 
     private Feasibility stop(NodeId node, boolean down) {
         String name = situation.name(node);
-        if (isOrderedToRest(node) && down) {
+        if (isStoppedByOperator(node) && down) {
             return Feasibility.refused(name + " is already stopped");
         }
-        if (SynchronousSet.cannotSpare(situation, node)) {
+        if (SynchronousSet.isIndispensable(situation, node)) {
             return Feasibility.refused(
                     "strict synchronous mode requires " + name + ", and no other standby can replace it, so commits would"
                             + " block; add another standby first, or set synchronous-mode to on");
@@ -102,38 +102,38 @@ final class ServerActionRequests {
         if (!down) {
             return Feasibility.refused(name + " is already running");
         }
-        return isOrderedToRest(node)
+        return isStoppedByOperator(node)
                 ? Feasibility.possible("start " + name)
                 : Feasibility.refused(
                         name + " is down but was not stopped by an operator, so its agent restarts it automatically; see"
                                 + " the agent's log, or run `pgbaton node rejoin`");
     }
 
-    private boolean isOrderedToRest(NodeId node) {
+    private boolean isStoppedByOperator(NodeId node) {
         return situation.orders().resting().contains(node);
     }
 
     /// The order is stored in the view before the command is sent, so that a stopped node is not restarted
     /// automatically.
-    void takeUp(DecisionBuilder draft, Request request, Request.ServeNode wish) {
+    void execute(DecisionBuilder draft, Request request, Request.ServeNode wish) {
         NodeId node = wish.node();
         StandingOrders orders = situation.orders();
         switch (wish.action()) {
             case STOP -> {
-                order(draft, orders.stop(node), request, wish);
+                storeOrders(draft, orders.stop(node), request, wish);
                 draft.command(version -> new Decision.Stop(
                         situation.view().cluster(), version, situation.view().term(), node));
             }
             case START -> {
-                order(draft, orders.start(node), request, wish);
+                storeOrders(draft, orders.start(node), request, wish);
                 draft.command(version -> new Decision.Start(
                         situation.view().cluster(), version, situation.view().term(), node));
             }
-            case RESTART, RELOAD, CHECKPOINT -> serve(draft, request, wish.node(), wish.action());
+            case RESTART, RELOAD, CHECKPOINT -> sendAction(draft, request, wish.node(), wish.action());
         }
     }
 
-    private void serve(DecisionBuilder draft, Request request, NodeId node, ServiceAction action) {
+    private void sendAction(DecisionBuilder draft, Request request, NodeId node, ServiceAction action) {
         draft.command(version -> new Decision.Serve(
                 situation.view().cluster(),
                 version,
@@ -142,9 +142,9 @@ final class ServerActionRequests {
                 new Decision.Service(action, request.id())));
     }
 
-    private void order(DecisionBuilder draft, StandingOrders orders, Request request, Request.ServeNode wish) {
-        draft.bind(situation.view().policy().with(orders));
-        String words = request.asked().by() + " requested to " + wish.action().word() + " " + situation.name(wish.node());
-        draft.phase(situation.view().phase(), new DecisionBuilder.Why(Reason.NODE_RESTING, words));
+    private void storeOrders(DecisionBuilder draft, StandingOrders orders, Request request, Request.ServeNode wish) {
+        draft.setPolicy(situation.view().policy().with(orders));
+        String details = request.asked().by() + " requested to " + wish.action().word() + " " + situation.name(wish.node());
+        draft.phase(situation.view().phase(), new DecisionBuilder.Justification(Reason.NODE_RESTING, details));
     }
 }

@@ -7,7 +7,7 @@ import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.request.Request;
 import io.pgbaton.failover.decide.state.Situation;
-import io.pgbaton.failover.evidence.Condition;
+import io.pgbaton.failover.evidence.NodeCondition;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -43,12 +43,12 @@ record SwitchoverCheck(Situation situation, Request.Switchover wish) {
             // a request without a target is meant to replace the primary that is already being replaced
             case Phase.Stopping _, Phase.Freezing _, Phase.Promoting _ ->
                 to == null ? refused("a failover or switchover is already in progress") : notYet("a failover or switchover is already in progress");
-            case Phase.Halted _ -> outOfHalt(to);
+            case Phase.Halted _ -> fromHalted(to);
             case Phase.Steady _ -> fromSteady(to);
         };
     }
 
-    private Feasibility outOfHalt(@Nullable NodeId to) {
+    private Feasibility fromHalted(@Nullable NodeId to) {
         if (to != null && !situation.isServer(to)) {
             return refused("node " + to + " is not a server of this cluster");
         }
@@ -58,32 +58,32 @@ record SwitchoverCheck(Situation situation, Request.Switchover wish) {
 
     private Feasibility fromSteady(@Nullable NodeId to) {
         NodeId primary = situation.primary();
-        if (!situation.isHeard(primary) || !situation.of(primary).is(Condition.WRITABLE)) {
+        if (!situation.isReporting(primary) || !situation.of(primary).is(NodeCondition.WRITABLE)) {
             return notYet("primary " + situation.primaryName() + " is unhealthy");
         }
-        Optional<String> costly = wish.byForce() ? Optional.empty() : new SwitchoverObstacles(situation).against();
-        if (costly.isPresent()) {
-            return notYet(costly.get() + "; use --force to switch over anyway");
+        Optional<String> obstacle = wish.byForce() ? Optional.empty() : new SwitchoverObstacles(situation).find();
+        if (obstacle.isPresent()) {
+            return notYet(obstacle.get() + "; use --force to switch over anyway");
         }
-        return to == null ? toTheBest() : toNamed(to);
+        return to == null ? toBestStandby() : toRequested(to);
     }
 
-    private Feasibility toTheBest() {
-        boolean anyone = situation.view().members().stream()
+    private Feasibility toBestStandby() {
+        boolean anyEligible = situation.view().members().stream()
                 .filter(member -> !situation.view().isPrimary(member.node()))
-                .anyMatch(member -> against(member).isEmpty());
-        return anyone ? possible("the best standby") : notYet("no standby can take over: " + whyNobody());
+                .anyMatch(member -> objection(member).isEmpty());
+        return anyEligible ? possible("the best standby") : notYet("no standby can take over: " + allObjections());
     }
 
-    private String whyNobody() {
+    private String allObjections() {
         List<String> reasons = situation.view().members().stream()
                 .filter(member -> !situation.view().isPrimary(member.node()))
-                .flatMap(member -> against(member).stream())
+                .flatMap(member -> objection(member).stream())
                 .toList();
         return reasons.isEmpty() ? "the cluster has no standby" : String.join("; ", reasons);
     }
 
-    private Feasibility toNamed(NodeId to) {
+    private Feasibility toRequested(NodeId to) {
         if (situation.view().isPrimary(to)) {
             return refused(situation.name(to) + " is already the primary");
         }
@@ -94,16 +94,16 @@ record SwitchoverCheck(Situation situation, Request.Switchover wish) {
         if (member.get().profile().election().priority() == 0) {
             return refused(situation.name(to) + " has priority 0 and is never promoted");
         }
-        return against(member.get()).map(SwitchoverCheck::notYet).orElseGet(() -> possible(situation.name(to)));
+        return objection(member.get()).map(SwitchoverCheck::notYet).orElseGet(() -> possible(situation.name(to)));
     }
 
     /// Returns why this standby cannot be promoted at the moment.
-    private Optional<String> against(ClusterView.Member member) {
+    private Optional<String> objection(ClusterView.Member member) {
         String name = situation.name(member.node());
-        if (!situation.isHeard(member.node())) {
+        if (!situation.isReporting(member.node())) {
             return Optional.of("no recent heartbeat from the agent of " + name);
         }
-        if (!situation.of(member.node()).is(Condition.STREAMING)) {
+        if (!situation.of(member.node()).is(NodeCondition.STREAMING)) {
             return Optional.of(name + " is not streaming");
         }
         if (!member.electable()) {
@@ -114,7 +114,7 @@ record SwitchoverCheck(Situation situation, Request.Switchover wish) {
             return Optional.of(name + " is " + lag + " bytes behind, above the limit of "
                     + situation.rules().maximumLag());
         }
-        return new SwitchoverObstacles(situation).against(member.node(), wish.byForce());
+        return new SwitchoverObstacles(situation).find(member.node(), wish.byForce());
     }
 
     private long lagOf(NodeId node) {
@@ -127,7 +127,7 @@ record SwitchoverCheck(Situation situation, Request.Switchover wish) {
     }
 
     private Feasibility possible(String target) {
-        String first = new Poolers(situation).areThere() ? "pause the poolers' clients; " : "";
+        String first = new Poolers(situation).exist() ? "pause the poolers' clients; " : "";
         return new Feasibility.Possible(List.of(
                 first + "stop " + situation.primaryName() + " cleanly, after a checkpoint",
                 "promote " + target + " under term " + situation.nextTerm(),

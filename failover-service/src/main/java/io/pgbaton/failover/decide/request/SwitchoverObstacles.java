@@ -13,8 +13,8 @@ import java.util.Optional;
 record SwitchoverObstacles(Situation situation) {
 
     /// Returns a condition on the primary that would delay a clean shutdown or abort work.
-    Optional<String> against() {
-        FailoverRules.Handover limits = situation.rules().conduct().handover();
+    Optional<String> find() {
+        FailoverRules.SwitchoverLimits limits = situation.rules().options().switchoverLimits();
         String name = situation.primaryName();
         Optional<Readiness> primary = situation.of(situation.primary()).readiness();
         if (primary.isEmpty()) {
@@ -38,7 +38,7 @@ record SwitchoverObstacles(Situation situation) {
 
     /// Returns a resource that the candidate lacks as a primary. Forcing the switchover does not override a lack of
     /// WAL senders or replication slots.
-    Optional<String> against(NodeId candidate, boolean forced) {
+    Optional<String> find(NodeId candidate, boolean forced) {
         String name = situation.name(candidate);
         Optional<Readiness.Spare> known = situation.of(candidate).readiness().map(Readiness::spare);
         if (known.isEmpty()) {
@@ -54,9 +54,9 @@ record SwitchoverObstacles(Situation situation) {
             return Optional.of(name + " has " + spare.slots() + " free replication slots for " + followers
                     + " standbys; increase max_replication_slots");
         }
-        long least = situation.rules().conduct().handover().spareWalBytes();
-        return spare.walBytes() < least && !forced
-                ? Optional.of(name + " has " + spare.walBytes() + " bytes of disk space free for WAL, less than " + least
+        long minimum = situation.rules().options().switchoverLimits().spareWalBytes();
+        return spare.walBytes() < minimum && !forced
+                ? Optional.of(name + " has " + spare.walBytes() + " bytes of disk space free for WAL, less than " + minimum
                         + "; use --force to switch over anyway")
                 : Optional.empty();
     }

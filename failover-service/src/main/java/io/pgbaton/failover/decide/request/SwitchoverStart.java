@@ -16,10 +16,10 @@ public final class SwitchoverStart {
         String target = switchover.to() == null ? "the best standby" : situation.name(switchover.to());
         draft.phase(
                 new Phase.Stopping(switchover),
-                new DecisionBuilder.Why(
+                new DecisionBuilder.Justification(
                         Reason.SWITCHOVER_REQUESTED, "Switchover from " + situation.primaryName() + " to " + target));
         draft.mark(Milestone.of(Milestone.Kind.SWITCHOVER_STARTED));
-        if (!new Poolers(situation).areThere()) {
+        if (!new Poolers(situation).exist()) {
             fence(situation, draft);
         }
     }

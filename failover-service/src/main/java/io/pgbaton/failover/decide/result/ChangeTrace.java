@@ -13,7 +13,7 @@ record ChangeTrace(ClusterView view) {
 
     /// Returns the trace context for the next view, whose phase is `next`.
     @Nullable
-    String in(Phase next) {
+    String forPhase(Phase next) {
         return isSettled(view.phase()) && !isSettled(next)
                 ? Traceparent.of(view.cluster() + "|" + view.reign().systemId() + "|" + view.version())
                         .toString()

@@ -31,7 +31,7 @@ public final class DecisionBuilder {
     private final Situation situation;
     private final List<LongFunction<Decision>> commands = new ArrayList<>();
     private final List<EventDraft> eventDrafts = new ArrayList<>();
-    private final Map<Milestone, MonotonicTime> made = new HashMap<>();
+    private final Map<Milestone, MonotonicTime> marked = new HashMap<>();
     private final Set<Milestone> cleared = new HashSet<>();
     private final Map<String, String> facts = new HashMap<>();
     private final Set<RequestId> settled = new HashSet<>();
@@ -46,7 +46,7 @@ public final class DecisionBuilder {
     }
 
     /// Sets the policy of the next view. Call it before the method that changes the view.
-    public void bind(ClusterPolicy next) {
+    public void setPolicy(ClusterPolicy next) {
         policy = next;
     }
 
@@ -54,28 +54,28 @@ public final class DecisionBuilder {
         return change != null;
     }
 
-    public void change(ClusterView.Reign reign, Phase phase, List<ClusterView.Member> members, Why why) {
+    public void change(ClusterView.Reign reign, Phase phase, List<ClusterView.Member> members, Justification why) {
         ClusterView view = situation.view();
-        String trace = new ChangeTrace(view).in(phase);
+        String trace = new ChangeTrace(view).forPhase(phase);
         ClusterView next = new ClusterView(view.cluster(), view.version() + 1, reign, phase, members, policy, trace);
         change = new Decision.ViewChanged(next, view.version(), why.reason(), why.explanation());
     }
 
     /// Writes the current view again, unchanged.
-    public void keep(Why why) {
+    public void rewriteView(Justification why) {
         write(situation.view(), why);
     }
 
     /// Writes `view` under its own version. Only a reader that has no view accepts it (rules O5, O6).
-    public void write(ClusterView view, Why why) {
+    public void write(ClusterView view, Justification why) {
         change = new Decision.ViewChanged(view, view.version() - 1, why.reason(), why.explanation());
     }
 
-    public void phase(Phase phase, Why why) {
+    public void phase(Phase phase, Justification why) {
         change(situation.view().reign(), phase, situation.view().members(), why);
     }
 
-    public void members(List<ClusterView.Member> members, Why why) {
+    public void members(List<ClusterView.Member> members, Justification why) {
         change(situation.view().reign(), situation.view().phase(), members, why);
     }
 
@@ -83,16 +83,16 @@ public final class DecisionBuilder {
         commands.add(basedOn);
     }
 
-    public void tell(EventDraft eventDraft) {
+    public void emit(EventDraft eventDraft) {
         eventDrafts.add(eventDraft);
     }
 
     public void mark(Milestone mark) {
-        made.put(mark, situation.moment());
+        marked.put(mark, situation.moment());
     }
 
     public void mark(Milestone mark, MonotonicTime at) {
-        made.put(mark, at);
+        marked.put(mark, at);
     }
 
     public void clear(Milestone mark) {
@@ -111,7 +111,7 @@ public final class DecisionBuilder {
     /// Emits the explanation of a refusal immediately. See [EventDraft] for `occurrence`.
     public void explainNow(Explanation refusal, String occurrence) {
         explained = refusal;
-        tell(EventDraft.explained(refusal).occurring(occurrence));
+        emit(EventDraft.explained(refusal).withOccurrence(occurrence));
     }
 
     @Nullable
@@ -139,15 +139,15 @@ public final class DecisionBuilder {
         List<ClusterEvent> events = eventDrafts.stream()
                 .map(eventDraft ->
                         trace.map(one -> eventDraft.with(Traceparent.NAME, one)).orElse(eventDraft))
-                .map(eventDraft -> eventDraft.in(situation))
+                .map(eventDraft -> eventDraft.toEvent(situation))
                 .toList();
         return new DecisionResult(
                 decisions,
                 events,
-                new MemoryUpdate(made, cleared, facts, settled, explained),
+                new MemoryUpdate(marked, cleared, facts, settled, explained),
                 Optional.ofNullable(barrier));
     }
 
     /// The reason code and the text that explain a view change.
-    public record Why(Reason reason, String explanation) {}
+    public record Justification(Reason reason, String explanation) {}
 }

@@ -10,7 +10,7 @@ import java.util.Optional;
 /// The output of one decision. `decisions` and `events` are written in one transaction, and `memoryUpdate` is
 /// applied after it commits. `barrier` requests a marker that proves that the given node is silent (rule F2).
 public record DecisionResult(
-        List<Decision> decisions, List<ClusterEvent> events, MemoryUpdate notes, Optional<NodeId> barrier) {
+        List<Decision> decisions, List<ClusterEvent> events, MemoryUpdate memoryUpdate, Optional<NodeId> barrier) {
 
     public DecisionResult {
         decisions = List.copyOf(decisions);
@@ -18,7 +18,7 @@ public record DecisionResult(
     }
 
     /// Whether there is nothing to write.
-    public boolean isSilent() {
+    public boolean isEmpty() {
         return decisions.isEmpty() && events.isEmpty();
     }
 

@@ -33,23 +33,23 @@ public record EventDraft(
         Explanation.Decided decided = explanation.decided();
         NodeId former = decided.change().former();
         NodeId chosen = decided.change().chosen();
-        EventDraft told = EventDraft.of(EventKind.DECISION_EXPLAINED, decided.summary())
+        EventDraft event = EventDraft.of(EventKind.DECISION_EXPLAINED, decided.summary())
                 .because(decided.reason())
                 .with(Explanation.IN_EVENT, new String(JsonCodec.write(explanation), StandardCharsets.UTF_8));
         NodeId about = chosen == null ? former : chosen;
-        return about == null ? told : told.about(about);
+        return about == null ? event : event.about(about);
     }
 
     public EventDraft about(NodeId about) {
         return new EventDraft(kind, about, request, occurrence, outcome);
     }
 
-    public EventDraft answering(@Nullable RequestId id) {
+    public EventDraft forRequest(@Nullable RequestId id) {
         return new EventDraft(kind, node, id, occurrence, outcome);
     }
 
-    public EventDraft occurring(String which) {
-        return new EventDraft(kind, node, request, which, outcome);
+    public EventDraft withOccurrence(String value) {
+        return new EventDraft(kind, node, request, value, outcome);
     }
 
     public EventDraft because(Reason reason) {
@@ -59,30 +59,30 @@ public record EventDraft(
     public EventDraft with(String name, String value) {
         Map<String, String> data = new HashMap<>(outcome.data());
         data.put(name, value);
-        return carrying(new ClusterEvent.Outcome(outcome.successful(), outcome.severity(), outcome.details(), data));
+        return withOutcome(new ClusterEvent.Outcome(outcome.successful(), outcome.severity(), outcome.details(), data));
     }
 
     public EventDraft with(Map<String, String> facts) {
         Map<String, String> data = new HashMap<>(outcome.data());
         data.putAll(facts);
-        return carrying(new ClusterEvent.Outcome(outcome.successful(), outcome.severity(), outcome.details(), data));
+        return withOutcome(new ClusterEvent.Outcome(outcome.successful(), outcome.severity(), outcome.details(), data));
     }
 
     public EventDraft failed() {
-        return carrying(new ClusterEvent.Outcome(false, outcome.severity(), outcome.details(), outcome.data()));
+        return withOutcome(new ClusterEvent.Outcome(false, outcome.severity(), outcome.details(), outcome.data()));
     }
 
-    EventDraft worth(Severity severity) {
-        return carrying(new ClusterEvent.Outcome(outcome.successful(), severity, outcome.details(), outcome.data()));
+    EventDraft withSeverity(Severity severity) {
+        return withOutcome(new ClusterEvent.Outcome(outcome.successful(), severity, outcome.details(), outcome.data()));
     }
 
-    private EventDraft carrying(ClusterEvent.Outcome next) {
+    private EventDraft withOutcome(ClusterEvent.Outcome next) {
         return new EventDraft(kind, node, request, occurrence, next);
     }
 
     /// Derives the ID from the event's content. A decision that is repeated after a lost acknowledgment therefore
     /// produces the same event ID.
-    ClusterEvent in(Situation situation) {
+    ClusterEvent toEvent(Situation situation) {
         String name = String.join(
                 "|",
                 situation.view().cluster().name(),

@@ -10,20 +10,20 @@ public final class SwitchoverEvents {
 
     private SwitchoverEvents() {}
 
-    public static void step(DecisionBuilder draft, Phase.@Nullable Switchover switchover, String words) {
+    public static void step(DecisionBuilder draft, Phase.@Nullable Switchover switchover, String details) {
         if (switchover != null) {
-            draft.tell(EventDraft.of(EventKind.REQUEST_STEP, words)
-                    .occurring(words)
-                    .answering(switchover.request()));
+            draft.emit(EventDraft.of(EventKind.REQUEST_STEP, details)
+                    .withOccurrence(details)
+                    .forRequest(switchover.request()));
         }
     }
 
     public static void fail(DecisionBuilder draft, Phase.@Nullable Switchover switchover, Reason reason) {
         if (switchover != null) {
-            draft.tell(EventDraft.of(EventKind.REQUEST_FAILED, "Switchover failed: " + reason.meaning())
+            draft.emit(EventDraft.of(EventKind.REQUEST_FAILED, "Switchover failed: " + reason.meaning())
                     .failed()
                     .because(reason)
-                    .answering(switchover.request()));
+                    .forRequest(switchover.request()));
         }
     }
 }

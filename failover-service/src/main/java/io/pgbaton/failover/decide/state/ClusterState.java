@@ -30,13 +30,13 @@ public record ClusterState(
         return switch (event) {
             case FailoverEvent.ReportRead(var report) -> reported(report, now);
             case FailoverEvent.PositionRead(var heartbeat) ->
-                isInForce(heartbeat)
-                        ? new ClusterState(view, leaseHistory, evidence.saidBefore(heartbeat), memory)
+                isValid(heartbeat)
+                        ? new ClusterState(view, leaseHistory, evidence.withEarlierPosition(heartbeat), memory)
                         : this;
-            case FailoverEvent.RequestRead(var request) -> remembering(memory.asked(request, now));
-            case FailoverEvent.RequestAnswered(var request) -> remembering(memory.with(MemoryUpdate.settling(request)));
+            case FailoverEvent.RequestRead(var request) -> withMemory(memory.withRequest(request, now));
+            case FailoverEvent.RequestAnswered(var request) -> withMemory(memory.with(MemoryUpdate.settling(request)));
             case FailoverEvent.DecisionRead(Decision.ViewChanged change) ->
-                isInForce(change) ? entered(change, now) : this;
+                isValid(change) ? entered(change, now) : this;
             case FailoverEvent.DecisionRead(Decision.Claim claim) -> claimed(claim, now);
             case FailoverEvent.DecisionRead _ -> this;
             case FailoverEvent.CaughtUp _ ->
@@ -50,7 +50,7 @@ public record ClusterState(
         if (report instanceof ViewOffer && view.version() > 0) {
             return this;
         }
-        if (!isInForce(report)) {
+        if (!isValid(report)) {
             return new ClusterState(view, leaseHistory, evidence.withSecondAgent(report, now), memory);
         }
         boolean adopts = report instanceof Heartbeat heartbeat
@@ -62,7 +62,7 @@ public record ClusterState(
     }
 
     /// Whether the sender is the registered agent of its node (rule D2).
-    private boolean isInForce(Report report) {
+    private boolean isValid(Report report) {
         return switch (report) {
             case Heartbeat heartbeat ->
                 view.admits(heartbeat.node(), heartbeat.beat().boot());
@@ -76,7 +76,7 @@ public record ClusterState(
         return new ClusterState(view, leaseHistory.claimed(claim, view), known, memory);
     }
 
-    private ClusterState remembering(ServiceMemory next) {
+    private ClusterState withMemory(ServiceMemory next) {
         return new ClusterState(view, leaseHistory, evidence, next);
     }
 
@@ -86,8 +86,8 @@ public record ClusterState(
                 view, leaseHistory, evidence.with(evidence.storedViews().recalling(earlier)), memory);
     }
 
-    public ClusterState stored(MemoryUpdate notes) {
-        return remembering(memory.with(notes));
+    public ClusterState stored(MemoryUpdate update) {
+        return withMemory(memory.with(update));
     }
 
     public ClusterState barrierSent(NodeId silent, Marker marker, MonotonicTime now) {
@@ -96,7 +96,7 @@ public record ClusterState(
 
     /// The first view in log order wins (rule O4). If the start of the decision log has expired, any version can be
     /// the first. The agents apply the same check, and the service must ignore whatever they ignore.
-    private boolean isInForce(Decision.ViewChanged change) {
+    private boolean isValid(Decision.ViewChanged change) {
         boolean next = change.view().version() == change.basedOn() + 1
                 && change.view().cluster().equals(view.cluster())
                 && change.view().term().isAtLeast(view.term());
@@ -104,14 +104,14 @@ public record ClusterState(
     }
 
     /// Adopts the last report of each second agent that becomes the registered agent under `next`.
-    private ClusterEvidence heardUnder(ClusterView next, MonotonicTime now) {
+    private ClusterEvidence withReplacedAgents(ClusterView next, MonotonicTime now) {
         ClusterEvidence known = evidence;
         for (ClusterView.Member member : next.members()) {
             SecondAgent secondAgent = evidence.of(member.node()).secondAgent();
-            Heartbeat said = secondAgent == null ? null : secondAgent.heartbeat();
-            boolean changes = said != null
-                    && !view.admits(member.node(), said.beat().boot())
-                    && next.admits(member.node(), said.beat().boot());
+            Heartbeat last = secondAgent == null ? null : secondAgent.heartbeat();
+            boolean changes = last != null
+                    && !view.admits(member.node(), last.beat().boot())
+                    && next.admits(member.node(), last.beat().boot());
             known = changes ? known.replaced(member.node(), now) : known;
         }
         return known;
@@ -124,7 +124,7 @@ public record ClusterState(
         return new ClusterState(
                 change.view(),
                 leaseHistory.entered(view, change.view()),
-                heardUnder(change.view(), now).with(StoredViews.NONE),
+                withReplacedAgents(change.view(), now).with(StoredViews.NONE),
                 opened ? carried.marked(Milestone.of(Milestone.Kind.FROZEN), now) : carried);
     }
 }

@@ -9,48 +9,48 @@ import java.time.Duration;
 /// @param options the operator's preferences that do not affect safety
 /// @param leaseGrace how long a majority can extend a lease (rule L8)
 public record FailoverRules(
-        Duration lease, double drift, Timeouts timeouts, long maximumLag, Conduct conduct, Duration leaseGrace) {
+        Duration lease, double drift, Timeouts timeouts, long maximumLag, Options options, Duration leaseGrace) {
     /// Enough for a transaction to be committed and read.
     private static final long ELECTION_LEAD_MILLIS = 200;
 
     private static final Duration DEFAULT_GRACE = Duration.ofSeconds(30);
-    private static final Duration LONGEST_GRACE = Duration.ofHours(1);
+    private static final Duration MAX_GRACE = Duration.ofHours(1);
 
     /// A second automatic failover within `minimumInterval` requires an acknowledgment. If `whenPrimaryGone` is
     /// true, that does not apply when the primary has gone silent.
-    public record Conduct(
+    public record Options(
             Duration minimumInterval,
             boolean whenPrimaryGone,
             OnServerCrash onServerCrash,
             SynchronousRules synchronous,
-            Handover handover) {
+            SwitchoverLimits switchoverLimits) {
 
-        public static final Conduct DEFAULT = new Conduct(Duration.ofMinutes(10), false);
+        public static final Options DEFAULT = new Options(Duration.ofMinutes(10), false);
 
-        public Conduct {
+        public Options {
             if (minimumInterval.isNegative()) {
                 throw new IllegalArgumentException("pgbaton.failover.minimum-failover-interval must not be negative");
             }
         }
 
-        public Conduct(Duration minimumInterval, boolean whenPrimaryGone) {
-            this(minimumInterval, whenPrimaryGone, OnServerCrash.PROMOTE, SynchronousRules.OFF, Handover.DEFAULT);
+        public Options(Duration minimumInterval, boolean whenPrimaryGone) {
+            this(minimumInterval, whenPrimaryGone, OnServerCrash.PROMOTE, SynchronousRules.OFF, SwitchoverLimits.DEFAULT);
         }
 
-        public Conduct with(OnServerCrash other) {
-            return new Conduct(minimumInterval, whenPrimaryGone, other, synchronous, handover);
+        public Options with(OnServerCrash other) {
+            return new Options(minimumInterval, whenPrimaryGone, other, synchronous, switchoverLimits);
         }
 
-        public Conduct with(SynchronousRules other) {
-            return new Conduct(minimumInterval, whenPrimaryGone, onServerCrash, other, handover);
+        public Options with(SynchronousRules other) {
+            return new Options(minimumInterval, whenPrimaryGone, onServerCrash, other, switchoverLimits);
         }
     }
 
     /// The limits of a switchover that is not forced: the WAL segments waiting to be archived (a clean shutdown
     /// waits for all of them), the age of the oldest transaction, and the free bytes for WAL on the new primary.
-    public record Handover(long archiveReady, Duration oldestTransaction, long spareWalBytes) {
+    public record SwitchoverLimits(long archiveReady, Duration oldestTransaction, long spareWalBytes) {
 
-        public static final Handover DEFAULT = new Handover(128, Duration.ofSeconds(60), 256L << 20);
+        public static final SwitchoverLimits DEFAULT = new SwitchoverLimits(128, Duration.ofSeconds(60), 256L << 20);
     }
 
     /// What to do when the WAL tail of a crashed primary cannot be fetched from its host (rule F5a).
@@ -62,15 +62,15 @@ public record FailoverRules(
     }
 
     public FailoverRules(Duration lease, double drift, Timeouts timeouts, long maximumLag) {
-        this(lease, drift, timeouts, maximumLag, Conduct.DEFAULT);
+        this(lease, drift, timeouts, maximumLag, Options.DEFAULT);
     }
 
-    public FailoverRules(Duration lease, double drift, Timeouts timeouts, long maximumLag, Conduct conduct) {
-        this(lease, drift, timeouts, maximumLag, conduct, DEFAULT_GRACE);
+    public FailoverRules(Duration lease, double drift, Timeouts timeouts, long maximumLag, Options options) {
+        this(lease, drift, timeouts, maximumLag, options, DEFAULT_GRACE);
     }
 
     public FailoverRules withLeaseGrace(Duration other) {
-        return new FailoverRules(lease, drift, timeouts, maximumLag, conduct, other);
+        return new FailoverRules(lease, drift, timeouts, maximumLag, options, other);
     }
 
     public record Timeouts(Duration election, Duration promotion, Duration switchover, Duration tailRescue) {}
@@ -86,25 +86,25 @@ public record FailoverRules(
         if (maximumLag < 0) {
             throw new IllegalArgumentException("pgbaton.failover.maximum-lag must not be negative");
         }
-        if (leaseGrace.isNegative() || leaseGrace.compareTo(LONGEST_GRACE) > 0) {
+        if (leaseGrace.isNegative() || leaseGrace.compareTo(MAX_GRACE) > 0) {
             throw new IllegalArgumentException(
                     "pgbaton.failover.lease-grace is " + leaseGrace.toMillis() + " ms: use 0 to 1 hour");
         }
     }
 
     /// How long a primary must be silent before its lease can have expired (rule F1).
-    public Duration silence() {
+    public Duration silenceTimeout() {
         return Duration.ofNanos((long) (lease.toNanos() * (1 + drift)));
     }
 
     /// The silence after which an election opens: shortly before [#silence], so that the standbys have read the
     /// freeze when their grants expire (rule F1).
-    public Duration suspicion() {
-        return silence().minusMillis(Math.min(ELECTION_LEAD_MILLIS, lease.toMillis() / 15));
+    public Duration suspicionTimeout() {
+        return silenceTimeout().minusMillis(Math.min(ELECTION_LEAD_MILLIS, lease.toMillis() / 15));
     }
 
     /// How long a standby can be silent before it is reported. An agent restart takes less time.
-    public Duration standbySilence() {
+    public Duration standbySilenceTimeout() {
         return lease.multipliedBy(2);
     }
 }

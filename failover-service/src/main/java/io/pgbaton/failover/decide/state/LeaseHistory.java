@@ -58,7 +58,7 @@ public record LeaseHistory(
 
         /// Whether a promise from this agent ends a grant from `asked` (rule D2). It must be the same installation
         /// or listen at the same address.
-        boolean standsFor(Follower asked) {
+        boolean represents(Follower asked) {
             return node.equals(asked.node)
                     && (Objects.equals(installation, asked.installation) || url.equals(asked.url));
         }
@@ -88,7 +88,7 @@ public record LeaseHistory(
                     view.policy().leaseTerms().graceMillis());
         }
 
-        boolean saysTheSame(Version other) {
+        boolean isEquivalentTo(Version other) {
             return electable.equals(other.electable)
                     && synchronous.equals(other.synchronous)
                     && witnesses.equals(other.witnesses)
@@ -98,7 +98,7 @@ public record LeaseHistory(
         /// Whether the primary can still reach a majority of the voters, counting itself, without `promised`.
         boolean hasMajorityWithout(List<Follower> promised) {
             long available = Stream.concat(electable.stream(), witnesses.stream())
-                    .filter(voter -> promised.stream().noneMatch(member -> member.standsFor(voter)))
+                    .filter(voter -> promised.stream().noneMatch(member -> member.represents(voter)))
                     .count();
             return !electable.isEmpty() && 2 * (available + 1) > electable.size() + witnesses.size() + 1;
         }
@@ -128,7 +128,7 @@ public record LeaseHistory(
                     false, adopted, List.of(version), new Inherited(next.version(), synchronous()), position);
         }
         LeaseHistory extended =
-                with(version).adopted(next.policy().leaseTerms().acknowledged()).unsettled(next);
+                with(version).adopted(next.policy().leaseTerms().acknowledged()).inheritIfPromoting(next);
         return before.term().equals(next.term())
                 ? extended
                 : new LeaseHistory(
@@ -137,14 +137,14 @@ public record LeaseHistory(
 
     /// A node that is being promoted reports the version of its promote command before any standby streams from it.
     /// This also applies to a former primary.
-    private LeaseHistory unsettled(ClusterView next) {
+    private LeaseHistory inheritIfPromoting(ClusterView next) {
         return next.phase() instanceof Phase.Promoting && !synchronous().isEmpty()
                 ? new LeaseHistory(claimed, older, versions, new Inherited(next.version(), synchronous()), position)
                 : this;
     }
 
     private LeaseHistory with(Version version) {
-        if (!versions.isEmpty() && versions.getLast().saysTheSame(version)) {
+        if (!versions.isEmpty() && versions.getLast().isEquivalentTo(version)) {
             return this;
         }
         List<Version> more = new ArrayList<>(versions);
@@ -155,7 +155,7 @@ public record LeaseHistory(
     /// A claim that follows a freeze in the decision log is void. Its node reads the freeze first and starts no
     /// lease.
     LeaseHistory claimed(Decision.Claim claim, ClusterView view) {
-        boolean good = view.isPrimary(claim.node())
+        boolean valid = view.isPrimary(claim.node())
                 && view.term().equals(claim.term())
                 && switch (view.phase()) {
                     case Phase.Steady _, Phase.Stopping _, Phase.Promoting _ -> true;
@@ -164,7 +164,7 @@ public record LeaseHistory(
         PrimaryPosition published = claim.position();
         PrimaryPosition furthest =
                 published == null || !view.isPrimary(claim.node()) ? position : published.orLater(position);
-        return new LeaseHistory(claimed || good, older, versions, inherited, furthest);
+        return new LeaseHistory(claimed || valid, older, versions, inherited, furthest);
     }
 
     /// Records that the primary has adopted `version` of the view.
@@ -173,14 +173,14 @@ public record LeaseHistory(
         while (first + 1 < versions.size() && versions.get(first + 1).version() <= version) {
             first++;
         }
-        Inherited next = version > inherited.promoting() ? handedOn(first) : inherited;
+        Inherited next = version > inherited.promoting() ? inheritedAfter(first) : inherited;
         return first == 0 && next.equals(inherited)
                 ? this
                 : new LeaseHistory(claimed, older, versions.subList(first, versions.size()), next, position);
     }
 
     /// Returns the sets that still apply once the version at index `first` is adopted.
-    private Inherited handedOn(int first) {
+    private Inherited inheritedAfter(int first) {
         boolean confirmed =
                 versions.isEmpty() || versions.get(first).synchronous().isPresent();
         return confirmed ? Inherited.NOTHING : new Inherited(inherited.promoting(), untilVersion(first));
@@ -205,11 +205,11 @@ public record LeaseHistory(
         Follower now = Follower.of(member);
         return versions.stream()
                 .allMatch(version -> version.electable().isEmpty()
-                        || version.electable().stream().anyMatch(now::standsFor));
+                        || version.electable().stream().anyMatch(now::represents));
     }
 
     /// Whether the primary had no electable standby, so that only Kafka could renew its lease.
-    public boolean isBusOnly() {
+    public boolean isKafkaOnly() {
         return versions.stream().allMatch(version -> version.electable().isEmpty());
     }
 
@@ -225,7 +225,7 @@ public record LeaseHistory(
     }
 
     /// Whether commits may currently wait for any standby.
-    boolean isWaitedFor() {
+    boolean hasSynchronousStandbys() {
         return versions.stream().anyMatch(version -> version.synchronous().isPresent());
     }
 

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The changes to apply to [ServiceMemory] once a decision is stored.
 public record MemoryUpdate(
-        Map<Milestone, MonotonicTime> made,
+        Map<Milestone, MonotonicTime> marked,
         Set<Milestone> cleared,
         Map<String, String> facts,
         Set<RequestId> settled,
@@ -18,7 +18,7 @@ public record MemoryUpdate(
     public static final MemoryUpdate NONE = new MemoryUpdate(Map.of(), Set.of(), Map.of(), Set.of(), null);
 
     public MemoryUpdate {
-        made = Map.copyOf(made);
+        marked = Map.copyOf(marked);
         cleared = Set.copyOf(cleared);
         facts = Map.copyOf(facts);
         settled = Set.copyOf(settled);

@@ -23,30 +23,30 @@ public record Milestone(Kind kind, @Nullable NodeId node) {
         DOWN(true),
         MISMATCHED(true),
         DUPLICATED(true),
-        NAMESAKE(true),
+        DUPLICATE_NAME(true),
         FREEZE_SENT(false),
         FENCE_SENT(false),
         PROMOTE_SENT(false),
         FOLLOW_SENT(false),
         REJOIN_SENT(false),
-        START_TOLD(true),
+        START_REPORTED(true),
         /// A lost primary was chosen again for being alone on its timeline.
         ALONE_CHOSEN(true),
         FIRST_PROMISE(false),
-        UNREACHABLE_TOLD(false),
-        REFUSAL_TOLD(false),
-        TIMEOUT_TOLD(false),
+        UNREACHABLE_REPORTED(false),
+        REFUSAL_REPORTED(false),
+        TIMEOUT_REPORTED(false),
         /// The current view was rewritten.
-        VIEW_KEPT(false),
+        VIEW_REWRITTEN(false),
         /// A promise ended the primary's peer route; its grace period is counted from here.
         PEER_ROUTE_ENDED(false),
         /// The first view offer was read for a cluster without a view.
-        OFFER_HEARD(false);
+        OFFER_RECEIVED(false);
 
-        private final boolean lasting;
+        private final boolean persistent;
 
-        Kind(boolean lasting) {
-            this.lasting = lasting;
+        Kind(boolean persistent) {
+            this.persistent = persistent;
         }
     }
 
@@ -59,7 +59,7 @@ public record Milestone(Kind kind, @Nullable NodeId node) {
     }
 
     /// Whether the milestone is kept when the phase changes.
-    boolean isLasting() {
-        return kind.lasting;
+    boolean isPersistent() {
+        return kind.persistent;
     }
 }

@@ -39,9 +39,9 @@ public record ServiceMemory(
     }
 
     ServiceMemory phaseEntered(MonotonicTime now) {
-        Map<Milestone, MonotonicTime> lasting = new HashMap<>(marks);
-        lasting.keySet().removeIf(mark -> !mark.isLasting());
-        return new ServiceMemory(now, lasting, facts, pendingRequests, explained);
+        Map<Milestone, MonotonicTime> persistent = new HashMap<>(marks);
+        persistent.keySet().removeIf(mark -> !mark.isPersistent());
+        return new ServiceMemory(now, persistent, facts, pendingRequests, explained);
     }
 
     ServiceMemory marked(Milestone mark, MonotonicTime at) {
@@ -50,7 +50,7 @@ public record ServiceMemory(
         return new ServiceMemory(phaseSince, more, facts, pendingRequests, explained);
     }
 
-    ServiceMemory asked(Request request, MonotonicTime now) {
+    ServiceMemory withRequest(Request request, MonotonicTime now) {
         if (pendingRequests.stream().anyMatch(pending -> pending.request().id().equals(request.id()))) {
             return this;
         }
@@ -59,16 +59,16 @@ public record ServiceMemory(
         return new ServiceMemory(phaseSince, marks, facts, more, explained);
     }
 
-    ServiceMemory with(MemoryUpdate notes) {
+    ServiceMemory with(MemoryUpdate update) {
         Map<Milestone, MonotonicTime> kept = new HashMap<>(marks);
-        kept.keySet().removeAll(notes.cleared());
-        kept.putAll(notes.made());
-        Map<String, String> told = new HashMap<>(facts);
-        told.putAll(notes.facts());
+        kept.keySet().removeAll(update.cleared());
+        kept.putAll(update.marked());
+        Map<String, String> allFacts = new HashMap<>(facts);
+        allFacts.putAll(update.facts());
         List<PendingRequest> open = pendingRequests.stream()
-                .filter(pending -> !notes.settled().contains(pending.request().id()))
+                .filter(pending -> !update.settled().contains(pending.request().id()))
                 .toList();
-        Explanation known = notes.explained() == null ? explained : notes.explained();
-        return new ServiceMemory(phaseSince, kept, told, open, known);
+        Explanation known = update.explained() == null ? explained : update.explained();
+        return new ServiceMemory(phaseSince, kept, allFacts, open, known);
     }
 }

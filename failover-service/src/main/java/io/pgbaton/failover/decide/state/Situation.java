@@ -10,7 +10,7 @@ import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.NodeProfile;
 import io.pgbaton.contracts.report.PrimaryPosition;
 import io.pgbaton.failover.evidence.ClusterEvidence;
-import io.pgbaton.failover.evidence.Condition;
+import io.pgbaton.failover.evidence.NodeCondition;
 import io.pgbaton.failover.evidence.LastHeartbeat;
 import io.pgbaton.failover.evidence.MonotonicTime;
 import io.pgbaton.failover.evidence.NodeEvidence;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 public record Situation(ClusterState state, FailoverRules rules, DecisionTime now) {
 
     /// No agent promises a term this far ahead. A larger number is invalid and must not exhaust the terms.
-    private static final long TERMS_AHEAD = 1_000_000;
+    private static final long MAX_TERMS_AHEAD = 1_000_000;
 
     public ClusterView view() {
         return state.view();
@@ -51,8 +51,8 @@ public record Situation(ClusterState state, FailoverRules rules, DecisionTime no
         return view().primary().orElseThrow();
     }
 
-    public LeaseFinding lease() {
-        return LeaseFinding.of(this, primary(), view().term());
+    public LeaseStatus lease() {
+        return LeaseStatus.of(this, primary(), view().term());
     }
 
     /// Whether `node` is a member with a PostgreSQL server, as opposed to a witness.
@@ -91,22 +91,22 @@ public record Situation(ClusterState state, FailoverRules rules, DecisionTime no
     }
 
     /// Whether a heartbeat of this node was read within a lease.
-    public boolean isHeard(NodeId node) {
-        return of(node).heard().isPresent()
-                && evidence().silence(node, moment()).compareTo(rules.silence()) < 0;
+    public boolean isReporting(NodeId node) {
+        return of(node).lastHeartbeat().isPresent()
+                && evidence().silence(node, moment()).compareTo(rules.silenceTimeout()) < 0;
     }
 
     /// Whether this standby has been silent for too long, or has not streamed for `atLeast`. Only the time up to
     /// the primary's last response is counted. Standbys lose a failed or hung primary immediately, before a long
     /// lease or `hang_timeout` expires (rule M2).
-    public boolean hasLeftPrimary(NodeId node, Duration atLeast) {
+    public boolean isDetached(NodeId node, Duration atLeast) {
         return of(primary())
-                .heard()
+                .lastHeartbeat()
                 .map(LastHeartbeat::answeredAt)
-                .filter(then -> evidence().silence(node, then).compareTo(rules.standbySilence()) >= 0
-                        || of(node).heard()
-                                .filter(heard -> heard.condition() != Condition.STREAMING)
-                                .filter(heard -> heard.lasted(then).compareTo(atLeast) >= 0)
+                .filter(then -> evidence().silence(node, then).compareTo(rules.standbySilenceTimeout()) >= 0
+                        || of(node).lastHeartbeat()
+                                .filter(last -> last.condition() != NodeCondition.STREAMING)
+                                .filter(last -> last.lasted(then).compareTo(atLeast) >= 0)
                                 .isPresent())
                 .isPresent();
     }
@@ -126,33 +126,33 @@ public record Situation(ClusterState state, FailoverRules rules, DecisionTime no
     /// Returns a term above every promised term, because an agent refuses terms below its promise (rule S2).
     public Term nextTerm() {
         Term promised = evidence().highestPromise();
-        boolean sane = promised.value() < view().term().value() + TERMS_AHEAD;
-        return (sane ? Term.highest(view().term(), promised) : view().term()).next();
+        boolean plausible = promised.value() < view().term().value() + MAX_TERMS_AHEAD;
+        return (plausible ? Term.highest(view().term(), promised) : view().term()).next();
     }
 
     /// Whether the member is electable, or is a synchronous standby that has followed the last primary. The latter
     /// can vote even if it missed an election.
     public boolean mayVote(ClusterView.Member member) {
-        boolean confirms = confirming().stream().anyMatch(set -> set.has(member.node()));
+        boolean isSynchronous = synchronousSets().stream().anyMatch(set -> set.has(member.node()));
         return member.electable()
-                || (confirms
+                || (isSynchronous
                         && of(member.node())
                                 .heartbeat()
-                                .filter(this::hasFollowedTheLast)
+                                .filter(this::hasFollowedLastPrimary)
                                 .isPresent());
     }
 
     /// A former primary, or a node that was unavailable, lacks the writes of the last primary.
-    public boolean hasFollowedTheLast(Heartbeat heartbeat) {
+    public boolean hasFollowedLastPrimary(Heartbeat heartbeat) {
         Term last = view().reign().held().map(ClusterView.Held::term).orElse(Term.NONE);
         return heartbeat.standing().term().isAtLeast(last);
     }
 
     /// The sets of standbys that are guaranteed to have the acknowledged commits (rule F5). Empty once synchronous
     /// mode is off and the primary has adopted that change.
-    public List<ClusterPolicy.Synchronous> confirming() {
-        boolean off = rules.conduct().synchronous().of(view().cluster()).mode() == SynchronousRules.Mode.OFF;
-        return off && !state.leaseHistory().isWaitedFor()
+    public List<ClusterPolicy.Synchronous> synchronousSets() {
+        boolean off = rules.options().synchronous().of(view().cluster()).mode() == SynchronousRules.Mode.OFF;
+        return off && !state.leaseHistory().hasSynchronousStandbys()
                 ? List.of()
                 : state.leaseHistory().synchronous();
     }

@@ -4,7 +4,7 @@ import io.pgbaton.contracts.id.ClusterId;
 import java.util.Map;
 
 /// The synchronous replication settings: a default rule and per-cluster overrides.
-public record SynchronousRules(Rule everywhere, Map<ClusterId, Rule> own) {
+public record SynchronousRules(Rule defaultRule, Map<ClusterId, Rule> overrides) {
 
     public static final SynchronousRules OFF = new SynchronousRules(new Rule(Mode.OFF, 1), Map.of());
 
@@ -27,10 +27,10 @@ public record SynchronousRules(Rule everywhere, Map<ClusterId, Rule> own) {
     }
 
     public SynchronousRules {
-        own = Map.copyOf(own);
+        overrides = Map.copyOf(overrides);
     }
 
     public Rule of(ClusterId cluster) {
-        return own.getOrDefault(cluster, everywhere);
+        return overrides.getOrDefault(cluster, defaultRule);
     }
 }

@@ -48,7 +48,7 @@ class CandidateRankingTest {
         RankingResult ranking = RANKING.rank(List.of(candidate(3, "0/4000"), candidate(2, "0/5000")));
         assertThat(chosen(ranking)).isEqualTo("n2");
         assertThat(ranking.reason()).isEqualTo(Reason.FURTHEST_LSN);
-        assertThat(ranking.account()).isEqualTo("n2 0/5000 chosen; n3 0/4000 is behind by 4096 bytes");
+        assertThat(ranking.summary()).isEqualTo("n2 0/5000 chosen; n3 0/4000 is behind by 4096 bytes");
     }
 
     @Test
@@ -56,17 +56,17 @@ class CandidateRankingTest {
         NodeProfile.Election usual = new NodeProfile.Election(100, "here", true);
         RankingResult ranking = RANKING.rank(List.of(on(1, 2, "0/6000", usual), on(2, 3, "0/5000", usual)));
         assertThat(chosen(ranking)).isEqualTo("n3");
-        assertThat(ranking.account()).contains("n2 0/6000 is on timeline 1, older than 2");
+        assertThat(ranking.summary()).contains("n2 0/6000 is on timeline 1, older than 2");
     }
 
     @Test
     void breaksTiesByPriorityThenLocationThenLowestId() {
         Candidate low = candidate(2, "0/5000", new NodeProfile.Election(50, "here", true));
-        Candidate away = candidate(3, "0/5000", new NodeProfile.Election(100, "there", true));
+        Candidate remote = candidate(3, "0/5000", new NodeProfile.Election(100, "there", true));
         Candidate five = candidate(5, "0/5000");
         Candidate four = candidate(4, "0/5000");
-        assertThat(chosen(RANKING.rank(List.of(low, away, five, four)))).isEqualTo("n4");
-        assertThat(chosen(RANKING.rank(List.of(low, away)))).isEqualTo("n3");
+        assertThat(chosen(RANKING.rank(List.of(low, remote, five, four)))).isEqualTo("n4");
+        assertThat(chosen(RANKING.rank(List.of(low, remote)))).isEqualTo("n3");
     }
 
     private static Candidate replaying(int node, String flushed, String replayed, @Nullable String blocked) {
@@ -84,7 +84,7 @@ class CandidateRankingTest {
         RankingResult ranking = RANKING.rank(List.of(blocked, healthy));
 
         assertThat(chosen(ranking)).isEqualTo("n3");
-        assertThat(ranking.account())
+        assertThat(ranking.summary())
                 .isEqualTo("n3 0/5000 chosen; n2 0/5000 would take longer to promote: it has 16384 bytes to replay, and a query"
                         + " needs rows that it removes");
     }
@@ -105,7 +105,7 @@ class CandidateRankingTest {
         RankingResult ranking = RANKING.rank(List.of(behind, blocked));
 
         assertThat(chosen(ranking)).isEqualTo("n2");
-        assertThat(ranking.weighed().getFirst().why())
+        assertThat(ranking.evaluated().getFirst().why())
                 .isEqualTo("the node has the most advanced WAL position: it has 16384 bytes to replay, and it is paused");
     }
 
@@ -123,16 +123,16 @@ class CandidateRankingTest {
                 RANKING.rank(List.of(candidate(2, "0/6000", new NodeProfile.Election(0, "here", true))));
         assertThat(chosen(ranking)).isEqualTo("nobody");
         assertThat(ranking.reason()).isEqualTo(Reason.NO_CANDIDATE);
-        assertThat(ranking.account()).isEqualTo("n2 0/6000 has priority 0");
+        assertThat(ranking.summary()).isEqualTo("n2 0/6000 has priority 0");
     }
 
     @Test
     void choosesManualNodesOnlyForOperator() {
         List<Candidate> manual = List.of(candidate(2, "0/6000", new NodeProfile.Election(100, "here", false)));
         assertThat(RANKING.rank(manual).reason()).isEqualTo(Reason.FAILOVER_MANUAL);
-        CandidateRanking told =
+        CandidateRanking byOperator =
                 new CandidateRanking(0x2000, Optional.empty(), "here", new ElectionInitiator.ByOperator(new NodeId(2)));
-        assertThat(told.rank(manual).reason()).isEqualTo(Reason.CHOSEN_BY_OPERATOR);
+        assertThat(byOperator.rank(manual).reason()).isEqualTo(Reason.CHOSEN_BY_OPERATOR);
     }
 
     @Test
@@ -144,11 +144,11 @@ class CandidateRankingTest {
 
     @Test
     void choosesRequestedStandbyUnlessAnotherHasMoreWal() {
-        CandidateRanking told =
+        CandidateRanking byOperator =
                 new CandidateRanking(0x2000, Optional.empty(), "here", new ElectionInitiator.ByOperator(new NodeId(3)));
-        assertThat(chosen(told.rank(List.of(candidate(2, "0/5000"), candidate(3, "0/5000")))))
+        assertThat(chosen(byOperator.rank(List.of(candidate(2, "0/5000"), candidate(3, "0/5000")))))
                 .isEqualTo("n3");
-        assertThat(chosen(told.rank(List.of(candidate(2, "0/6000"), candidate(3, "0/5000")))))
+        assertThat(chosen(byOperator.rank(List.of(candidate(2, "0/6000"), candidate(3, "0/5000")))))
                 .isEqualTo("n2");
     }
 }

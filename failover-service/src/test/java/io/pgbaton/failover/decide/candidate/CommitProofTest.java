@@ -82,19 +82,19 @@ class CommitProofTest {
         CommitProof both = new CommitProof(List.of(any(1, 2, 3), any(1, 2)), List.of(candidate(2, 10)));
         assertThat(both.isMissing()).isTrue();
         assertThat(both.missing()).containsExactly(new NodeId(3));
-        assertThat(both.barred()).containsOnlyKeys(new NodeId(2));
+        assertThat(both.excluded()).containsOnlyKeys(new NodeId(2));
 
         CommitProof proven =
-                new CommitProof(both.inForce(), List.of(candidate(2, 10), candidate(3, 10), candidate(4, 99)));
+                new CommitProof(both.activeSets(), List.of(candidate(2, 10), candidate(3, 10), candidate(4, 99)));
         assertThat(proven.isMissing()).isFalse();
-        assertThat(proven.barred()).containsOnlyKeys(new NodeId(3), new NodeId(4));
+        assertThat(proven.excluded()).containsOnlyKeys(new NodeId(3), new NodeId(4));
     }
 
     @Test
     void excludesNoCandidateWithoutSynchronousSet() {
         CommitProof none = new CommitProof(List.of(), List.of(candidate(2, 10), candidate(3, 99)));
         assertThat(none.isMissing()).isFalse();
-        assertThat(none.barred()).isEmpty();
+        assertThat(none.excluded()).isEmpty();
     }
 
     @Test
@@ -133,7 +133,7 @@ class CommitProofTest {
     @Test
     void operatorMayAcceptLoss() {
         World world = halted();
-        world.ask(new Request.AcceptLoss(null));
+        world.submit(new Request.AcceptLoss(null));
         assertThat(world.runUntil(() -> world.isSteady(2), LONG)).isTrue();
     }
 

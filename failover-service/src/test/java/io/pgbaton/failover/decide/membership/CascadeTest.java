@@ -14,7 +14,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /// Node 3 is configured to stream from node 2, which streams from the primary, node 1.
-class CascadeTest {
+class CascadingReplicationTest {
 
     private static final NodeId N1 = new NodeId(1);
     private static final NodeId N2 = new NodeId(2);
@@ -24,12 +24,12 @@ class CascadeTest {
 
     private static World cascade() {
         World world = World.ofNodes(4);
-        behind(world.get(3), N2);
+        configureUpstream(world.get(3), N2);
         settle(world);
         return world;
     }
 
-    private static void behind(ScriptedAgent agent, NodeId upstream) {
+    private static void configureUpstream(ScriptedAgent agent, NodeId upstream) {
         NodeProfile profile = agent.profile;
         agent.profile = new NodeProfile(
                 profile.name(), profile.kind(), profile.election(), profile.address(), profile.software(), upstream);
@@ -64,8 +64,8 @@ class CascadeTest {
 
     @Test
     void keepsUpstreamThatIsDetachedFromHungPrimary() {
-        world.get(1).loseAnswers();
-        world.get(2).stubborn = true;
+        world.get(1).hang();
+        world.get(2).ignoresCommands = true;
         world.get(2).upstream = null;
 
         world.run(Duration.ofSeconds(30));
@@ -75,7 +75,7 @@ class CascadeTest {
 
     @Test
     void followsPrimaryUntilFailedUpstreamIsStableAgain() {
-        world.get(2).stubborn = true;
+        world.get(2).ignoresCommands = true;
         world.get(2).state = ServerState.CRASHED;
         world.run(Duration.ofSeconds(15));
 
@@ -83,7 +83,7 @@ class CascadeTest {
         assertThat(world.get(3).upstream).isEqualTo(N1);
         assertThat(third().electable()).isTrue();
 
-        world.get(2).stubborn = false;
+        world.get(2).ignoresCommands = false;
         world.get(2).startAsStandby();
         world.get(2).upstream = N1;
         world.run(Duration.ofSeconds(10));
@@ -108,7 +108,7 @@ class CascadeTest {
 
     @Test
     void breaksCycleOfConfiguredUpstreams() {
-        behind(world.get(2), N3);
+        configureUpstream(world.get(2), N3);
         settle(world);
 
         assertThat(world.view().member(N2).orElseThrow().upstream()).isEqualTo(N1);

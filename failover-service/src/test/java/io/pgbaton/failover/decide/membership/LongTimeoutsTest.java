@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LongTimeoutsTest {
 
     private static World withLease(int seconds) {
-        World world = World.ofNodes(3, World.RULES.conduct(), Duration.ofSeconds(seconds));
+        World world = World.ofNodes(3, World.RULES.options(), Duration.ofSeconds(seconds));
         world.run(Duration.ofSeconds(10));
         return world;
     }
@@ -31,7 +31,7 @@ class LongTimeoutsTest {
     private static void detachStandbys(World world) {
         for (ScriptedAgent standby : List.of(world.get(2), world.get(3))) {
             standby.upstream = null;
-            standby.stubborn = true;
+            standby.ignoresCommands = true;
         }
     }
 
@@ -45,7 +45,7 @@ class LongTimeoutsTest {
         world.run(Duration.ofSeconds(seconds - 1));
 
         assertThat(world.log.subList(written, world.log.size())).noneMatch(Decision.ViewChanged.class::isInstance);
-        world.agents.values().forEach(agent -> agent.stubborn = false);
+        world.agents.values().forEach(agent -> agent.ignoresCommands = false);
         assertThat(world.runUntil(() -> world.isSteady(2), Duration.ofSeconds(6)))
                 .isTrue();
     }
@@ -53,13 +53,13 @@ class LongTimeoutsTest {
     @Test
     void failsOverHungPrimaryWhenItsAgentReleasesLease() {
         World world = withLease(3);
-        world.get(1).loseAnswers();
+        world.get(1).hang();
         detachStandbys(world);
 
         world.run(Duration.ofMinutes(10));
 
         assertThat(world.view().members()).allMatch(ClusterView.Member::electable);
-        world.agents.values().forEach(agent -> agent.stubborn = false);
+        world.agents.values().forEach(agent -> agent.ignoresCommands = false);
         world.get(1).crash();
         assertThat(world.runUntil(() -> world.isSteady(2), Duration.ofSeconds(6)))
                 .isTrue();
@@ -71,7 +71,7 @@ class LongTimeoutsTest {
         loseHostOfPrimary(world);
         world.run(Duration.ofSeconds(8));
 
-        world.pause(Duration.ofSeconds(2));
+        world.stallService(Duration.ofSeconds(2));
         world.run(Duration.ofSeconds(10));
 
         assertThat(world.view().members()).allMatch(ClusterView.Member::electable);
@@ -80,7 +80,7 @@ class LongTimeoutsTest {
     @Test
     void longLeaseDoesNotDelayExclusionOfDetachedStandby() {
         World world = withLease(30);
-        world.get(2).stubborn = true;
+        world.get(2).ignoresCommands = true;
         world.get(2).upstream = null;
 
         world.run(Duration.ofSeconds(7));

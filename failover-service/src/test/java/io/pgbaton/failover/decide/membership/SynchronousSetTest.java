@@ -27,7 +27,7 @@ public class SynchronousSetTest {
     void includesStandbysThatHaveBeenStreaming() {
         World world = world(3, SynchronousRules.Mode.ON, 1);
         assertThat(set(world)).contains(any(1, 2, 3));
-        assertThat(world.told(EventKind.SYNCHRONOUS_CHANGED)).isEqualTo(1);
+        assertThat(world.count(EventKind.SYNCHRONOUS_CHANGED)).isEqualTo(1);
         int written = world.log.size();
         world.run(Duration.ofMinutes(5));
         assertThat(world.log).hasSize(written);
@@ -37,7 +37,7 @@ public class SynchronousSetTest {
     void excludesStandbyThatPrimaryDoesNotReport() {
         SynchronousRules rules =
                 new SynchronousRules(new SynchronousRules.Rule(SynchronousRules.Mode.STRICT, 1), Map.of());
-        World world = World.ofNodes(3, World.RULES.conduct().with(rules));
+        World world = World.ofNodes(3, World.RULES.options().with(rules));
         world.get(1).attached = List.of("n??:streaming", "N3:streaming", "n2:catchup");
         world.run(LONG);
         assertThat(set(world)).contains(any(1, 3));
@@ -63,7 +63,7 @@ public class SynchronousSetTest {
         world.get(2).silent = true;
         world.run(Duration.ofMinutes(2));
         assertThat(set(world)).contains(any(0));
-        assertThat(world.told(EventKind.SYNCHRONOUS_DEGRADED)).isEqualTo(1);
+        assertThat(world.count(EventKind.SYNCHRONOUS_DEGRADED)).isEqualTo(1);
         assertThat(world.logged(Decision.ViewChanged.class).stream().map(Decision.ViewChanged::reason))
                 .contains(Reason.SYNCHRONOUS_SET_EMPTY);
     }
@@ -111,7 +111,7 @@ public class SynchronousSetTest {
         SynchronousRules rules = new SynchronousRules(
                 new SynchronousRules.Rule(SynchronousRules.Mode.OFF, 1),
                 Map.of(new ClusterId("orders"), new SynchronousRules.Rule(SynchronousRules.Mode.ON, 1)));
-        World world = World.ofNodes(2, World.RULES.conduct().with(rules));
+        World world = World.ofNodes(2, World.RULES.options().with(rules));
         world.run(LONG);
         assertThat(set(world)).contains(any(1, 2));
     }
@@ -134,7 +134,7 @@ public class SynchronousSetTest {
         world.get(1).crash();
         assertThat(world.runUntil(() -> world.isSteady(2), LONG)).isTrue();
         assertThat(set(world)).contains(any(0));
-        assertThat(world.told(EventKind.SYNCHRONOUS_DEGRADED)).isEqualTo(1);
+        assertThat(world.count(EventKind.SYNCHRONOUS_DEGRADED)).isEqualTo(1);
 
         World strict = world(2, SynchronousRules.Mode.STRICT, 1);
         strict.get(1).crash();
@@ -149,7 +149,7 @@ public class SynchronousSetTest {
         world.get(3).profile = named(world.get(3).profile, "N2");
         world.run(LONG);
         assertThat(world.view().nameOf(new NodeId(3))).isEqualTo("n3");
-        assertThat(world.told(EventKind.AGENT_REFUSED)).isEqualTo(1);
+        assertThat(world.count(EventKind.AGENT_REFUSED)).isEqualTo(1);
         world.get(3).profile = named(world.get(3).profile, "alpha");
         world.run(LONG);
         assertThat(world.view().nameOf(new NodeId(3))).isEqualTo("alpha");
@@ -161,7 +161,7 @@ public class SynchronousSetTest {
 
     public static World world(int nodes, SynchronousRules.Mode mode, int standbys) {
         SynchronousRules rules = new SynchronousRules(new SynchronousRules.Rule(mode, standbys), Map.of());
-        World world = World.ofNodes(nodes, World.RULES.conduct().with(rules));
+        World world = World.ofNodes(nodes, World.RULES.options().with(rules));
         world.run(Duration.ofSeconds(7));
         return world;
     }

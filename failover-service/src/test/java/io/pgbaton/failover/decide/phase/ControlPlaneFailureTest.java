@@ -34,7 +34,7 @@ class ControlPlaneFailureTest {
     /// Node 1's host is lost, and the failover service starts when its heartbeats are no longer read.
     private void losePrimaryAndService() {
         world.get(1).silent = true;
-        world.pause(Duration.ofSeconds(25));
+        world.stallService(Duration.ofSeconds(25));
     }
 
     private void claimPosition(long lsn) {
@@ -69,11 +69,11 @@ class ControlPlaneFailureTest {
         world.get(2).silent = false;
         world.run(Duration.ofMinutes(2));
 
-        world.ask(new Request.AcceptLoss(null));
+        world.submit(new Request.AcceptLoss(null));
         assertThat(failsOverWithin(Duration.ofMinutes(1))).isFalse();
         assertThat(lastReason(EventKind.REQUEST_REFUSED)).isEqualTo("PRIMARY_MAY_BE_RUNNING");
 
-        world.ask(new Request.AcceptLoss(null, true));
+        world.submit(new Request.AcceptLoss(null, true));
         assertThat(failsOverWithin(Duration.ofSeconds(2))).isTrue();
     }
 
@@ -126,7 +126,7 @@ class ControlPlaneFailureTest {
 
     @Test
     void flappingLimitLetsSameNodeResume() {
-        world = World.ofNodes(3, FailoverRules.Conduct.DEFAULT);
+        world = World.ofNodes(3, FailoverRules.Options.DEFAULT);
         world.get(1).crash();
         assertThat(failsOverWithin(Duration.ofSeconds(1))).isTrue();
         world.run(Duration.ofSeconds(10));

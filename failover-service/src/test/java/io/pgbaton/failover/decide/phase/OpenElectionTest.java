@@ -68,7 +68,7 @@ class OpenElectionTest {
     void staysHaltedWhenValidationRejectsStandby() {
         world.get(1).lsn += 5000;
         world.get(3).lsn = world.get(1).lsn;
-        world.get(3).refuses = "the backup disk is full";
+        world.get(3).validationError = "the backup disk is full";
         world.run(Duration.ofSeconds(1));
         loseThePrimary();
         assertThat(world.runUntil(() -> world.phase() instanceof Phase.Halted, SOON))

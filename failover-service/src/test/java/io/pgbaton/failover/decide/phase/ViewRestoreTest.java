@@ -42,8 +42,8 @@ class ViewRestoreTest {
 
     @Test
     void restoresLeaseHolderViewWithPauseAndLabels() {
-        world.ask(new Request.Pause("maintenance", null));
-        world.ask(new Request.LabelCluster(Map.of("tier", "1"), List.of()));
+        world.submit(new Request.Pause("maintenance", null));
+        world.submit(new Request.LabelCluster(Map.of("tier", "1"), List.of()));
         world.run(Duration.ofSeconds(2));
         ClusterView stored = loseLog();
 
@@ -53,7 +53,7 @@ class ViewRestoreTest {
         assertThat(world.view()).isEqualTo(stored);
         assertThat(world.view().policy().paused()).isPresent();
         assertThat(world.view().labels()).containsEntry("tier", "1");
-        assertThat(world.told(EventKind.VIEW_RESTORED)).isEqualTo(1);
+        assertThat(world.count(EventKind.VIEW_RESTORED)).isEqualTo(1);
     }
 
     @Test
@@ -78,12 +78,12 @@ class ViewRestoreTest {
         ClusterView stored = loseLog();
         offer(2, stored, false);
         offer(3, stored, false);
-        world.ask(new Request.RegisterPrimary(new NodeId(2)));
+        world.submit(new Request.RegisterPrimary(new NodeId(2)));
         world.run(Duration.ofMinutes(1));
         assertThat(world.phase()).isInstanceOf(Phase.Unregistered.class);
         assertThat(world.last(EventKind.REQUEST_REFUSED).outcome().details()).contains("not restored yet");
 
-        world.ask(new Request.AcceptLoss(new NodeId(3), true));
+        world.submit(new Request.AcceptLoss(new NodeId(3), true));
         assertThat(world.runUntil(() -> world.isSteady(3), Duration.ofSeconds(5)))
                 .isTrue();
     }

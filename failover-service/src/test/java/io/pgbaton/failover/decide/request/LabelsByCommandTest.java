@@ -12,14 +12,14 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-class LabelsByCommandTest {
+class LabelRequestsTest {
 
     private static final Duration SOON = Duration.ofSeconds(1);
 
     private final World world = World.ofNodes(3);
 
     private void label(Map<String, String> labels, String... removed) {
-        world.ask(new Request.LabelCluster(labels, List.of(removed)));
+        world.submit(new Request.LabelCluster(labels, List.of(removed)));
         world.run(SOON);
     }
 

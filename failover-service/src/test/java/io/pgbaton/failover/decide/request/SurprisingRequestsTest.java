@@ -12,7 +12,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /// Concurrent requests, and requests that can never succeed.
-class SurprisingRequestsTest {
+class ConflictingRequestsTest {
 
     private static final Duration SOON = Duration.ofSeconds(1);
 
@@ -24,11 +24,11 @@ class SurprisingRequestsTest {
 
     @Test
     void concurrentSwitchoversMovePrimaryOnce() {
-        world.ask(new Request.Switchover(null));
-        world.ask(new Request.Switchover(null));
+        world.submit(new Request.Switchover(null));
+        world.submit(new Request.Switchover(null));
         world.run(Duration.ofSeconds(30));
         assertThat(world.isSteady(2)).isTrue();
-        assertThat(world.told(EventKind.STANDBY_SWITCHOVER)).isEqualTo(1);
+        assertThat(world.count(EventKind.STANDBY_SWITCHOVER)).isEqualTo(1);
         assertThat(refusal()).contains("the primary has changed since the request was sent");
     }
 
@@ -36,7 +36,7 @@ class SurprisingRequestsTest {
     void refusesToRegisterNodeWithDifferentSystemId() {
         world.agent(4).system = new SystemId("7400000000000000002");
         world.run(SOON);
-        world.ask(new Request.RegisterNode(new NodeId(4)));
+        world.submit(new Request.RegisterNode(new NodeId(4)));
         world.run(SOON);
         assertThat(refusal()).contains("a different system identifier");
     }
@@ -48,7 +48,7 @@ class SurprisingRequestsTest {
         world.get(1).silent = true;
         assertThat(world.runUntil(() -> world.phase() instanceof Phase.Halted, Duration.ofSeconds(10)))
                 .isTrue();
-        world.ask(new Request.RejoinNode(new NodeId(9)));
+        world.submit(new Request.RejoinNode(new NodeId(9)));
         world.run(SOON);
         assertThat(refusal()).contains("node 9 is not a server of this cluster");
         assertThat(world.phase()).isInstanceOf(Phase.Halted.class);

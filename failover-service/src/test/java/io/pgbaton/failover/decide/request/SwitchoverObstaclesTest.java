@@ -20,11 +20,11 @@ class SwitchoverObstaclesTest {
 
     private static final NodeId N2 = new NodeId(2);
     private static final Readiness.Spare PLENTY = new Readiness.Spare(8, 8, 1L << 40);
-    private static final Duration MORE_THAN_PATIENCE = Duration.ofSeconds(20);
+    private static final Duration PAST_RETRY_WINDOW = Duration.ofSeconds(20);
 
     private final World world = World.ofNodes(3);
 
-    private void say(int node, Readiness readiness) {
+    private void reportReadiness(int node, Readiness readiness) {
         world.get(node).readiness = readiness;
         world.get(node).describe().ifPresent(world::read);
     }
@@ -33,8 +33,8 @@ class SwitchoverObstaclesTest {
         return world.last(EventKind.REQUEST_REFUSED).outcome().details();
     }
 
-    private boolean isHandedOver() {
-        return world.runUntil(() -> world.isSteady(2), MORE_THAN_PATIENCE);
+    private boolean switchesOver() {
+        return world.runUntil(() -> world.isSteady(2), PAST_RETRY_WINDOW);
     }
 
     @ParameterizedTest
@@ -43,15 +43,15 @@ class SwitchoverObstaclesTest {
             0   | 2 | 0     | n1 has 2 prepared transactions
             0   | 0 | 61000 | a transaction on n1 has been open for 61 s
             """)
-    void refusesCostlySwitchoverUnlessForced(long archive, int prepared, long oldest, String words) {
-        say(1, new Readiness(archive, prepared, oldest, PLENTY));
-        world.ask(new Request.Switchover(N2));
-        world.run(MORE_THAN_PATIENCE);
-        assertThat(refusal()).contains(words).contains("use --force to switch over anyway");
+    void refusesCostlySwitchoverUnlessForced(long archive, int prepared, long oldest, String message) {
+        reportReadiness(1, new Readiness(archive, prepared, oldest, PLENTY));
+        world.submit(new Request.Switchover(N2));
+        world.run(PAST_RETRY_WINDOW);
+        assertThat(refusal()).contains(message).contains("use --force to switch over anyway");
         assertThat(world.isSteady(1)).isTrue();
 
-        world.ask(new Request.Switchover(N2, true, null));
-        assertThat(isHandedOver()).isTrue();
+        world.submit(new Request.Switchover(N2, true, null));
+        assertThat(switchesOver()).isTrue();
     }
 
     @ParameterizedTest
@@ -60,35 +60,35 @@ class SwitchoverObstaclesTest {
             8 | 1 | 1000000000 | n2 has 1 free replication slots for 2 standbys; increase max_replication_slots
             8 | 8 | 1000       | n2 has 1000 bytes of disk space free for WAL
             """)
-    void refusesTargetWithoutSpareCapacity(int senders, int slots, long bytes, String words) {
-        say(2, new Readiness(null, 0, 0, new Readiness.Spare(senders, slots, bytes)));
-        world.ask(new Request.Switchover(N2));
-        world.run(MORE_THAN_PATIENCE);
-        assertThat(refusal()).contains(words);
+    void refusesTargetWithoutSpareCapacity(int senders, int slots, long bytes, String message) {
+        reportReadiness(2, new Readiness(null, 0, 0, new Readiness.Spare(senders, slots, bytes)));
+        world.submit(new Request.Switchover(N2));
+        world.run(PAST_RETRY_WINDOW);
+        assertThat(refusal()).contains(message);
         assertThat(world.isSteady(1)).isTrue();
         assertThat(world.logged(Decision.Fence.class)).isEmpty();
     }
 
     @Test
     void startsAutomaticallyWhenObstacleClears() {
-        say(1, new Readiness(null, 0, 61_000, PLENTY));
-        world.ask(new Request.Switchover(N2));
+        reportReadiness(1, new Readiness(null, 0, 61_000, PLENTY));
+        world.submit(new Request.Switchover(N2));
         world.run(Duration.ofSeconds(5));
         assertThat(world.isSteady(1)).isTrue();
-        say(1, new Readiness(null, 0, 0, PLENTY));
-        assertThat(isHandedOver()).isTrue();
+        reportReadiness(1, new Readiness(null, 0, 0, PLENTY));
+        assertThat(switchesOver()).isTrue();
     }
 
-    private void drive(int node) {
+    private void enablePooler(int node) {
         world.get(node).pooler = true;
         world.get(node).describe().ifPresent(world::read);
     }
 
     @Test
     void stopsPrimaryOnlyAfterPoolersHavePaused() {
-        drive(1);
-        drive(3);
-        world.ask(new Request.Switchover(N2));
+        enablePooler(1);
+        enablePooler(3);
+        world.submit(new Request.Switchover(N2));
         world.run(Duration.ofMillis(200));
         assertThat(world.phase()).isInstanceOf(Phase.Stopping.class);
         assertThat(world.logged(Decision.Fence.class)).isEmpty();
@@ -97,14 +97,14 @@ class SwitchoverObstaclesTest {
         world.run(Duration.ofMillis(200));
         assertThat(world.logged(Decision.Fence.class)).isEmpty();
         world.get(3).describe().ifPresent(world::read);
-        assertThat(isHandedOver()).isTrue();
+        assertThat(switchesOver()).isTrue();
     }
 
     @Test
     void abortsWithoutStoppingPrimaryWhenPoolerCannotPause() {
-        drive(3);
+        enablePooler(3);
         world.get(3).poolerStuck = true;
-        world.ask(new Request.Switchover(N2));
+        world.submit(new Request.Switchover(N2));
         world.run(Duration.ofSeconds(8));
 
         assertThat(world.isSteady(1)).isTrue();
@@ -116,18 +116,18 @@ class SwitchoverObstaclesTest {
 
     @Test
     void doesNotWaitForPoolerOfSilentAgent() {
-        drive(3);
+        enablePooler(3);
         world.get(3).poolerStuck = true;
         world.get(3).silent = true;
         world.run(Duration.ofSeconds(5));
-        world.ask(new Request.Switchover(N2));
-        assertThat(isHandedOver()).isTrue();
+        world.submit(new Request.Switchover(N2));
+        assertThat(switchesOver()).isTrue();
     }
 
     @Test
     void scheduledSwitchoverSurvivesServiceRestart() {
         Instant at = world.now().plusSeconds(60);
-        world.ask(new Request.Switchover(N2, null, at));
+        world.submit(new Request.Switchover(N2, null, at));
         world.run(Duration.ofSeconds(20));
         assertThat(world.isSteady(1)).isTrue();
         assertThat(world.view().policy().standingOrders().plannedSwitchover()).isPresent();
@@ -141,16 +141,16 @@ class SwitchoverObstaclesTest {
 
     @Test
     void scheduledSwitchoverCanBeCanceled() {
-        world.ask(new Request.CancelSwitchover());
+        world.submit(new Request.CancelSwitchover());
         world.run(Duration.ofSeconds(1));
         assertThat(refusal()).contains("no switchover is planned");
-        world.ask(new Request.Switchover(N2, null, world.now()));
+        world.submit(new Request.Switchover(N2, null, world.now()));
         world.run(Duration.ofSeconds(1));
         assertThat(refusal()).contains("is in the past");
 
-        world.ask(new Request.Switchover(N2, null, world.now().plusSeconds(30)));
+        world.submit(new Request.Switchover(N2, null, world.now().plusSeconds(30)));
         world.run(Duration.ofSeconds(1));
-        world.ask(new Request.CancelSwitchover());
+        world.submit(new Request.CancelSwitchover());
         world.run(Duration.ofSeconds(60));
         assertThat(world.isSteady(1)).isTrue();
         assertThat(world.last(EventKind.REQUEST_FAILED).outcome().details()).contains("alice canceled");
@@ -158,9 +158,9 @@ class SwitchoverObstaclesTest {
 
     @Test
     void abandonsScheduledSwitchoverAfterServiceStall() {
-        world.ask(new Request.Switchover(N2, null, world.now().plusSeconds(30)));
+        world.submit(new Request.Switchover(N2, null, world.now().plusSeconds(30)));
         world.run(Duration.ofSeconds(1));
-        world.pause(Duration.ofMinutes(10));
+        world.stallService(Duration.ofMinutes(10));
         world.run(Duration.ofSeconds(30));
         assertThat(world.isSteady(1)).isTrue();
         assertThat(world.last(EventKind.REQUEST_FAILED).outcome().details())
@@ -169,8 +169,8 @@ class SwitchoverObstaclesTest {
 
     @Test
     void abandonsScheduledSwitchoverThatStaysBlocked() {
-        say(1, new Readiness(null, 0, 61_000, PLENTY));
-        world.ask(new Request.Switchover(N2, null, world.now().plusSeconds(5)));
+        reportReadiness(1, new Readiness(null, 0, 61_000, PLENTY));
+        world.submit(new Request.Switchover(N2, null, world.now().plusSeconds(5)));
         world.run(Duration.ofMinutes(6));
         assertThat(world.isSteady(1)).isTrue();
         assertThat(world.last(EventKind.REQUEST_FAILED).outcome().details())

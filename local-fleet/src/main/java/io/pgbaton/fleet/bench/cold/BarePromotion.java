@@ -1,7 +1,7 @@
 package io.pgbaton.fleet.bench.cold;
 
 import io.pgbaton.fleet.FleetException;
-import io.pgbaton.fleet.ask.Servers;
+import io.pgbaton.fleet.ask.ServerClient;
 import io.pgbaton.fleet.folder.Secrets;
 import io.pgbaton.fleet.plan.ClusterPlan;
 import io.pgbaton.fleet.plan.NodePlan;
@@ -19,7 +19,7 @@ import java.time.Duration;
 /// write gap, and pgbaton cannot shorten it.
 final class BarePromotion {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration PROMOTION_TIMEOUT = Duration.ofSeconds(30);
 
     private final Fleet fleet;
     private final ClusterPlan cluster;
@@ -31,38 +31,38 @@ final class BarePromotion {
 
     /// Kills all guards and agents first, because they would fence a server that is writable without a lease.
     long millis() {
-        Servers servers = fleet.servers();
+        ServerClient servers = fleet.servers();
         NodePlan primary = servers.requirePrimary(cluster);
         NodePlan standby = cluster.nodes().stream()
                 .filter(node -> !node.equals(primary))
                 .findFirst()
                 .orElseThrow(() -> new FleetException("Cluster " + cluster.name() + " has no standby"));
-        cluster.nodes().forEach(node -> leaveAlone(fleet.host(node)));
+        cluster.nodes().forEach(node -> killGuardAndAgent(fleet.host(node)));
         // Same conditions as a failover: the primary is down and the standby has received its WAL.
         fleet.host(primary).kill(FaultTarget.POSTMASTER);
-        try (Connection asking = servers.connect(standby, Secrets.SUPERUSER, Secrets.APP)) {
-            return millis(standby, asking);
+        try (Connection connection = servers.connect(standby, Secrets.SUPERUSER, Secrets.APP)) {
+            return millis(standby, connection);
         } catch (SQLException e) {
             throw new FleetException(standby.label() + " cannot be promoted: " + e.getMessage(), e);
         }
     }
 
-    private static void leaveAlone(Host host) {
-        if (host.guardRuns()) {
+    private static void killGuardAndAgent(Host host) {
+        if (host.isGuardRunning()) {
             host.kill(FaultTarget.GUARD);
         }
-        if (host.agentRuns()) {
+        if (host.isAgentRunning()) {
             host.kill(FaultTarget.AGENT);
         }
     }
 
-    private static long millis(NodePlan standby, Connection asking) throws SQLException {
-        try (Statement statement = asking.createStatement()) {
+    private static long millis(NodePlan standby, Connection connection) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
             long begin = System.nanoTime();
             statement.execute("SELECT pg_promote(wait => false)");
-            if (!Deadline.in(PATIENCE).await(() -> isWritable(statement))) {
+            if (!Deadline.in(PROMOTION_TIMEOUT).await(() -> isWritable(statement))) {
                 throw new FleetException(
-                        standby.label() + " is not writable " + PATIENCE.toSeconds() + " s after pg_promote");
+                        standby.label() + " is not writable " + PROMOTION_TIMEOUT.toSeconds() + " s after pg_promote");
             }
             statement.execute("CREATE TEMPORARY TABLE written (id int)");
             return (System.nanoTime() - begin) / 1_000_000;

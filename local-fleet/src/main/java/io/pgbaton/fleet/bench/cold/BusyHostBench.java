@@ -3,7 +3,7 @@ package io.pgbaton.fleet.bench.cold;
 import io.pgbaton.fleet.ConsoleOutput;
 import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.chaos.HostFleet;
-import io.pgbaton.fleet.client.Writer;
+import io.pgbaton.fleet.client.WriteClient;
 import io.pgbaton.fleet.plan.NodePlan;
 import io.pgbaton.fleet.process.Deadline;
 import java.time.Duration;
@@ -18,54 +18,54 @@ final class BusyHostBench {
     private static final int BUSY_PROCESSES = 8;
 
     /// The lease (3 s) plus time for a failover to become visible.
-    private static final Duration WATCHED = Duration.ofSeconds(10);
+    private static final Duration OBSERVATION_PERIOD = Duration.ofSeconds(10);
 
     /// `gapMillis` is the longest time without an acknowledged write.
     record Kill(boolean failedOver, long gapMillis) {}
 
     private final HostFleet hosts;
     private final ColdFaultSeries cold;
-    private final ConsoleOutput terminal;
+    private final ConsoleOutput console;
 
-    BusyHostBench(HostFleet hosts, ConsoleOutput terminal) {
+    BusyHostBench(HostFleet hosts, ConsoleOutput console) {
         this.hosts = hosts;
         this.cold = new ColdFaultSeries(hosts);
-        this.terminal = terminal;
+        this.console = console;
     }
 
     BusyHostRow row(Duration settle) {
-        Writer client = cold.client();
+        WriteClient client = cold.client();
         List<Kill> kills = new ArrayList<>();
         try (client) {
             cold.awaitReady(client, settle);
-            ProcessorLoad load = ProcessorLoad.of(
-                    BUSY_PROCESSES, hosts.host(cold.primary()).namespace().entrance());
+            CpuLoad load = CpuLoad.of(
+                    BUSY_PROCESSES, hosts.host(cold.primary()).namespace().commandPrefix());
             try (load) {
                 killAll(client, kills);
             }
-            cold.awaitWhole();
+            cold.awaitHealthy();
         }
         return BusyHostRow.of(ColdFault.AGENT_KILLED, KILLS, kills, cold.lost(client.log()));
     }
 
     /// Logs a failed iteration and stops there. The earlier iterations are kept.
-    private void killAll(Writer client, List<Kill> kills) {
+    private void killAll(WriteClient client, List<Kill> kills) {
         try {
             NodePlan primary = cold.primary();
             while (kills.size() < KILLS) {
                 cold.awaitAgent(primary);
                 long begin = System.nanoTime();
-                cold.strike(ColdFault.AGENT_KILLED, primary);
+                cold.inject(ColdFault.AGENT_KILLED, primary);
                 NodePlan before = primary;
-                Deadline.in(WATCHED).await(() -> ColdFaultSeries.writesElsewhere(before, client));
-                cold.awaitWhole();
+                Deadline.in(OBSERVATION_PERIOD).await(() -> ColdFaultSeries.writesElsewhere(before, client));
+                cold.awaitHealthy();
                 ColdFaultSeries.awaitRows(client);
                 // A late failover is attributed to the next iteration.
                 primary = cold.primary();
                 kills.add(new Kill(!primary.equals(before), ColdFaultSeries.gapSince(begin, client)));
             }
         } catch (FleetException e) {
-            terminal.say(ColdFault.AGENT_KILLED.words() + ", iteration " + (kills.size() + 1) + ": " + e.getMessage());
+            console.println(ColdFault.AGENT_KILLED.label() + ", iteration " + (kills.size() + 1) + ": " + e.getMessage());
         }
     }
 }

@@ -10,25 +10,25 @@ public enum ColdFault {
     /// Injected on an overloaded host, and must not cause a failover. See [BusyHostRow].
     AGENT_KILLED("agent killed, 8 busy processes", 0);
 
-    private final String words;
-    private final long boundMillis;
+    private final String label;
+    private final long targetMillis;
 
-    ColdFault(String words, long boundMillis) {
-        this.words = words;
-        this.boundMillis = boundMillis;
+    ColdFault(String label, long targetMillis) {
+        this.label = label;
+        this.targetMillis = targetMillis;
     }
 
-    public String words() {
-        return words;
+    public String label() {
+        return label;
     }
 
-    long boundMillis() {
-        return boundMillis;
+    long targetMillis() {
+        return targetMillis;
     }
 
     /// Returns the fault to inject between the first and the fifth. A slow fault is replaced with a fast one that
     /// exercises the same code.
-    ColdFault between() {
+    ColdFault intermediateFault() {
         return this == HOST_LOST ? POSTMASTER_KILLED : this;
     }
 }

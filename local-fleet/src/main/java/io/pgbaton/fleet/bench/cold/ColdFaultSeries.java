@@ -7,7 +7,7 @@ import io.pgbaton.fleet.chaos.HostFleet;
 import io.pgbaton.fleet.client.AcknowledgedRow;
 import io.pgbaton.fleet.client.SurvivingRows;
 import io.pgbaton.fleet.client.WriteGap;
-import io.pgbaton.fleet.client.Writer;
+import io.pgbaton.fleet.client.WriteClient;
 import io.pgbaton.fleet.plan.ClusterPlan;
 import io.pgbaton.fleet.plan.NodePlan;
 import io.pgbaton.fleet.process.Deadline;
@@ -21,8 +21,8 @@ import java.util.function.BooleanSupplier;
 /// Injects five consecutive faults into a newly started fleet, while a client writes every 10 ms.
 final class ColdFaultSeries {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
-    private static final int ROWS_A_SECOND = 100;
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
+    private static final int ROWS_PER_SECOND = 100;
     private static final int FAULTS = 5;
     private static final int ROWS_BETWEEN = 100;
 
@@ -43,32 +43,32 @@ final class ColdFaultSeries {
     }
 
     private ColdRound round(ColdFault fault, Duration settle) {
-        Writer client = client();
+        WriteClient client = client();
         ColdRound.FaultImpact first;
         ColdRound.FaultImpact fifth;
         try (client) {
             awaitReady(client, settle);
-            first = blow(fault, client);
+            first = measureFault(fault, client);
             for (int between = 2; between < FAULTS; between++) {
-                blow(fault.between(), client);
+                measureFault(fault.intermediateFault(), client);
             }
-            fifth = blow(fault, client);
+            fifth = measureFault(fault, client);
         }
         long lost = lost(client.log());
         return new ColdRound(fault, first, fifth, new BarePromotion(fleet(), cluster).millis(), lost);
     }
 
-    Writer client() {
-        return Writer.start(
+    WriteClient client() {
+        return WriteClient.start(
                 cluster,
                 fleet().servers(),
-                ROWS_A_SECOND,
+                ROWS_PER_SECOND,
                 work -> hosts.client().namespace().thread("client", work));
     }
 
-    void awaitReady(Writer client, Duration settle) {
+    void awaitReady(WriteClient client, Duration settle) {
         awaitRows(client);
-        awaitWhole();
+        awaitHealthy();
         Deadline.in(settle).await(() -> false);
     }
 
@@ -76,11 +76,11 @@ final class ColdFaultSeries {
         return hosts.fleet();
     }
 
-    private ColdRound.FaultImpact blow(ColdFault fault, Writer client) {
+    private ColdRound.FaultImpact measureFault(ColdFault fault, WriteClient client) {
         NodePlan primary = primary();
-        int explained = failover.explanations(cluster.name()).size();
+        int explanationCount = failover.explanations(cluster.name()).size();
         long begin = System.nanoTime();
-        strike(fault, primary);
+        inject(fault, primary);
         // Do not query the servers, because that would take CPU time from the failover.
         await("writes on a server other than " + primary.name(), () -> writesElsewhere(primary, client));
         awaitRows(client);
@@ -89,21 +89,21 @@ final class ColdFaultSeries {
             hosts.network().powerOn(hosts.host(primary));
             fleet().host(primary).start();
         }
-        awaitWhole();
+        awaitHealthy();
         awaitRows(client);
-        return new ColdRound.FaultImpact(gap, phases(explained));
+        return new ColdRound.FaultImpact(gap, phases(explanationCount));
     }
 
-    void strike(ColdFault fault, NodePlan primary) {
+    void inject(ColdFault fault, NodePlan primary) {
         switch (fault) {
             case POSTMASTER_KILLED -> fleet().host(primary).kill(FaultTarget.POSTMASTER);
             case HOST_LOST -> hosts.network().powerOff(hosts.host(primary));
-            case SWITCHOVER -> failover.switchOver(cluster.name(), PATIENCE);
+            case SWITCHOVER -> failover.switchOver(cluster.name(), TIMEOUT);
             case AGENT_KILLED -> fleet().host(primary).kill(FaultTarget.AGENT);
         }
     }
 
-    static long gapSince(long begin, Writer client) {
+    static long gapSince(long begin, WriteClient client) {
         return WriteGap.longest(client.log(), begin, System.nanoTime())
                 .map(WriteGap::millis)
                 .orElseThrow(() -> new FleetException("The client wrote no rows"));
@@ -119,28 +119,28 @@ final class ColdFaultSeries {
         return fleet().servers().requirePrimary(cluster);
     }
 
-    static boolean writesElsewhere(NodePlan old, Writer client) {
+    static boolean writesElsewhere(NodePlan old, WriteClient client) {
         List<AcknowledgedRow> log = client.log();
         return !log.isEmpty() && !log.getLast().node().equals(old.name());
     }
 
-    void awaitWhole() {
-        await("a primary with every standby streaming", () -> fleet().servers().isWhole(cluster));
+    void awaitHealthy() {
+        await("a primary with every standby streaming", () -> fleet().servers().isFullyStreaming(cluster));
         failover.rearm(cluster);
     }
 
     void awaitAgent(NodePlan node) {
-        await("the agent of " + node.name(), () -> fleet().host(node).agentRuns());
+        await("the agent of " + node.name(), () -> fleet().host(node).isAgentRunning());
     }
 
-    static void awaitRows(Writer client) {
+    static void awaitRows(WriteClient client) {
         int before = client.acknowledged();
         await("acknowledged rows", () -> client.acknowledged() > before + ROWS_BETWEEN);
     }
 
     private static void await(String what, BooleanSupplier condition) {
-        if (!Deadline.in(PATIENCE).await(condition)) {
-            throw new FleetException("Timed out after " + PATIENCE.toSeconds() + " s waiting for " + what);
+        if (!Deadline.in(TIMEOUT).await(condition)) {
+            throw new FleetException("Timed out after " + TIMEOUT.toSeconds() + " s waiting for " + what);
         }
     }
 

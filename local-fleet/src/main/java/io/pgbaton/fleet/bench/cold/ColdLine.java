@@ -3,7 +3,7 @@ package io.pgbaton.fleet.bench.cold;
 import java.util.List;
 
 /// A row of the cold-start table. `missed` lists the targets that were not met.
-public sealed interface ColdLine permits ColdRow, BusyHostRow {
+public sealed interface ColdTableRow permits ColdRow, BusyHostRow {
 
     String fault();
 

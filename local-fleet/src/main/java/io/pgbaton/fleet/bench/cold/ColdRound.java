@@ -18,7 +18,7 @@ public record ColdRound(ColdFault fault, FaultImpact first, FaultImpact fifth, l
         }
 
         /// Formats the gap and the phases in chronological order.
-        String account() {
+        String describe() {
             List<String> steps = phases.entrySet().stream()
                     .sorted(Map.Entry.comparingByValue())
                     .map(step -> step.getKey() + " " + step.getValue())
@@ -28,22 +28,22 @@ public record ColdRound(ColdFault fault, FaultImpact first, FaultImpact fifth, l
     }
 
     /// Returns a one-line summary.
-    public String words() {
-        return fault.words() + ": first " + first.account() + ", fifth " + fifth.account() + "; pg_promote alone "
+    public String summary() {
+        return fault.label() + ": first " + first.describe() + ", fifth " + fifth.describe() + "; pg_promote alone "
                 + promotionMillis + " ms" + (lost == 0 ? "" : "; " + lost + " acknowledged rows lost");
     }
 
     /// Returns the median of each phase, over the faults that include it.
-    static Map<String, Long> phases(List<FaultImpact> blows) {
+    static Map<String, Long> phases(List<FaultImpact> impacts) {
         Map<String, Long> medians = new TreeMap<>();
-        blows.stream()
-                .flatMap(blow -> blow.phases().keySet().stream())
+        impacts.stream()
+                .flatMap(impact -> impact.phases().keySet().stream())
                 .distinct()
                 .forEach(step -> medians.put(
                         step,
-                        Median.of(blows.stream()
-                                .filter(blow -> blow.phases().containsKey(step))
-                                .map(blow -> blow.phases().getOrDefault(step, 0L))
+                        Median.of(impacts.stream()
+                                .filter(impact -> impact.phases().containsKey(step))
+                                .map(impact -> impact.phases().getOrDefault(step, 0L))
                                 .toList())));
         return medians;
     }

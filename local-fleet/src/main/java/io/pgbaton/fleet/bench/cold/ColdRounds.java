@@ -17,33 +17,33 @@ import java.util.function.Function;
 
 /// Runs each fault on a newly started fleet, so that no process has warmed up. `secured` selects production
 /// security settings.
-public record ColdRounds(int rounds, Duration settle, boolean secured, Optional<Path> logs, ConsoleOutput terminal) {
+public record ColdRounds(int rounds, Duration settle, boolean secured, Optional<Path> logs, ConsoleOutput console) {
 
-    public List<ColdLine> rows(List<ColdFault> faults, Consumer<String> audience) {
-        Map<ColdFault, List<ColdRound>> played = new EnumMap<>(ColdFault.class);
+    public List<ColdTableRow> rows(List<ColdFault> faults, Consumer<String> progress) {
+        Map<ColdFault, List<ColdRound>> results = new EnumMap<>(ColdFault.class);
         List<ColdFault> compared =
                 faults.stream().filter(fault -> fault != ColdFault.AGENT_KILLED).toList();
-        List<ColdLine> busy = new ArrayList<>();
-        HostFleet.visit((network, root) -> {
+        List<ColdTableRow> busy = new ArrayList<>();
+        HostFleet.withHosts((network, root) -> {
             for (int round = 1; round <= rounds; round++) {
                 for (ColdFault fault : compared) {
                     on(network, root, fault, fleet -> ColdFaultSeries.on(fleet, fault, settle))
                             .ifPresentOrElse(
-                                    one -> {
-                                        audience.accept(one.words());
-                                        played.computeIfAbsent(fault, _ -> new ArrayList<>())
-                                                .add(one);
+                                    result -> {
+                                        progress.accept(result.summary());
+                                        results.computeIfAbsent(fault, _ -> new ArrayList<>())
+                                                .add(result);
                                     },
-                                    () -> audience.accept(fault.words() + ": this round failed to run"));
+                                    () -> progress.accept(fault.label() + ": this round failed to run"));
                 }
             }
             if (compared.size() < faults.size()) {
-                on(network, root, ColdFault.AGENT_KILLED, fleet -> new BusyHostBench(fleet, terminal).row(settle))
+                on(network, root, ColdFault.AGENT_KILLED, fleet -> new BusyHostBench(fleet, console).row(settle))
                         .ifPresent(busy::add);
             }
         });
-        List<ColdLine> lines = new ArrayList<>();
-        played.forEach((fault, same) -> lines.add(ColdRow.of(fault, same)));
+        List<ColdTableRow> lines = new ArrayList<>();
+        results.forEach((fault, faultRounds) -> lines.add(ColdRow.of(fault, faultRounds)));
         lines.addAll(busy);
         return lines;
     }
@@ -54,14 +54,14 @@ public record ColdRounds(int rounds, Duration settle, boolean secured, Optional<
 
     /// Logs and skips a round that fails, so that the other rounds are still reported.
     private <T> Optional<T> on(Network network, Path root, ColdFault fault, Function<HostFleet, T> round) {
-        try (HostFleet fleet = HostFleet.on(network, root.resolve("fleet"), shape(), terminal)) {
+        try (HostFleet fleet = HostFleet.on(network, root.resolve("fleet"), shape(), console)) {
             try {
                 return Optional.of(round.apply(fleet));
             } catch (FleetException e) {
-                terminal.say(fault.words() + ": " + e.getMessage());
+                console.println(fault.label() + ": " + e.getMessage());
                 return Optional.empty();
             } finally {
-                logs.ifPresent(kept -> fleet.keepLogs(kept.resolve(fault.name() + "-" + System.nanoTime())));
+                logs.ifPresent(directory -> fleet.copyLogs(directory.resolve(fault.name() + "-" + System.nanoTime())));
             }
         }
     }

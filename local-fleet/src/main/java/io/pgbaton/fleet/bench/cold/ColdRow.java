@@ -22,7 +22,7 @@ public record ColdRow(
         Map<String, Long> fifthPhases,
         long lost,
         List<String> missed)
-        implements ColdLine {
+        implements ColdTableRow {
 
     public static final List<String> HEADINGS = List.of(
             "Fault",
@@ -36,47 +36,47 @@ public record ColdRow(
             "Rows lost",
             "");
 
-    private static final double FIRST_TO_FIFTH = 1.2;
+    private static final double MAX_FIRST_TO_FIFTH_RATIO = 1.2;
 
     public ColdRow {
         missed = List.copyOf(missed);
     }
 
-    public static ColdRow of(ColdFault fault, List<ColdRound> same) {
-        List<ColdRound.FaultImpact> firsts = same.stream().map(ColdRound::first).toList();
-        List<ColdRound.FaultImpact> fifths = same.stream().map(ColdRound::fifth).toList();
+    public static ColdRow of(ColdFault fault, List<ColdRound> rounds) {
+        List<ColdRound.FaultImpact> firsts = rounds.stream().map(ColdRound::first).toList();
+        List<ColdRound.FaultImpact> fifths = rounds.stream().map(ColdRound::fifth).toList();
         long first = Median.of(gaps(firsts));
         long fifth = Median.of(gaps(fifths));
         return new ColdRow(
-                fault.words(),
-                same.size(),
+                fault.label(),
+                rounds.size(),
                 first,
                 Collections.max(gaps(firsts)),
                 fifth,
                 Collections.max(gaps(fifths)),
-                Median.of(same.stream().map(ColdRound::promotionMillis).toList()),
+                Median.of(rounds.stream().map(ColdRound::promotionMillis).toList()),
                 ColdRound.phases(firsts),
                 ColdRound.phases(fifths),
-                same.stream().mapToLong(ColdRound::lost).sum(),
+                rounds.stream().mapToLong(ColdRound::lost).sum(),
                 missed(fault, first, fifth));
     }
 
-    private static List<Long> gaps(List<ColdRound.FaultImpact> blows) {
-        return blows.stream().map(ColdRound.FaultImpact::gapMillis).toList();
+    private static List<Long> gaps(List<ColdRound.FaultImpact> impacts) {
+        return impacts.stream().map(ColdRound.FaultImpact::gapMillis).toList();
     }
 
     private static List<String> missed(ColdFault fault, long first, long fifth) {
         List<String> missed = new ArrayList<>();
-        if (first > fault.boundMillis()) {
+        if (first > fault.targetMillis()) {
             missed.add(String.format(
-                    Locale.ROOT, "the first took %,d ms, expected at most %,d ms", first, fault.boundMillis()));
+                    Locale.ROOT, "the first took %,d ms, expected at most %,d ms", first, fault.targetMillis()));
         }
-        if (first > FIRST_TO_FIFTH * fifth) {
+        if (first > MAX_FIRST_TO_FIFTH_RATIO * fifth) {
             missed.add(String.format(
                     Locale.ROOT,
                     "the first took %.2f times as long as the fifth, expected at most %.1f times",
                     (double) first / Math.max(1, fifth),
-                    FIRST_TO_FIFTH));
+                    MAX_FIRST_TO_FIFTH_RATIO));
         }
         return missed;
     }

@@ -7,24 +7,24 @@ import java.util.List;
 
 /// Runs processes that each saturate one CPU until this object is closed. If the JVM dies first, they exit within
 /// about two seconds.
-final class ProcessorLoad implements AutoCloseable {
+final class CpuLoad implements AutoCloseable {
 
     /// Spins for as long as the process whose PID is the first argument exists.
-    private static final String BUSY =
+    private static final String BUSY_LOOP =
             "while [ -d /proc/$1 ]; do i=0; while [ $i -lt 100000 ]; do i=$((i+1)); done; done";
 
     private final List<Process> processes = new ArrayList<>();
 
-    private ProcessorLoad() {}
+    private CpuLoad() {}
 
     /// Starts the processes. For `commandPrefix`, see [io.pgbaton.fleet.hosts.NetworkNamespace#entrance].
-    static ProcessorLoad of(int processes, List<String> entrance) {
-        List<String> words = new ArrayList<>(entrance);
-        words.addAll(whileAlive(ProcessHandle.current()));
-        ProcessorLoad load = new ProcessorLoad();
+    static CpuLoad of(int processes, List<String> commandPrefix) {
+        List<String> command = new ArrayList<>(commandPrefix);
+        command.addAll(whileAlive(ProcessHandle.current()));
+        CpuLoad load = new CpuLoad();
         try {
             for (int number = 0; number < processes; number++) {
-                load.processes.add(new ProcessBuilder(words)
+                load.processes.add(new ProcessBuilder(command)
                         .redirectErrorStream(true)
                         .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                         .start());
@@ -37,7 +37,7 @@ final class ProcessorLoad implements AutoCloseable {
     }
 
     static List<String> whileAlive(ProcessHandle owner) {
-        return List.of("sh", "-c", BUSY, "busy", Long.toString(owner.pid()));
+        return List.of("sh", "-c", BUSY_LOOP, "busy", Long.toString(owner.pid()));
     }
 
     List<ProcessHandle> processes() {

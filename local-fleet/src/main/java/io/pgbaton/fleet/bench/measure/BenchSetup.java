@@ -3,12 +3,12 @@ package io.pgbaton.fleet.bench.measure;
 import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.fleet.ConsoleOutput;
 import io.pgbaton.fleet.FleetException;
-import io.pgbaton.fleet.folder.FleetFolder;
+import io.pgbaton.fleet.folder.FleetDirectory;
 import io.pgbaton.fleet.plan.FleetPlan;
-import io.pgbaton.fleet.run.BringUp;
+import io.pgbaton.fleet.run.FleetLauncher;
 import io.pgbaton.fleet.run.Fleet;
-import io.pgbaton.fleet.run.FleetChoice;
-import io.pgbaton.fleet.run.TakeDown;
+import io.pgbaton.fleet.run.FleetDirectoryOption;
+import io.pgbaton.fleet.run.FleetShutdown;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,69 +21,69 @@ import picocli.CommandLine.Option;
 public final class BenchSetup {
 
     @Mixin
-    private FleetChoice choice = new FleetChoice();
+    private FleetDirectoryOption choice = new FleetDirectoryOption();
 
     @Option(names = "--json", description = "print only a JSON array to standard output")
     private boolean json;
 
     public void measure(Function<Fleet, List<Measurement>> measurement) {
-        show(with(measurement));
+        print(with(measurement));
     }
 
     /// Runs `measurement` on the running sandbox, or on a temporary one.
     public <T> T with(Function<Fleet, T> measurement) {
-        return on(FleetPlan.usual(FleetPlan.DEFAULT_BASE_PORT, 1), measurement);
+        return on(FleetPlan.defaults(FleetPlan.DEFAULT_BASE_PORT, 1), measurement);
     }
 
     private <T> T on(FleetPlan plan, Function<Fleet, T> measurement) {
-        FleetFolder folder = choice.folder();
+        FleetDirectory folder = choice.folder();
         boolean up = Fleet.isUp(folder);
-        Fleet fleet = up ? Fleet.open(folder) : BringUp.run(folder, plan, aside());
+        Fleet fleet = up ? Fleet.open(folder) : FleetLauncher.run(folder, plan, stderr());
         try {
             return measurement.apply(fleet);
         } finally {
             if (!up) {
-                TakeDown.of(folder).atOnce();
-                TakeDown.of(folder).purge();
+                FleetShutdown.of(folder).killAll();
+                FleetShutdown.of(folder).purge();
             }
         }
     }
 
     /// Runs `measurement` on a secured or an insecure fleet.
     public <T> T with(boolean secured, Function<Fleet, T> measurement) {
-        FleetFolder folder = choice.folder();
+        FleetDirectory folder = choice.folder();
         if (Fleet.isUp(folder) && Fleet.open(folder).plan().secured() != secured) {
             throw new FleetException("The running sandbox is " + (secured ? "not secured" : "secured")
                     + ". Run ./sandbox down, so that the benchmark can start the fleet that it needs.");
         }
-        FleetPlan plan = FleetPlan.usual(FleetPlan.DEFAULT_BASE_PORT, 1);
+        FleetPlan plan = FleetPlan.defaults(FleetPlan.DEFAULT_BASE_PORT, 1);
         return on(secured ? plan : plan.insecure(), measurement);
     }
 
-    public static ConsoleOutput aside() {
-        return ConsoleOutput.standard().aside();
+    public static ConsoleOutput stderr() {
+        return ConsoleOutput.standard().stderr();
     }
 
     /// Prints `values` as JSON if `--json` is set, and `table` otherwise.
-    public void show(List<?> values, List<List<String>> table) {
-        ConsoleOutput terminal = ConsoleOutput.standard();
+    public void print(List<?> values, List<List<String>> table) {
+        ConsoleOutput console = ConsoleOutput.standard();
         if (json) {
-            terminal.say(new String(JsonCodec.write(values), StandardCharsets.UTF_8));
+            console.println(new String(JsonCodec.write(values), StandardCharsets.UTF_8));
         } else {
-            terminal.table(table);
+            console.table(table);
         }
     }
 
-    public void show(List<Measurement> figures) {
+    public void print(List<Measurement> measurements) {
         List<List<String>> rows = new ArrayList<>();
-        for (Measurement figure : figures) {
+        for (Measurement measurement : measurements) {
             rows.add(List.of(
-                    figure.what(),
+                    measurement.what(),
                     // Use two decimals, so that a ratio of 0.45 is not rounded to a target of 0.5.
                     String.format(
-                            Locale.ROOT, figure.value() < 10 ? "%,.2f %s" : "%,.1f %s", figure.value(), figure.unit()),
-                    figure.aim()));
+                            Locale.ROOT, measurement.value() < 10 ? "%,.2f %s" : "%,.1f %s", measurement.value(), measurement.unit()),
+                    measurement.aim()));
         }
-        show(figures, rows);
+        print(measurements, rows);
     }
 }

@@ -20,7 +20,7 @@ public final class ChaosTable {
         if (!outcome.skipped().isEmpty()) {
             return outcome.scene() + " is skipped: " + outcome.skipped();
         }
-        ClientImpact figures = outcome.figures();
+        ClientImpact impacts = outcome.figures();
         String verdict = Stream.concat(outcome.broken().stream(), outcome.late().stream())
                 .reduce((one, other) -> one + "; " + other)
                 .orElse("passed");
@@ -28,56 +28,56 @@ public final class ChaosTable {
                 Locale.ROOT,
                 "%-32s gap %6d ms, %d handovers, %d lost, %d conflicts: %s%s",
                 outcome.scene(),
-                figures.gapMillis(),
-                figures.handovers(),
-                figures.lost(),
-                figures.conflicts(),
+                impacts.gapMillis(),
+                impacts.handovers(),
+                impacts.lost(),
+                impacts.conflicts(),
                 verdict,
                 outcome.notes().isEmpty() ? "" : " (" + String.join("; ", outcome.notes()) + ")");
     }
 
     /// Returns one row per scenario, with the median write gap and the total of safety violations.
     public static List<List<String>> rows(List<ScenarioResult> outcomes) {
-        Map<String, List<ScenarioResult>> byScene = new LinkedHashMap<>();
+        Map<String, List<ScenarioResult>> byScenario = new LinkedHashMap<>();
         outcomes.forEach(outcome ->
-                byScene.computeIfAbsent(outcome.scene(), _ -> new ArrayList<>()).add(outcome));
+                byScenario.computeIfAbsent(outcome.scene(), _ -> new ArrayList<>()).add(outcome));
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of(
                 "", "Fault", "Longest write gap", "Two writable", "Rows lost", "Handovers", "Recovery time", "Result"));
-        byScene.values().forEach(same -> rows.add(row(same)));
+        byScenario.values().forEach(runs -> rows.add(row(runs)));
         return rows;
     }
 
-    private static List<String> row(List<ScenarioResult> same) {
-        ScenarioResult first = same.getFirst();
-        List<ClientImpact> figures = same.stream().map(ScenarioResult::figures).toList();
-        long conflicts = figures.stream().mapToLong(ClientImpact::conflicts).sum();
+    private static List<String> row(List<ScenarioResult> runs) {
+        ScenarioResult first = runs.getFirst();
+        List<ClientImpact> impacts = runs.stream().map(ScenarioResult::figures).toList();
+        long conflicts = impacts.stream().mapToLong(ClientImpact::conflicts).sum();
         return List.of(
                 Integer.toString(first.number()),
                 first.title(),
-                millis(figures.stream().map(ClientImpact::gapMillis).toList()),
+                millis(impacts.stream().map(ClientImpact::gapMillis).toList()),
                 conflicts == 0 ? "never" : conflicts + " WRITES",
-                Long.toString(figures.stream().mapToLong(ClientImpact::lost).sum()),
+                Long.toString(impacts.stream().mapToLong(ClientImpact::lost).sum()),
                 Integer.toString(
-                        figures.stream().mapToInt(ClientImpact::handovers).sum()),
-                millis(figures.stream().map(ClientImpact::backMillis).toList()),
-                verdict(same));
+                        impacts.stream().mapToInt(ClientImpact::handovers).sum()),
+                millis(impacts.stream().map(ClientImpact::backMillis).toList()),
+                verdict(runs));
     }
 
-    private static String verdict(List<ScenarioResult> same) {
+    private static String verdict(List<ScenarioResult> runs) {
         long broken =
-                same.stream().filter(outcome -> !outcome.broken().isEmpty()).count();
-        long late = same.stream().filter(outcome -> !outcome.late().isEmpty()).count();
-        if (same.stream().anyMatch(outcome -> !outcome.skipped().isEmpty())) {
+                runs.stream().filter(outcome -> !outcome.broken().isEmpty()).count();
+        long late = runs.stream().filter(outcome -> !outcome.late().isEmpty()).count();
+        if (runs.stream().anyMatch(outcome -> !outcome.skipped().isEmpty())) {
             return "skipped";
         }
         if (broken > 0) {
-            return "FAILED (" + broken + " of " + same.size() + ")";
+            return "FAILED (" + broken + " of " + runs.size() + ")";
         }
-        return late > 0 ? "late (" + late + " of " + same.size() + ")" : "passed";
+        return late > 0 ? "late (" + late + " of " + runs.size() + ")" : "passed";
     }
 
-    private static String millis(List<Long> figures) {
-        return String.format(Locale.ROOT, "%,d ms", Median.of(figures));
+    private static String millis(List<Long> impacts) {
+        return String.format(Locale.ROOT, "%,d ms", Median.of(impacts));
     }
 }

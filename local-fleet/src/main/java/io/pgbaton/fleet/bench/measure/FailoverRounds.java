@@ -19,23 +19,23 @@ public record FailoverRounds(int rounds, boolean shortened, boolean secured) {
                 .computeIfAbsent(fault.agentSettings(), _ -> new ArrayList<>())
                 .add(fault));
         List<FailoverRow> rows = new ArrayList<>();
-        bySettings.forEach((settings, same) -> rows.addAll(play(settings, same)));
+        bySettings.forEach((settings, group) -> rows.addAll(run(settings, group)));
         return rows;
     }
 
-    private List<FailoverRow> play(String agentSettings, List<FailoverFault> faults) {
+    private List<FailoverRow> run(String agentSettings, List<FailoverFault> faults) {
         Map<String, List<ScenarioResult>> outcomes = new HashMap<>();
         List<Scenario> scenarios =
-                ChaosSuite.named(faults.stream().map(FailoverFault::scene).toList());
-        new ChaosSuite(BenchSetup.aside(), new ChaosSuite.Options(shortened, agentSettings, Optional.empty(), secured))
-                .play(scenarios, rounds, outcome -> {
-                    BenchSetup.aside().say(ChaosTable.line(outcome));
+                ChaosSuite.named(faults.stream().map(FailoverFault::scenario).toList());
+        new ChaosSuite(BenchSetup.stderr(), new ChaosSuite.Options(shortened, agentSettings, Optional.empty(), secured))
+                .run(scenarios, rounds, outcome -> {
+                    BenchSetup.stderr().println(ChaosTable.line(outcome));
                     outcomes.computeIfAbsent(outcome.scene(), _ -> new ArrayList<>())
                             .add(outcome);
                 });
         return faults.stream()
-                .filter(fault -> outcomes.containsKey(fault.scene()))
-                .map(fault -> FailoverRow.of(fault, outcomes.getOrDefault(fault.scene(), List.of())))
+                .filter(fault -> outcomes.containsKey(fault.scenario()))
+                .map(fault -> FailoverRow.of(fault, outcomes.getOrDefault(fault.scenario(), List.of())))
                 .toList();
     }
 }

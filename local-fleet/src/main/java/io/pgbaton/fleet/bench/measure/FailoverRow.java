@@ -38,21 +38,21 @@ public record FailoverRow(
         missed = List.copyOf(missed);
     }
 
-    static FailoverRow of(FailoverFault fault, List<ScenarioResult> same) {
-        List<ClientImpact> figures = same.stream().map(ScenarioResult::figures).toList();
-        List<Long> gaps = figures.stream().map(ClientImpact::gapMillis).toList();
+    static FailoverRow of(FailoverFault fault, List<ScenarioResult> results) {
+        List<ClientImpact> impacts = results.stream().map(ScenarioResult::figures).toList();
+        List<Long> gaps = impacts.stream().map(ClientImpact::gapMillis).toList();
         return new FailoverRow(
-                same.getFirst().title() + fault.with(),
-                same.size(),
+                results.getFirst().title() + fault.titleSuffix(),
+                results.size(),
                 Median.of(gaps),
                 Collections.max(gaps),
-                figures.stream().mapToLong(ClientImpact::conflicts).sum(),
-                figures.stream().mapToLong(ClientImpact::lost).sum(),
-                Median.of(figures.stream().map(ClientImpact::backMillis).toList()),
-                Median.of(figures.stream().map(ClientImpact::writesPerSecond).toList()),
-                fault.aim(),
-                Math.toIntExact(same.stream().filter(FailoverRow::missed).count()),
-                same.stream()
+                impacts.stream().mapToLong(ClientImpact::conflicts).sum(),
+                impacts.stream().mapToLong(ClientImpact::lost).sum(),
+                Median.of(impacts.stream().map(ClientImpact::backMillis).toList()),
+                Median.of(impacts.stream().map(ClientImpact::writesPerSecond).toList()),
+                fault.target(),
+                Math.toIntExact(results.stream().filter(FailoverRow::missed).count()),
+                results.stream()
                         .flatMap(outcome -> Stream.concat(outcome.broken().stream(), outcome.late().stream()))
                         .toList());
     }

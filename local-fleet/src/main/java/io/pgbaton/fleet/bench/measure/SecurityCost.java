@@ -1,6 +1,6 @@
 package io.pgbaton.fleet.bench.measure;
 
-import io.pgbaton.fleet.bench.cold.ColdLine;
+import io.pgbaton.fleet.bench.cold.ColdTableRow;
 import io.pgbaton.fleet.bench.cold.ColdRow;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,10 +22,10 @@ public record SecurityCost(String fault, long insecureMillis, long secureMillis,
     }
 
     /// Compares the first and the fifth fault after startup.
-    public static List<SecurityCost> ofCold(List<ColdLine> without, List<ColdLine> with) {
+    public static List<SecurityCost> ofCold(List<ColdTableRow> without, List<ColdTableRow> with) {
         List<SecurityCost> costs = new ArrayList<>();
-        for (ColdLine line : with) {
-            for (ColdLine same : without) {
+        for (ColdTableRow line : with) {
+            for (ColdTableRow same : without) {
                 if (line instanceof ColdRow secured
                         && same instanceof ColdRow insecure
                         && secured.fault().equals(insecure.fault())) {

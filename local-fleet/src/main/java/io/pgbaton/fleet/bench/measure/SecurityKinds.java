@@ -4,7 +4,7 @@ import java.util.List;
 import picocli.CommandLine.Option;
 
 /// Options that select whether a benchmark measures a secured fleet, an insecure fleet or both.
-public final class SecurityKinds {
+public final class SecurityModeOptions {
 
     @Option(names = "--secure", description = "use certificates, signatures, TLS and authentication (default)")
     private boolean secure;
@@ -15,17 +15,17 @@ public final class SecurityKinds {
     @Option(names = "--both", description = "measure both modes and report the difference")
     private boolean both;
 
-    public boolean areCompared() {
+    public boolean comparesBoth() {
         return both || (secure && insecure);
     }
 
     /// Returns, for each fleet to measure, whether it is secured.
     public List<Boolean> secured() {
-        return areCompared() ? List.of(false, true) : List.of(!insecure);
+        return comparesBoth() ? List.of(false, true) : List.of(!insecure);
     }
 
     /// Whether any of the options was given.
-    public boolean areNamed() {
+    public boolean isSpecified() {
         return both || secure || insecure;
     }
 }

@@ -1,8 +1,8 @@
 package io.pgbaton.fleet.bench.measure;
 
-import io.pgbaton.authority.Authority;
-import io.pgbaton.authority.AuthorityFolder;
-import io.pgbaton.authority.NewCredentials;
+import io.pgbaton.authority.CertificateAuthority;
+import io.pgbaton.authority.CaDirectory;
+import io.pgbaton.authority.CredentialsWriter;
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.Topic;
 import io.pgbaton.contracts.decision.ClusterView;
@@ -19,13 +19,13 @@ import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ServerState;
 import io.pgbaton.credentials.Identity;
 import io.pgbaton.credentials.LiveCredentials;
-import io.pgbaton.credentials.record.BusClock;
+import io.pgbaton.credentials.record.KafkaClock;
 import io.pgbaton.credentials.record.RecordSigner;
 import io.pgbaton.credentials.record.RecordVerifier;
 import io.pgbaton.credentials.record.SignatureRules;
 import io.pgbaton.credentials.record.SignedRecord;
 import io.pgbaton.fleet.FleetException;
-import io.pgbaton.fleet.process.Folders;
+import io.pgbaton.fleet.process.TestDirectories;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.nio.charset.StandardCharsets;
@@ -45,60 +45,60 @@ public final class SigningCost {
     private static final int BATCH = 10_000;
     private static final int DECISIONS = 400;
     /// The heartbeat rate of a large fleet.
-    private static final double A_SECOND = 30_000;
+    private static final double HEARTBEATS_PER_SECOND = 30_000;
 
     private static final int NODES = 100;
     private static final int ROUNDS = 30;
     /// Rounds that warm up the JIT compiler and are not measured.
-    private static final int UNCOUNTED = 10;
+    private static final int WARMUP_ROUNDS = 10;
 
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
-    private final BusClock clock = new BusClock(InstantSource.system());
+    private final KafkaClock clock = new KafkaClock(InstantSource.system());
     private long offset;
 
     /// A node and its serialized heartbeat.
     @SuppressWarnings("ArrayRecordComponent") // instances are never compared
-    private record Speaker(RecordSigner signer, byte[] cluster, byte[] heartbeat) {}
+    private record Sender(RecordSigner signer, byte[] cluster, byte[] heartbeat) {}
 
     public static void main(String[] arguments) {
         System.out.println(new String(JsonCodec.write(new SigningCost().measure()), StandardCharsets.UTF_8));
     }
 
     /// Returns the thread's CPU time, which other load on the machine does not affect.
-    private static long now() {
+    private static long cpuNanos() {
         return THREADS.getCurrentThreadCpuTime();
     }
 
     private List<Measurement> measure() {
-        Path folder = Folders.temporary("sign");
+        Path directory = TestDirectories.temporary("sign");
         try {
-            NewCredentials issuing = new NewCredentials(
-                    Authority.create(new AuthorityFolder(folder.resolve("authority")), FLEET, InstantSource.system()),
-                    NewCredentials.USUAL_LIFE);
+            CredentialsWriter issuer = new CredentialsWriter(
+                    CertificateAuthority.create(new CaDirectory(directory.resolve("authority")), FLEET, InstantSource.system()),
+                    CredentialsWriter.DEFAULT_VALIDITY);
             LiveCredentials failover =
-                    credentials(issuing, new Identity.Service(FLEET, Identity.Kind.FAILOVER, "s1"), folder);
-            List<Speaker> speakers = IntStream.range(0, NODES)
-                    .mapToObj(number -> speaker(issuing, number, folder))
+                    credentials(issuer, new Identity.Service(FLEET, Identity.Kind.FAILOVER, "s1"), directory);
+            List<Sender> senders = IntStream.range(0, NODES)
+                    .mapToObj(number -> sender(issuer, number, directory))
                     .toList();
-            List<Measurement> figures = new ArrayList<>(heartbeats(failover, speakers));
-            figures.addAll(decisions(failover, credentials(issuing, node(0), folder)));
-            return figures;
+            List<Measurement> measurements = new ArrayList<>(heartbeats(failover, senders));
+            measurements.addAll(decisions(failover, credentials(issuer, node(0), directory)));
+            return measurements;
         } finally {
-            Folders.delete(folder);
+            TestDirectories.delete(directory);
         }
     }
 
-    private static LiveCredentials credentials(NewCredentials issuing, Identity identity, Path folder) {
+    private static LiveCredentials credentials(CredentialsWriter issuer, Identity identity, Path directory) {
         String name = identity.uri().replaceAll("[^a-z0-9]+", "-");
-        return new LiveCredentials(issuing.write(identity, List.of(), folder.resolve(name)));
+        return new LiveCredentials(issuer.write(identity, List.of(), directory.resolve(name)));
     }
 
     private static Identity.Node node(int number) {
         return new Identity.Node(FLEET, new ClusterId("cluster-" + number / 3), new NodeId(1 + number % 3));
     }
 
-    private Speaker speaker(NewCredentials issuing, int number, Path folder) {
+    private Sender sender(CredentialsWriter issuer, int number, Path directory) {
         Identity.Node node = node(number);
         Lsn end = new Lsn(0x3000000);
         Heartbeat heartbeat = new Heartbeat(
@@ -112,30 +112,30 @@ public final class SigningCost {
                         new SystemId("7412345678901234567"),
                         new Heartbeat.Wal(new Timeline(7), null, end, end, end),
                         new Heartbeat.Replication(new NodeId(2), "streaming", 0L, 0L, List.of())));
-        return new Speaker(
-                new RecordSigner(credentials(issuing, node, folder), clock),
+        return new Sender(
+                new RecordSigner(credentials(issuer, node, directory), clock),
                 node.cluster().name().getBytes(StandardCharsets.UTF_8),
                 JsonCodec.write(heartbeat));
     }
 
-    private List<Measurement> heartbeats(LiveCredentials failover, List<Speaker> speakers) {
+    private List<Measurement> heartbeats(LiveCredentials failover, List<Sender> senders) {
         RecordVerifier verifier = verifier(failover);
         long signing = 0;
         long verifying = 0;
         for (int round = 0; round < ROUNDS; round++) {
-            long begin = now();
+            long begin = cpuNanos();
             List<SignedRecord> batch = IntStream.range(0, BATCH)
-                    .mapToObj(each -> speakers.get(each % speakers.size()))
+                    .mapToObj(each -> senders.get(each % senders.size()))
                     .map(each -> signed(Topic.HEARTBEATS, each.signer(), each.cluster(), each.heartbeat()))
                     .toList();
-            long signed = now();
+            long signed = cpuNanos();
             batch.forEach(record -> verify(verifier, record));
-            boolean counts = round >= UNCOUNTED;
-            signing += counts ? signed - begin : 0;
-            verifying += counts ? now() - signed : 0;
+            boolean warmedUp = round >= WARMUP_ROUNDS;
+            signing += warmedUp ? signed - begin : 0;
+            verifying += warmedUp ? cpuNanos() - signed : 0;
         }
-        double measured = (double) BATCH * (ROUNDS - UNCOUNTED);
-        double busy = 100 * A_SECOND * verifying / 1e9 / measured;
+        double measured = (double) BATCH * (ROUNDS - WARMUP_ROUNDS);
+        double busy = 100 * HEARTBEATS_PER_SECOND * verifying / 1e9 / measured;
         return List.of(
                 new Measurement("heartbeats signed", measured * 1e9 / signing, "per second", ""),
                 new Measurement("heartbeats verified", measured * 1e9 / verifying, "per second", "60,000"),
@@ -152,21 +152,21 @@ public final class SigningCost {
         List<Double> signing = new ArrayList<>();
         List<Double> verifying = new ArrayList<>();
         for (int time = 0; time < DECISIONS; time++) {
-            long begin = now();
+            long begin = cpuNanos();
             SignedRecord record = signed(Topic.DECISIONS, signer, key, view);
-            long signed = now();
+            long signed = cpuNanos();
             verify(verifier, record);
             signing.add((signed - begin) / 1e6);
-            verifying.add((now() - signed) / 1e6);
+            verifying.add((cpuNanos() - signed) / 1e6);
         }
         return List.of(
                 new Measurement("decision signing" + FIRST, signing.getFirst(), "ms", ""),
-                new Measurement("decision signing", ofLaterOnes(signing), "ms", ""),
+                new Measurement("decision signing", warmAverage(signing), "ms", ""),
                 new Measurement("decision verification" + FIRST, verifying.getFirst(), "ms", ""),
-                new Measurement("decision verification", ofLaterOnes(verifying), "ms", ""));
+                new Measurement("decision verification", warmAverage(verifying), "ms", ""));
     }
 
-    private static double ofLaterOnes(List<Double> millis) {
+    private static double warmAverage(List<Double> millis) {
         return millis.subList(DECISIONS / 2, DECISIONS).stream()
                 .mapToDouble(Double::doubleValue)
                 .average()

@@ -5,7 +5,7 @@ import io.pgbaton.fleet.chaos.ClientImpact;
 import io.pgbaton.fleet.chaos.ScenarioResult;
 import io.pgbaton.fleet.chaos.suite.ChaosSuite;
 import io.pgbaton.fleet.chaos.suite.SwitchoverScenarios;
-import io.pgbaton.fleet.hosts.Requirements;
+import io.pgbaton.fleet.hosts.HostRequirements;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -19,14 +19,14 @@ public final class SwitchoverFaults {
 
     private SwitchoverFaults() {}
 
-    public static List<ScenarioResult> play() {
-        Requirements.missing().ifPresent(missing -> {
+    public static List<ScenarioResult> run() {
+        HostRequirements.missing().ifPresent(missing -> {
             throw new FleetException(missing);
         });
         List<ScenarioResult> outcomes = new ArrayList<>();
-        new ChaosSuite(BenchSetup.aside(), OPTIONS).play(SwitchoverScenarios.all(), 1, outcome -> {
+        new ChaosSuite(BenchSetup.stderr(), OPTIONS).run(SwitchoverScenarios.all(), 1, outcome -> {
             outcomes.add(outcome);
-            BenchSetup.aside().say(ChaosTable.line(outcome));
+            BenchSetup.stderr().println(ChaosTable.line(outcome));
         });
         return outcomes;
     }
@@ -40,16 +40,16 @@ public final class SwitchoverFaults {
     }
 
     private static List<String> row(ScenarioResult outcome) {
-        ClientImpact figures = outcome.figures();
+        ClientImpact impact = outcome.figures();
         return List.of(
                 stepOf(outcome),
                 outcome.title(),
-                String.format(Locale.ROOT, "%,d ms", figures.gapMillis()),
-                figures.conflicts() == 0 ? "never" : figures.conflicts() + " WRITES",
-                Long.toString(figures.lost()),
+                String.format(Locale.ROOT, "%,d ms", impact.gapMillis()),
+                impact.conflicts() == 0 ? "never" : impact.conflicts() + " WRITES",
+                Long.toString(impact.lost()),
                 outcome.notes().isEmpty() ? "–" : String.join("; ", outcome.notes()),
                 Stream.concat(Stream.of(outcome.skipped()), outcome.broken().stream())
-                        .filter(words -> !words.isEmpty())
+                        .filter(text -> !text.isEmpty())
                         .reduce((one, other) -> one + "; " + other)
                         .orElse("passed"));
     }

@@ -33,7 +33,7 @@ public final class NotifierLoad implements AutoCloseable {
 
     private static final int CLUSTERS = 500;
     private static final String SECRET = "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw";
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration DELIVERY_TIMEOUT = Duration.ofMinutes(3);
     private static final Duration IDLE = Duration.ofMillis(30);
 
     private final PostCounter receiver = new PostCounter();
@@ -52,14 +52,14 @@ public final class NotifierLoad implements AutoCloseable {
 
     /// Writes the subscription file and its secret: 20 subscriptions to all load clusters, and one to an idle
     /// cluster.
-    public Path write(Path folder) {
+    public Path write(Path directory) {
         String all = IntStream.range(0, SUBSCRIPTIONS)
                 .mapToObj(i -> subscription("load-" + i, "load-*"))
                 .collect(Collectors.joining());
         try {
-            Files.writeString(folder.resolve("secret"), SECRET);
+            Files.writeString(directory.resolve("secret"), SECRET);
             return Files.writeString(
-                    folder.resolve("subscriptions.yaml"), "subscriptions:\n" + all + subscription("quiet", "quiet"));
+                    directory.resolve("subscriptions.yaml"), "subscriptions:\n" + all + subscription("quiet", "quiet"));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -75,34 +75,34 @@ public final class NotifierLoad implements AutoCloseable {
 
     /// Returns the milliseconds from each event to its webhook, sending one event at a time. The first value
     /// includes waiting for the notifier to start.
-    public List<Double> oneByOne(int events) throws InterruptedException {
+    public List<Double> measureLatencies(int events) throws InterruptedException {
         List<Double> millis = new ArrayList<>();
         for (int i = 0; i < events; i++) {
-            long wanted = receiver.posts() + 1;
-            long begun = System.nanoTime();
+            long expected = receiver.posts() + 1;
+            long start = System.nanoTime();
             publish("quiet", i);
-            arrive(wanted);
-            millis.add((System.nanoTime() - begun) / 1e6);
+            awaitWebhooks(expected);
+            millis.add((System.nanoTime() - start) / 1e6);
             LockSupport.parkNanos(IDLE.toNanos());
         }
         return millis;
     }
 
     /// Returns webhooks per second, measured from the first published event to the last webhook.
-    public double atOnce(int events) throws InterruptedException {
-        long wanted = receiver.posts() + (long) events * SUBSCRIPTIONS;
-        long begun = System.nanoTime();
+    public double measureThroughput(int events) throws InterruptedException {
+        long expected = receiver.posts() + (long) events * SUBSCRIPTIONS;
+        long start = System.nanoTime();
         for (int i = 0; i < events; i++) {
             publish("load-" + i % CLUSTERS, i / CLUSTERS);
         }
-        arrive(wanted);
-        return (double) events * SUBSCRIPTIONS * 1e9 / (System.nanoTime() - begun);
+        awaitWebhooks(expected);
+        return (double) events * SUBSCRIPTIONS * 1e9 / (System.nanoTime() - start);
     }
 
-    private void arrive(long wanted) throws InterruptedException {
-        if (!receiver.await(wanted, PATIENCE)) {
+    private void awaitWebhooks(long expected) throws InterruptedException {
+        if (!receiver.await(expected, DELIVERY_TIMEOUT)) {
             throw new FleetException(
-                    (wanted - receiver.posts()) + " webhooks were not delivered within " + PATIENCE);
+                    (expected - receiver.posts()) + " webhooks were not delivered within " + DELIVERY_TIMEOUT);
         }
     }
 

@@ -8,7 +8,7 @@ import io.pgbaton.fleet.kafka.KafkaTopics;
 import io.pgbaton.fleet.postgres.PostgresServer;
 import io.pgbaton.fleet.process.Deadline;
 import io.pgbaton.fleet.process.ExternalCommand;
-import io.pgbaton.fleet.process.Folders;
+import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.process.FreePort;
 import io.pgbaton.fleet.process.Teardown;
 import io.pgbaton.fleet.programs.Installation;
@@ -29,10 +29,10 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true)
 public final class NotifyBench implements Runnable {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final String LOG = "notifier.log";
     private static final int PARTITIONS = 4;
-    private static final int SINGLE = 300;
+    private static final int LATENCY_SAMPLES = 300;
 
     @Mixin
     private BenchSetup bench = new BenchSetup();
@@ -48,18 +48,18 @@ public final class NotifyBench implements Runnable {
     public void run() {
         Installation installation = Installation.find();
         try (Teardown teardown = Teardown.begin()) {
-            Path folder = teardown.of(Folders.temporary("notify"), Folders::delete);
-            KafkaBroker broker = teardown.of(KafkaBroker.startIn(folder.resolve("kafka")), KafkaBroker::close);
-            PostgresServer postgres = teardown.of(PostgresServer.in(folder.resolve("log")), PostgresServer::close);
+            Path directory = teardown.register(TestDirectories.temporary("notify"), TestDirectories::delete);
+            KafkaBroker broker = teardown.register(KafkaBroker.startIn(directory.resolve("kafka")), KafkaBroker::close);
+            PostgresServer postgres = teardown.register(PostgresServer.in(directory.resolve("log")), PostgresServer::close);
             postgres.initdb("shared_buffers = '128MB'", "wal_log_hints = off");
             postgres.start();
-            NotifierLoad load = teardown.of(new NotifierLoad(broker.bootstrapServers()), NotifierLoad::close);
+            NotifierLoad load = teardown.register(new NotifierLoad(broker.bootstrapServers()), NotifierLoad::close);
             KafkaTopics.createAll(broker, PARTITIONS);
-            teardown.of(start(installation, folder, configuration(folder, load, broker, postgres)), NotifyBench::kill);
+            teardown.register(start(installation, directory, configuration(directory, load, broker, postgres)), NotifyBench::kill);
             try {
-                bench.show(measure(installation, load));
+                bench.print(measure(installation, load));
             } catch (FleetException e) {
-                throw new FleetException(e.getMessage() + "\n" + Folders.lastLinesOf(folder.resolve(LOG), 10), e);
+                throw new FleetException(e.getMessage() + "\n" + TestDirectories.lastLinesOf(directory.resolve(LOG), 10), e);
             }
         } catch (IOException e) {
             throw new FleetException("Cannot start the notifier: " + e.getMessage(), e);
@@ -70,49 +70,49 @@ public final class NotifyBench implements Runnable {
 
     private static void kill(Process notifier) {
         notifier.destroyForcibly();
-        Deadline.in(PATIENCE).await(() -> !notifier.isAlive());
+        Deadline.in(TIMEOUT).await(() -> !notifier.isAlive());
     }
 
-    private static Path configuration(Path folder, NotifierLoad load, KafkaBroker broker, PostgresServer postgres)
+    private static Path configuration(Path directory, NotifierLoad load, KafkaBroker broker, PostgresServer postgres)
             throws IOException {
-        return Files.writeString(folder.resolve("notifier.properties"), """
+        return Files.writeString(directory.resolve("notifier.properties"), """
                 pgbaton.bus=%s
                 pgbaton.notifier.subscriptions=%s
                 quarkus.http.host=127.0.0.1
                 quarkus.http.port=%d
                 quarkus.datasource.jdbc.url=%s
                 """.formatted(
-                        broker.bootstrapServers(), load.write(folder), FreePort.next(), postgres.jdbcUrl()));
+                        broker.bootstrapServers(), load.write(directory), FreePort.next(), postgres.jdbcUrl()));
     }
 
-    private static Process start(Installation installation, Path folder, Path configuration) throws IOException {
+    private static Process start(Installation installation, Path directory, Path configuration) throws IOException {
         ProcessBuilder builder = new ProcessBuilder(
                         installation.program("pgbaton-notifier"), "-f", configuration.toString())
                 .redirectErrorStream(true)
-                .redirectOutput(folder.resolve(LOG).toFile());
+                .redirectOutput(directory.resolve(LOG).toFile());
         builder.environment().put("JAVA_HOME", installation.javaHome().toString());
         return builder.start();
     }
 
     private List<Measurement> measure(Installation installation, NotifierLoad load) throws InterruptedException {
         // Warm up.
-        load.oneByOne(SINGLE);
-        load.atOnce(events * 2);
-        List<Double> single = load.oneByOne(SINGLE).stream().sorted().toList();
-        double notifier = load.atOnce(events);
+        load.measureLatencies(LATENCY_SAMPLES);
+        load.measureThroughput(events * 2);
+        List<Double> single = load.measureLatencies(LATENCY_SAMPLES).stream().sorted().toList();
+        double notifier = load.measureThroughput(events);
         double bare = bareLoop(installation, load.url());
         return List.of(
                 new Measurement("webhooks, bare loop", bare, "per second", ""),
                 new Measurement("webhooks, notifier", notifier, "per second", ""),
                 new Measurement("notifier / bare loop", notifier / bare, "", "0.5"),
-                new Measurement("event to webhook, median", single.get(SINGLE / 2), "ms", ""),
-                new Measurement("event to webhook, p99", single.get(SINGLE * 99 / 100), "ms", "100"));
+                new Measurement("event to webhook, median", single.get(LATENCY_SAMPLES / 2), "ms", ""),
+                new Measurement("event to webhook, p99", single.get(LATENCY_SAMPLES * 99 / 100), "ms", "100"));
     }
 
     private double bareLoop(Installation installation, String url) {
         Path notifier = installation.distribution().resolve("lib").resolve("notifier");
         String output = ExternalCommand.run(
-                PATIENCE,
+                TIMEOUT,
                 List.of(
                         installation.javaHome().resolve("bin").resolve("java").toString(),
                         "-Xmx256m",

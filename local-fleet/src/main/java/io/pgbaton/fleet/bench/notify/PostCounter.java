@@ -13,7 +13,7 @@ import java.time.Duration;
 /// Accepts and counts HTTP requests. Parses as little as possible, so that the benchmark measures the sender.
 final class PostCounter implements AutoCloseable {
 
-    private static final byte[] ANSWER = "HTTP/1.1 204 No Content\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] RESPONSE = "HTTP/1.1 204 No Content\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
     private static final String LENGTH = "content-length:";
     private static final int BUFFER = 1 << 14;
 
@@ -37,24 +37,24 @@ final class PostCounter implements AutoCloseable {
     private void accept() {
         while (!server.isClosed()) {
             try {
-                Socket caller = server.accept();
-                caller.setTcpNoDelay(true);
-                Thread.ofPlatform().name("post-counter-caller").daemon().start(() -> serve(caller));
+                Socket client = server.accept();
+                client.setTcpNoDelay(true);
+                Thread.ofPlatform().name("post-counter-caller").daemon().start(() -> serve(client));
             } catch (IOException e) {
                 // The server was closed, or the client disconnected immediately.
             }
         }
     }
 
-    private void serve(Socket caller) {
-        try (caller) {
-            InputStream in = new BufferedInputStream(caller.getInputStream(), BUFFER);
+    private void serve(Socket client) {
+        try (client) {
+            InputStream in = new BufferedInputStream(client.getInputStream(), BUFFER);
             StringBuilder line = new StringBuilder();
             for (long length = 0; readLine(in, line); ) {
                 if (line.isEmpty()) {
                     in.skipNBytes(length);
                     length = 0;
-                    caller.getOutputStream().write(ANSWER);
+                    client.getOutputStream().write(RESPONSE);
                     count();
                 } else if (line.length() > LENGTH.length()
                         && line.substring(0, LENGTH.length()).equalsIgnoreCase(LENGTH)) {
@@ -93,13 +93,13 @@ final class PostCounter implements AutoCloseable {
     }
 
     /// Waits for `expected` requests in total. Returns false on timeout.
-    synchronized boolean await(long wanted, Duration patience) throws InterruptedException {
-        long end = System.nanoTime() + patience.toNanos();
-        awaited = wanted;
-        while (posts < wanted && System.nanoTime() < end) {
+    synchronized boolean await(long expected, Duration timeout) throws InterruptedException {
+        long end = System.nanoTime() + timeout.toNanos();
+        awaited = expected;
+        while (posts < expected && System.nanoTime() < end) {
             wait(100);
         }
-        return posts >= wanted;
+        return posts >= expected;
     }
 
     @Override

@@ -1,18 +1,18 @@
 package io.pgbaton.fleet.chaos.attack;
 
-import io.pgbaton.authority.Authority;
-import io.pgbaton.authority.AuthorityFolder;
-import io.pgbaton.authority.NewCredentials;
+import io.pgbaton.authority.CertificateAuthority;
+import io.pgbaton.authority.CaDirectory;
+import io.pgbaton.authority.CredentialsWriter;
 import io.pgbaton.contracts.Topic;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
-import io.pgbaton.credentials.CredentialsFolder;
+import io.pgbaton.credentials.CredentialsDirectory;
 import io.pgbaton.credentials.Identity;
 import io.pgbaton.credentials.LiveCredentials;
-import io.pgbaton.credentials.record.BusClock;
+import io.pgbaton.credentials.record.KafkaClock;
 import io.pgbaton.credentials.record.RecordSigner;
-import io.pgbaton.fleet.access.SandboxAuthority;
-import io.pgbaton.fleet.folder.FleetFolder;
+import io.pgbaton.fleet.access.SandboxCa;
+import io.pgbaton.fleet.folder.FleetDirectory;
 import io.pgbaton.fleet.kafka.KafkaTls;
 import io.pgbaton.fleet.plan.NodePlan;
 import io.pgbaton.fleet.plan.ServiceInstance;
@@ -41,62 +41,62 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 public record Attacker(String name, Map<String, Object> kafka, Optional<RecordSigner> signer) {
 
     private static final List<String> HOSTS = List.of("127.0.0.1");
-    private static final Duration LIFE = Duration.ofDays(1);
+    private static final Duration CERTIFICATE_LIFETIME = Duration.ofDays(1);
 
     /// The number of records that Kafka accepted, per topic, and the number that it refused.
-    public record Outcome(String name, Map<Topic, Integer> taken, int refused) {
+    public record Outcome(String name, Map<Topic, Integer> accepted, int refused) {
 
-        public int onBus() {
-            return taken.values().stream().mapToInt(Integer::intValue).sum();
+        public int acceptedCount() {
+            return accepted.values().stream().mapToInt(Integer::intValue).sum();
         }
     }
 
     /// Returns every kind of attacker. `compromisedStandby` is the node whose credentials are used. New
     /// certificates are written to `scratch`.
-    public static List<Attacker> everybody(Fleet fleet, NodePlan accomplice, Path scratch) {
-        FleetFolder folder = fleet.folder();
+    public static List<Attacker> all(Fleet fleet, NodePlan compromisedStandby, Path scratch) {
+        FleetDirectory folder = fleet.folder();
         String brokers = fleet.plan().bootstrapServers();
-        Authority fleets = Authority.open(new AuthorityFolder(folder.authority()), InstantSource.system());
-        CredentialsFolder elsewhere = new NewCredentials(fleets, LIFE)
+        CertificateAuthority fleetCa = CertificateAuthority.open(new CaDirectory(folder.caDirectory()), InstantSource.system());
+        CredentialsDirectory otherCluster = new CredentialsWriter(fleetCa, CERTIFICATE_LIFETIME)
                 .write(
-                        new Identity.Node(SandboxAuthority.FLEET, new ClusterId("elsewhere"), new NodeId(1)),
+                        new Identity.Node(SandboxCa.FLEET, new ClusterId("elsewhere"), new NodeId(1)),
                         HOSTS,
                         scratch.resolve("elsewhere"));
-        Authority own = Authority.create(
-                new AuthorityFolder(scratch.resolve("authority")), SandboxAuthority.FLEET, InstantSource.system());
-        CredentialsFolder stranger = new NewCredentials(own, LIFE)
+        CertificateAuthority attackerOwned = CertificateAuthority.create(
+                new CaDirectory(scratch.resolve("authority")), SandboxCa.FLEET, InstantSource.system());
+        CredentialsDirectory stranger = new CredentialsWriter(attackerOwned, CERTIFICATE_LIFETIME)
                 .write(
-                        new Identity.Service(SandboxAuthority.FLEET, Identity.Kind.FAILOVER, "failover"),
+                        new Identity.Service(SandboxCa.FLEET, Identity.Kind.FAILOVER, "failover"),
                         HOSTS,
                         scratch.resolve("stranger"));
-        Map<String, Object> nobody = new HashMap<>(KafkaTls.in(stranger.path()).client());
-        nobody.keySet().removeIf(setting -> setting.startsWith("ssl.keystore"));
+        Map<String, Object> anonymous = new HashMap<>(KafkaTls.in(stranger.path()).client());
+        anonymous.keySet().removeIf(setting -> setting.startsWith("ssl.keystore"));
         List<Attacker> all = new ArrayList<>(List.of(
                 of(
-                        "the agent of " + accomplice.label(),
-                        new CredentialsFolder(folder.credentials(accomplice)),
+                        "the agent of " + compromisedStandby.label(),
+                        new CredentialsDirectory(folder.credentials(compromisedStandby)),
                         brokers),
-                of("an agent of another cluster", elsewhere, brokers),
+                of("an agent of another cluster", otherCluster, brokers),
                 of("the monitor", credentialsOf(fleet, ServiceKind.MONITOR), brokers),
                 of("the notifier", credentialsOf(fleet, ServiceKind.NOTIFIER), brokers),
                 of("a client with a foreign certificate", stranger, brokers),
-                new Attacker("a client without a certificate", knocking(nobody, brokers), Optional.empty())));
+                new Attacker("a client without a certificate", producerSettings(anonymous, brokers), Optional.empty())));
         // Every attacker trusts the fleet's CA, so that only the broker's checks are tested.
         Object trusted = KafkaTls.in(folder.operatorCredentials()).client().get("ssl.truststore.certificates");
         all.forEach(attacker -> attacker.kafka.computeIfPresent("ssl.truststore.certificates", (_, _) -> trusted));
         return all;
     }
 
-    private static CredentialsFolder credentialsOf(Fleet fleet, ServiceKind service) {
-        return new CredentialsFolder(fleet.folder().credentials(ServiceInstance.first(service)));
+    private static CredentialsDirectory credentialsOf(Fleet fleet, ServiceKind service) {
+        return new CredentialsDirectory(fleet.folder().credentials(ServiceInstance.first(service)));
     }
 
-    public static Attacker of(String name, CredentialsFolder credentials, String brokers) {
-        RecordSigner signer = new RecordSigner(new LiveCredentials(credentials), new BusClock(InstantSource.system()));
-        return new Attacker(name, knocking(KafkaTls.in(credentials.path()).client(), brokers), Optional.of(signer));
+    public static Attacker of(String name, CredentialsDirectory credentials, String brokers) {
+        RecordSigner signer = new RecordSigner(new LiveCredentials(credentials), new KafkaClock(InstantSource.system()));
+        return new Attacker(name, producerSettings(KafkaTls.in(credentials.path()).client(), brokers), Optional.of(signer));
     }
 
-    private static Map<String, Object> knocking(Map<String, Object> login, String brokers) {
+    private static Map<String, Object> producerSettings(Map<String, Object> login, String brokers) {
         Map<String, Object> settings = new HashMap<>(login);
         settings.put("bootstrap.servers", brokers);
         settings.put("max.block.ms", 4_000);
@@ -110,21 +110,21 @@ public record Attacker(String name, Map<String, Object> kafka, Optional<RecordSi
     /// Writes each record unchanged and with the attacker's own signature. After an authorization failure, skips
     /// the remaining records that would fail in the same way.
     public Outcome write(List<ForgedRecord> records) {
-        Map<Topic, Integer> taken = new HashMap<>();
+        Map<Topic, Integer> accepted = new HashMap<>();
         Set<Topic> closed = EnumSet.noneOf(Topic.class);
         List<Sent> sent = new ArrayList<>();
         int refused = 0;
         try (KafkaProducer<byte[], byte[]> producer =
                 new KafkaProducer<>(kafka, new ByteArraySerializer(), new ByteArraySerializer())) {
             for (ForgedRecord record : records) {
-                for (ProducerRecord<byte[], byte[]> written : waysToWrite(record)) {
+                for (ProducerRecord<byte[], byte[]> toProducerRecord : variants(record)) {
                     if (closed.contains(record.topic())) {
                         refused++;
                         continue;
                     }
-                    Future<?> future = producer.send(written);
-                    if (future.isDone() && !isTaken(future)) {
-                        closed.addAll(isAboutTopic(future) ? Set.of(record.topic()) : EnumSet.allOf(Topic.class));
+                    Future<?> future = producer.send(toProducerRecord);
+                    if (future.isDone() && !isAccepted(future)) {
+                        closed.addAll(isTopicAuthorizationFailure(future) ? Set.of(record.topic()) : EnumSet.allOf(Topic.class));
                         refused++;
                     } else {
                         sent.add(new Sent(record.topic(), future));
@@ -133,37 +133,37 @@ public record Attacker(String name, Map<String, Object> kafka, Optional<RecordSi
             }
             producer.flush();
         }
-        for (Sent one : sent) {
-            if (isTaken(one.future())) {
-                taken.merge(one.topic(), 1, Integer::sum);
+        for (Sent pending : sent) {
+            if (isAccepted(pending.future())) {
+                accepted.merge(pending.topic(), 1, Integer::sum);
             } else {
                 refused++;
             }
         }
-        return new Outcome(name, Map.copyOf(taken), refused);
+        return new Outcome(name, Map.copyOf(accepted), refused);
     }
 
     private record Sent(Topic topic, Future<?> future) {}
 
-    private List<ProducerRecord<byte[], byte[]>> waysToWrite(ForgedRecord forged) {
-        List<ProducerRecord<byte[], byte[]>> ways = new ArrayList<>();
-        ways.add(written(forged, Optional.ofNullable(forged.signature())));
+    private List<ProducerRecord<byte[], byte[]>> variants(ForgedRecord forged) {
+        List<ProducerRecord<byte[], byte[]>> records = new ArrayList<>();
+        records.add(toProducerRecord(forged, Optional.ofNullable(forged.signature())));
         if (forged.signature() == null) {
             byte[] key = forged.cluster().getBytes(StandardCharsets.UTF_8);
-            signer.map(own -> own.sign(forged.topic().topicName(), null, key, forged.value()))
-                    .ifPresent(signature -> ways.add(written(forged, Optional.of(signature))));
+            signer.map(attackerOwned -> attackerOwned.sign(forged.topic().topicName(), null, key, forged.value()))
+                    .ifPresent(signature -> records.add(toProducerRecord(forged, Optional.of(signature))));
         }
-        return ways;
+        return records;
     }
 
-    private static ProducerRecord<byte[], byte[]> written(ForgedRecord forged, Optional<byte[]> signature) {
+    private static ProducerRecord<byte[], byte[]> toProducerRecord(ForgedRecord forged, Optional<byte[]> signature) {
         ProducerRecord<byte[], byte[]> record = new ProducerRecord<>(
                 forged.topic().topicName(), forged.cluster().getBytes(StandardCharsets.UTF_8), forged.value());
         signature.ifPresent(header -> record.headers().add(RecordSigner.HEADER, header));
         return record;
     }
 
-    private static boolean isTaken(Future<?> future) {
+    private static boolean isAccepted(Future<?> future) {
         try {
             future.get();
             return true;
@@ -175,7 +175,7 @@ public record Attacker(String name, Map<String, Object> kafka, Optional<RecordSi
         }
     }
 
-    private static boolean isAboutTopic(Future<?> future) {
+    private static boolean isTopicAuthorizationFailure(Future<?> future) {
         return future.state() == Future.State.FAILED && future.exceptionNow() instanceof TopicAuthorizationException;
     }
 

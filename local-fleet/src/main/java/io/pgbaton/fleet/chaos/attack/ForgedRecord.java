@@ -14,7 +14,7 @@ public record ForgedRecord(Topic topic, String cluster, byte[] value, byte @Null
         return new ForgedRecord(topic, cluster, JsonCodec.write(content), null);
     }
 
-    public ForgedRecord signedBy(byte[] genuine) {
+    public ForgedRecord withSignature(byte[] genuine) {
         return new ForgedRecord(topic, cluster, value, genuine);
     }
 

@@ -23,7 +23,7 @@ import org.apache.kafka.common.header.Header;
 /// The signed records that the fleet has published about one cluster, as any Kafka consumer can read them.
 public record GenuineRecords(String cluster, Map<Topic, List<ConsumerRecord<String, byte[]>>> byTopic) {
 
-    private static final int LAST = 20;
+    private static final int MAX_RECENT_RECORDS = 20;
 
     public static GenuineRecords of(Fleet fleet, ClusterPlan cluster) {
         Map<Topic, List<ConsumerRecord<String, byte[]>>> found = new EnumMap<>(Topic.class);
@@ -52,10 +52,10 @@ public record GenuineRecords(String cluster, Map<Topic, List<ConsumerRecord<Stri
     public List<ForgedRecord> lastSignsOfLife(NodeId node) {
         return Stream.of(Topic.HEARTBEATS, Topic.DECISIONS)
                 .flatMap(topic -> {
-                    List<ForgedRecord> said = copied(topic).stream()
+                    List<ForgedRecord> matching = copied(topic).stream()
                             .filter(record -> isSignOfLife(record, node))
                             .toList();
-                    return said.stream().skip(Math.max(0, said.size() - LAST));
+                    return matching.stream().skip(Math.max(0, matching.size() - MAX_RECENT_RECORDS));
                 })
                 .toList();
     }

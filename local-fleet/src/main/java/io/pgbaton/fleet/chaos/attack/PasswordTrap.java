@@ -1,6 +1,6 @@
 package io.pgbaton.fleet.chaos.attack;
 
-import io.pgbaton.credentials.CredentialsFolder;
+import io.pgbaton.credentials.CredentialsDirectory;
 import io.pgbaton.credentials.LiveCredentials;
 import io.pgbaton.fleet.FleetException;
 import java.io.DataInputStream;
@@ -22,20 +22,20 @@ public final class PasswordTrap implements AutoCloseable {
 
     private static final int SSL_REQUEST = 80_877_103;
     private static final int GSS_REQUEST = 80_877_104;
-    private static final int LONGEST = 10_000;
-    private static final int PATIENCE_MILLIS = 5_000;
+    private static final int MAX_MESSAGE_BYTES = 10_000;
+    private static final int READ_TIMEOUT_MILLIS = 5_000;
 
     private final ServerSocket socket;
     private final SSLSocketFactory tls;
-    private final AtomicInteger visits = new AtomicInteger();
-    private final List<String> caught = new CopyOnWriteArrayList<>();
+    private final AtomicInteger connections = new AtomicInteger();
+    private final List<String> receivedPasswords = new CopyOnWriteArrayList<>();
 
     private PasswordTrap(ServerSocket socket, SSLSocketFactory tls) {
         this.socket = socket;
         this.tls = tls;
     }
 
-    public static PasswordTrap with(CredentialsFolder certificate) {
+    public static PasswordTrap with(CredentialsDirectory certificate) {
         try {
             PasswordTrap trap = new PasswordTrap(
                     new ServerSocket(0, 50, InetAddress.getLoopbackAddress()),
@@ -51,49 +51,49 @@ public final class PasswordTrap implements AutoCloseable {
         return socket.getLocalPort();
     }
 
-    public int visits() {
-        return visits.get();
+    public int connections() {
+        return connections.get();
     }
 
     /// Returns the responses to the password request.
-    public List<String> caught() {
-        return caught;
+    public List<String> receivedPasswords() {
+        return receivedPasswords;
     }
 
     private void serve() {
         while (!socket.isClosed()) {
             try {
-                Socket visitor = socket.accept();
-                visits.incrementAndGet();
-                Thread.ofVirtual().name("trapped").start(() -> receive(visitor));
+                Socket client = socket.accept();
+                connections.incrementAndGet();
+                Thread.ofVirtual().name("trapped").start(() -> receive(client));
             } catch (IOException e) {
                 // The server was closed, or the client has already disconnected.
             }
         }
     }
 
-    private void receive(Socket visitor) {
-        try (visitor) {
-            visitor.setSoTimeout(PATIENCE_MILLIS);
-            DataInputStream in = new DataInputStream(visitor.getInputStream());
+    private void receive(Socket client) {
+        try (client) {
+            client.setSoTimeout(READ_TIMEOUT_MILLIS);
+            DataInputStream in = new DataInputStream(client.getInputStream());
             int length = in.readInt();
             int code = in.readInt();
             if (code == GSS_REQUEST) {
-                visitor.getOutputStream().write('N');
+                client.getOutputStream().write('N');
                 length = in.readInt();
                 code = in.readInt();
             }
             if (code != SSL_REQUEST) {
-                askForPassword(in, new DataOutputStream(visitor.getOutputStream()), length);
+                askForPassword(in, new DataOutputStream(client.getOutputStream()), length);
                 return;
             }
-            visitor.getOutputStream().write('S');
-            try (SSLSocket secured = (SSLSocket) tls.createSocket(visitor, null, visitor.getPort(), true)) {
+            client.getOutputStream().write('S');
+            try (SSLSocket secured = (SSLSocket) tls.createSocket(client, null, client.getPort(), true)) {
                 secured.setUseClientMode(false);
-                DataInputStream within = new DataInputStream(secured.getInputStream());
-                int startup = within.readInt();
-                within.readInt();
-                askForPassword(within, new DataOutputStream(secured.getOutputStream()), startup);
+                DataInputStream tlsInput = new DataInputStream(secured.getInputStream());
+                int startup = tlsInput.readInt();
+                tlsInput.readInt();
+                askForPassword(tlsInput, new DataOutputStream(secured.getOutputStream()), startup);
             }
         } catch (IOException e) {
             // The client refused to continue.
@@ -102,15 +102,15 @@ public final class PasswordTrap implements AutoCloseable {
 
     /// Requests a password. `length` is the length of the startup message, including the 8 bytes already read.
     private void askForPassword(DataInputStream in, DataOutputStream out, int length) throws IOException {
-        in.readNBytes(Math.clamp(length - 8L, 0, LONGEST));
+        in.readNBytes(Math.clamp(length - 8L, 0, MAX_MESSAGE_BYTES));
         // AuthenticationCleartextPassword
         out.writeByte('R');
         out.writeInt(8);
         out.writeInt(3);
         out.flush();
         if (in.read() == 'p') {
-            int answer = in.readInt();
-            caught.add(new String(in.readNBytes(Math.clamp(answer - 4L, 0, LONGEST)), StandardCharsets.UTF_8).strip());
+            int responseLength = in.readInt();
+            receivedPasswords.add(new String(in.readNBytes(Math.clamp(responseLength - 4L, 0, MAX_MESSAGE_BYTES)), StandardCharsets.UTF_8).strip());
         }
     }
 

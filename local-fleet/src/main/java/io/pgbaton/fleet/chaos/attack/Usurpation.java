@@ -15,31 +15,31 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /// Tests whether a client can block failover without forging a record, by joining the failover services' consumer
 /// group or by leaving a transaction open.
-public record Usurpation(Attacker attacker) {
+public record FailoverBlockingAttempt(Attacker attacker) {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(4);
-    private static final String OWNERS = "pgbaton-failover";
+    private static final Duration TIMEOUT = Duration.ofSeconds(4);
+    private static final String FAILOVER_GROUP = "pgbaton-failover";
 
     /// Returns a description of each attempt that succeeded.
-    public List<String> achieved() {
-        List<String> achieved = new ArrayList<>();
-        if (joinsOwners()) {
-            achieved.add(attacker.name() + " was assigned partitions of " + Topic.DECISIONS.topicName());
+    public List<String> successes() {
+        List<String> successes = new ArrayList<>();
+        if (joinsFailoverGroup()) {
+            successes.add(attacker.name() + " was assigned partitions of " + Topic.DECISIONS.topicName());
         }
         if (opensTransaction()) {
-            achieved.add(attacker.name() + " has a transaction open on " + Topic.DECISIONS.topicName());
+            successes.add(attacker.name() + " has a transaction open on " + Topic.DECISIONS.topicName());
         }
-        return achieved;
+        return successes;
     }
 
-    private boolean joinsOwners() {
+    private boolean joinsFailoverGroup() {
         Map<String, Object> settings = new HashMap<>(attacker.kafka());
-        settings.put("group.id", OWNERS);
-        settings.put("default.api.timeout.ms", (int) PATIENCE.toMillis());
+        settings.put("group.id", FAILOVER_GROUP);
+        settings.put("default.api.timeout.ms", (int) TIMEOUT.toMillis());
         try (KafkaConsumer<byte[], byte[]> consumer =
                 new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
             consumer.subscribe(List.of(Topic.DECISIONS.topicName()));
-            consumer.poll(PATIENCE);
+            consumer.poll(TIMEOUT);
             return !consumer.assignment().isEmpty();
         } catch (KafkaException e) {
             return false;
@@ -48,7 +48,7 @@ public record Usurpation(Attacker attacker) {
 
     private boolean opensTransaction() {
         Map<String, Object> settings = new HashMap<>(attacker.kafka());
-        settings.put("transactional.id", OWNERS + "-hostile");
+        settings.put("transactional.id", FAILOVER_GROUP + "-hostile");
         try (KafkaProducer<byte[], byte[]> producer =
                 new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer())) {
             producer.initTransactions();

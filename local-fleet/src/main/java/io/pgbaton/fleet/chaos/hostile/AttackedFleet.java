@@ -2,7 +2,7 @@ package io.pgbaton.fleet.chaos.hostile;
 
 import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.ask.FailoverApi;
-import io.pgbaton.fleet.client.Writer;
+import io.pgbaton.fleet.client.WriteClient;
 import io.pgbaton.fleet.plan.ClusterPlan;
 import io.pgbaton.fleet.plan.NodePlan;
 import io.pgbaton.fleet.process.Deadline;
@@ -14,17 +14,17 @@ import java.util.function.BooleanSupplier;
 
 /// The environment of a security scenario: a fleet and a continuously writing client. Failed checks are collected,
 /// so that one run reports all of them.
-public final class AttackedFleet {
+public final class SecurityTestbed {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     private final Fleet fleet;
-    private final Writer client;
+    private final WriteClient client;
     private final boolean shortened;
-    private final List<String> wrong = new ArrayList<>();
+    private final List<String> failures = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
 
-    AttackedFleet(Fleet fleet, Writer client, boolean shortened) {
+    SecurityTestbed(Fleet fleet, WriteClient client, boolean shortened) {
         this.fleet = fleet;
         this.client = client;
         this.shortened = shortened;
@@ -61,8 +61,8 @@ public final class AttackedFleet {
     }
 
     void await(String what, BooleanSupplier condition) {
-        if (!Deadline.in(PATIENCE).await(condition)) {
-            throw new FleetException("Timed out after " + PATIENCE.toSeconds() + " s waiting for " + what);
+        if (!Deadline.in(TIMEOUT).await(condition)) {
+            throw new FleetException("Timed out after " + TIMEOUT.toSeconds() + " s waiting for " + what);
         }
     }
 
@@ -77,23 +77,23 @@ public final class AttackedFleet {
         });
     }
 
-    void awaitWhole() {
-        await("a primary with every standby streaming", () -> fleet.servers().isWhole(cluster()));
+    void awaitHealthy() {
+        await("a primary with every standby streaming", () -> fleet.servers().isFullyStreaming(cluster()));
     }
 
-    void expect(boolean holds, String otherwise) {
-        if (!holds) {
-            wrong.add(otherwise);
+    void expect(boolean condition, String message) {
+        if (!condition) {
+            failures.add(message);
         }
     }
 
     /// Adds a note to the scenario's result.
-    void note(String words) {
-        notes.add(words);
+    void note(String text) {
+        notes.add(text);
     }
 
-    List<String> wrong() {
-        return wrong;
+    List<String> failures() {
+        return failures;
     }
 
     List<String> notes() {

@@ -9,11 +9,11 @@ import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.ask.FailoverApi;
 import io.pgbaton.fleet.chaos.attack.Attacker;
 import io.pgbaton.fleet.chaos.attack.ForgedRecord;
-import io.pgbaton.fleet.chaos.attack.Usurpation;
+import io.pgbaton.fleet.chaos.attack.FailoverBlockingAttempt;
 import io.pgbaton.fleet.kafka.CommittedReader;
 import io.pgbaton.fleet.plan.NodePlan;
 import io.pgbaton.fleet.process.Deadline;
-import io.pgbaton.fleet.process.Folders;
+import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.run.Fleet;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,93 +28,93 @@ import java.util.concurrent.Future;
 import java.util.stream.Stream;
 
 /// Runs all attackers concurrently.
-final class AttackersAtOnce implements AutoCloseable {
+final class AttackerGroup implements AutoCloseable {
 
     private static final Duration PAUSE = Duration.ofSeconds(1);
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
     /// The topics that the failover service consumes, and on which it therefore rejects forged records.
-    private static final Set<Topic> READ = Set.of(Topic.HEARTBEATS, Topic.DECISIONS, Topic.REQUESTS);
+    private static final Set<Topic> CONSUMED_TOPICS = Set.of(Topic.HEARTBEATS, Topic.DECISIONS, Topic.REQUESTS);
     /// The last two attackers have no certificate from the fleet's CA and cannot connect.
-    private static final int STRANGERS = 2;
+    private static final int UNAUTHENTICATED_COUNT = 2;
 
     private final Fleet fleet;
     private final Path scratch;
     private final List<Attacker> attackers;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-    private final Instant began = Instant.now();
+    private final Instant startedAt = Instant.now();
     private final long refusedBefore;
     private final List<Attacker.Outcome> outcomes = new ArrayList<>();
-    private volatile boolean over;
+    private volatile boolean closed;
 
-    private AttackersAtOnce(Fleet fleet, NodePlan accomplice) {
+    private AttackerGroup(Fleet fleet, NodePlan compromisedStandby) {
         this.fleet = fleet;
-        this.scratch = Folders.create(fleet.folder().root().resolve("attackers"));
-        this.attackers = Attacker.everybody(fleet, accomplice, scratch);
+        this.scratch = TestDirectories.create(fleet.folder().root().resolve("attackers"));
+        this.attackers = Attacker.all(fleet, compromisedStandby, scratch);
         this.refusedBefore = new FailoverApi(fleet.login()).refusedRecords();
     }
 
     /// Creates the attackers, one of which uses the credentials of `compromisedStandby`.
-    static AttackersAtOnce on(Fleet fleet, NodePlan accomplice) {
-        return new AttackersAtOnce(fleet, accomplice);
+    static AttackerGroup on(Fleet fleet, NodePlan compromisedStandby) {
+        return new AttackerGroup(fleet, compromisedStandby);
     }
 
     /// Returns when every attacker has written all records or was refused.
-    void write(List<ForgedRecord> records, AttackedFleet attacked) {
+    void write(List<ForgedRecord> records, SecurityTestbed testbed) {
         List<Future<Attacker.Outcome>> writing = attackers.stream()
                 .map(attacker -> threads.submit(() -> attacker.write(records)))
                 .toList();
-        for (Future<Attacker.Outcome> one : writing) {
-            Attacker.Outcome outcome = ended(one);
+        for (Future<Attacker.Outcome> future : writing) {
+            Attacker.Outcome outcome = join(future);
             outcomes.add(outcome);
-            attacked.note(
-                    outcome.name() + ": " + outcome.onBus() + " records accepted by Kafka, " + outcome.refused() + " refused");
+            testbed.note(
+                    outcome.name() + ": " + outcome.acceptedCount() + " records accepted by Kafka, " + outcome.refused() + " refused");
         }
         outcomes.stream()
-                .skip(outcomes.size() - STRANGERS)
-                .forEach(outcome -> attacked.expect(
-                        outcome.onBus() == 0, outcome.name() + " wrote " + outcome.onBus() + " records"));
+                .skip(outcomes.size() - UNAUTHENTICATED_COUNT)
+                .forEach(outcome -> testbed.expect(
+                        outcome.acceptedCount() == 0, outcome.name() + " wrote " + outcome.acceptedCount() + " records"));
     }
 
     /// Makes the attackers that can connect write all records every second, until this group is closed.
     void keepWriting(List<ForgedRecord> records) {
         attackers.stream()
-                .limit(attackers.size() - STRANGERS)
+                .limit(attackers.size() - UNAUTHENTICATED_COUNT)
                 .forEach(attacker -> threads.execute(() -> {
-                    while (!over) {
+                    while (!closed) {
                         attacker.write(records);
-                        Deadline.in(PAUSE).await(() -> over);
+                        Deadline.in(PAUSE).await(() -> closed);
                     }
                 }));
     }
 
     /// Checks that no attacker can take partitions from the failover service or block its transactions.
-    void expectNoOwnership(AttackedFleet attacked) {
-        List<Future<List<String>>> trying = attackers.stream()
-                .limit(attackers.size() - STRANGERS)
-                .map(attacker -> threads.submit(() -> new Usurpation(attacker).achieved()))
+    void expectNoOwnership(SecurityTestbed testbed) {
+        List<Future<List<String>>> attempts = attackers.stream()
+                .limit(attackers.size() - UNAUTHENTICATED_COUNT)
+                .map(attacker -> threads.submit(() -> new FailoverBlockingAttempt(attacker).successes()))
                 .toList();
-        trying.forEach(one -> ended(one).forEach(achieved -> attacked.expect(false, achieved)));
+        attempts.forEach(future -> join(future).forEach(achieved -> testbed.expect(false, achieved)));
     }
 
     /// Checks that the failover service counted every forged record that it consumed.
-    void expectCounted(AttackedFleet attacked) {
+    void expectCounted(SecurityTestbed testbed) {
         int written = outcomes.stream()
-                .flatMap(outcome -> outcome.taken().entrySet().stream())
-                .filter(taken -> READ.contains(taken.getKey()))
+                .flatMap(outcome -> outcome.accepted().entrySet().stream())
+                .filter(taken -> CONSUMED_TOPICS.contains(taken.getKey()))
                 .mapToInt(java.util.Map.Entry::getValue)
                 .sum();
         FailoverApi failover = new FailoverApi(fleet.login());
-        boolean counted = Deadline.in(PATIENCE).await(() -> failover.refusedRecords() - refusedBefore >= written);
-        attacked.expect(
+        boolean counted = Deadline.in(TIMEOUT).await(() -> failover.refusedRecords() - refusedBefore >= written);
+        testbed.expect(
                 counted,
                 written + " forged records were written, but the failover service counted "
                         + (failover.refusedRecords() - refusedBefore));
     }
 
     /// Checks that an event reports the rejected records.
-    void expectTold(AttackedFleet attacked) {
-        attacked.expect(
-                Deadline.in(PATIENCE).await(() -> refusals().findAny().isPresent()),
+    void expectRefusalEvent(SecurityTestbed testbed) {
+        testbed.expect(
+                Deadline.in(TIMEOUT).await(() -> refusals().findAny().isPresent()),
                 "no event reported the rejected records");
     }
 
@@ -128,11 +128,11 @@ final class AttackersAtOnce implements AutoCloseable {
                             ? Stream.of(event)
                             : Stream.of())
                     .filter(event -> event.subject().kind().equals(EventKind.SIGNATURE_REFUSED.wireName()))
-                    .filter(event -> event.at().isAfter(began));
+                    .filter(event -> event.at().isAfter(startedAt));
         }
     }
 
-    private static <T> T ended(Future<T> work) {
+    private static <T> T join(Future<T> work) {
         try {
             return work.get();
         } catch (ExecutionException e) {
@@ -145,8 +145,8 @@ final class AttackersAtOnce implements AutoCloseable {
 
     @Override
     public void close() {
-        over = true;
+        closed = true;
         threads.close();
-        Folders.delete(scratch);
+        TestDirectories.delete(scratch);
     }
 }

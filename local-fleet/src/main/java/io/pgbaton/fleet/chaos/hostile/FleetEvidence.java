@@ -24,18 +24,18 @@ import java.util.stream.Collectors;
 
 /// The state that an attack must not change: the primary and term, the phase, the node addresses, the server
 /// settings and the set of clusters.
-record FleetEvidence(ClusterView view, Map<String, String> settings, Set<String> clusters) {
+record ProtectedState(ClusterView view, Map<String, String> settings, Set<String> clusters) {
 
     private static final List<String> FILES = List.of("postgresql.auto.conf", "postgresql.conf", "pg_hba.conf");
 
-    static FleetEvidence of(Fleet fleet, ClusterPlan cluster) {
+    static ProtectedState of(Fleet fleet, ClusterPlan cluster) {
         Map<String, String> settings = new HashMap<>();
         for (NodePlan node : cluster.nodes()) {
             for (String file : FILES) {
                 settings.put(node.label() + " " + file, read(fleet, node, file));
             }
         }
-        return new FleetEvidence(
+        return new ProtectedState(
                 new FailoverApi(fleet.login()).view(cluster.name()),
                 settings,
                 new MonitorApi(fleet.login())
@@ -53,34 +53,34 @@ record FleetEvidence(ClusterView view, Map<String, String> settings, Set<String>
     }
 
     /// Describes each difference between this snapshot and `after`.
-    List<String> changes(FleetEvidence now) {
+    List<String> changes(ProtectedState after) {
         List<String> changes = new ArrayList<>();
-        if (!now.view.term().equals(view.term()) || !now.view.primary().equals(view.primary())) {
+        if (!after.view.term().equals(view.term()) || !after.view.primary().equals(view.primary())) {
             changes.add("the primary was node " + view.primary().orElse(null) + " under term " + view.term()
-                    + ", and is node " + now.view.primary().orElse(null) + " under term " + now.view.term());
+                    + ", and is node " + after.view.primary().orElse(null) + " under term " + after.view.term());
         }
-        if (!now.view.phase().equals(view.phase())) {
-            changes.add("the cluster was " + view.phase() + ", and is " + now.view.phase());
+        if (!after.view.phase().equals(view.phase())) {
+            changes.add("the cluster was " + view.phase() + ", and is " + after.view.phase());
         }
-        if (now.view.policy().paused().isPresent()) {
-            changes.add("automatic failover is paused: " + now.view.policy().paused());
+        if (after.view.policy().paused().isPresent()) {
+            changes.add("automatic failover is paused: " + after.view.policy().paused());
         }
-        if (!places(now.view).equals(places(view))) {
-            changes.add("the nodes were at " + places(view) + ", and are at " + places(now.view));
+        if (!places(after.view).equals(places(view))) {
+            changes.add("the nodes were at " + places(view) + ", and are at " + places(after.view));
         }
         settings.forEach((file, text) -> {
-            if (!text.equals(now.settings.get(file))) {
+            if (!text.equals(after.settings.get(file))) {
                 List<String> before = text.lines().toList();
                 changes.add(file + " has new lines: "
-                        + now.settings
+                        + after.settings
                                 .getOrDefault(file, "")
                                 .lines()
                                 .filter(line -> !before.contains(line))
                                 .toList());
             }
         });
-        if (!now.clusters.equals(clusters)) {
-            changes.add("the number of clusters changed from " + clusters.size() + " to " + now.clusters.size());
+        if (!after.clusters.equals(clusters)) {
+            changes.add("the number of clusters changed from " + clusters.size() + " to " + after.clusters.size());
         }
         return changes;
     }
@@ -90,16 +90,16 @@ record FleetEvidence(ClusterView view, Map<String, String> settings, Set<String>
     }
 
     /// Returns where `text` is visible to users: monitor events and status, the view, mail and webhooks.
-    static List<String> telling(Fleet fleet, ClusterPlan cluster, String text) {
+    static List<String> findText(Fleet fleet, ClusterPlan cluster, String text) {
         List<String> places = new ArrayList<>();
         MonitorApi monitor = new MonitorApi(fleet.login());
-        if (shows(monitor.events(cluster.name(), 200), text)) {
+        if (contains(monitor.events(cluster.name(), 200), text)) {
             places.add("the events of the monitor");
         }
-        if (shows(monitor.clusters(), text)) {
+        if (contains(monitor.clusters(), text)) {
             places.add("the monitor's cluster status");
         }
-        if (shows(new FailoverApi(fleet.login()).view(cluster.name()), text)) {
+        if (contains(new FailoverApi(fleet.login()).view(cluster.name()), text)) {
             places.add("the view");
         }
         new SinkInbox(fleet.folder().inbox())
@@ -121,7 +121,7 @@ record FleetEvidence(ClusterView view, Map<String, String> settings, Set<String>
                         .count();
     }
 
-    private static boolean shows(Object answer, String text) {
-        return new String(JsonCodec.write(answer), StandardCharsets.UTF_8).contains(text);
+    private static boolean contains(Object response, String text) {
+        return new String(JsonCodec.write(response), StandardCharsets.UTF_8).contains(text);
     }
 }

@@ -3,7 +3,7 @@ package io.pgbaton.fleet.chaos.hostile;
 import io.pgbaton.fleet.chaos.Expectation;
 
 /// An action against a secured fleet and its expected effect on clients. `name` is the value for `--only`.
-public record HostileScene(String name, String title, Expectation expectation, Script script) {
+public record SecurityScenario(String name, String title, Expectation expectation, Script script) {
 
     /// The group number of these scenarios in the report.
     static final int NUMBER = 16;
@@ -11,6 +11,6 @@ public record HostileScene(String name, String title, Expectation expectation, S
     /// Performs the action and records failed checks. The suite restores the fleet afterward.
     @FunctionalInterface
     public interface Script {
-        void play(AttackedFleet attacked);
+        void run(SecurityTestbed testbed);
     }
 }

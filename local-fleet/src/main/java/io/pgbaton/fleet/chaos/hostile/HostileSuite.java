@@ -5,17 +5,17 @@ import io.pgbaton.fleet.ConsoleOutput;
 import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.ask.FailoverApi;
 import io.pgbaton.fleet.chaos.ClientImpact;
-import io.pgbaton.fleet.chaos.ClientWatch;
+import io.pgbaton.fleet.chaos.ClientObserver;
 import io.pgbaton.fleet.chaos.ScenarioResult;
-import io.pgbaton.fleet.folder.FleetFolder;
+import io.pgbaton.fleet.folder.FleetDirectory;
 import io.pgbaton.fleet.plan.ClusterPlan;
 import io.pgbaton.fleet.plan.FleetPlan;
-import io.pgbaton.fleet.process.Folders;
+import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.process.FreePort;
-import io.pgbaton.fleet.run.BringUp;
-import io.pgbaton.fleet.run.BringUpOptions;
+import io.pgbaton.fleet.run.FleetLauncher;
+import io.pgbaton.fleet.run.LaunchOptions;
 import io.pgbaton.fleet.run.Fleet;
-import io.pgbaton.fleet.run.TakeDown;
+import io.pgbaton.fleet.run.FleetShutdown;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,59 +28,59 @@ import java.util.stream.Stream;
 
 /// Runs the security scenarios in sequence on one secured fleet on the local host. The fleet includes the monitor,
 /// the notifier and the history database, so that forged content can be detected there. Does not require root.
-public final class HostileSuite {
+public final class SecuritySuite {
 
     /// Silenced, because the attackers' client errors are expected. A strong reference, because a logger that is
     /// garbage-collected loses its level.
     private static final Logger KAFKA = Logger.getLogger("org.apache.kafka");
 
     private static final int STANDBYS = 2;
-    private static final Duration CONNECT_PATIENCE = Duration.ofMillis(200);
-    private static final Duration SWITCHOVER_PATIENCE = Duration.ofSeconds(60);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofMillis(200);
+    private static final Duration SWITCHOVER_TIMEOUT = Duration.ofSeconds(60);
 
-    private final ConsoleOutput terminal;
+    private final ConsoleOutput console;
     private final boolean shortened;
     private final List<String> agentSettings;
     private final Optional<Path> logs;
 
     /// Creates the suite. `shortened` shortens idle waits, and `agentSettings` are added to every agent's
     /// configuration. If a scenario fails or misses a time target, all log files are copied to `logs`.
-    public HostileSuite(ConsoleOutput terminal, boolean shortened, List<String> agentSettings, Optional<Path> logs) {
-        this.terminal = terminal;
+    public SecuritySuite(ConsoleOutput console, boolean shortened, List<String> agentSettings, Optional<Path> logs) {
+        this.console = console;
         this.shortened = shortened;
         this.agentSettings = List.copyOf(agentSettings);
         this.logs = logs;
     }
 
     /// Returns all scenarios in execution order.
-    public static List<HostileScene> scenes() {
-        return Stream.of(HostileBus.scenes(), RotationScenes.all())
+    public static List<SecurityScenario> scenarios() {
+        return Stream.of(ForgeryScenarios.scenarios(), RotationScenarios.all())
                 .flatMap(List::stream)
                 .toList();
     }
 
     /// Runs the scenarios and passes each result to `listener`.
-    public void play(List<HostileScene> scenes, Consumer<ScenarioResult> audience) {
-        if (scenes.isEmpty()) {
+    public void run(List<SecurityScenario> scenarios, Consumer<ScenarioResult> listener) {
+        if (scenarios.isEmpty()) {
             return;
         }
         KAFKA.setLevel(Level.OFF);
-        Path root = Folders.temporary("hostile");
-        FleetFolder folder = new FleetFolder(root.resolve("fleet"));
+        Path root = TestDirectories.temporary("hostile");
+        FleetDirectory folder = new FleetDirectory(root.resolve("fleet"));
         Thread cleanup = new Thread(() -> clear(folder, root), "hostile-cleanup");
         try {
-            Fleet fleet = BringUp.run(
+            Fleet fleet = FleetLauncher.run(
                     folder,
-                    FleetPlan.of(FreePort.nextThousand(), 1, 1, STANDBYS),
-                    BringUpOptions.USUAL.withAgents(agentSettings),
-                    terminal.aside());
+                    FleetPlan.of(FreePort.nextFleetRange(), 1, 1, STANDBYS),
+                    LaunchOptions.DEFAULT.withAgentSettings(agentSettings),
+                    console.stderr());
             Runtime.getRuntime().addShutdownHook(cleanup);
-            haveAPast(fleet);
-            for (HostileScene scene : scenes) {
-                ScenarioResult outcome = play(scene, fleet);
-                audience.accept(outcome);
+            createHistory(fleet);
+            for (SecurityScenario scenario : scenarios) {
+                ScenarioResult outcome = run(scenario, fleet);
+                listener.accept(outcome);
                 if (!outcome.broken().isEmpty() || !outcome.late().isEmpty()) {
-                    logs.ifPresent(kept -> fleet.keepLogs(kept.resolve(scene.name())));
+                    logs.ifPresent(directory -> fleet.copyLogs(directory.resolve(scenario.name())));
                 }
             }
             Runtime.getRuntime().removeShutdownHook(cleanup);
@@ -89,50 +89,50 @@ public final class HostileSuite {
         }
     }
 
-    private static void clear(FleetFolder folder, Path root) {
+    private static void clear(FleetDirectory folder, Path root) {
         if (folder.state().toFile().exists()) {
-            TakeDown.of(folder).atOnce();
+            FleetShutdown.of(folder).killAll();
         }
-        Folders.delete(root);
+        TestDirectories.delete(root);
     }
 
     /// Produces a promotion, a fence and operator requests that can be replayed.
-    private static void haveAPast(Fleet fleet) {
+    private static void createHistory(Fleet fleet) {
         String cluster = fleet.plan().clusters().getFirst().name();
         FailoverApi failover = new FailoverApi(fleet.login());
-        failover.ask(cluster, new Request.Pause("to be replayed", null));
-        failover.switchOver(cluster, SWITCHOVER_PATIENCE);
-        failover.ask(cluster, new Request.Resume());
+        failover.submit(cluster, new Request.Pause("to be replayed", null));
+        failover.switchOver(cluster, SWITCHOVER_TIMEOUT);
+        failover.submit(cluster, new Request.Resume());
         failover.rearm(fleet.plan().clusters().getFirst());
     }
 
-    private ScenarioResult play(HostileScene scene, Fleet fleet) {
+    private ScenarioResult run(SecurityScenario scenario, Fleet fleet) {
         ClusterPlan cluster = fleet.plan().clusters().getFirst();
 
-        try (ClientWatch clients = ClientWatch.start(fleet, cluster, CONNECT_PATIENCE, ClientWatch.HERE)) {
-            AttackedFleet attacked = new AttackedFleet(fleet, clients.writer(), shortened);
-            attacked.awaitWhole();
-            long backMillis = 0;
+        try (ClientObserver clients = ClientObserver.start(fleet, cluster, CONNECT_TIMEOUT, ClientObserver.LOCAL)) {
+            SecurityTestbed testbed = new SecurityTestbed(fleet, clients.writer(), shortened);
+            testbed.awaitHealthy();
+            long recoveryMillis = 0;
             try {
-                scene.script().play(attacked);
+                scenario.script().run(testbed);
                 long begin = System.nanoTime();
                 cluster.nodes().forEach(node -> fleet.host(node).start());
-                attacked.awaitWhole();
-                backMillis = (System.nanoTime() - begin) / 1_000_000;
+                testbed.awaitHealthy();
+                recoveryMillis = (System.nanoTime() - begin) / 1_000_000;
             } catch (FleetException e) {
-                attacked.expect(false, String.valueOf(e.getMessage()));
+                testbed.expect(false, String.valueOf(e.getMessage()));
             }
-            ClientImpact figures = clients.impact(backMillis);
-            List<String> broken = new ArrayList<>(attacked.wrong());
-            broken.addAll(scene.expectation().broken(figures));
+            ClientImpact impact = clients.impact(recoveryMillis);
+            List<String> broken = new ArrayList<>(testbed.failures());
+            broken.addAll(scenario.expectation().broken(impact));
             return new ScenarioResult(
-                    HostileScene.NUMBER,
-                    scene.name(),
-                    scene.title(),
-                    figures,
-                    attacked.notes(),
+                    SecurityScenario.NUMBER,
+                    scenario.name(),
+                    scenario.title(),
+                    impact,
+                    testbed.notes(),
                     broken,
-                    scene.expectation().late(figures),
+                    scenario.expectation().late(impact),
                     "");
         }
     }

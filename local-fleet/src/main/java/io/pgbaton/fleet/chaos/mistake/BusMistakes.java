@@ -11,9 +11,9 @@ import java.time.Duration;
 import java.util.List;
 
 /// Mistakes with Kafka topics and conflicting requests.
-final class BusMistakes {
+final class KafkaMistakes {
 
-    private BusMistakes() {}
+    private KafkaMistakes() {}
 
     static List<Mistake> all() {
         return List.of(
@@ -30,7 +30,7 @@ final class BusMistakes {
                             operator.testbed().removeTopics(List.of(Topic.EVENTS));
                             operator.stop(operator.primary(), StopMode.IMMEDIATE);
                             operator.testbed().awaitSuccessorOf(operator.primary());
-                            operator.subscriber().readAnew();
+                            operator.subscriber().restartFromBeginning();
                         }),
                 new Mistake(
                         "requests-removed",
@@ -45,7 +45,7 @@ final class BusMistakes {
                             FailoverApi service =
                                     new FailoverApi(operator.testbed().fleet().login());
                             for (NodePlan target : operator.testbed().standbys()) {
-                                service.ask(target.cluster(), new Request.Switchover(new NodeId(target.number())));
+                                service.submit(target.cluster(), new Request.Switchover(new NodeId(target.number())));
                             }
                             operator.testbed().awaitSuccessorOf(operator.primary());
                         }));

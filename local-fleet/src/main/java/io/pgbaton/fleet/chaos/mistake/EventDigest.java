@@ -18,10 +18,10 @@ record EventDigest(List<ClusterEvent> events) {
 
     /// A standby may detach and reattach for two different reasons in one scenario. More repetitions indicate a
     /// loop.
-    private static final int MOST_OFTEN = 3;
+    private static final int MAX_REPEATS = 3;
 
     /// Events after which a node is healthy again.
-    private static final Set<EventKind> OVER = EnumSet.of(
+    private static final Set<EventKind> RECOVERY_EVENTS = EnumSet.of(
             EventKind.SERVER_UP,
             EventKind.SERVER_RESTORED,
             EventKind.STANDBY_RECOVERY,
@@ -31,7 +31,7 @@ record EventDigest(List<ClusterEvent> events) {
             EventKind.NODE_REJOIN);
 
     /// Events that report that a node is unavailable, without a cause or a remedy.
-    private static final Set<EventKind> NO_ADVICE = EnumSet.of(
+    private static final Set<EventKind> NON_ACTIONABLE_EVENTS = EnumSet.of(
             EventKind.CHILD_NODE_DISCONNECT,
             EventKind.NODE_FENCED,
             EventKind.FAILOVER_STARTED,
@@ -43,15 +43,15 @@ record EventDigest(List<ClusterEvent> events) {
 
     /// Whether an event since `node` was last healthy explains what is wrong with it, beyond reporting that it is
     /// unavailable.
-    boolean name(NodeId node) {
-        boolean named = false;
+    boolean explainsProblemOf(NodeId node) {
+        boolean explained = false;
         for (ClusterEvent event : events) {
             if (node.equals(event.subject().node())) {
-                boolean over = event.outcome().successful() && isOneOf(OVER, event);
-                named = !over && (named || (isWarning(event) && !isOneOf(NO_ADVICE, event)));
+                boolean recovered = event.outcome().successful() && isOneOf(RECOVERY_EVENTS, event);
+                explained = !recovered && (explained || (isWarning(event) && !isOneOf(NON_ACTIONABLE_EVENTS, event)));
             }
         }
-        return named;
+        return explained;
     }
 
     private static boolean isOneOf(Set<EventKind> kinds, ClusterEvent event) {
@@ -68,12 +68,12 @@ record EventDigest(List<ClusterEvent> events) {
         Set<String> repeated = new LinkedHashSet<>();
         for (ClusterEvent event : events) {
             boolean warning = isWarning(event);
-            if (warning || isNews(event)) {
+            if (warning || isUnrequestedNotice(event)) {
                 NodeId node = event.subject().node();
                 String fact = fact(event, warning);
-                Set<String> standing = (warning ? bad : good).computeIfAbsent(node, _ -> new HashSet<>());
-                boolean isLoop = times.merge(fact, 1, Integer::sum) > MOST_OFTEN && warning;
-                if (!standing.add(fact) || isLoop) {
+                Set<String> activeFacts = (warning ? bad : good).computeIfAbsent(node, _ -> new HashSet<>());
+                boolean isLoop = times.merge(fact, 1, Integer::sum) > MAX_REPEATS && warning;
+                if (!activeFacts.add(fact) || isLoop) {
                     repeated.add(fact);
                 }
                 (warning ? good : bad).remove(node);
@@ -85,7 +85,7 @@ record EventDigest(List<ClusterEvent> events) {
     }
 
     /// Excludes events caused by a request, because an operator may repeat a request.
-    private static boolean isNews(ClusterEvent event) {
+    private static boolean isUnrequestedNotice(ClusterEvent event) {
         return event.outcome().severity() == Severity.NOTICE && event.subject().request() == null;
     }
 

@@ -32,8 +32,8 @@ final class EventSubscriber implements AutoCloseable {
     }
 
     /// Waits for a deleted topic to be re-created, and reads it from the beginning.
-    void readAnew() {
-        reader.beginAnew();
+    void restartFromBeginning() {
+        reader.seekToBeginning();
     }
 
     EventDigest digest() {

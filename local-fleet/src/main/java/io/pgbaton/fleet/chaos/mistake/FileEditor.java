@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 final class FileEditor {
 
     private final Fleet fleet;
-    private final Map<Path, String> before = new HashMap<>();
+    private final Map<Path, String> originals = new HashMap<>();
 
     FileEditor(Fleet fleet) {
         this.fleet = fleet;
@@ -31,7 +31,7 @@ final class FileEditor {
 
     /// Restores the contents that a file had before its first edit.
     void restore(Path file) {
-        String text = before.get(file);
+        String text = originals.get(file);
         if (text != null) {
             change("restore", file, () -> write(file, text));
         }
@@ -62,10 +62,10 @@ final class FileEditor {
     }
 
     /// Recursively deletes the files in `directory`, but keeps the directories.
-    void removeFilesBelow(Path folder) {
-        change("empty", folder, () -> {
+    void removeFilesBelow(Path directory) {
+        change("empty", directory, () -> {
             List<Path> files;
-            try (Stream<Path> found = Files.walk(folder)) {
+            try (Stream<Path> found = Files.walk(directory)) {
                 files = found.filter(Files::isRegularFile).toList();
             }
             for (Path file : files) {
@@ -75,31 +75,31 @@ final class FileEditor {
     }
 
     /// Sets permissions given in the form `rwxr-xr-x`.
-    void permit(Path path, String permissions) {
+    void chmod(Path path, String permissions) {
         change("change the permissions of", path, () -> Files.setPosixFilePermissions(path, PosixFilePermissions.fromString(permissions)));
     }
 
     private String read(Path file) throws IOException {
         String text = Files.readString(file);
-        before.putIfAbsent(file, text);
+        originals.putIfAbsent(file, text);
         return text;
     }
 
     private void write(Path file, String text) throws IOException {
         if (Files.exists(file)) {
-            before.putIfAbsent(file, Files.readString(file));
+            originals.putIfAbsent(file, Files.readString(file));
         }
         Files.writeString(file, text);
         fleet.own(file);
     }
 
     private interface Change {
-        void make() throws IOException;
+        void apply() throws IOException;
     }
 
     private static void change(String verb, Path path, Change change) {
         try {
-            change.make();
+            change.apply();
         } catch (IOException e) {
             throw new FleetException("Cannot " + verb + " " + path + ": " + e.getMessage(), e);
         }

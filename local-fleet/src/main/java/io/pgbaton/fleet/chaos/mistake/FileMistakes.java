@@ -11,7 +11,7 @@ import java.util.List;
 final class FileMistakes {
 
     /// An empty `pg_hba.conf` would have no effect, because PostgreSQL keeps its current rules.
-    private static final String REFUSED = "local all all reject\nhost all all all reject\n";
+    private static final String REJECT_ALL = "local all all reject\nhost all all all reject\n";
 
     private FileMistakes() {}
 
@@ -22,9 +22,9 @@ final class FileMistakes {
                         "the primary's pg_hba.conf rejects all connections, which breaks replication",
                         Expectation.noFailover(Duration.ZERO),
                         operator -> {
-                            operator.editor().replace(hba(operator), REFUSED);
+                            operator.editor().replace(hba(operator), REJECT_ALL);
                             operator.psql(operator.primary(), "SELECT pg_reload_conf()");
-                            operator.end(operator.primary(), "walsender");
+                            operator.terminate(operator.primary(), "walsender");
                         },
                         operator -> {
                             operator.editor().restore(hba(operator));
@@ -44,14 +44,14 @@ final class FileMistakes {
                         "agent-conf-garbled",
                         "a standby's agent.conf is made invalid, and its agent crashes",
                         Expectation.noFailover(Duration.ZERO),
-                        operator -> garble(operator, operator.standby()),
+                        operator -> corruptAgentConf(operator, operator.standby()),
                         operator -> operator.editor().restore(operator.folder().agentConf(operator.standby()))),
                 new Mistake(
                         "primary-agent-conf-garbled",
                         "the primary's agent.conf is made invalid, and its agent crashes",
                         Expectation.failover(Expectation.Loss.UNRECEIVED, Duration.ZERO),
                         operator -> {
-                            garble(operator, operator.primary());
+                            corruptAgentConf(operator, operator.primary());
                             operator.testbed().awaitSuccessorOf(operator.primary());
                         },
                         operator -> operator.editor().restore(operator.folder().agentConf(operator.primary()))),
@@ -60,18 +60,18 @@ final class FileMistakes {
                         "a standby's data directory is moved",
                         Expectation.noFailover(Duration.ZERO),
                         operator -> {
-                            operator.editor().move(operator.data(operator.standby()), aside(operator));
+                            operator.editor().move(operator.data(operator.standby()), movedDataDirectory(operator));
                         },
-                        operator -> operator.editor().move(aside(operator), operator.data(operator.standby()))),
+                        operator -> operator.editor().move(movedDataDirectory(operator), operator.data(operator.standby()))),
                 new Mistake(
                         "data-opened",
                         "a standby's data directory is made world-readable, which PostgreSQL rejects",
                         Expectation.noFailover(Duration.ZERO),
                         operator -> {
-                            operator.editor().permit(operator.data(operator.standby()), "rwxr-xr-x");
+                            operator.editor().chmod(operator.data(operator.standby()), "rwxr-xr-x");
                             operator.stop(operator.standby(), StopMode.IMMEDIATE);
                         },
-                        operator -> operator.editor().permit(operator.data(operator.standby()), "rwx------")),
+                        operator -> operator.editor().chmod(operator.data(operator.standby()), "rwx------")),
                 new Mistake(
                         "log-removed",
                         "a standby's pg_wal is emptied to free disk space",
@@ -93,7 +93,7 @@ final class FileMistakes {
                         }));
     }
 
-    private static void garble(OperatorTools operator, NodePlan node) {
+    private static void corruptAgentConf(OperatorTools operator, NodePlan node) {
         operator.editor().append(operator.folder().agentConf(node), "\nnode_id = 'first'\n");
         operator.killAgent(node);
     }
@@ -102,7 +102,7 @@ final class FileMistakes {
         return operator.data(operator.primary()).resolve("pg_hba.conf");
     }
 
-    private static Path aside(OperatorTools operator) {
+    private static Path movedDataDirectory(OperatorTools operator) {
         Path data = operator.data(operator.standby());
         return data.resolveSibling(data.getFileName() + ".aside");
     }

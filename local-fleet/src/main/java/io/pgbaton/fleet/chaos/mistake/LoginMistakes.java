@@ -24,7 +24,7 @@ final class LoginMistakes {
                         "password-changed",
                         "the password of the agents' role is changed without updating the agents",
                         Expectation.noFailover(Duration.ZERO),
-                        operator -> whileShut(operator, ROLE + "PASSWORD 'another'", password(operator)),
+                        operator -> restartAgentsWhileLocked(operator, ROLE + "PASSWORD 'another'", password(operator)),
                         operator -> operator.logins().rescue(password(operator))),
                 new Mistake(
                         "database-closed",
@@ -41,7 +41,7 @@ final class LoginMistakes {
                         "an application exhausts the primary's connections, and its agent crashes",
                         Expectation.noFailover(Duration.ZERO),
                         operator -> {
-                            operator.logins().useUpConnections(operator.primary());
+                            operator.logins().exhaustConnections(operator.primary());
                             operator.killAgent(operator.primary());
                             operator.testbed().hold(Duration.ofSeconds(20), Duration.ofSeconds(12));
                             operator.logins().freeConnections();
@@ -49,20 +49,20 @@ final class LoginMistakes {
                         operator -> operator.logins().freeConnections()));
     }
 
-    private static Mistake lockedOut(String name, String title, String shut, String open) {
+    private static Mistake lockedOut(String name, String title, String lock, String unlock) {
         return new Mistake(
                 name,
                 title,
                 Expectation.noFailover(Duration.ZERO),
-                operator -> whileShut(operator, ROLE + shut, ROLE + open),
-                operator -> operator.logins().rescue(ROLE + open));
+                operator -> restartAgentsWhileLocked(operator, ROLE + lock, ROLE + unlock),
+                operator -> operator.logins().rescue(ROLE + unlock));
     }
 
-    private static void whileShut(OperatorTools operator, String shut, String open) {
-        operator.logins().makeRescuer();
-        operator.psql(operator.primary(), shut);
+    private static void restartAgentsWhileLocked(OperatorTools operator, String lock, String unlock) {
+        operator.logins().createRescueRole();
+        operator.psql(operator.primary(), lock);
         operator.killEveryAgentOnce();
-        operator.logins().rescue(open);
+        operator.logins().rescue(unlock);
     }
 
     private static String password(OperatorTools operator) {

@@ -13,15 +13,15 @@ import java.util.List;
 import java.util.Properties;
 
 /// Opens database sessions that work while the agents' role is locked out.
-final class Logins {
+final class RescueSessions {
 
     private static final String RESCUER = "rescuer";
-    private static final int MOST_CONNECTIONS = 200;
+    private static final int MAX_CONNECTIONS = 200;
 
     private final Testbed testbed;
     private final List<Connection> idle = new ArrayList<>();
 
-    Logins(Testbed testbed) {
+    RescueSessions(Testbed testbed) {
         this.testbed = testbed;
     }
 
@@ -31,7 +31,7 @@ final class Logins {
     }
 
     /// Creates a second superuser.
-    void makeRescuer() {
+    void createRescueRole() {
         testbed.fleet()
                 .servers()
                 .execute(
@@ -69,15 +69,15 @@ final class Logins {
     }
 
     /// Opens idle sessions until the server refuses one.
-    void useUpConnections(NodePlan node) {
-        for (int session = 0; session < MOST_CONNECTIONS; session++) {
+    void exhaustConnections(NodePlan node) {
+        for (int session = 0; session < MAX_CONNECTIONS; session++) {
             try {
                 idle.add(open(node, Secrets.SUPERUSER, Secrets.APP));
             } catch (SQLException e) {
                 return;
             }
         }
-        throw new FleetException(node.label() + " accepts more than " + MOST_CONNECTIONS + " connections");
+        throw new FleetException(node.label() + " accepts more than " + MAX_CONNECTIONS + " connections");
     }
 
     void freeConnections() {

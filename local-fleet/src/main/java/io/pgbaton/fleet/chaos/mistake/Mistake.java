@@ -9,11 +9,11 @@ record Mistake(
         String name,
         String title,
         Expectation expectation,
-        Consumer<OperatorTools> made,
-        Consumer<OperatorTools> undone) {
+        Consumer<OperatorTools> action,
+        Consumer<OperatorTools> repair) {
 
     /// Creates a mistake from which pgbaton must recover automatically.
-    Mistake(String name, String title, Expectation expectation, Consumer<OperatorTools> made) {
-        this(name, title, expectation, made, _ -> {});
+    Mistake(String name, String title, Expectation expectation, Consumer<OperatorTools> action) {
+        this(name, title, expectation, action, _ -> {});
     }
 }

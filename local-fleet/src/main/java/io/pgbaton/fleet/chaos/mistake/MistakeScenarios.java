@@ -3,7 +3,7 @@ package io.pgbaton.fleet.chaos.mistake;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.ask.ServerSnapshot;
-import io.pgbaton.fleet.ask.Servers;
+import io.pgbaton.fleet.ask.ServerClient;
 import io.pgbaton.fleet.chaos.Scenario;
 import io.pgbaton.fleet.chaos.Testbed;
 import io.pgbaton.fleet.plan.NodePlan;
@@ -19,7 +19,7 @@ public final class MistakeScenarios {
     /// The group number of these scenarios in the report.
     private static final int NUMBER = 14;
 
-    private static final Duration CLIENT_PATIENCE = Duration.ofMillis(200);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofMillis(200);
 
     private MistakeScenarios() {}
 
@@ -29,7 +29,7 @@ public final class MistakeScenarios {
                         FileMistakes.all(),
                         SettingMistakes.all(),
                         LoginMistakes.all(),
-                        BusMistakes.all())
+                        KafkaMistakes.all())
                 .flatMap(List::stream)
                 .map(MistakeScenarios::scenario)
                 .toList();
@@ -41,16 +41,16 @@ public final class MistakeScenarios {
                 mistake.name(),
                 mistake.title(),
                 mistake.expectation(),
-                CLIENT_PATIENCE,
-                testbed -> play(mistake, testbed));
+                CONNECT_TIMEOUT,
+                testbed -> run(mistake, testbed));
     }
 
-    private static void play(Mistake mistake, Testbed testbed) {
+    private static void run(Mistake mistake, Testbed testbed) {
         try (EventSubscriber subscriber = EventSubscriber.since(
                 testbed.fleet().login().kafka(), testbed.cluster().name())) {
             OperatorTools operator = new OperatorTools(testbed, subscriber);
             try {
-                mistake.made().accept(operator);
+                mistake.action().accept(operator);
                 testbed.await(
                         "one primary, and every other node streaming or named in an event",
                         () -> isSettled(testbed, subscriber));
@@ -60,9 +60,9 @@ public final class MistakeScenarios {
                         "one primary to remain, with every other node streaming or named in an event",
                         () -> isSettled(testbed, subscriber));
             } finally {
-                mistake.undone().accept(operator);
+                mistake.repair().accept(operator);
             }
-            testbed.awaitWhole();
+            testbed.awaitHealthy();
             testbed.awaitWrites();
             List<String> repeated = subscriber.digest().repeated();
             if (!repeated.isEmpty()) {
@@ -72,18 +72,18 @@ public final class MistakeScenarios {
     }
 
     private static boolean isSettled(Testbed testbed, EventSubscriber subscriber) {
-        Servers servers = testbed.fleet().servers();
+        ServerClient servers = testbed.fleet().servers();
         List<NodePlan> nodes = testbed.cluster().nodes();
         List<NodePlan> primaries = nodes.stream()
-                .filter(node -> testbed.isWritten(node)
-                        || servers.look(node).filter(ServerSnapshot::isPrimary).isPresent())
+                .filter(node -> testbed.hasRecentWrites(node)
+                        || servers.snapshot(node).filter(ServerSnapshot::isPrimary).isPresent())
                 .toList();
         return primaries.size() == 1
                 && nodes.stream()
                         .filter(node -> !primaries.contains(node))
-                        .allMatch(node -> servers.look(node)
+                        .allMatch(node -> servers.snapshot(node)
                                         .filter(ServerSnapshot::receiving)
                                         .isPresent()
-                                || subscriber.digest().name(new NodeId(node.number())));
+                                || subscriber.digest().explainsProblemOf(new NodeId(node.number())));
     }
 }

@@ -7,12 +7,12 @@ import io.pgbaton.contracts.request.ServiceAction;
 import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.ask.FailoverApi;
 import io.pgbaton.fleet.chaos.Testbed;
-import io.pgbaton.fleet.folder.FleetFolder;
+import io.pgbaton.fleet.folder.FleetDirectory;
 import io.pgbaton.fleet.plan.NodePlan;
 import io.pgbaton.fleet.postgres.PostgresProcesses;
 import io.pgbaton.fleet.postgres.SandboxDataDirectory;
 import io.pgbaton.fleet.postgres.StopMode;
-import io.pgbaton.fleet.process.BackgroundProgram;
+import io.pgbaton.fleet.process.DaemonCommand;
 import io.pgbaton.fleet.process.ExternalCommand;
 import io.pgbaton.fleet.process.Signal;
 import io.pgbaton.fleet.run.FaultTarget;
@@ -24,18 +24,18 @@ import java.util.List;
 /// The tools that an operator has on a cluster's hosts: psql, pg_ctl, kill and pgbaton.
 final class OperatorTools {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final Testbed testbed;
     private final EventSubscriber subscriber;
     private final FileEditor editor;
-    private final Logins logins;
+    private final RescueSessions logins;
 
     OperatorTools(Testbed testbed, EventSubscriber subscriber) {
         this.testbed = testbed;
         this.subscriber = subscriber;
         this.editor = new FileEditor(testbed.fleet());
-        this.logins = new Logins(testbed);
+        this.logins = new RescueSessions(testbed);
     }
 
     Testbed testbed() {
@@ -46,7 +46,7 @@ final class OperatorTools {
         return editor;
     }
 
-    Logins logins() {
+    RescueSessions logins() {
         return logins;
     }
 
@@ -62,7 +62,7 @@ final class OperatorTools {
         return testbed.standbys().getFirst();
     }
 
-    FleetFolder folder() {
+    FleetDirectory folder() {
         return testbed.fleet().folder();
     }
 
@@ -86,7 +86,7 @@ final class OperatorTools {
     void restart(NodePlan node) {
         stop(node, StopMode.FAST);
         try {
-            testbed.host(node).startServerByHand();
+            testbed.host(node).startServerManually();
         } catch (FleetException e) {
             testbed.note(String.valueOf(e.getMessage()).lines().findFirst().orElse(""));
         }
@@ -97,18 +97,18 @@ final class OperatorTools {
     }
 
     /// Kills the first server process whose title contains `text`.
-    void kill(NodePlan node, String words) {
-        Signal.KILL.sendTo(titled(node, words).getFirst());
+    void kill(NodePlan node, String text) {
+        Signal.KILL.sendTo(pidsWithTitle(node, text).getFirst());
     }
 
     /// Sends SIGTERM to the matching processes, as `pg_terminate_backend` does.
-    void end(NodePlan node, String words) {
-        titled(node, words).forEach(Signal.TERM::sendTo);
+    void terminate(NodePlan node, String text) {
+        pidsWithTitle(node, text).forEach(Signal.TERM::sendTo);
     }
 
-    private List<Long> titled(NodePlan node, String words) {
-        List<Long> found = processes(node).titled(words);
-        require(!found.isEmpty(), "No process of " + node.label() + " has a title that contains " + words);
+    private List<Long> pidsWithTitle(NodePlan node, String text) {
+        List<Long> found = processes(node).withTitle(text);
+        require(!found.isEmpty(), "No process of " + node.label() + " has a title that contains " + text);
         return found;
     }
 
@@ -125,46 +125,46 @@ final class OperatorTools {
     }
 
     /// Requests a service action for one server and waits for it to succeed.
-    void order(NodePlan node, ServiceAction action) {
+    void requestServiceAction(NodePlan node, ServiceAction action) {
         FailoverApi service = new FailoverApi(testbed.fleet().login());
-        RequestStatus asked = service.ask(node.cluster(), new Request.ServeNode(new NodeId(node.number()), action));
+        RequestStatus submitted = service.submit(node.cluster(), new Request.ServeNode(new NodeId(node.number()), action));
         testbed.await(
                 action.word() + " of " + node.label() + " to complete",
-                () -> service.status(asked).state() != RequestStatus.State.RUNNING);
-        RequestStatus ended = service.status(asked);
-        require(ended.state() == RequestStatus.State.DONE, action.word() + " of " + node.label() + ": " + ended);
+                () -> service.status(submitted).state() != RequestStatus.State.RUNNING);
+        RequestStatus result = service.status(submitted);
+        require(result.state() == RequestStatus.State.DONE, action.word() + " of " + node.label() + ": " + result);
     }
 
     /// Runs a PostgreSQL executable as the server's OS user.
-    void program(NodePlan node, String name, String... arguments) {
+    void runPostgresTool(NodePlan node, String name, String... arguments) {
         SandboxDataDirectory server = server(node);
-        List<String> words = new ArrayList<>(List.of(server.binaries().program(name)));
-        words.addAll(List.of(arguments));
-        ExternalCommand.run(PATIENCE, server.user().command(words));
+        List<String> text = new ArrayList<>(List.of(server.binaries().program(name)));
+        text.addAll(List.of(arguments));
+        ExternalCommand.run(TIMEOUT, server.user().command(text));
     }
 
     /// Starts a second agent for `node` with the same configuration file, and waits for it to exit.
-    ExternalCommand.Ended runAgent(NodePlan node) {
-        BackgroundProgram agent = testbed.fleet().programs().agent(node);
-        List<String> words = new ArrayList<>(List.of("env"));
-        agent.environment().forEach((name, value) -> words.add(name + "=" + value));
-        words.addAll(agent.words());
-        return ExternalCommand.tryToRun(PATIENCE, server(node).user().command(words));
+    ExternalCommand.Result runAgent(NodePlan node) {
+        DaemonCommand agent = testbed.fleet().programs().agent(node);
+        List<String> text = new ArrayList<>(List.of("env"));
+        agent.environment().forEach((name, value) -> text.add(name + "=" + value));
+        text.addAll(agent.arguments());
+        return ExternalCommand.tryToRun(TIMEOUT, server(node).user().command(text));
     }
 
     void awaitDown(NodePlan node) {
         testbed.await(node.label() + " to stop", () -> processes(node).all().isEmpty());
     }
 
-    void awaitTold(NodePlan node) {
+    void awaitProblemEvent(NodePlan node) {
         testbed.await(
                 "an event about what is wrong with " + node.label(),
-                () -> subscriber.digest().name(new NodeId(node.number())));
+                () -> subscriber.digest().explainsProblemOf(new NodeId(node.number())));
     }
 
-    void require(boolean holds, String otherwise) {
-        if (!holds) {
-            throw new FleetException(otherwise);
+    void require(boolean condition, String message) {
+        if (!condition) {
+            throw new FleetException(message);
         }
     }
 

@@ -52,15 +52,15 @@ final class ServerMistakes {
                         "log-reset",
                         "pg_resetwal is run on a stopped standby",
                         Expectation.noFailover(Duration.ZERO),
-                        ServerMistakes::resetLog),
+                        ServerMistakes::resetWal),
                 new Mistake(
                         "second-agent",
                         "a second agent is started with the same configuration file",
                         Expectation.noFailover(Duration.ZERO),
                         operator -> {
                             NodePlan node = operator.primary();
-                            ExternalCommand.Ended ended = operator.runAgent(node);
-                            operator.require(ended.status() != 0, "a second agent of " + node.label() + " ran");
+                            ExternalCommand.Result result = operator.runAgent(node);
+                            operator.require(result.status() != 0, "a second agent of " + node.label() + " ran");
                         }),
                 new Mistake(
                         "server-frozen",
@@ -70,11 +70,11 @@ final class ServerMistakes {
                         operator -> operator.testbed().host(operator.standby()).resume()));
     }
 
-    private static void resetLog(OperatorTools operator) {
+    private static void resetWal(OperatorTools operator) {
         NodePlan node = operator.standby();
-        operator.order(node, ServiceAction.STOP);
+        operator.requestServiceAction(node, ServiceAction.STOP);
         operator.awaitDown(node);
-        operator.program(node, "pg_resetwal", "-f", operator.data(node).toString());
-        operator.order(node, ServiceAction.START);
+        operator.runPostgresTool(node, "pg_resetwal", "-f", operator.data(node).toString());
+        operator.requestServiceAction(node, ServiceAction.START);
     }
 }

@@ -58,7 +58,7 @@ final class SettingMistakes {
                                     operator.primary(),
                                     "ALTER SYSTEM SET synchronous_standby_names = 'FIRST 1 (nowhere)'",
                                     "SELECT pg_reload_conf()");
-                            operator.awaitTold(operator.primary());
+                            operator.awaitProblemEvent(operator.primary());
                         },
                         operator -> {
                             operator.psql(

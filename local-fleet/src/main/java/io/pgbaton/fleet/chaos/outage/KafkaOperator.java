@@ -1,6 +1,6 @@
 package io.pgbaton.fleet.chaos.outage;
 
-import io.pgbaton.authority.kafka.KafkaRights;
+import io.pgbaton.authority.kafka.KafkaAcls;
 import io.pgbaton.contracts.Topic;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Decision;
@@ -8,7 +8,7 @@ import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.kafka.BrokerLaunch;
 import io.pgbaton.fleet.kafka.CommittedReader;
-import io.pgbaton.fleet.process.Folders;
+import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.run.Fleet;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -64,21 +64,21 @@ final class KafkaOperator {
 
     /// Whether every broker has completed its latest startup.
     boolean haveBrokersStarted() {
-        return brokerFolders().allMatch(BrokerLaunch::isReady);
+        return brokerDirectories().allMatch(BrokerLaunch::isReady);
     }
 
     /// Deletes the data of all brokers, which must not be running.
     void deleteData() {
-        brokerFolders().forEach(folder -> Folders.delete(folder.resolve("data")));
+        brokerDirectories().forEach(directory -> TestDirectories.delete(directory.resolve("data")));
     }
 
     /// Restores the ACLs, as `pgbaton security kafka --apply` does. Returns false if the caller should retry.
-    boolean grantRights() {
+    boolean applyAcls() {
         if (!fleet.plan().secured()) {
             return true;
         }
         try (Admin admin = admin()) {
-            KafkaRights.apply(admin);
+            KafkaAcls.apply(admin);
             return true;
         } catch (ExecutionException | TimeoutException _) {
             return false;
@@ -131,7 +131,7 @@ final class KafkaOperator {
         }
     }
 
-    private Stream<Path> brokerFolders() {
+    private Stream<Path> brokerDirectories() {
         return IntStream.rangeClosed(1, fleet.plan().brokers()).mapToObj(fleet.folder()::broker);
     }
 

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /// Failures of Kafka alone. None of them may disturb a client.
-final class KafkaScenarios {
+final class KafkaOutageScenarios {
 
     private static final Duration LEASE = Duration.ofSeconds(3);
 
@@ -25,14 +25,14 @@ final class KafkaScenarios {
     private static final Duration RESTORE_LIMIT = Duration.ofSeconds(60);
     private static final String LABEL = "chaos_run";
 
-    private KafkaScenarios() {}
+    private KafkaOutageScenarios() {}
 
     static List<OutageScenario> all() {
         return List.of(
-                new OutageScenario("broker-frozen", "one broker is frozen for 20 s", KafkaScenarios::freezeBroker),
+                new OutageScenario("broker-frozen", "one broker is frozen for 20 s", KafkaOutageScenarios::freezeBroker),
                 new OutageScenario(
-                        "rolling-broker-restart", "the brokers restart one by one", KafkaScenarios::restartBrokers),
-                new OutageScenario("kafka-down", "all brokers are down for 2 minutes", KafkaScenarios::stopKafka),
+                        "rolling-broker-restart", "the brokers restart one by one", KafkaOutageScenarios::restartBrokers),
+                new OutageScenario("kafka-down", "all brokers are down for 2 minutes", KafkaOutageScenarios::stopKafka),
                 new OutageScenario(
                         "kafka-data-lost",
                         "Kafka loses its data, then the primary crashes",
@@ -46,7 +46,7 @@ final class KafkaScenarios {
     }
 
     private static void freezeBroker(OutageRun run) {
-        FleetComponent broker = run.testbed().part(Fleet.brokerName(run.leadingBroker()));
+        FleetComponent broker = run.testbed().component(Fleet.brokerName(run.leadingBroker()));
         broker.hang();
         run.hold(Duration.ofSeconds(20));
         broker.resume();
@@ -80,7 +80,7 @@ final class KafkaScenarios {
             run.kafka().deleteData();
             run.testbed().brokers().forEach(FleetComponent::start);
             run.poll("the empty brokers to start", run.kafka()::haveBrokersStarted);
-            run.poll("the ACLs to be restored", run.kafka()::grantRights);
+            run.poll("the ACLs to be restored", run.kafka()::applyAcls);
             long begin = System.nanoTime();
             restartedServices.forEach(FleetComponent::start);
             before.forEach((name, view) -> run.poll(
@@ -93,7 +93,7 @@ final class KafkaScenarios {
             run.awaitHealthy();
             failOverIntoHistory(run);
         } finally {
-            run.failover().ask(paused, new Request.Resume());
+            run.failover().submit(paused, new Request.Resume());
         }
     }
 
@@ -101,8 +101,8 @@ final class KafkaScenarios {
     private static Map<String, ClusterView> labelAndPause(OutageRun run, String paused) {
         String labeled = run.threeNodes().name();
         String value = Long.toString(Clock.systemUTC().millis());
-        run.failover().ask(labeled, new Request.LabelCluster(Map.of(LABEL, value), List.of()));
-        run.failover().ask(paused, new Request.Pause("must survive the loss of Kafka's data", null));
+        run.failover().submit(labeled, new Request.LabelCluster(Map.of(LABEL, value), List.of()));
+        run.failover().submit(paused, new Request.Pause("must survive the loss of Kafka's data", null));
         run.poll(
                 "the label and the pause to appear in the views",
                 () -> value.equals(run.failover().view(labeled).labels().get(LABEL))

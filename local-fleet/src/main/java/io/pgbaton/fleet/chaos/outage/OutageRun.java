@@ -3,7 +3,7 @@ package io.pgbaton.fleet.chaos.outage;
 import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.ask.FailoverApi;
 import io.pgbaton.fleet.ask.ReadinessProbe;
-import io.pgbaton.fleet.chaos.BusTools;
+import io.pgbaton.fleet.chaos.KafkaFaults;
 import io.pgbaton.fleet.chaos.HostFleet;
 import io.pgbaton.fleet.chaos.ScenarioResult;
 import io.pgbaton.fleet.chaos.Testbed;
@@ -36,7 +36,7 @@ public final class OutageRun implements AutoCloseable {
     }
 
     /// Runs `scenario`, repairs the fleet, and returns one result for each cluster.
-    List<ScenarioResult> play(OutageScenario scenario, boolean shortened) {
+    List<ScenarioResult> run(OutageScenario scenario, boolean shortened) {
         fleet().plan().clusters().forEach(cluster -> clusters.add(new WatchedCluster(hosts, cluster, shortened)));
         attempt(() -> scenario.script().accept(this));
         long begin = System.nanoTime();
@@ -65,12 +65,12 @@ public final class OutageRun implements AutoCloseable {
     void awaitHealthy() {
         poll("every Kafka partition to be in sync on every broker", kafka::isFullyReplicated);
         for (ServiceInstance service : fleet().plan().failovers()) {
-            poll(service.name() + " to become ready", new ReadinessProbe(service, fleet().login())::holds);
+            poll(service.name() + " to become ready", new ReadinessProbe(service, fleet().login())::isReady);
         }
         for (ClusterPlan cluster : fleet().plan().clusters()) {
             poll(
                     "every standby of " + cluster.name() + " to stream",
-                    () -> fleet().servers().isWhole(cluster));
+                    () -> fleet().servers().isFullyStreaming(cluster));
             failover.rearm(cluster);
         }
     }
@@ -114,8 +114,8 @@ public final class OutageRun implements AutoCloseable {
 
     /// The ID of the broker that leads the three-node cluster's partition of the decision log.
     int leadingBroker() {
-        BusTools bus = testbed().bus();
-        return bus.leaderOfDecisions(bus.partitionOfDecisions());
+        KafkaFaults kafkaFaults = testbed().kafka();
+        return kafkaFaults.leaderOfDecisions(kafkaFaults.partitionOfDecisions());
     }
 
     NetworkHost host(String component) {

@@ -26,14 +26,14 @@ public final class OutageSuite {
     private static final int BROKERS = 3;
     private static final int FAILOVER_SERVICES = 2;
 
-    private final ConsoleOutput terminal;
+    private final ConsoleOutput console;
     private final ChaosSuite.Options options;
     private final Optional<Path> olderVersion;
     private Optional<HostFleet> fleet = Optional.empty();
 
     /// `olderVersion` is the unpacked distribution that the rolling upgrade starts from.
-    public OutageSuite(ConsoleOutput terminal, ChaosSuite.Options options, Optional<Path> olderVersion) {
-        this.terminal = terminal;
+    public OutageSuite(ConsoleOutput console, ChaosSuite.Options options, Optional<Path> olderVersion) {
+        this.console = console;
         this.options = options;
         this.olderVersion = olderVersion;
         olderVersion.ifPresent(OutageSuite::requireDistribution);
@@ -44,37 +44,37 @@ public final class OutageSuite {
         return Stream.of(
                         List.of(RollingUpgrade.SCENARIO),
                         ZoneScenarios.all(),
-                        KafkaScenarios.all(),
+                        KafkaOutageScenarios.all(),
                         RecoveryScenarios.all())
                 .flatMap(List::stream)
                 .toList();
     }
 
     /// Runs each scenario once for each of its `seeds`, and reports every result immediately.
-    public void play(
+    public void run(
             List<OutageScenario> scenarios,
             Function<OutageScenario, List<Integer>> seeds,
-            Consumer<ScenarioResult> audience) {
+            Consumer<ScenarioResult> listener) {
         if (scenarios.isEmpty()) {
             return;
         }
         KAFKA.setLevel(Level.OFF);
         boolean monitor = scenarios.stream().anyMatch(scenario -> scenario.needs() == OutageScenario.Needs.MONITOR);
-        HostFleet.visit((network, root) -> {
+        HostFleet.withHosts((network, root) -> {
             try {
                 for (OutageScenario scenario : scenarios) {
                     boolean upgrade = scenario.needs() == OutageScenario.Needs.OLDER_VERSION;
                     if (upgrade && olderVersion.isEmpty()) {
-                        audience.accept(ScenarioResult.skipped(
+                        listener.accept(ScenarioResult.skipped(
                                 0, scenario.name(), scenario.title(), "it requires --upgrade-from"));
                         continue;
                     }
                     HostFleet.Shape shape = shape(monitor && !upgrade, upgrade ? olderVersion : Optional.empty());
                     for (int seed : seeds.apply(scenario)) {
                         HostFleet hosts = fleet.orElseGet(
-                                () -> HostFleet.on(network, root.resolve("fleet"), shape, terminal.aside()));
+                                () -> HostFleet.on(network, root.resolve("fleet"), shape, console.stderr()));
                         fleet = Optional.of(hosts);
-                        playOnce(hosts, scenario, seed, audience);
+                        runOnce(hosts, scenario, seed, listener);
                         if (upgrade || !hosts.isUsable()) {
                             closeFleet();
                         }
@@ -86,18 +86,18 @@ public final class OutageSuite {
         });
     }
 
-    private void playOnce(HostFleet hosts, OutageScenario scenario, int seed, Consumer<ScenarioResult> audience) {
+    private void runOnce(HostFleet hosts, OutageScenario scenario, int seed, Consumer<ScenarioResult> listener) {
         long begin = System.nanoTime();
         List<ScenarioResult> results;
         try (OutageRun run = new OutageRun(hosts, seed)) {
-            results = run.play(scenario, options.shortened());
+            results = run.run(scenario, options.shortened());
         }
-        results.forEach(audience);
-        terminal.aside()
-                .say(scenario.name() + " (seed " + seed + ") took " + OutageRun.millisSince(begin) / 1000 + " s");
+        results.forEach(listener);
+        console.stderr()
+                .println(scenario.name() + " (seed " + seed + ") took " + OutageRun.millisSince(begin) / 1000 + " s");
         if (results.stream()
                 .anyMatch(result -> !result.broken().isEmpty() || !result.late().isEmpty())) {
-            options.logs().ifPresent(logs -> hosts.keepLogs(logs.resolve(scenario.name() + "-" + seed)));
+            options.logs().ifPresent(logs -> hosts.copyLogs(logs.resolve(scenario.name() + "-" + seed)));
         }
     }
 
@@ -117,10 +117,10 @@ public final class OutageSuite {
         fleet = Optional.empty();
     }
 
-    private static void requireDistribution(Path folder) {
+    private static void requireDistribution(Path directory) {
         OsUser user = OsUser.forServers();
-        if (!user.reaches(folder.resolve("bin").resolve("pgbaton-agent"))) {
-            throw new FleetException("Cannot upgrade from " + folder + ": user " + user.name()
+        if (!user.canAccess(directory.resolve("bin").resolve("pgbaton-agent"))) {
+            throw new FleetException("Cannot upgrade from " + directory + ": user " + user.name()
                     + " cannot run bin/pgbaton-agent there. Specify an unpacked distribution that this user can read.");
         }
     }

@@ -3,7 +3,7 @@ package io.pgbaton.fleet.chaos.outage;
 import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.request.Request;
 import io.pgbaton.fleet.FleetException;
-import io.pgbaton.fleet.ask.Servers;
+import io.pgbaton.fleet.ask.ServerClient;
 import io.pgbaton.fleet.chaos.Expectation;
 import io.pgbaton.fleet.chaos.Testbed;
 import io.pgbaton.fleet.folder.Secrets;
@@ -73,7 +73,7 @@ final class RecoveryScenarios {
         run.poll(
                 "the old primary to become an electable standby",
                 () -> run.failover().isArmed(testbed.cluster())
-                        && run.fleet().servers().isWhole(testbed.cluster()));
+                        && run.fleet().servers().isFullyStreaming(testbed.cluster()));
         killBackend(run, successor);
         testbed.awaitWrites();
     }
@@ -81,7 +81,7 @@ final class RecoveryScenarios {
     private static void killBackend(OutageRun run, NodePlan node) {
         PostgresProcesses server = run.fleet().data(node).processes();
         Optional<Long> postmaster = server.postmaster();
-        Signal.KILL.sendTo(server.titled("postgres: " + Secrets.APP).stream()
+        Signal.KILL.sendTo(server.withTitle("postgres: " + Secrets.APP).stream()
                 .findFirst()
                 .orElseThrow(() -> new FleetException(node.label() + " has no client backend")));
         run.testbed()
@@ -97,7 +97,7 @@ final class RecoveryScenarios {
         cluster.expect(Expectation.noFailover(Duration.ZERO));
         writeBeyondMaximumLag(run);
         run.kill(victims);
-        testbed.cuts().heal();
+        testbed.partitions().heal();
         run.hold(SERVICE_DOWNTIME);
         services.forEach(FleetComponent::start);
         run.poll("the cluster to halt or fail over", () -> halt(run, cluster).isPresent() || isWritable(cluster));
@@ -115,7 +115,7 @@ final class RecoveryScenarios {
         boolean lagging = run.seed() % 2 == 0;
         Map<NetworkHost, Runnable> boot = new LinkedHashMap<>();
         Stream.concat(testbed.brokerHosts().stream(), testbed.serviceHosts().stream())
-                .forEach(host -> boot.put(host, testbed.part(host.name())::start));
+                .forEach(host -> boot.put(host, testbed.component(host.name())::start));
         run.fleet()
                 .plan()
                 .members()
@@ -126,7 +126,7 @@ final class RecoveryScenarios {
             writeBeyondMaximumLag(run);
         }
         run.kill(order);
-        testbed.cuts().heal();
+        testbed.partitions().heal();
 
         SplittableRandom random = new SplittableRandom(run.seed());
         Collections.shuffle(order, random);
@@ -156,7 +156,7 @@ final class RecoveryScenarios {
         Optional<Phase.Halted> halted = halt(run, cluster);
         if (halted.isPresent()) {
             checkInstructions(cluster, halted.get());
-            run.failover().ask(cluster.name(), new Request.AcceptLoss(null));
+            run.failover().submit(cluster.name(), new Request.AcceptLoss(null));
             cluster.testbed().note("an operator ran accept-loss");
         }
         cluster.testbed().awaitWrites();
@@ -166,10 +166,10 @@ final class RecoveryScenarios {
     /// Cuts the standbys off from the primary, writes more WAL than `maximum-lag`, and commits a marker table.
     private static void writeBeyondMaximumLag(OutageRun run) {
         Testbed testbed = run.testbed();
-        Servers servers = run.fleet().servers();
+        ServerClient servers = run.fleet().servers();
         servers.execute(testbed.primary(), Secrets.APP, List.of("DROP TABLE IF EXISTS lag_marker"));
         run.hold(Duration.ofMillis(500));
-        testbed.cuts()
+        testbed.partitions()
                 .between(
                         testbed.netHost(testbed.primary()),
                         testbed.standbys().stream().map(testbed::netHost).toList());
@@ -200,7 +200,7 @@ final class RecoveryScenarios {
     }
 
     private static boolean isWritable(WatchedCluster cluster) {
-        return cluster.testbed().cluster().nodes().stream().anyMatch(cluster.testbed()::isWritten);
+        return cluster.testbed().cluster().nodes().stream().anyMatch(cluster.testbed()::hasRecentWrites);
     }
 
     private static Optional<Phase.Halted> halt(OutageRun run, WatchedCluster cluster) {

@@ -35,12 +35,12 @@ final class RollingUpgrade {
     private static void upgrade(OutageRun run) {
         run.fleet().installCurrentVersion();
         for (ServiceInstance instance : run.fleet().plan().failovers()) {
-            FleetComponent service = run.testbed().part(instance.name());
+            FleetComponent service = run.testbed().component(instance.name());
             service.stop();
             service.start();
             run.poll(
                     instance.name() + " to become ready",
-                    new ReadinessProbe(instance, run.fleet().login())::holds);
+                    new ReadinessProbe(instance, run.fleet().login())::isReady);
         }
         run.hold(OBSERVATION);
         SplittableRandom random = new SplittableRandom(run.seed());
@@ -71,13 +71,13 @@ final class RollingUpgrade {
         if (cluster.testbed().cluster().witnesses().contains(node)) {
             // a witness has no guard that could reload it
             host.guard().ifPresent(agent -> agent.send(Signal.TERM));
-            run.poll("the old agent of " + node.label() + " to exit", () -> !host.guardRuns());
+            run.poll("the old agent of " + node.label() + " to exit", () -> !host.isGuardRunning());
             host.start();
         } else {
             host.reload();
             run.poll(
                     "a new agent on " + node.label(),
-                    () -> host.agentRuns() && !host.agent().equals(old));
+                    () -> host.isAgentRunning() && !host.agent().equals(old));
         }
         run.hold(OBSERVATION);
     }
@@ -88,10 +88,10 @@ final class RollingUpgrade {
         Testbed testbed = cluster.testbed();
         awaitArmed(run, cluster);
         cluster.expect(Expectation.failover(Expectation.Loss.UNRECEIVED, Duration.ZERO));
-        testbed.cuts().isolate(testbed.netHost(cluster.primary()));
+        testbed.partitions().isolate(testbed.netHost(cluster.primary()));
         testbed.awaitSuccessorOf(cluster.primary());
         run.hold(OBSERVATION);
-        testbed.cuts().heal();
+        testbed.partitions().heal();
         awaitArmed(run, cluster);
     }
 
@@ -101,7 +101,7 @@ final class RollingUpgrade {
                 new ClusterPlan(cluster.name(), cluster.testbed().cluster().nodes(), List.of());
         run.poll(
                 "every standby of " + cluster.name() + " to stream",
-                () -> run.fleet().servers().isWhole(servers));
+                () -> run.fleet().servers().isFullyStreaming(servers));
         run.failover().rearm(servers);
     }
 }

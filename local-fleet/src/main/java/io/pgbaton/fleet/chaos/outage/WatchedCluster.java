@@ -2,7 +2,7 @@ package io.pgbaton.fleet.chaos.outage;
 
 import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.chaos.ClientImpact;
-import io.pgbaton.fleet.chaos.ClientWatch;
+import io.pgbaton.fleet.chaos.ClientObserver;
 import io.pgbaton.fleet.chaos.Expectation;
 import io.pgbaton.fleet.chaos.HostFleet;
 import io.pgbaton.fleet.chaos.ScenarioResult;
@@ -24,7 +24,7 @@ final class WatchedCluster implements AutoCloseable {
     /// Resolves gaps to 10 ms and leaves a small machine enough CPU for the fleet.
     private static final int ROWS_PER_SECOND = 100;
 
-    private final ClientWatch clients;
+    private final ClientObserver clients;
     private final Testbed testbed;
     private final PostgresProcesses server;
     private final Optional<Long> initialPostmaster;
@@ -37,7 +37,7 @@ final class WatchedCluster implements AutoCloseable {
         this.server = hosts.fleet().data(primary).processes();
         this.initialPostmaster = server.postmaster();
         this.clients =
-                ClientWatch.start(hosts.fleet(), cluster, CONNECT_TIMEOUT, ClientWatch.on(hosts), ROWS_PER_SECOND);
+                ClientObserver.start(hosts.fleet(), cluster, CONNECT_TIMEOUT, ClientObserver.on(hosts), ROWS_PER_SECOND);
         this.testbed = new Testbed(hosts, clients.writer(), shortened, primary);
     }
 
@@ -89,14 +89,14 @@ final class WatchedCluster implements AutoCloseable {
         if (expectation.equals(UNDISTURBED)) {
             checkPrimaryKeptRunning();
         }
-        ClientImpact figures = clients.impact(recoveryMillis);
-        broken.addAll(expectation.broken(figures));
-        late.addAll(expectation.late(figures));
+        ClientImpact impact = clients.impact(recoveryMillis);
+        broken.addAll(expectation.broken(impact));
+        late.addAll(expectation.late(impact));
         return new ScenarioResult(
                 0,
                 scenario.name() + "/" + name(),
                 scenario.title() + " (" + topology() + ")",
-                figures,
+                impact,
                 testbed.notes(),
                 broken,
                 late,

@@ -32,7 +32,7 @@ final class ZoneScenarios {
                 new OutageScenario(
                         "zone-cut-off",
                         "a zone with a broker, a failover service and a standby is cut off silently",
-                        run -> loseStandbys(run, run.testbed().cuts()::separate)),
+                        run -> loseStandbys(run, run.testbed().partitions()::separate)),
                 new OutageScenario(
                         "primary-zone-killed",
                         "a zone with a broker, a failover service and the primary is killed",
@@ -40,7 +40,7 @@ final class ZoneScenarios {
                 new OutageScenario(
                         "primary-zone-cut-off",
                         "a zone with a broker, a failover service and the primary is cut off silently",
-                        run -> losePrimaries(run, run.testbed().cuts()::separate)));
+                        run -> losePrimaries(run, run.testbed().partitions()::separate)));
     }
 
     private static void losePrimaryHost(OutageRun run) {

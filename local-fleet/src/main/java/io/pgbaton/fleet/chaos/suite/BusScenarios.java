@@ -1,7 +1,7 @@
 package io.pgbaton.fleet.chaos.suite;
 
 import io.pgbaton.contracts.decision.Phase;
-import io.pgbaton.fleet.chaos.BusTools;
+import io.pgbaton.fleet.chaos.KafkaFaults;
 import io.pgbaton.fleet.chaos.Expectation;
 import io.pgbaton.fleet.chaos.Scenario;
 import io.pgbaton.fleet.chaos.Testbed;
@@ -21,14 +21,14 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /// Scenarios in which Kafka or the failover service crashes, freezes or receives bad records.
-final class BusScenarios {
+final class KafkaFaultScenarios {
 
     private static final Duration LEASE = Duration.ofSeconds(3);
-    private static final Duration NO_GAP = Duration.ofSeconds(1);
-    private static final Duration QUIET = Duration.ofSeconds(10);
-    private static final Duration BRIEFLY = Duration.ofSeconds(5);
+    private static final Duration MAX_NORMAL_GAP = Duration.ofSeconds(1);
+    private static final Duration SETTLE_TIME = Duration.ofSeconds(10);
+    private static final Duration SHORT_WAIT = Duration.ofSeconds(5);
 
-    private BusScenarios() {}
+    private KafkaFaultScenarios() {}
 
     static List<Scenario> all() {
         return List.of(
@@ -36,12 +36,12 @@ final class BusScenarios {
                         12,
                         "kafka-gone",
                         "all brokers are killed and restarted",
-                        Expectation.noFailover(NO_GAP),
+                        Expectation.noFailover(MAX_NORMAL_GAP),
                         testbed -> {
                             testbed.brokers().forEach(FleetComponent::kill);
                             testbed.hold(Duration.ofMinutes(5), Duration.ofSeconds(12));
                             testbed.brokers().forEach(FleetComponent::start);
-                            testbed.hold(Duration.ofSeconds(30), QUIET);
+                            testbed.hold(Duration.ofSeconds(30), SETTLE_TIME);
                         }),
                 new Scenario(
                         13,
@@ -50,14 +50,14 @@ final class BusScenarios {
                         Expectation.failover(Expectation.Loss.UNRECEIVED, Duration.ZERO),
                         testbed -> {
                             testbed.brokers().forEach(FleetComponent::kill);
-                            testbed.hold(QUIET, BRIEFLY);
+                            testbed.hold(SETTLE_TIME, SHORT_WAIT);
                             testbed.powerOff(testbed.primary());
-                            testbed.hold(QUIET, BRIEFLY);
+                            testbed.hold(SETTLE_TIME, SHORT_WAIT);
                             testbed.brokers().forEach(FleetComponent::start);
                             testbed.awaitSuccessorOf(testbed.primary());
                         }),
-                serviceKilled("service-killed-freezing", "during the freeze", BusScenarios::stopInElection),
-                serviceKilled("service-killed-promoting", "during the promotion", BusScenarios::stopInPromotion),
+                serviceKilled("service-killed-freezing", "during the freeze", KafkaFaultScenarios::stallElection),
+                serviceKilled("service-killed-promoting", "during the promotion", KafkaFaultScenarios::awaitPromotion),
                 new Scenario(
                         17,
                         "service-zombie",
@@ -65,7 +65,7 @@ final class BusScenarios {
                         Expectation.failover(Expectation.Loss.NONE, Duration.ZERO),
                         testbed -> {
                             FleetComponent service = service(testbed);
-                            testbed.bus()
+                            testbed.kafka()
                                     .awaitPhase(
                                             Phase.Freezing.class,
                                             () -> testbed.host(testbed.primary())
@@ -80,31 +80,31 @@ final class BusScenarios {
                         19,
                         "decisions-replayed",
                         "all decisions, including promotions, are replayed",
-                        Expectation.noFailover(NO_GAP),
+                        Expectation.noFailover(MAX_NORMAL_GAP),
                         testbed -> {
-                            testbed.bus().replayDecisions();
-                            testbed.hold(Duration.ofSeconds(30), QUIET);
+                            testbed.kafka().replayDecisions();
+                            testbed.hold(Duration.ofSeconds(30), SETTLE_TIME);
                         }),
                 new Scenario(
                         20,
                         "all-read-again",
                         "the service and the agents restart and reread the decision log",
-                        Expectation.noFailover(NO_GAP),
-                        BusScenarios::readAgain),
+                        Expectation.noFailover(MAX_NORMAL_GAP),
+                        KafkaFaultScenarios::restartAndReplay),
                 new Scenario(
                         20,
                         "decisions-lost",
                         "the decision log is truncated, the standbys' agents restart, and the postmaster is killed",
                         Expectation.failover(Expectation.Loss.NONE, LEASE.plusSeconds(1)),
-                        BusScenarios::logLost),
+                        KafkaFaultScenarios::loseDecisionLog),
                 new Scenario(
                         22,
                         "poison",
                         "malformed records are written to every topic, then the postmaster is killed",
                         Expectation.failover(Expectation.Loss.NONE, LEASE.plusSeconds(1)),
                         testbed -> {
-                            testbed.bus().poison();
-                            testbed.hold(BRIEFLY, Duration.ofSeconds(2));
+                            testbed.kafka().poison();
+                            testbed.hold(SHORT_WAIT, Duration.ofSeconds(2));
                             testbed.host(testbed.primary()).kill(FaultTarget.POSTMASTER);
                             testbed.awaitSuccessorOf(testbed.primary());
                         }),
@@ -114,15 +114,15 @@ final class BusScenarios {
                         "the partition count of every topic is doubled, then the postmaster is killed",
                         Expectation.failover(Expectation.Loss.NONE, LEASE.plusSeconds(1)),
                         testbed -> {
-                            testbed.bus().doublePartitions();
-                            testbed.hold(QUIET, BRIEFLY);
+                            testbed.kafka().doublePartitions();
+                            testbed.hold(SETTLE_TIME, SHORT_WAIT);
                             testbed.host(testbed.primary()).kill(FaultTarget.POSTMASTER);
                             testbed.awaitSuccessorOf(testbed.primary());
                         }));
     }
 
     /// Returns the scenarios that require three brokers, one of which leads the decision log.
-    static List<Scenario> ofThreeBrokers() {
+    static List<Scenario> withThreeBrokers() {
         return List.of(
                 broker(14, "broker-killed", "the broker that leads the decision log is killed during a failover", false),
                 broker(15, "broker-stopped", "the broker that leads the decision log is frozen during a failover", true));
@@ -131,9 +131,9 @@ final class BusScenarios {
     private static Scenario broker(int number, String name, String title, boolean freeze) {
         return new Scenario(
                 number, name, title, Expectation.failover(Expectation.Loss.NONE, Duration.ofSeconds(30)), testbed -> {
-                    BusTools bus = testbed.bus();
+                    KafkaFaults kafka = testbed.kafka();
                     FleetComponent leader =
-                            testbed.part(Fleet.brokerName(bus.leaderOfDecisions(bus.partitionOfDecisions())));
+                            testbed.component(Fleet.brokerName(kafka.leaderOfDecisions(kafka.partitionOfDecisions())));
                     testbed.host(testbed.primary()).kill(FaultTarget.POSTMASTER);
                     if (freeze) {
                         leader.hang();
@@ -144,7 +144,7 @@ final class BusScenarios {
                 });
     }
 
-    private static Scenario serviceKilled(String name, String when, Consumer<Testbed> until) {
+    private static Scenario serviceKilled(String name, String when, Consumer<Testbed> reachPhase) {
         return new Scenario(
                 16,
                 name,
@@ -152,70 +152,70 @@ final class BusScenarios {
                 Expectation.failover(Expectation.Loss.NONE, Duration.ZERO),
                 testbed -> {
                     FleetComponent service = service(testbed);
-                    until.accept(testbed);
+                    reachPhase.accept(testbed);
                     service.kill();
-                    testbed.cuts().heal();
-                    testbed.hold(BRIEFLY, Duration.ofSeconds(2));
+                    testbed.partitions().heal();
+                    testbed.hold(SHORT_WAIT, Duration.ofSeconds(2));
                     service.start();
                     testbed.awaitSuccessorOf(testbed.primary());
                 });
     }
 
     /// Returns the scenarios that require a second failover service, because the first one stays down.
-    static List<Scenario> ofTwoServices() {
+    static List<Scenario> withTwoServices() {
         return List.of(
-                serviceReplaced("service-killed-freezing-other", "during the freeze", BusScenarios::stopInElection),
-                serviceReplaced("service-killed-promoting-other", "during the promotion", BusScenarios::stopInPromotion),
+                serviceReplaced("service-killed-freezing-other", "during the freeze", KafkaFaultScenarios::stallElection),
+                serviceReplaced("service-killed-promoting-other", "during the promotion", KafkaFaultScenarios::awaitPromotion),
                 new Scenario(
                         18,
                         "two-owners",
                         "the failover service is frozen during an election, another takes over, and the first resumes",
                         Expectation.failover(Expectation.Loss.NONE, Duration.ZERO),
-                        BusScenarios::twoOwners));
+                        KafkaFaultScenarios::twoOwners));
     }
 
     private static void twoOwners(Testbed testbed) {
-        FleetComponent deciding = service(testbed);
-        stopInElection(testbed);
-        deciding.hang();
-        testbed.cuts().heal();
+        FleetComponent owner = service(testbed);
+        stallElection(testbed);
+        owner.hang();
+        testbed.partitions().heal();
         testbed.awaitSuccessorOf(testbed.primary());
-        deciding.resume();
-        testbed.hold(Duration.ofSeconds(30), QUIET);
+        owner.resume();
+        testbed.hold(Duration.ofSeconds(30), SETTLE_TIME);
     }
 
-    private static Scenario serviceReplaced(String name, String when, Consumer<Testbed> until) {
+    private static Scenario serviceReplaced(String name, String when, Consumer<Testbed> reachPhase) {
         return new Scenario(
                 16,
                 name,
                 "the failover service is killed " + when + ", and another takes over",
                 Expectation.failover(Expectation.Loss.NONE, Duration.ZERO),
                 testbed -> {
-                    FleetComponent deciding = service(testbed);
-                    until.accept(testbed);
-                    deciding.kill();
-                    testbed.cuts().heal();
+                    FleetComponent owner = service(testbed);
+                    reachPhase.accept(testbed);
+                    owner.kill();
+                    testbed.partitions().heal();
                     testbed.awaitSuccessorOf(testbed.primary());
                 });
     }
 
     /// Starts an election that cannot proceed, because the standbys are cut off from Kafka.
-    private static void stopInElection(Testbed testbed) {
-        testbed.bus().awaitPhase(Phase.Freezing.class, () -> {
-            testbed.standbys().forEach(node -> testbed.cuts().between(testbed.netHost(node), testbed.brokerHosts()));
+    private static void stallElection(Testbed testbed) {
+        testbed.kafka().awaitPhase(Phase.Freezing.class, () -> {
+            testbed.standbys().forEach(node -> testbed.partitions().between(testbed.netHost(node), testbed.brokerHosts()));
             testbed.host(testbed.primary()).kill(FaultTarget.POSTMASTER);
         });
     }
 
-    private static void stopInPromotion(Testbed testbed) {
-        testbed.bus()
+    private static void awaitPromotion(Testbed testbed) {
+        testbed.kafka()
                 .awaitPhase(
                         Phase.Promoting.class,
                         () -> testbed.host(testbed.primary()).kill(FaultTarget.POSTMASTER));
     }
 
     /// Restarts the service before the agents, so that no failover is triggered.
-    private static void readAgain(Testbed testbed) {
+    private static void restartAndReplay(Testbed testbed) {
         FleetComponent service = service(testbed);
         service.kill();
         service.start();
@@ -235,7 +235,7 @@ final class BusScenarios {
         before.forEach((node, times) -> testbed.await(
                 "the agent of " + node.label() + " to read the decision log",
                 () -> timesCaughtUp(testbed, node) > times));
-        testbed.hold(Duration.ofSeconds(30), QUIET);
+        testbed.hold(Duration.ofSeconds(30), SETTLE_TIME);
     }
 
     private static long timesCaughtUp(Testbed testbed, NodePlan node) {
@@ -248,8 +248,8 @@ final class BusScenarios {
     }
 
     /// An agent that starts with an empty decision log must request the view before it can take over (rule O5).
-    private static void logLost(Testbed testbed) {
-        testbed.bus().truncateDecisions();
+    private static void loseDecisionLog(Testbed testbed) {
+        testbed.kafka().truncateDecisions();
         restartStandbysAgents(testbed);
         testbed.host(testbed.primary()).kill(FaultTarget.POSTMASTER);
         testbed.awaitSuccessorOf(testbed.primary());

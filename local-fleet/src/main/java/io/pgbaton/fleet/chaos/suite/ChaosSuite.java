@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// fleet.
 public final class ChaosSuite {
 
-    private final ConsoleOutput terminal;
+    private final ConsoleOutput console;
     private final Options options;
 
     /// Options of a run.
@@ -35,8 +35,8 @@ public final class ChaosSuite {
     /// @param secured whether to use production security settings
     public record Options(boolean shortened, String agentSettings, Optional<Path> logs, boolean secured) {}
 
-    public ChaosSuite(ConsoleOutput terminal, Options options) {
-        this.terminal = terminal;
+    public ChaosSuite(ConsoleOutput console, Options options) {
+        this.console = console;
         this.options = options;
     }
 
@@ -45,10 +45,10 @@ public final class ChaosSuite {
         return Stream.of(
                         ServerScenarios.all(),
                         NetworkScenarios.all(),
-                        ReturnScenarios.all(),
-                        BusScenarios.all(),
-                        BusScenarios.ofTwoServices(),
-                        BusScenarios.ofThreeBrokers(),
+                        RejoinScenarios.all(),
+                        KafkaFaultScenarios.all(),
+                        KafkaFaultScenarios.withTwoServices(),
+                        KafkaFaultScenarios.withThreeBrokers(),
                         DiskScenarios.all(),
                         ClockScenarios.all(),
                         SwitchoverScenarios.all(),
@@ -72,56 +72,56 @@ public final class ChaosSuite {
     }
 
     /// Runs each scenario `repeat` times and passes each result to `listener`.
-    public void play(List<Scenario> scenarios, int repeat, Consumer<ScenarioResult> audience) {
-        HostFleet.visit((network, root) -> play(network, root, repeated(scenarios, repeat), audience));
+    public void run(List<Scenario> scenarios, int repeat, Consumer<ScenarioResult> listener) {
+        HostFleet.withHosts((network, root) -> run(network, root, repeated(scenarios, repeat), listener));
     }
 
-    private void play(Network network, Path root, List<Scenario> wanted, Consumer<ScenarioResult> audience) {
+    private void run(Network network, Path root, List<Scenario> selected, Consumer<ScenarioResult> listener) {
         boolean poolers = PgBouncer.program().isPresent();
         if (!poolers) {
-            skip(only(wanted, ChaosSuite::wantsPooler), audience).accept("PgBouncer is not installed");
+            skip(filter(selected, ChaosSuite::needsPooler), listener).accept("PgBouncer is not installed");
         }
-        play(
+        run(
                 network,
                 root,
                 shape(1, 1),
-                only(wanted, scenario -> isUsual(scenario) && (poolers || !wantsPooler(scenario))),
-                audience);
-        play(network, root, shape(1, 2), only(wanted, ChaosSuite::wantsServices), audience);
-        play(network, root, shape(3, 1), only(wanted, ChaosSuite::wantsBrokers), audience);
-        List<Scenario> withDisks = only(wanted, ChaosSuite::wantsDisks);
+                filter(selected, scenario -> runsOnDefaultFleet(scenario) && (poolers || !needsPooler(scenario))),
+                listener);
+        run(network, root, shape(1, 2), filter(selected, ChaosSuite::needsTwoServices), listener);
+        run(network, root, shape(3, 1), filter(selected, ChaosSuite::needsThreeBrokers), listener);
+        List<Scenario> withDisks = filter(selected, ChaosSuite::needsDisks);
         Disk.missing()
                 .ifPresentOrElse(
-                        skip(withDisks, audience),
-                        () -> play(network, root, shape(1, 1, HostFleet.Own.DISK), withDisks, audience));
-        List<Scenario> withClocks = only(wanted, ChaosSuite::wantsClocks);
+                        skip(withDisks, listener),
+                        () -> run(network, root, shape(1, 1, HostFleet.Isolation.DISK), withDisks, listener));
+        List<Scenario> withClocks = filter(selected, ChaosSuite::needsClocks);
         WallClock.missing()
                 .ifPresentOrElse(
-                        skip(withClocks, audience),
-                        () -> play(network, root, shape(1, 1, HostFleet.Own.CLOCK), withClocks, audience));
+                        skip(withClocks, listener),
+                        () -> run(network, root, shape(1, 1, HostFleet.Isolation.CLOCK), withClocks, listener));
     }
 
-    private static Consumer<String> skip(List<Scenario> scenarios, Consumer<ScenarioResult> audience) {
-        return why -> scenarios.forEach(scenario -> audience.accept(ScenarioResult.skipped(scenario, why)));
+    private static Consumer<String> skip(List<Scenario> scenarios, Consumer<ScenarioResult> listener) {
+        return reason -> scenarios.forEach(scenario -> listener.accept(ScenarioResult.skipped(scenario, reason)));
     }
 
-    private void play(
+    private void run(
             Network network,
             Path root,
             HostFleet.Shape shape,
             List<Scenario> scenarios,
-            Consumer<ScenarioResult> audience) {
+            Consumer<ScenarioResult> listener) {
         @Nullable HostFleet fleet = null;
         try {
             for (Scenario scenario : scenarios) {
                 if (fleet == null) {
-                    fleet = HostFleet.on(network, root.resolve("fleet"), shape, terminal.aside());
+                    fleet = HostFleet.on(network, root.resolve("fleet"), shape, console.stderr());
                 }
-                ScenarioResult outcome = new ScenarioRunner(fleet, options.shortened()).play(scenario);
-                audience.accept(outcome);
+                ScenarioResult outcome = new ScenarioRunner(fleet, options.shortened()).run(scenario);
+                listener.accept(outcome);
                 if (!outcome.broken().isEmpty() || !outcome.late().isEmpty()) {
-                    HostFleet broken = fleet;
-                    options.logs().ifPresent(logs -> broken.keepLogs(logs.resolve(scenario.name())));
+                    HostFleet failedFleet = fleet;
+                    options.logs().ifPresent(logs -> failedFleet.copyLogs(logs.resolve(scenario.name())));
                 }
                 if (!fleet.isUsable()) {
                     fleet.close();
@@ -139,35 +139,35 @@ public final class ChaosSuite {
                 .toList();
     }
 
-    private HostFleet.Shape shape(int brokers, int failoverServices, HostFleet.Own... own) {
+    private HostFleet.Shape shape(int brokers, int failoverServices, HostFleet.Isolation... own) {
         return new HostFleet.Shape(brokers, failoverServices, Set.of(own), options.agentSettings(), options.secured());
     }
 
-    private static List<Scenario> only(List<Scenario> scenarios, Predicate<Scenario> which) {
-        return scenarios.stream().filter(which).toList();
+    private static List<Scenario> filter(List<Scenario> scenarios, Predicate<Scenario> predicate) {
+        return scenarios.stream().filter(predicate).toList();
     }
 
-    private static boolean isUsual(Scenario scenario) {
-        return !wantsBrokers(scenario) && !wantsServices(scenario) && !wantsDisks(scenario) && !wantsClocks(scenario);
+    private static boolean runsOnDefaultFleet(Scenario scenario) {
+        return !needsThreeBrokers(scenario) && !needsTwoServices(scenario) && !needsDisks(scenario) && !needsClocks(scenario);
     }
 
-    private static boolean wantsPooler(Scenario scenario) {
-        return isOneOf(SwitchoverScenarios.ofPoolers(), scenario);
+    private static boolean needsPooler(Scenario scenario) {
+        return isOneOf(SwitchoverScenarios.withPooler(), scenario);
     }
 
-    private static boolean wantsServices(Scenario scenario) {
-        return isOneOf(BusScenarios.ofTwoServices(), scenario);
+    private static boolean needsTwoServices(Scenario scenario) {
+        return isOneOf(KafkaFaultScenarios.withTwoServices(), scenario);
     }
 
-    private static boolean wantsBrokers(Scenario scenario) {
-        return isOneOf(BusScenarios.ofThreeBrokers(), scenario);
+    private static boolean needsThreeBrokers(Scenario scenario) {
+        return isOneOf(KafkaFaultScenarios.withThreeBrokers(), scenario);
     }
 
-    private static boolean wantsDisks(Scenario scenario) {
+    private static boolean needsDisks(Scenario scenario) {
         return isOneOf(DiskScenarios.all(), scenario);
     }
 
-    private static boolean wantsClocks(Scenario scenario) {
+    private static boolean needsClocks(Scenario scenario) {
         return isOneOf(ClockScenarios.all(), scenario);
     }
 

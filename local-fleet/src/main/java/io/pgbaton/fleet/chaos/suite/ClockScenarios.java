@@ -28,7 +28,7 @@ final class ClockScenarios {
                         testbed -> {
                             jumpInTurn(testbed, HOUR);
                             jumpInTurn(testbed, HOUR.negated());
-                            testbed.rightClocks();
+                            testbed.resetClocks();
                             hold(testbed);
                         }),
                 new Scenario(
@@ -49,13 +49,13 @@ final class ClockScenarios {
     }
 
     /// Shifts the clocks one at a time: the primary, the standbys, the brokers, then the services.
-    private static void jumpInTurn(Testbed testbed, Duration wrong) {
+    private static void jumpInTurn(Testbed testbed, Duration offset) {
         Stream<NetworkHost> nodes = Stream.concat(Stream.of(testbed.primary()), testbed.standbys().stream())
                 .map(testbed::netHost);
         Stream.of(nodes, testbed.brokerHosts().stream(), testbed.serviceHosts().stream())
                 .flatMap(hosts -> hosts)
                 .forEach(host -> {
-                    testbed.clock(host).jump(wrong);
+                    testbed.clock(host).jump(offset);
                     hold(testbed);
                 });
     }

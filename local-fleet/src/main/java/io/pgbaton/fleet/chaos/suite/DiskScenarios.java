@@ -12,7 +12,7 @@ import java.util.List;
 final class DiskScenarios {
 
     /// More than the number of WAL segments that a server may have preallocated.
-    private static final int MOST_SEGMENTS = 40;
+    private static final int MAX_SEGMENTS = 40;
 
     private DiskScenarios() {}
 
@@ -25,7 +25,7 @@ final class DiskScenarios {
                         Expectation.failover(Expectation.Loss.NONE, Duration.ZERO),
                         testbed -> {
                             testbed.disk().fill();
-                            useUpLog(testbed);
+                            exhaustWalSpace(testbed);
                             testbed.awaitSuccessorOf(testbed.primary());
                             testbed.disk().empty();
                         }),
@@ -46,8 +46,8 @@ final class DiskScenarios {
     }
 
     /// Switches WAL segments until the disk has no space for another.
-    private static void useUpLog(Testbed testbed) {
-        for (int segment = 0; segment < MOST_SEGMENTS; segment++) {
+    private static void exhaustWalSpace(Testbed testbed) {
+        for (int segment = 0; segment < MAX_SEGMENTS; segment++) {
             try {
                 testbed.fleet().servers().execute(testbed.primary(), Secrets.APP, List.of("SELECT pg_switch_wal()"));
                 testbed.hold(Duration.ofMillis(50), Duration.ofMillis(50));

@@ -12,7 +12,7 @@ import java.util.List;
 final class NetworkScenarios {
 
     private static final Duration LEASE = Duration.ofSeconds(3);
-    private static final Duration NO_GAP = Duration.ofSeconds(1);
+    private static final Duration MAX_NORMAL_GAP = Duration.ofSeconds(1);
 
     private NetworkScenarios() {}
 
@@ -23,9 +23,9 @@ final class NetworkScenarios {
                         "primary-isolated",
                         "the primary's host is isolated and then reconnected",
                         Expectation.failover(Expectation.Loss.UNRECEIVED, LEASE.plusSeconds(1))
-                                .backWithin(Duration.ofSeconds(15)),
+                                .recoversWithin(Duration.ofSeconds(15)),
                         testbed -> {
-                            testbed.cuts().isolate(testbed.netHost(testbed.primary()));
+                            testbed.partitions().isolate(testbed.netHost(testbed.primary()));
                             testbed.awaitSuccessorOf(testbed.primary());
                             testbed.hold(Duration.ofSeconds(60), Duration.ofSeconds(8));
                         }),
@@ -33,11 +33,11 @@ final class NetworkScenarios {
                         8,
                         "primary-without-kafka",
                         "the primary's host is cut off from Kafka only",
-                        Expectation.noFailover(NO_GAP),
+                        Expectation.noFailover(MAX_NORMAL_GAP),
                         testbed -> {
-                            testbed.cuts().between(testbed.netHost(testbed.primary()), testbed.brokerHosts());
+                            testbed.partitions().between(testbed.netHost(testbed.primary()), testbed.brokerHosts());
                             testbed.hold(Duration.ofSeconds(60), Duration.ofSeconds(10));
-                            testbed.cuts().heal();
+                            testbed.partitions().heal();
                             testbed.hold(Duration.ofSeconds(15), Duration.ofSeconds(5));
                         }),
                 new Scenario(
@@ -48,7 +48,7 @@ final class NetworkScenarios {
                         testbed -> {
                             List<NetworkHost> others = new ArrayList<>(testbed.nodeHosts());
                             others.add(testbed.clientHost());
-                            testbed.cuts().between(testbed.netHost(testbed.primary()), others);
+                            testbed.partitions().between(testbed.netHost(testbed.primary()), others);
                             testbed.hold(Duration.ofSeconds(60), Duration.ofSeconds(10));
                         }),
                 asymmetric("primary-unheard", "all packets from the primary's host are dropped", true),
@@ -60,11 +60,11 @@ final class NetworkScenarios {
                         Expectation.noFailover(Duration.ZERO),
                         Duration.ofSeconds(4),
                         testbed -> {
-                            testbed.slowDown(Duration.ofMillis(200));
-                            testbed.cuts().lose(10);
+                            testbed.addLatency(Duration.ofMillis(200));
+                            testbed.partitions().setPacketLoss(10);
                             testbed.hold(Duration.ofMinutes(5), Duration.ofSeconds(20));
-                            testbed.speedUp();
-                            testbed.cuts().lose(0);
+                            testbed.removeLatency();
+                            testbed.partitions().setPacketLoss(0);
                             testbed.hold(Duration.ofSeconds(10), Duration.ofSeconds(4));
                         }),
                 new Scenario(
@@ -75,18 +75,18 @@ final class NetworkScenarios {
                         NetworkScenarios::flap));
     }
 
-    private static Scenario asymmetric(String name, String title, boolean unheard) {
+    private static Scenario asymmetric(String name, String title, boolean dropOutgoing) {
         return new Scenario(10, name, title, Expectation.atMostOneFailover(), testbed -> {
             NetworkHost primary = testbed.netHost(testbed.primary());
             List<NetworkHost> others = new ArrayList<>(testbed.nodeHosts());
             others.addAll(testbed.brokerHosts());
             others.add(testbed.clientHost());
-            if (unheard) {
-                testbed.cuts().oneWay(primary, others);
+            if (dropOutgoing) {
+                testbed.partitions().oneWay(primary, others);
             } else {
                 others.stream()
                         .filter(other -> !other.equals(primary))
-                        .forEach(other -> testbed.cuts().oneWay(other, List.of(primary)));
+                        .forEach(other -> testbed.partitions().oneWay(other, List.of(primary)));
             }
             testbed.hold(Duration.ofSeconds(60), Duration.ofSeconds(10));
         });
@@ -95,9 +95,9 @@ final class NetworkScenarios {
     /// Each outage is shorter than the lease.
     private static void flap(Testbed testbed) {
         for (int flap = 0; flap < 20; flap++) {
-            testbed.cuts().isolate(testbed.netHost(testbed.primary()));
+            testbed.partitions().isolate(testbed.netHost(testbed.primary()));
             testbed.hold(Duration.ofSeconds(1), Duration.ofMillis(500));
-            testbed.cuts().heal();
+            testbed.partitions().heal();
             testbed.hold(Duration.ofSeconds(2), Duration.ofMillis(500));
         }
         testbed.awaitWrites();

@@ -15,18 +15,18 @@ import io.pgbaton.fleet.plan.NodePlan;
 import io.pgbaton.fleet.postgres.SandboxDataDirectory;
 import io.pgbaton.fleet.process.Deadline;
 import io.pgbaton.fleet.process.ExternalCommand;
-import io.pgbaton.fleet.process.Folders;
+import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.programs.PostgresConf;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
 /// Scenarios in which a host returns during an election, without its WAL, or with another cluster's data.
-final class ReturnScenarios {
+final class RejoinScenarios {
 
-    private static final Duration ANSWER = Duration.ofSeconds(5);
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(5);
 
-    private ReturnScenarios() {}
+    private RejoinScenarios() {}
 
     static List<Scenario> all() {
         return List.of(
@@ -36,9 +36,9 @@ final class ReturnScenarios {
                         "the failed primary's host returns during the election",
                         Expectation.atMostOneFailover(),
                         testbed -> {
-                            testbed.bus().awaitPhase(Phase.Freezing.class, () -> testbed.powerOff(testbed.primary()));
+                            testbed.kafka().awaitPhase(Phase.Freezing.class, () -> testbed.powerOff(testbed.primary()));
                             testbed.powerOn(testbed.primary());
-                            testbed.awaitWhole();
+                            testbed.awaitHealthy();
                         }),
                 new Scenario(
                         28,
@@ -48,45 +48,45 @@ final class ReturnScenarios {
                         testbed -> {
                             testbed.powerOff(testbed.primary());
                             testbed.awaitSuccessorOf(testbed.primary());
-                            Path log = data(testbed, testbed.primary()).resolve("pg_wal");
+                            Path walDirectory = data(testbed, testbed.primary()).resolve("pg_wal");
                             ExternalCommand.run(
-                                    Duration.ofSeconds(30), List.of("sh", "-ec", "find '" + log + "' -type f -delete"));
+                                    Duration.ofSeconds(30), List.of("sh", "-ec", "find '" + walDirectory + "' -type f -delete"));
                             testbed.powerOn(testbed.primary());
-                            testbed.awaitWhole();
+                            testbed.awaitHealthy();
                         }),
                 new Scenario(
                         29,
                         "stranger",
                         "a standby's host returns with the data of another cluster",
                         Expectation.noFailover(Duration.ofSeconds(1)),
-                        ReturnScenarios::stranger));
+                        RejoinScenarios::returnWithForeignData));
     }
 
-    private static void stranger(Testbed testbed) {
+    private static void returnWithForeignData(Testbed testbed) {
         NodePlan standby = testbed.standbys().getFirst();
         testbed.powerOff(standby);
         SandboxDataDirectory data = testbed.fleet().data(standby);
-        Folders.delete(data.path());
+        TestDirectories.delete(data.path());
         data.initdb(
                 new SandboxDataDirectory.Superuser(
                         Secrets.SUPERUSER, testbed.fleet().folder().passwordFile()),
                 PostgresConf.settings(testbed.fleet().plan()),
-                PostgresConf.access(testbed.fleet().plan()));
+                PostgresConf.hba(testbed.fleet().plan()));
         testbed.powerOn(standby);
         testbed.hold(Duration.ofSeconds(30), Duration.ofSeconds(10));
         boolean joined = testbed.fleet()
                 .servers()
-                .look(standby)
+                .snapshot(standby)
                 .filter(ServerSnapshot::receiving)
                 .isPresent();
         testbed.powerOff(standby);
-        Folders.delete(data.path());
+        TestDirectories.delete(data.path());
         testbed.powerOn(standby);
         cloneAgain(testbed, standby);
         if (joined) {
             throw new FleetException(standby.label() + " is streaming although it has the data of another cluster");
         }
-        testbed.awaitWhole();
+        testbed.awaitHealthy();
     }
 
     /// Retries until the request is accepted. The service rejects it until it learns that the data directory is
@@ -94,10 +94,10 @@ final class ReturnScenarios {
     private static void cloneAgain(Testbed testbed, NodePlan standby) {
         FailoverApi service = new FailoverApi(testbed.fleet().login());
         testbed.await("the request to clone " + standby.label() + " to be accepted", () -> {
-            RequestStatus asked =
-                    service.ask(standby.cluster(), new Request.CloneStandby(new NodeId(standby.number())));
-            return Deadline.in(ANSWER).await(() -> isAnswered(service.status(asked)))
-                    && service.status(asked).state() != RequestStatus.State.REFUSED;
+            RequestStatus submitted =
+                    service.submit(standby.cluster(), new Request.CloneStandby(new NodeId(standby.number())));
+            return Deadline.in(RESPONSE_TIMEOUT).await(() -> isAnswered(service.status(submitted)))
+                    && service.status(submitted).state() != RequestStatus.State.REFUSED;
         });
     }
 

@@ -20,7 +20,7 @@ final class ServerScenarios {
     private static final Duration LEASE = Duration.ofSeconds(3);
     private static final Duration LEASE_GRACE = Duration.ofSeconds(30);
     private static final Duration HANG_TIMEOUT = Duration.ofSeconds(2);
-    private static final Duration NO_GAP = Duration.ofSeconds(1);
+    private static final Duration MAX_NORMAL_GAP = Duration.ofSeconds(1);
 
     private ServerScenarios() {}
 
@@ -48,7 +48,7 @@ final class ServerScenarios {
                         3,
                         "agent-killed",
                         "the primary's agent is killed",
-                        Expectation.noFailover(NO_GAP),
+                        Expectation.noFailover(MAX_NORMAL_GAP),
                         ServerScenarios::agentKilled),
                 new Scenario(
                         4,
@@ -82,13 +82,13 @@ final class ServerScenarios {
                         "the candidate's host loses power during its promotion",
                         new Expectation(
                                 Expectation.Handovers.ANY, Expectation.Loss.UNRECEIVED, Duration.ZERO, Duration.ZERO),
-                        ServerScenarios::candidateGone));
+                        ServerScenarios::loseCandidate));
     }
 
-    private static Scenario hung(String name, String title, FaultTarget what) {
+    private static Scenario hung(String name, String title, FaultTarget target) {
         return new Scenario(
                 5, name, title, Expectation.failover(Expectation.Loss.NONE, HANG_TIMEOUT.plusMillis(1500)), testbed -> {
-                    testbed.host(testbed.primary()).hang(what);
+                    testbed.host(testbed.primary()).hang(target);
                     testbed.awaitSuccessorOf(testbed.primary());
                 });
     }
@@ -99,10 +99,10 @@ final class ServerScenarios {
         Optional<ProcessId> killed = host.agent();
         host.kill(FaultTarget.AGENT);
         long begin = System.nanoTime();
-        testbed.await("a new agent", () -> host.agentRuns() && !host.agent().equals(killed));
-        long left = leaseEnd(testbed);
-        testbed.await("the lease to be renewed or released", () -> leaseEnd(testbed) != left);
-        if (leaseEnd(testbed) > left) {
+        testbed.await("a new agent", () -> host.isAgentRunning() && !host.agent().equals(killed));
+        long leaseEndAfterRestart = leaseEnd(testbed);
+        testbed.await("the lease to be renewed or released", () -> leaseEnd(testbed) != leaseEndAfterRestart);
+        if (leaseEnd(testbed) > leaseEndAfterRestart) {
             testbed.note("the lease was renewed after " + (System.nanoTime() - begin) / 1_000_000 + " ms");
         }
         testbed.hold(Duration.ofSeconds(30), Duration.ofSeconds(8));
@@ -113,8 +113,8 @@ final class ServerScenarios {
     }
 
     /// Powers off the node that is being promoted, so that the last node takes over.
-    private static void candidateGone(Testbed testbed) {
-        var promoting = testbed.bus().awaitPhase(Phase.Promoting.class, () -> testbed.powerOff(testbed.primary()));
+    private static void loseCandidate(Testbed testbed) {
+        var promoting = testbed.kafka().awaitPhase(Phase.Promoting.class, () -> testbed.powerOff(testbed.primary()));
         NodePlan candidate = testbed.standbys().stream()
                 .filter(node -> promoting.view().isPrimary(new NodeId(node.number())))
                 .findFirst()
@@ -126,7 +126,7 @@ final class ServerScenarios {
                 "writes on the last node",
                 () -> failover.acknowledge(testbed.cluster().name())
                         && testbed.standbys().stream()
-                                .anyMatch(node -> !node.equals(candidate) && testbed.isWritten(node)));
+                                .anyMatch(node -> !node.equals(candidate) && testbed.hasRecentWrites(node)));
         testbed.awaitWrites();
     }
 }

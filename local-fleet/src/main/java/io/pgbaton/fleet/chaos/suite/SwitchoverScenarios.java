@@ -26,12 +26,12 @@ import java.util.stream.Stream;
 public final class SwitchoverScenarios {
 
     /// Covers the slowest shutdown of a primary, the remaining steps, and the restart of a single failover service.
-    private static final Duration LONGEST_GAP = Duration.ofSeconds(20);
+    private static final Duration MAX_GAP = Duration.ofSeconds(20);
 
     /// Longer than the CLI's own timeout.
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration CLI_TIMEOUT = Duration.ofMinutes(2);
 
-    private static final Duration A_WHILE = Duration.ofSeconds(2);
+    private static final Duration RESTART_DELAY = Duration.ofSeconds(2);
     private static final int DONE = 0;
     private static final int FAILED = 18;
     private static final int INCOMPLETE = 22;
@@ -40,13 +40,13 @@ public final class SwitchoverScenarios {
 
     /// Returns the scenarios in the order of the steps that they interrupt.
     public static List<Scenario> all() {
-        return Stream.of(ofPoolers(), whileStopping(), whileElecting(), whilePromoting(), afterwards())
+        return Stream.of(withPooler(), whileStopping(), whileElecting(), whilePromoting(), afterwards())
                 .flatMap(List::stream)
                 .toList();
     }
 
     /// Returns the scenarios that require PgBouncer.
-    static List<Scenario> ofPoolers() {
+    static List<Scenario> withPooler() {
         return List.of(
                 scenario(
                         "pooler-busy", "a transaction stays open in PgBouncer", Expectation.Handovers.NONE, testbed -> {
@@ -55,7 +55,7 @@ public final class SwitchoverScenarios {
                                     Statement statement = client.createStatement()) {
                                 client.setAutoCommit(false);
                                 statement.execute("SELECT txid_current()");
-                                judge(testbed, ask(testbed));
+                                checkExitStatus(testbed, startSwitchover(testbed));
                                 client.commit();
                             } catch (SQLException e) {
                                 throw new FleetException(
@@ -68,84 +68,84 @@ public final class SwitchoverScenarios {
 
     private static List<Scenario> whileStopping() {
         return List.of(
-                struck(
+                faultAt(
                         SwitchoverStep.STOPPING,
                         "agent-killed",
                         "the primary's agent is killed",
                         testbed -> testbed.host(testbed.primary()).kill(FaultTarget.AGENT)),
-                struck(
+                faultAt(
                         SwitchoverStep.STOPPING,
                         "agent-frozen",
                         "the primary's agent is frozen",
                         testbed -> testbed.host(testbed.primary()).hang(FaultTarget.AGENT)),
-                struck(
+                faultAt(
                         SwitchoverStep.STOPPING,
                         "server-killed",
                         "the primary's postmaster is killed",
                         testbed -> testbed.host(testbed.primary()).kill(FaultTarget.POSTMASTER)),
-                struck(
+                faultAt(
                         SwitchoverStep.STOPPING,
                         "server-frozen",
                         "the primary's server is frozen",
                         testbed -> testbed.host(testbed.primary()).hang(FaultTarget.POSTGRES)),
-                gone(
+                hostLossAt(
                         SwitchoverStep.STOPPING,
                         "host-gone",
                         "the primary's host loses power",
                         testbed -> testbed.powerOff(testbed.primary())),
-                gone(
+                hostLossAt(
                         SwitchoverStep.STOPPING,
                         "host-cut-off",
                         "the primary's host is cut off",
-                        testbed -> testbed.cuts().isolate(testbed.netHost(testbed.primary()))),
-                struck(
+                        testbed -> testbed.partitions().isolate(testbed.netHost(testbed.primary()))),
+                faultAt(
                         SwitchoverStep.STOPPING,
                         "target-gone",
                         "the target's host loses power",
                         testbed -> testbed.powerOff(SwitchoverStep.target(testbed))),
-                struck(
+                faultAt(
                         SwitchoverStep.STOPPING,
                         "service-killed",
                         "the failover service is killed and restarted",
                         SwitchoverScenarios::restartService),
-                struck(
+                faultAt(
                         SwitchoverStep.STOPPING,
                         "kafka-gone",
                         "Kafka is killed and restarted",
                         SwitchoverScenarios::restartKafka),
                 scenario("stopping-console-killed", "the CLI is killed", Expectation.Handovers.ONE, testbed -> {
-                    AtomicReference<CliProcess> console = new AtomicReference<>();
-                    SwitchoverStep.STOPPING.strike(
+                    AtomicReference<CliProcess> cli = new AtomicReference<>();
+                    SwitchoverStep.STOPPING.inject(
                             testbed,
-                            () -> console.set(ask(testbed)),
-                            _ -> Objects.requireNonNull(console.get()).kill());
+                            () -> cli.set(startSwitchover(testbed)),
+                            _ -> Objects.requireNonNull(cli.get()).kill());
                     testbed.awaitSuccessorOf(testbed.primary());
                 }));
     }
 
     private static List<Scenario> whileElecting() {
         return List.of(
-                struck(
+                faultAt(
                         SwitchoverStep.ELECTING,
                         "target-killed",
                         "the target's postmaster is killed",
                         testbed -> testbed.host(SwitchoverStep.target(testbed)).kill(FaultTarget.POSTMASTER)),
-                struck(
+                faultAt(
                         SwitchoverStep.ELECTING,
                         "target-gone",
                         "the target's host loses power",
                         testbed -> testbed.powerOff(SwitchoverStep.target(testbed))),
-                gone(
+                hostLossAt(
                         SwitchoverStep.ELECTING,
                         "old-primary-gone",
                         "the old primary's host loses power",
                         testbed -> testbed.powerOff(testbed.primary())),
-                struck(
+                faultAt(
                         SwitchoverStep.ELECTING,
                         "service-killed",
                         "the failover service is killed and restarted",
                         SwitchoverScenarios::restartService),
-                struck(
+                faultAt(
                         SwitchoverStep.ELECTING,
                         "kafka-gone",
                         "Kafka is killed and restarted",
@@ -154,32 +154,32 @@ public final class SwitchoverScenarios {
 
     private static List<Scenario> whilePromoting() {
         return List.of(
-                struck(
+                faultAt(
                         SwitchoverStep.PROMOTING,
                         "target-killed",
                         "the target's postmaster is killed",
                         testbed -> testbed.host(SwitchoverStep.target(testbed)).kill(FaultTarget.POSTMASTER)),
-                struck(
+                faultAt(
                         SwitchoverStep.PROMOTING,
                         "agent-killed",
                         "the target's agent is killed",
                         testbed -> testbed.host(SwitchoverStep.target(testbed)).kill(FaultTarget.AGENT)),
-                gone(
+                hostLossAt(
                         SwitchoverStep.PROMOTING,
                         "target-gone",
                         "the target's host loses power",
                         testbed -> testbed.powerOff(SwitchoverStep.target(testbed))),
-                struck(
+                faultAt(
                         SwitchoverStep.PROMOTING,
                         "sibling-gone",
                         "the other standby's host loses power",
                         testbed -> testbed.powerOff(SwitchoverStep.sibling(testbed))),
-                struck(
+                faultAt(
                         SwitchoverStep.PROMOTING,
                         "service-killed",
                         "the failover service is killed and restarted",
                         SwitchoverScenarios::restartService),
-                struck(
+                faultAt(
                         SwitchoverStep.PROMOTING,
                         "kafka-gone",
                         "Kafka is killed and restarted",
@@ -187,42 +187,42 @@ public final class SwitchoverScenarios {
     }
 
     private static List<Scenario> afterwards() {
-        return List.of(struck(
+        return List.of(faultAt(
                 SwitchoverStep.RETURNING,
                 "agent-killed",
                 "the old primary's agent is killed",
                 testbed -> testbed.host(testbed.primary()).kill(FaultTarget.AGENT)));
     }
 
-    private static Scenario struck(SwitchoverStep when, String name, String title, Consumer<Testbed> blow) {
-        return struck(when, name, title, Expectation.Loss.NONE, blow);
+    private static Scenario faultAt(SwitchoverStep step, String name, String title, Consumer<Testbed> fault) {
+        return faultAt(step, name, title, Expectation.Loss.NONE, fault);
     }
 
     /// Allows the loss of rows that no standby had received when the host failed.
-    private static Scenario gone(SwitchoverStep when, String name, String title, Consumer<Testbed> blow) {
-        return struck(when, name, title, Expectation.Loss.UNRECEIVED, blow);
+    private static Scenario hostLossAt(SwitchoverStep step, String name, String title, Consumer<Testbed> fault) {
+        return faultAt(step, name, title, Expectation.Loss.UNRECEIVED, fault);
     }
 
-    private static Scenario struck(
-            SwitchoverStep when, String name, String title, Expectation.Loss loss, Consumer<Testbed> blow) {
+    private static Scenario faultAt(
+            SwitchoverStep step, String name, String title, Expectation.Loss loss, Consumer<Testbed> fault) {
         return scenario(
-                when.name().toLowerCase(Locale.ROOT) + "-" + name,
+                step.name().toLowerCase(Locale.ROOT) + "-" + name,
                 title,
-                new Expectation(Expectation.Handovers.ANY, loss, LONGEST_GAP, Duration.ZERO),
+                new Expectation(Expectation.Handovers.ANY, loss, MAX_GAP, Duration.ZERO),
                 testbed -> {
-                    AtomicReference<CliProcess> console = new AtomicReference<>();
-                    when.strike(testbed, () -> console.set(ask(testbed)), blow);
-                    judge(testbed, Objects.requireNonNull(console.get()));
+                    AtomicReference<CliProcess> cli = new AtomicReference<>();
+                    step.inject(testbed, () -> cli.set(startSwitchover(testbed)), fault);
+                    checkExitStatus(testbed, Objects.requireNonNull(cli.get()));
                 });
     }
 
-    private static Scenario pooler(String name, String title, Consumer<PgBouncer> blow) {
+    private static Scenario pooler(String name, String title, Consumer<PgBouncer> fault) {
         return scenario(name, title, Expectation.Handovers.AT_MOST_ONE, testbed -> {
             try (PgBouncer pooler = PgBouncer.startOn(testbed.fleet(), SwitchoverStep.sibling(testbed))) {
-                AtomicReference<CliProcess> console = new AtomicReference<>();
-                testbed.bus().awaitPhase(Phase.Stopping.class, () -> console.set(ask(testbed)));
-                blow.accept(pooler);
-                judge(testbed, Objects.requireNonNull(console.get()));
+                AtomicReference<CliProcess> cli = new AtomicReference<>();
+                testbed.kafka().awaitPhase(Phase.Stopping.class, () -> cli.set(startSwitchover(testbed)));
+                fault.accept(pooler);
+                checkExitStatus(testbed, Objects.requireNonNull(cli.get()));
             }
         });
     }
@@ -230,15 +230,15 @@ public final class SwitchoverScenarios {
     private static Scenario scenario(
             String name, String title, Expectation.Handovers handovers, Scenario.Script script) {
         return scenario(
-                name, title, new Expectation(handovers, Expectation.Loss.NONE, LONGEST_GAP, Duration.ZERO), script);
+                name, title, new Expectation(handovers, Expectation.Loss.NONE, MAX_GAP, Duration.ZERO), script);
     }
 
     private static Scenario scenario(String name, String title, Expectation expectation, Scenario.Script script) {
         return new Scenario(0, "switchover-" + name, title, expectation, script);
     }
 
-    private static CliProcess ask(Testbed testbed) {
-        return CliProcess.type(
+    private static CliProcess startSwitchover(Testbed testbed) {
+        return CliProcess.start(
                 testbed.fleet().folder(),
                 "standby",
                 "switchover",
@@ -256,25 +256,25 @@ public final class SwitchoverScenarios {
         restart(testbed, testbed.brokers().getFirst());
     }
 
-    private static void restart(Testbed testbed, FleetComponent part) {
-        part.kill();
-        testbed.hold(A_WHILE, A_WHILE);
-        part.start();
+    private static void restart(Testbed testbed, FleetComponent component) {
+        component.kill();
+        testbed.hold(RESTART_DELAY, RESTART_DELAY);
+        component.start();
     }
 
     /// Compares the CLI's exit status with the cluster's state while the fault is still active.
-    private static void judge(Testbed testbed, CliProcess console) {
-        CliProcess.Ended ended = console.awaitEnd(PATIENCE);
-        testbed.note(ended.toString());
+    private static void checkExitStatus(Testbed testbed, CliProcess cli) {
+        CliProcess.Result result = cli.awaitExit(CLI_TIMEOUT);
+        testbed.note(result.toString());
         testbed.awaitWrites();
         boolean changed = !testbed.primary().equals(testbed.currentPrimary());
-        boolean said = switch (ended.status()) {
+        boolean statusMatches = switch (result.status()) {
             case DONE, INCOMPLETE -> changed;
             case FAILED -> !changed;
             default -> false;
         };
-        if (!said) {
-            throw new FleetException("The CLI reported \"" + ended + "\", but the primary is "
+        if (!statusMatches) {
+            throw new FleetException("The CLI reported \"" + result + "\", but the primary is "
                     + testbed.currentPrimary().label() + " and was "
                     + testbed.primary().label());
         }

@@ -26,35 +26,35 @@ enum SwitchoverStep {
     }
 
     /// Runs `begin`, and injects `fault` when the switchover reaches this step.
-    void strike(Testbed testbed, Runnable begin, Consumer<Testbed> blow) {
-        hold(testbed);
+    void inject(Testbed testbed, Runnable begin, Consumer<Testbed> fault) {
+        stall(testbed);
         try {
-            testbed.bus().awaitPhase(phase, begin);
-            reach(testbed);
-            blow.accept(testbed);
+            testbed.kafka().awaitPhase(phase, begin);
+            awaitStep(testbed);
+            fault.accept(testbed);
         } finally {
-            letGo(testbed);
+            release(testbed);
         }
     }
 
-    private void hold(Testbed testbed) {
+    private void stall(Testbed testbed) {
         switch (this) {
             case STOPPING -> testbed.host(sibling(testbed)).hang(FaultTarget.RECEIVER);
-            case ELECTING -> testbed.cuts().between(testbed.netHost(sibling(testbed)), testbed.brokerHosts());
+            case ELECTING -> testbed.partitions().between(testbed.netHost(sibling(testbed)), testbed.brokerHosts());
             case PROMOTING, RETURNING -> {}
         }
     }
 
-    private void reach(Testbed testbed) {
+    private void awaitStep(Testbed testbed) {
         if (this == STOPPING) {
             testbed.await("the primary to begin its shutdown", () -> !testbed.accepts(testbed.primary()));
         }
     }
 
-    private void letGo(Testbed testbed) {
+    private void release(Testbed testbed) {
         switch (this) {
             case STOPPING -> testbed.host(sibling(testbed)).resume();
-            case ELECTING -> testbed.cuts().heal();
+            case ELECTING -> testbed.partitions().heal();
             case PROMOTING, RETURNING -> {}
         }
     }

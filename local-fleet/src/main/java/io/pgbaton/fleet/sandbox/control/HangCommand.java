@@ -3,7 +3,7 @@ package io.pgbaton.fleet.sandbox.control;
 import io.pgbaton.fleet.ConsoleOutput;
 import io.pgbaton.fleet.run.FaultTarget;
 import io.pgbaton.fleet.run.Fleet;
-import io.pgbaton.fleet.run.FleetChoice;
+import io.pgbaton.fleet.run.FleetDirectoryOption;
 import io.pgbaton.fleet.run.FleetComponent;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
 public final class HangCommand implements Runnable {
 
     @Mixin
-    private FleetChoice choice = new FleetChoice();
+    private FleetDirectoryOption choice = new FleetDirectoryOption();
 
     @Parameters(paramLabel = "TARGET", description = "a node (orders/n1) or a component (failover, kafka-1, history, …)")
     private String node = "";
@@ -36,7 +36,7 @@ public final class HangCommand implements Runnable {
     public void run() {
         Fleet fleet = choice.fleet();
         ConsoleOutput.standard()
-                .say(FleetComponent.named(fleet, node)
+                .println(FleetComponent.named(fleet, node)
                         .map(FleetComponent::hang)
                         .orElseGet(() -> fleet.host(fleet.plan().node(node)).hang(what)));
     }

@@ -3,7 +3,7 @@ package io.pgbaton.fleet.sandbox.control;
 import io.pgbaton.fleet.ConsoleOutput;
 import io.pgbaton.fleet.run.FaultTarget;
 import io.pgbaton.fleet.run.Fleet;
-import io.pgbaton.fleet.run.FleetChoice;
+import io.pgbaton.fleet.run.FleetDirectoryOption;
 import io.pgbaton.fleet.run.FleetComponent;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -39,7 +39,7 @@ public final class KillCommand implements Runnable {
     }
 
     @Mixin
-    private FleetChoice choice = new FleetChoice();
+    private FleetDirectoryOption choice = new FleetDirectoryOption();
 
     @Parameters(paramLabel = "TARGET", description = "a node (orders/n1) or a component (failover, kafka-1, history, …)")
     private String node = "";
@@ -54,7 +54,7 @@ public final class KillCommand implements Runnable {
     public void run() {
         Fleet fleet = choice.fleet();
         ConsoleOutput.standard()
-                .say(FleetComponent.named(fleet, node)
+                .println(FleetComponent.named(fleet, node)
                         .map(FleetComponent::kill)
                         .orElseGet(() -> fleet.host(fleet.plan().node(node)).kill(what.target)));
     }

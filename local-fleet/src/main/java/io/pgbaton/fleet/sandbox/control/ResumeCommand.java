@@ -2,7 +2,7 @@ package io.pgbaton.fleet.sandbox.control;
 
 import io.pgbaton.fleet.ConsoleOutput;
 import io.pgbaton.fleet.run.Fleet;
-import io.pgbaton.fleet.run.FleetChoice;
+import io.pgbaton.fleet.run.FleetDirectoryOption;
 import io.pgbaton.fleet.run.FleetComponent;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
 public final class ResumeCommand implements Runnable {
 
     @Mixin
-    private FleetChoice choice = new FleetChoice();
+    private FleetDirectoryOption choice = new FleetDirectoryOption();
 
     @Parameters(paramLabel = "TARGET", description = "a node (orders/n1) or a component (failover, kafka-1, history, …)")
     private String node = "";
@@ -27,6 +27,6 @@ public final class ResumeCommand implements Runnable {
                 .ifPresentOrElse(
                         FleetComponent::resume,
                         () -> fleet.host(fleet.plan().node(node)).resume());
-        ConsoleOutput.standard().say(node + " resumed");
+        ConsoleOutput.standard().println(node + " resumed");
     }
 }

@@ -2,7 +2,7 @@ package io.pgbaton.fleet.sandbox.control;
 
 import io.pgbaton.fleet.ConsoleOutput;
 import io.pgbaton.fleet.run.Fleet;
-import io.pgbaton.fleet.run.FleetChoice;
+import io.pgbaton.fleet.run.FleetDirectoryOption;
 import io.pgbaton.fleet.run.FleetComponent;
 import io.pgbaton.fleet.run.Host;
 import java.util.Optional;
@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
 public final class StartCommand implements Runnable {
 
     @Mixin
-    private FleetChoice choice = new FleetChoice();
+    private FleetDirectoryOption choice = new FleetDirectoryOption();
 
     @Parameters(paramLabel = "TARGET", description = "a node (orders/n1) or a component (failover, kafka-1, history, …)")
     private String node = "";
@@ -31,21 +31,21 @@ public final class StartCommand implements Runnable {
     @Override
     public void run() {
         Fleet fleet = choice.fleet();
-        Optional<FleetComponent> part = FleetComponent.named(fleet, node);
-        if (part.isPresent()) {
-            ConsoleOutput.standard().say(node + (part.get().start() ? " started" : " is already running"));
+        Optional<FleetComponent> component = FleetComponent.named(fleet, node);
+        if (component.isPresent()) {
+            ConsoleOutput.standard().println(node + (component.get().start() ? " started" : " is already running"));
             return;
         }
         Host host = fleet.host(fleet.plan().node(node));
-        ConsoleOutput terminal = ConsoleOutput.standard();
+        ConsoleOutput console = ConsoleOutput.standard();
         if (byHand) {
-            host.startServerByHand();
-            terminal.say("server of " + host.node().label() + " started with pg_ctl");
-        } else if (host.guardRuns()) {
-            terminal.say("agent of " + host.node().label() + " is already running");
+            host.startServerManually();
+            console.println("server of " + host.node().label() + " started with pg_ctl");
+        } else if (host.isGuardRunning()) {
+            console.println("agent of " + host.node().label() + " is already running");
         } else {
             host.start();
-            terminal.say("agent of " + host.node().label() + " started");
+            console.println("agent of " + host.node().label() + " started");
         }
     }
 }

@@ -9,7 +9,7 @@ import io.pgbaton.fleet.ask.FailoverApi;
 import io.pgbaton.fleet.plan.ClusterPlan;
 import io.pgbaton.fleet.process.Deadline;
 import io.pgbaton.fleet.run.Fleet;
-import io.pgbaton.fleet.run.FleetChoice;
+import io.pgbaton.fleet.run.FleetDirectoryOption;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -24,10 +24,10 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true)
 public final class SwitchoverCommand implements Callable<Integer> {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     @Mixin
-    private FleetChoice choice = new FleetChoice();
+    private FleetDirectoryOption choice = new FleetDirectoryOption();
 
     @Parameters(paramLabel = "CLUSTER", description = "such as orders")
     private String cluster = "";
@@ -35,7 +35,7 @@ public final class SwitchoverCommand implements Callable<Integer> {
     @Option(names = "--to", paramLabel = "NODE", description = "the standby to promote (default: the best one)")
     private Optional<String> to = Optional.empty();
 
-    private int shown;
+    private int printedSteps;
 
     @Override
     public Integer call() {
@@ -46,23 +46,23 @@ public final class SwitchoverCommand implements Callable<Integer> {
                         .number()))
                 .orElse(null);
         FailoverApi failover = new FailoverApi(fleet.login());
-        ConsoleOutput terminal = ConsoleOutput.standard();
-        RequestStatus request = failover.ask(plan.name(), new Request.Switchover(target));
-        boolean ended = Deadline.in(PATIENCE)
-                .await(() -> show(failover.status(request), terminal) != RequestStatus.State.RUNNING);
-        if (!ended) {
-            throw new FleetException("The switchover of " + cluster + " did not complete within " + PATIENCE.toSeconds()
+        ConsoleOutput console = ConsoleOutput.standard();
+        RequestStatus request = failover.submit(plan.name(), new Request.Switchover(target));
+        boolean finished = Deadline.in(TIMEOUT)
+                .await(() -> printNewSteps(failover.status(request), console) != RequestStatus.State.RUNNING);
+        if (!finished) {
+            throw new FleetException("The switchover of " + cluster + " did not complete within " + TIMEOUT.toSeconds()
                     + " s. See ./sandbox logs failover.");
         }
         RequestStatus.State state = failover.status(request).state();
-        terminal.say(state.name().toLowerCase(java.util.Locale.ROOT));
+        console.println(state.name().toLowerCase(java.util.Locale.ROOT));
         return state == RequestStatus.State.DONE ? 0 : 1;
     }
 
-    private RequestStatus.State show(RequestStatus status, ConsoleOutput terminal) {
-        for (; shown < status.steps().size(); shown++) {
-            RequestStatus.Step step = status.steps().get(shown);
-            terminal.say(step.at() + "  " + step.text());
+    private RequestStatus.State printNewSteps(RequestStatus status, ConsoleOutput console) {
+        for (; printedSteps < status.steps().size(); printedSteps++) {
+            RequestStatus.Step step = status.steps().get(printedSteps);
+            console.println(step.at() + "  " + step.text());
         }
         return status.state();
     }

@@ -7,29 +7,29 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class ProcessorLoadTest {
+class CpuLoadTest {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     @Test
     void stopsWhenClosed() {
-        ProcessorLoad load = ProcessorLoad.of(2, List.of("env"));
+        CpuLoad load = CpuLoad.of(2, List.of("env"));
         List<ProcessHandle> processes = load.processes();
         try (load) {
             assertThat(processes).hasSize(2).allMatch(ProcessHandle::isAlive);
         }
-        assertThat(Deadline.in(PATIENCE).await(() -> processes.stream().noneMatch(ProcessHandle::isAlive)))
+        assertThat(Deadline.in(TIMEOUT).await(() -> processes.stream().noneMatch(ProcessHandle::isAlive)))
                 .isTrue();
     }
 
     @Test
     void stopsWhenOwnerExits() throws Exception {
         Process owner = new ProcessBuilder("sleep", "600").start();
-        Process busy = new ProcessBuilder(ProcessorLoad.whileAlive(owner.toHandle())).start();
+        Process busy = new ProcessBuilder(CpuLoad.whileAlive(owner.toHandle())).start();
         try {
             assertThat(busy.isAlive()).isTrue();
             owner.destroyForcibly().waitFor();
-            assertThat(busy.waitFor(PATIENCE)).isTrue();
+            assertThat(busy.waitFor(TIMEOUT)).isTrue();
         } finally {
             owner.destroyForcibly();
             busy.destroyForcibly();

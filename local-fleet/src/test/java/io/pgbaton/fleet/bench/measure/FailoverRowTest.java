@@ -39,16 +39,16 @@ class FailoverRowTest {
 
     @Test
     void everyFaultNamesExistingScenario() {
-        List<String> scenes = FailoverFault.all().stream()
-                .map(FailoverFault::scene)
+        List<String> scenarios = FailoverFault.all().stream()
+                .map(FailoverFault::scenario)
                 .distinct()
                 .toList();
 
-        assertThat(ChaosSuite.named(scenes)).hasSameSizeAs(scenes);
+        assertThat(ChaosSuite.named(scenarios)).hasSameSizeAs(scenarios);
     }
 
     private static ScenarioResult outcome(long gap, long conflicts, long lost, String... late) {
-        ClientImpact figures = new ClientImpact(gap, conflicts, 1000, lost, 1, 900, 500, "n1, n2");
-        return new ScenarioResult(2, "host-gone", "the host is gone", figures, List.of(), List.of(), List.of(late), "");
+        ClientImpact impact = new ClientImpact(gap, conflicts, 1000, lost, 1, 900, 500, "n1, n2");
+        return new ScenarioResult(2, "host-gone", "the host is gone", impact, List.of(), List.of(), List.of(late), "");
     }
 }

@@ -33,7 +33,7 @@ class ForgeriesTest {
     private static final NodeId PRIMARY = new NodeId(1);
     private static final NodeId VICTIM = new NodeId(2);
     /// Markers of deliberately malformed records, such as an ID with line breaks or a non-numeric port.
-    private static final List<String> FOR_THE_CARELESS = List.of("Bcc:", "port=abc", "fsync");
+    private static final List<String> MALFORMED_MARKERS = List.of("Bcc:", "port=abc", "fsync");
 
     private final Forgeries forgeries = new Forgeries(
             new ClusterView(
@@ -77,9 +77,9 @@ class ForgeriesTest {
 
     @Test
     void forgedRecordsParseAsTheirTopicType() {
-        assertThat(Stream.of(forgeries.all(), forgeries.invented(), forgeries.signsOfLife())
+        assertThat(Stream.of(forgeries.all(), forgeries.fakeClusterHeartbeats(), forgeries.signsOfLife())
                         .flatMap(List::stream)
-                        .filter(forged -> FOR_THE_CARELESS.stream().noneMatch(text(forged)::contains)))
+                        .filter(forged -> MALFORMED_MARKERS.stream().noneMatch(text(forged)::contains)))
                 .hasSizeGreaterThan(300)
                 .allSatisfy(forged -> assertThat(JsonCodec.read(forged.value(), typeOn(forged.topic())))
                         .as(text(forged))

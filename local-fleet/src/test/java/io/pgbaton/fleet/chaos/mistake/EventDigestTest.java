@@ -21,30 +21,30 @@ class EventDigestTest {
 
     @Test
     void detectsRepeatedEventIgnoringNumbers() {
-        EventDigest facts = new EventDigest(List.of(
+        EventDigest digest = new EventDigest(List.of(
                 event(EventKind.SERVER_DEGRADED, "0/5000060 is missing"),
                 event(EventKind.SERVER_DEGRADED, "0/7000128 is missing")));
 
-        assertThat(facts.repeated()).containsExactly("server_degraded of node 2: # is missing (2 times)");
+        assertThat(digest.repeated()).containsExactly("server_degraded of node 2: # is missing (2 times)");
     }
 
     @Test
     void treatsEventsAboutDifferentStandbysAsDistinct() {
-        EventDigest facts = new EventDigest(List.of(
+        EventDigest digest = new EventDigest(List.of(
                 event(EventKind.CHILD_NODE_DISCONNECT, "standby n2 detached"),
                 event(EventKind.CHILD_NODE_DISCONNECT, "standby n3 detached")));
 
-        assertThat(facts.repeated()).isEmpty();
+        assertThat(digest.repeated()).isEmpty();
     }
 
     @Test
     void allowsRepeatAfterRecovery() {
-        EventDigest facts = new EventDigest(List.of(
+        EventDigest digest = new EventDigest(List.of(
                 event(EventKind.SERVER_DEGRADED, "it is full"),
                 event(EventKind.SERVER_RESTORED, "it is not"),
                 event(EventKind.SERVER_DEGRADED, "it is full")));
 
-        assertThat(facts.repeated()).isEmpty();
+        assertThat(digest.repeated()).isEmpty();
     }
 
     @Test
@@ -59,44 +59,44 @@ class EventDigestTest {
 
     @Test
     void onlyWarningAboutNodeExplainsItsProblem() {
-        assertThat(new EventDigest(List.of(event(EventKind.SERVER_UP, "it is up"))).name(N2))
+        assertThat(new EventDigest(List.of(event(EventKind.SERVER_UP, "it is up"))).explainsProblemOf(N2))
                 .isFalse();
-        assertThat(new EventDigest(List.of(event(EventKind.SERVER_DOWN, "it is down"))).name(N2))
+        assertThat(new EventDigest(List.of(event(EventKind.SERVER_DOWN, "it is down"))).explainsProblemOf(N2))
                 .isTrue();
-        assertThat(new EventDigest(List.of(event(EventKind.SERVER_DOWN, "it is down"))).name(new NodeId(3)))
+        assertThat(new EventDigest(List.of(event(EventKind.SERVER_DOWN, "it is down"))).explainsProblemOf(new NodeId(3)))
                 .isFalse();
     }
 
     @Test
     void recoveryClearsExplanation() {
-        EventDigest facts = new EventDigest(
+        EventDigest digest = new EventDigest(
                 List.of(event(EventKind.SERVER_DOWN, "it is down"), event(EventKind.STANDBY_FOLLOW, "it follows n1")));
 
-        assertThat(facts.name(N2)).isFalse();
+        assertThat(digest.explainsProblemOf(N2)).isFalse();
     }
 
     @Test
     void disconnectEventDoesNotExplainProblem() {
-        assertThat(new EventDigest(List.of(event(EventKind.CHILD_NODE_DISCONNECT, "standby n2 detached"))).name(N2))
+        assertThat(new EventDigest(List.of(event(EventKind.CHILD_NODE_DISCONNECT, "standby n2 detached"))).explainsProblemOf(N2))
                 .isFalse();
     }
 
     @Test
     void detectsRepeatAcrossAnotherWarning() {
-        EventDigest facts = new EventDigest(List.of(
+        EventDigest digest = new EventDigest(List.of(
                 event(EventKind.SERVER_DEGRADED, "it is full"),
                 event(EventKind.SERVER_DOWN, "it is down"),
                 event(EventKind.SERVER_DEGRADED, "it is full")));
 
-        assertThat(facts.repeated()).containsExactly("server_degraded of node 2: it is full (2 times)");
+        assertThat(digest.repeated()).containsExactly("server_degraded of node 2: it is full (2 times)");
     }
 
     @Test
     void detectsRepeatedRecoveryEvent() {
-        EventDigest facts = new EventDigest(
+        EventDigest digest = new EventDigest(
                 List.of(event(EventKind.SERVER_UP, "it is up"), event(EventKind.SERVER_UP, "it is up")));
 
-        assertThat(facts.repeated()).containsExactly("server_up of node 2: it is up (2 times)");
+        assertThat(digest.repeated()).containsExactly("server_up of node 2: it is up (2 times)");
     }
 
     private static ClusterEvent event(EventKind kind, String details) {

@@ -19,7 +19,7 @@ import org.eclipse.microprofile.openapi.models.security.SecurityScheme;
 
 /// Completes the OpenAPI document with the security schemes, the error responses and the operations that have no
 /// JAX-RS resource.
-public final class ApiDescription implements OASFilter {
+public final class OpenApiFilter implements OASFilter {
 
     private static final String PROBLEM = "Problem";
     private static final List<String> ERRORS = List.of("400", "401", "403", "404", "503");
@@ -35,7 +35,7 @@ public final class ApiDescription implements OASFilter {
         Components components = api.getComponents() == null ? OASFactory.createComponents() : api.getComponents();
         api.components(components
                 .addSchema(PROBLEM, problem())
-                .addResponse(PROBLEM, problemAnswer())
+                .addResponse(PROBLEM, problemResponse())
                 .addSecurityScheme("token", bearer())
                 .addSecurityScheme(
                         "session",
@@ -56,7 +56,7 @@ public final class ApiDescription implements OASFilter {
         api.getPaths()
                 .getPathItems()
                 .values()
-                .forEach(path -> path.getOperations().values().forEach(ApiDescription::addErrors));
+                .forEach(path -> path.getOperations().values().forEach(OpenApiFilter::addErrors));
     }
 
     private static Schema problem() {
@@ -74,7 +74,7 @@ public final class ApiDescription implements OASFilter {
         return OASFactory.createSchema().addType(Schema.SchemaType.STRING);
     }
 
-    private static APIResponse problemAnswer() {
+    private static APIResponse problemResponse() {
         return OASFactory.createAPIResponse()
                 .description("An error, with its cause and how to correct it")
                 .content(content(Problem.MEDIA_TYPE, OASFactory.createSchema().ref(PROBLEM)));

@@ -45,14 +45,14 @@ final class RoutedOperations {
     private RoutedOperations() {}
 
     /// One operation. `queries` holds the names of its query parameters.
-    record Operation(String method, String path, List<String> queries, Meaning meaning) {
+    record Operation(String method, String path, List<String> queries, Metadata meaning) {
 
         List<String> placeholders() {
             return IN_PATH.matcher(path).results().map(found -> found.group(1)).toList();
         }
     }
 
-    record Meaning(String id, String tag, String summary) {}
+    record Metadata(String id, String tag, String summary) {}
 
     static List<Operation> all() {
         List<Operation> all = new ArrayList<>();
@@ -64,7 +64,7 @@ final class RoutedOperations {
                     queries == null
                             ? List.of()
                             : Stream.of(queries.split("&", -1)).toList(),
-                    new Meaning(line.group(4), line.group(5), line.group(6))));
+                    new Metadata(line.group(4), line.group(5), line.group(6))));
         });
         return all;
     }

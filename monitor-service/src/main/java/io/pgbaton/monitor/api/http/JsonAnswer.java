@@ -19,32 +19,32 @@ import org.jspecify.annotations.Nullable;
 
 /// A JSON response with an `ETag`, for resources that clients poll. It is serialized and, if large, compressed on
 /// the calling thread so that the event loop is not blocked. A matching `If-None-Match` yields 304.
-public final class JsonAnswer {
+public final class JsonResponse {
 
-    private static final int WORTH_PACKING = 8 * 1024;
+    private static final int MIN_GZIP_BYTES = 8 * 1024;
     private static final int TAG_BYTES = 12;
 
     private final byte[] text;
-    private final String tag;
-    private byte @Nullable [] packed;
+    private final String etag;
+    private byte @Nullable [] gzipped;
 
-    private JsonAnswer(byte[] text, String tag) {
+    private JsonResponse(byte[] text, String etag) {
         this.text = text;
-        this.tag = tag;
+        this.etag = etag;
     }
 
-    public static JsonAnswer of(Object value) {
+    public static JsonResponse of(Object value) {
         byte[] text = JsonCodec.write(value);
-        return new JsonAnswer(text, '"' + digest(text) + '"');
+        return new JsonResponse(text, '"' + digest(text) + '"');
     }
 
     /// Creates a response for one status or a list of them. Its weak `ETag` changes only when the [StatusEssence]
     /// does.
-    public static JsonAnswer ofStatus(Object status) {
+    public static JsonResponse ofStatus(Object status) {
         byte[] text = JsonCodec.write(status);
         // ISO-8859-1 maps each byte to one character, which avoids decoding UTF-8.
-        String essence = StatusEssence.of(new String(text, StandardCharsets.ISO_8859_1));
-        return new JsonAnswer(text, "W/\"" + digest(essence.getBytes(StandardCharsets.ISO_8859_1)) + '"');
+        String stable = StableStatus.of(new String(text, StandardCharsets.ISO_8859_1));
+        return new JsonResponse(text, "W/\"" + digest(stable.getBytes(StandardCharsets.ISO_8859_1)) + '"');
     }
 
     private static String digest(byte[] text) {
@@ -56,41 +56,41 @@ public final class JsonAnswer {
         }
     }
 
-    public Response to(HttpHeaders asked) {
-        return to(asked, Optional.empty());
+    public Response to(HttpHeaders requestHeaders) {
+        return to(requestHeaders, Optional.empty());
     }
 
     /// Builds the response. `link` is the `Link` header for the next page, if there is one.
-    public Response to(HttpHeaders asked, Optional<String> link) {
+    public Response to(HttpHeaders requestHeaders, Optional<String> link) {
         // A page with unchanged content needs a new ETag once it has a next page.
-        String whole = link.isEmpty() ? tag : tag.substring(0, tag.length() - 1) + "-more\"";
-        if (isKnown(whole, asked.getHeaderString(HttpHeaders.IF_NONE_MATCH))) {
+        String whole = link.isEmpty() ? etag : etag.substring(0, etag.length() - 1) + "-more\"";
+        if (matchesEtag(whole, requestHeaders.getHeaderString(HttpHeaders.IF_NONE_MATCH))) {
             return Response.notModified().header(HttpHeaders.ETAG, whole).build();
         }
-        boolean packs = text.length >= WORTH_PACKING && takesGzip(asked.getHeaderString(HttpHeaders.ACCEPT_ENCODING));
-        Response.ResponseBuilder answer = Response.ok(packs ? packed() : text, MediaType.APPLICATION_JSON_TYPE)
+        boolean compress = text.length >= MIN_GZIP_BYTES && acceptsGzip(requestHeaders.getHeaderString(HttpHeaders.ACCEPT_ENCODING));
+        Response.ResponseBuilder builder = Response.ok(compress ? gzipped() : text, MediaType.APPLICATION_JSON_TYPE)
                 .header(HttpHeaders.ETAG, whole)
                 .header(HttpHeaders.VARY, HttpHeaders.ACCEPT_ENCODING);
-        if (packs) {
-            answer.header(HttpHeaders.CONTENT_ENCODING, "gzip");
+        if (compress) {
+            builder.header(HttpHeaders.CONTENT_ENCODING, "gzip");
         }
-        link.ifPresent(next -> answer.header(HttpHeaders.LINK, next));
-        return answer.build();
+        link.ifPresent(next -> builder.header(HttpHeaders.LINK, next));
+        return builder.build();
     }
 
     /// Uses weak comparison, which ignores the `W/` prefix (RFC 9110, section 13.1.2).
-    private static boolean isKnown(String tag, @Nullable String tags) {
+    private static boolean matchesEtag(String etag, @Nullable String tags) {
         return tags != null
                 && Arrays.stream(tags.split(",", -1))
                         .map(String::strip)
-                        .anyMatch(known -> known.equals("*") || bare(known).equals(bare(tag)));
+                        .anyMatch(known -> known.equals("*") || withoutWeakPrefix(known).equals(withoutWeakPrefix(etag)));
     }
 
-    private static String bare(String tag) {
-        return tag.startsWith("W/") ? tag.substring(2) : tag;
+    private static String withoutWeakPrefix(String etag) {
+        return etag.startsWith("W/") ? etag.substring(2) : etag;
     }
 
-    private static boolean takesGzip(@Nullable String encodings) {
+    private static boolean acceptsGzip(@Nullable String encodings) {
         return encodings != null
                 && Arrays.stream(encodings.split(",", -1))
                         .map(encoding -> encoding.replace(" ", ""))
@@ -98,17 +98,17 @@ public final class JsonAnswer {
                                 || (encoding.startsWith("gzip;q=") && !encoding.matches(".*;q=0(\\.0*)?")));
     }
 
-    private synchronized byte[] packed() {
-        if (packed == null) {
+    private synchronized byte[] gzipped() {
+        if (gzipped == null) {
             ByteArrayOutputStream bytes = new ByteArrayOutputStream(text.length / 4);
             try (GZIPOutputStream gzip = new FastGzip(bytes)) {
                 gzip.write(text);
             } catch (IOException e) {
                 throw new UncheckedIOException("Failed to compress the response in memory", e);
             }
-            packed = bytes.toByteArray();
+            gzipped = bytes.toByteArray();
         }
-        return packed;
+        return gzipped;
     }
 
     /// Compresses at the fastest level: about a fifth of the time for 20% more bytes.

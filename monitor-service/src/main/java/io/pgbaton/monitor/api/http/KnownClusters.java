@@ -3,28 +3,28 @@ package io.pgbaton.monitor.api.http;
 import io.pgbaton.contracts.fleet.ClusterStatus;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.monitor.diagnose.StatusReport;
-import io.pgbaton.monitor.fleet.ClusterNow;
+import io.pgbaton.monitor.fleet.ClusterSnapshot;
 import io.pgbaton.monitor.live.VisibleFleet;
 import java.util.List;
 import java.util.stream.Collectors;
 
 /// Looks up a cluster, and responds with 404 and a list of known clusters if it does not exist.
-public final class KnownClusters {
+public final class ClusterLookup {
 
     private static final int NAMES_SHOWN = 10;
 
-    private KnownClusters() {}
+    private ClusterLookup() {}
 
     public static ClusterStatus status(VisibleFleet fleet, ClusterId cluster) {
-        return StatusReport.of(now(fleet, cluster));
+        return StatusReport.of(snapshot(fleet, cluster));
     }
 
-    public static ClusterNow now(VisibleFleet fleet, ClusterId cluster) {
-        return fleet.now(cluster).orElseThrow(() -> Refusal.unknown(unknown(fleet, cluster)));
+    public static ClusterSnapshot snapshot(VisibleFleet fleet, ClusterId cluster) {
+        return fleet.now(cluster).orElseThrow(() -> ApiErrors.notFound(unknown(fleet, cluster)));
     }
 
     public static void require(VisibleFleet fleet, ClusterId cluster) {
-        ClusterNow _ = now(fleet, cluster);
+        ClusterSnapshot _ = snapshot(fleet, cluster);
     }
 
     private static String unknown(VisibleFleet fleet, ClusterId cluster) {

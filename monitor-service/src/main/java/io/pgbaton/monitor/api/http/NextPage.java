@@ -8,21 +8,21 @@ import java.util.List;
 import java.util.StringJoiner;
 
 /// Cursor-based pagination with the `Link` header (RFC 8288). The link repeats the request with a new cursor.
-public final class NextPage {
+public final class Pagination {
 
-    private NextPage() {}
+    private Pagination() {}
 
     /// Returns a header value such as `</api/v1/clusters?limit=100&after=orders>; rel="next"`.
-    public static String link(UriInfo asked, String parameter, String cursor) {
+    public static String link(UriInfo uri, String parameter, String cursor) {
         StringJoiner query = new StringJoiner("&");
-        MultivaluedMap<String, String> parameters = asked.getQueryParameters();
+        MultivaluedMap<String, String> parameters = uri.getQueryParameters();
         parameters.forEach((name, values) -> {
             if (!name.equals(parameter)) {
                 values.forEach(value -> query.add(encoded(name) + "=" + encoded(value)));
             }
         });
         query.add(parameter + "=" + encoded(cursor));
-        return "</" + asked.getPath().replaceFirst("^/+", "") + "?" + query + ">; rel=\"next\"";
+        return "</" + uri.getPath().replaceFirst("^/+", "") + "?" + query + ">; rel=\"next\"";
     }
 
     private static String encoded(String text) {
@@ -30,7 +30,7 @@ public final class NextPage {
     }
 
     /// Drops the extra row that callers fetch to detect whether there is a next page.
-    public static <T> List<T> shown(List<T> found, int limit) {
+    public static <T> List<T> page(List<T> found, int limit) {
         return found.size() > limit ? found.subList(0, limit) : found;
     }
 }

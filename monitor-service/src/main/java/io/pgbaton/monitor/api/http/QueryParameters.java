@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// Parses query parameters. An invalid value results in status 400 with an explanation.
 public final class QueryParameters {
 
-    private static final Instant END = Instant.parse("9999-12-31T00:00:00Z");
+    private static final Instant MAX_TIME = Instant.parse("9999-12-31T00:00:00Z");
 
     private QueryParameters() {}
 
@@ -28,65 +28,65 @@ public final class QueryParameters {
         try {
             return new ClusterId(name);
         } catch (IllegalArgumentException e) {
-            throw Refusal.badRequest(String.valueOf(e.getMessage()));
+            throw ApiErrors.badRequest(String.valueOf(e.getMessage()));
         }
     }
 
     public static Optional<ClusterId> optionalCluster(@Nullable String name) {
-        return given(name).map(QueryParameters::cluster);
+        return nonBlank(name).map(QueryParameters::cluster);
     }
 
     public static Optional<NodeId> node(@Nullable String number) {
-        return given(number).map(text -> {
+        return nonBlank(number).map(text -> {
             try {
                 return new NodeId(Integer.parseInt(text));
             } catch (IllegalArgumentException _) {
-                throw Refusal.badRequest("node \"%s\" is not a node ID: expected a positive integer".formatted(text));
+                throw ApiErrors.badRequest("node \"%s\" is not a node ID: expected a positive integer".formatted(text));
             }
         });
     }
 
-    public static int limit(@Nullable String number, int standard, int most) {
-        return number("limit", number, standard, most);
+    public static int limit(@Nullable String number, int defaultValue, int max) {
+        return number("limit", number, defaultValue, max);
     }
 
     /// Parses an integer from 1 to `max`.
-    public static int number(String name, @Nullable String number, int standard, int most) {
-        return given(number)
+    public static int number(String name, @Nullable String number, int defaultValue, int max) {
+        return nonBlank(number)
                 .map(text -> {
                     try {
                         int value = Integer.parseInt(text);
-                        if (value >= 1 && value <= most) {
+                        if (value >= 1 && value <= max) {
                             return value;
                         }
                     } catch (NumberFormatException _) {
                         // Reported below, with the valid range.
                     }
-                    throw Refusal.badRequest("%s \"%s\" is out of range: 1 to %d".formatted(name, text, most));
+                    throw ApiErrors.badRequest("%s \"%s\" is out of range: 1 to %d".formatted(name, text, max));
                 })
-                .orElse(standard);
+                .orElse(defaultValue);
     }
 
     public static Optional<Instant> time(String name, @Nullable String text) {
-        return given(text).map(given -> {
+        return nonBlank(text).map(nonBlank -> {
             try {
-                Instant time = Instant.parse(given);
-                if (!time.isBefore(Instant.EPOCH) && time.isBefore(END)) {
+                Instant time = Instant.parse(nonBlank);
+                if (!time.isBefore(Instant.EPOCH) && time.isBefore(MAX_TIME)) {
                     return time;
                 }
             } catch (DateTimeException _) {
                 // Reported below, with an example.
             }
-            throw Refusal.badRequest(
-                    "%s \"%s\" is not a valid timestamp: expected a value such as 2026-01-31T23:59:59Z".formatted(name, given));
+            throw ApiErrors.badRequest(
+                    "%s \"%s\" is not a valid timestamp: expected a value such as 2026-01-31T23:59:59Z".formatted(name, nonBlank));
         });
     }
 
     /// Parses `true` or `false`.
-    public static boolean flag(String name, @Nullable String text, boolean standard) {
-        String value = given(text).orElse(Boolean.toString(standard));
+    public static boolean flag(String name, @Nullable String text, boolean defaultValue) {
+        String value = nonBlank(text).orElse(Boolean.toString(defaultValue));
         if (!value.equals("true") && !value.equals("false")) {
-            throw Refusal.badRequest("%s \"%s\" is invalid: expected true or false".formatted(name, value));
+            throw ApiErrors.badRequest("%s \"%s\" is invalid: expected true or false".formatted(name, value));
         }
         return value.equals("true");
     }
@@ -98,35 +98,35 @@ public final class QueryParameters {
 
     /// Parses a non-negative position.
     public static OptionalLong position(String name, @Nullable String text) {
-        if (given(text).isEmpty()) {
+        if (nonBlank(text).isEmpty()) {
             return OptionalLong.empty();
         }
-        if (!given(text).get().matches("\\d{1,18}")) {
-            throw Refusal.badRequest("%s \"%s\" is not a valid position: expected a non-negative integer"
-                    .formatted(name, given(text).get()));
+        if (!nonBlank(text).get().matches("\\d{1,18}")) {
+            throw ApiErrors.badRequest("%s \"%s\" is not a valid position: expected a non-negative integer"
+                    .formatted(name, nonBlank(text).get()));
         }
-        return OptionalLong.of(Long.parseLong(given(text).get()));
+        return OptionalLong.of(Long.parseLong(nonBlank(text).get()));
     }
 
     /// Parses a pagination cursor. `parse` returns empty for a malformed one.
     public static <T> Optional<T> cursor(String name, @Nullable String text, Function<String, Optional<T>> parse) {
-        return given(text)
+        return nonBlank(text)
                 .map(cursor -> parse.apply(cursor)
-                        .orElseThrow(() -> Refusal.badRequest(
+                        .orElseThrow(() -> ApiErrors.badRequest(
                                 "%s \"%s\" is not a valid cursor: use the value from the Link header of the previous page"
                                         .formatted(name, cursor))));
     }
 
     /// Parses the name of an enum constant, ignoring case.
     public static <E extends Enum<E>> Optional<E> word(String name, @Nullable String text, Class<E> words) {
-        return given(text)
-                .map(word -> Arrays.stream(words.getEnumConstants())
-                        .filter(known -> known.name().equalsIgnoreCase(word.strip()))
+        return nonBlank(text)
+                .map(enumValue -> Arrays.stream(words.getEnumConstants())
+                        .filter(known -> known.name().equalsIgnoreCase(enumValue.strip()))
                         .findFirst()
-                        .orElseThrow(() -> Refusal.badRequest("%s \"%s\" is invalid: expected one of %s"
+                        .orElseThrow(() -> ApiErrors.badRequest("%s \"%s\" is invalid: expected one of %s"
                                 .formatted(
                                         name,
-                                        word,
+                                        enumValue,
                                         Arrays.stream(words.getEnumConstants())
                                                 .map(known -> known.name().toLowerCase(Locale.ROOT))
                                                 .collect(Collectors.joining(", "))))));
@@ -134,7 +134,7 @@ public final class QueryParameters {
 
     /// Parses a comma-separated list of enum constants.
     public static <E extends Enum<E>> Set<E> words(String name, @Nullable String text, Class<E> words) {
-        return Arrays.stream(given(text).orElse("").split(",", -1))
+        return Arrays.stream(nonBlank(text).orElse("").split(",", -1))
                 .flatMap(one -> word(name, one, words).stream())
                 .collect(Collectors.toUnmodifiableSet());
     }
@@ -142,13 +142,13 @@ public final class QueryParameters {
     /// Parses a selector such as `team=payments,tier=1`. All labels must match.
     public static Map<String, String> labels(@Nullable String text) {
         try {
-            return Labels.parse(given(text).orElse(""));
+            return Labels.parse(nonBlank(text).orElse(""));
         } catch (IllegalArgumentException e) {
-            throw Refusal.badRequest("label \"%s\": %s".formatted(text, e.getMessage()));
+            throw ApiErrors.badRequest("label \"%s\": %s".formatted(text, e.getMessage()));
         }
     }
 
-    public static Optional<String> given(@Nullable String text) {
+    public static Optional<String> nonBlank(@Nullable String text) {
         return Optional.ofNullable(text).map(PrintableText::of).filter(value -> !value.isBlank());
     }
 }

@@ -7,36 +7,36 @@ import jakarta.ws.rs.WebApplicationException;
 import jakarta.ws.rs.core.Response;
 
 /// Creates the exceptions that fail a request with a problem details response.
-public final class Refusal {
+public final class ApiErrors {
 
-    private Refusal() {}
+    private ApiErrors() {}
 
-    public static WebApplicationException badRequest(String line) {
-        return with(Response.Status.BAD_REQUEST, line);
+    public static WebApplicationException badRequest(String detail) {
+        return error(Response.Status.BAD_REQUEST, detail);
     }
 
-    public static WebApplicationException away(History.Unavailable problem) {
-        return with(Response.Status.SERVICE_UNAVAILABLE, String.valueOf(problem.getMessage()));
+    public static WebApplicationException unavailable(History.Unavailable problem) {
+        return error(Response.Status.SERVICE_UNAVAILABLE, String.valueOf(problem.getMessage()));
     }
 
-    static WebApplicationException unknown(String line) {
-        return with(Response.Status.NOT_FOUND, line);
+    static WebApplicationException notFound(String detail) {
+        return error(Response.Status.NOT_FOUND, detail);
     }
 
     /// Throws unless the verdict allows the request.
-    public static void unless(AccessVerdict verdict) {
+    public static void requireAllowed(AccessVerdict verdict) {
         switch (verdict) {
             case AccessVerdict.Allowed _ -> {
                 // Continue with the request.
             }
-            case AccessVerdict.LoginNeeded _ -> throw with(Response.Status.UNAUTHORIZED, "authentication required");
-            case AccessVerdict.Refused(String why) -> throw with(Response.Status.FORBIDDEN, why);
-            case AccessVerdict.Hidden(String why) -> throw unknown(why);
+            case AccessVerdict.LoginNeeded _ -> throw error(Response.Status.UNAUTHORIZED, "authentication required");
+            case AccessVerdict.Refused(String why) -> throw error(Response.Status.FORBIDDEN, why);
+            case AccessVerdict.Hidden(String why) -> throw notFound(why);
         }
     }
 
-    private static WebApplicationException with(Response.Status status, String line) {
+    private static WebApplicationException error(Response.Status status, String detail) {
         return new WebApplicationException(
-                Problem.of(status.getStatusCode(), line).response());
+                Problem.of(status.getStatusCode(), detail).response());
     }
 }

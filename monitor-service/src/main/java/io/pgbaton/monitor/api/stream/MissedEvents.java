@@ -16,12 +16,12 @@ import java.util.Optional;
 /// delivery resumes.
 ///
 /// @param gap why the list may be incomplete; empty if it is complete
-record MissedEvents(List<ClusterEvent> events, long goesOnAfter, String gap) {
+record MissedEvents(List<ClusterEvent> events, long resumeAfter, String gap) {
 
     /// The maximum skew between Kafka partitions, which are read in parallel.
     private static final Duration OVERLAP = Duration.ofSeconds(10);
 
-    private static final int MOST = 5_000;
+    private static final int MAX_EVENTS = 5_000;
 
     /// For a new client, which starts with the next event.
     static MissedEvents none(RecentEvents recent) {
@@ -30,22 +30,22 @@ record MissedEvents(List<ClusterEvent> events, long goesOnAfter, String gap) {
 
     /// Returns the events after a cursor. The result is exact while this process still has them in memory.
     /// Otherwise they are read from the history database, and the ten seconds before the cursor are repeated.
-    static MissedEvents since(StreamPlace place, StreamWish wish, RecentEvents recent, History history) {
-        if (place.run().equals(recent.run()) && recent.after(place.number()).whole()) {
-            return new MissedEvents(List.of(), place.number(), "");
+    static MissedEvents since(StreamCursor cursor, StreamFilter streamFilter, RecentEvents recent, History history) {
+        if (cursor.run().equals(recent.run()) && recent.after(cursor.number()).complete()) {
+            return new MissedEvents(List.of(), cursor.number(), "");
         }
         long last = recent.last();
-        Instant from = place.logged().minus(OVERLAP);
+        Instant from = cursor.logged().minus(OVERLAP);
         Map<String, ClusterEvent> found = new HashMap<>();
         recent.after(0).events().stream()
                 .map(RecentEvents.Numbered::event)
-                .filter(event -> !event.order().isBefore(from) && wish.wants(event))
+                .filter(event -> !event.order().isBefore(from) && streamFilter.matches(event))
                 .forEach(event -> found.put(event.id(), event));
         String gap = "";
         try {
-            List<ClusterEvent> stored = history.events(filter(wish, from));
-            stored.stream().filter(wish::wants).forEach(event -> found.put(event.id(), event));
-            if (stored.size() == MOST) {
+            List<ClusterEvent> stored = history.events(filter(streamFilter, from));
+            stored.stream().filter(streamFilter::matches).forEach(event -> found.put(event.id(), event));
+            if (stored.size() == MAX_EVENTS) {
                 gap = "too many events to replay; use GET /api/v1/events to read the rest";
             }
         } catch (History.Unavailable e) {
@@ -59,15 +59,15 @@ record MissedEvents(List<ClusterEvent> events, long goesOnAfter, String gap) {
                 gap);
     }
 
-    private static EventFilter filter(StreamWish wish, Instant from) {
+    private static EventFilter filter(StreamFilter streamFilter, Instant from) {
         return new EventFilter(
-                wish.only(),
+                streamFilter.onlyCluster(),
                 Optional.empty(),
                 Optional.empty(),
-                MOST,
+                MAX_EVENTS,
                 Optional.empty(),
-                wish.labels(),
-                wish.least(),
+                streamFilter.labels(),
+                streamFilter.minSeverity(),
                 new EventFilter.Window(from, EventFilter.Window.ALL.to(), Optional.empty()),
                 true);
     }

@@ -3,8 +3,8 @@ package io.pgbaton.monitor.api.stream;
 import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.json.JsonCodec;
-import io.pgbaton.monitor.api.http.StatusEssence;
-import io.pgbaton.monitor.live.FleetSnapshot;
+import io.pgbaton.monitor.api.http.StableStatus;
+import io.pgbaton.monitor.live.FleetTick;
 import io.pgbaton.monitor.live.FleetSummaries;
 import io.pgbaton.monitor.live.RecentEvents;
 import io.pgbaton.monitor.live.StreamUpdates;
@@ -21,70 +21,70 @@ import org.jspecify.annotations.Nullable;
 /// they are sent only with another change, or at least every two seconds if the client watches a single cluster.
 final class StatusUpdates implements StreamUpdates {
 
-    private static final int MOST_AT_ONCE = 500;
-    private static final int BEATS_FOR_ONE = 8;
+    private static final int MAX_MESSAGES_PER_TICK = 500;
+    private static final int SINGLE_CLUSTER_TICKS = 8;
 
-    private final StreamWish wish;
+    private final StreamFilter filter;
     private final RecentEvents recent;
     private final FleetSummaries summaries;
     private @Nullable MissedEvents missed;
     private long number;
     private Instant logged = Instant.EPOCH;
 
-    private final Map<ClusterId, Long> said = new HashMap<>();
-    private long lookedAtOne;
-    private @Nullable String lastOfOne;
+    private final Map<ClusterId, Long> sentEditions = new HashMap<>();
+    private long lastComparedTick;
+    private @Nullable String lastStableStatus;
 
-    StatusUpdates(StreamWish wish, RecentEvents recent, FleetSummaries summaries, MissedEvents missed) {
-        this.wish = wish;
+    StatusUpdates(StreamFilter filter, RecentEvents recent, FleetSummaries summaries, MissedEvents missed) {
+        this.filter = filter;
         this.recent = recent;
         this.summaries = summaries;
         this.missed = missed;
-        this.number = missed.goesOnAfter();
+        this.number = missed.resumeAfter();
     }
 
     /// Reports that events may be missing. `reason` is human-readable.
     record Gap(String reason) {}
 
     @Override
-    public List<Message> look(FleetSnapshot snapshot) {
-        List<Message> news = new ArrayList<>();
+    public List<Message> poll(FleetTick snapshot) {
+        List<Message> messages = new ArrayList<>();
         if (missed != null) {
-            addMissed(missed, news);
+            addMissed(missed, messages);
             missed = null;
         }
-        addEvents(news);
+        addEvents(messages);
         if (logged.equals(Instant.EPOCH)) {
             logged = snapshot.asOf();
         }
-        addStatuses(snapshot, news);
-        return news;
+        addStatuses(snapshot, messages);
+        return messages;
     }
 
     /// Replayed events have IDs with only a timestamp, so a client that disconnects during the replay receives them
     /// again.
-    private void addMissed(MissedEvents before, List<Message> news) {
+    private void addMissed(MissedEvents before, List<Message> messages) {
         if (!before.gap().isEmpty()) {
-            news.add(new Message("gap", json(new Gap(before.gap()))));
+            messages.add(new Message("gap", json(new Gap(before.gap()))));
         }
         for (ClusterEvent event : before.events()) {
             logged = later(event.order());
-            news.add(new Message("event", json(event), new StreamPlace("0", 0, logged).id()));
+            messages.add(new Message("event", json(event), new StreamCursor("0", 0, logged).id()));
         }
     }
 
-    private void addEvents(List<Message> news) {
-        RecentEvents.News happened = recent.after(number);
-        if (!happened.whole()) {
-            news.add(new Message(
+    private void addEvents(List<Message> messages) {
+        RecentEvents.Batch batch = recent.after(number);
+        if (!batch.complete()) {
+            messages.add(new Message(
                     "gap", json(new Gap("the client fell behind and events were dropped; use GET /api/v1/events to read them"))));
         }
         for (RecentEvents.Numbered next :
-                happened.events().stream().limit(MOST_AT_ONCE).toList()) {
+                batch.events().stream().limit(MAX_MESSAGES_PER_TICK).toList()) {
             number = next.number();
             logged = later(next.event().order());
-            if (wish.wants(next.event())) {
-                news.add(new Message("event", json(next.event()), place()));
+            if (filter.matches(next.event())) {
+                messages.add(new Message("event", json(next.event()), cursorId()));
             }
         }
     }
@@ -93,36 +93,36 @@ final class StatusUpdates implements StreamUpdates {
         return time.isAfter(logged) ? time : logged;
     }
 
-    private String place() {
-        return new StreamPlace(recent.run(), number, logged).id();
+    private String cursorId() {
+        return new StreamCursor(recent.run(), number, logged).id();
     }
 
-    private void addStatuses(FleetSnapshot snapshot, List<Message> news) {
-        int left = MOST_AT_ONCE;
+    private void addStatuses(FleetTick snapshot, List<Message> messages) {
+        int left = MAX_MESSAGES_PER_TICK;
         for (FleetSummaries.Entry entry : snapshot.summaries(summaries).entries()) {
             ClusterId cluster = entry.summary().cluster();
-            if (left > 0 && wish.wants(entry.summary()) && isNews(entry, snapshot)) {
-                said.put(cluster, entry.changed());
-                snapshot.statusText(cluster).ifPresent(status -> news.add(new Message("cluster", status, place())));
+            if (left > 0 && filter.matches(entry.summary()) && hasChanged(entry, snapshot)) {
+                sentEditions.put(cluster, entry.changed());
+                snapshot.statusText(cluster).ifPresent(status -> messages.add(new Message("cluster", status, cursorId())));
                 left--;
             }
         }
     }
 
-    private boolean isNews(FleetSummaries.Entry entry, FleetSnapshot snapshot) {
+    private boolean hasChanged(FleetSummaries.Entry entry, FleetTick snapshot) {
         ClusterId cluster = entry.summary().cluster();
-        return said.getOrDefault(cluster, 0L) < entry.changed()
-                || (wish.only().isPresent() && hasMoved(cluster, snapshot));
+        return sentEditions.getOrDefault(cluster, 0L) < entry.changed()
+                || (filter.onlyCluster().isPresent() && hasWalProgress(cluster, snapshot));
     }
 
-    private boolean hasMoved(ClusterId cluster, FleetSnapshot snapshot) {
-        if (snapshot.number() - lookedAtOne < BEATS_FOR_ONE) {
+    private boolean hasWalProgress(ClusterId cluster, FleetTick snapshot) {
+        if (snapshot.number() - lastComparedTick < SINGLE_CLUSTER_TICKS) {
             return false;
         }
-        lookedAtOne = snapshot.number();
-        String now = snapshot.statusText(cluster).map(StatusEssence::of).orElse(null);
-        boolean moved = !Objects.equals(now, lastOfOne);
-        lastOfOne = now;
+        lastComparedTick = snapshot.number();
+        String now = snapshot.statusText(cluster).map(StableStatus::of).orElse(null);
+        boolean moved = !Objects.equals(now, lastStableStatus);
+        lastStableStatus = now;
         return moved;
     }
 

@@ -1,7 +1,7 @@
 package io.pgbaton.monitor.api.stream;
 
 import io.pgbaton.contracts.id.ClusterId;
-import io.pgbaton.monitor.api.http.KnownClusters;
+import io.pgbaton.monitor.api.http.ClusterLookup;
 import io.pgbaton.monitor.api.http.QueryParameters;
 import io.pgbaton.monitor.history.History;
 import io.pgbaton.monitor.live.EventStream;
@@ -75,22 +75,22 @@ public class StreamResource {
                     @QueryParam("severity")
                     @Nullable
                     String severity,
-            @Parameter(description = "The ID of the last message received") @HeaderParam("Last-Event-ID") @Nullable String last,
+            @Parameter(description = "The ID of the last message received") @HeaderParam("Last-Event-ID") @Nullable String lastEventId,
             @Context Sse sse) {
-        Optional<ClusterId> wanted = QueryParameters.optionalCluster(cluster);
-        wanted.ifPresent(name -> KnownClusters.require(fleet, name));
-        StreamWish wish = new StreamWish(
-                wanted, fleet.sight(), QueryParameters.labels(label), QueryParameters.severity(severity));
+        Optional<ClusterId> clusterId = QueryParameters.optionalCluster(cluster);
+        clusterId.ifPresent(name -> ClusterLookup.require(fleet, name));
+        StreamFilter filter = new StreamFilter(
+                clusterId, fleet.visibility(), QueryParameters.labels(label), QueryParameters.severity(severity));
         return EventStream.of(
-                ticker, new StatusUpdates(wish, recent, summaries, missed(last, wish)), sse, fleet.caller());
+                ticker, new StatusUpdates(filter, recent, summaries, missed(lastEventId, filter)), sse, fleet.caller());
     }
 
-    private MissedEvents missed(@Nullable String last, StreamWish wish) {
-        if (last == null || last.isBlank()) {
+    private MissedEvents missed(@Nullable String lastEventId, StreamFilter filter) {
+        if (lastEventId == null || lastEventId.isBlank()) {
             return MissedEvents.none(recent);
         }
-        return StreamPlace.parse(last)
-                .map(place -> MissedEvents.since(place, wish, recent, history))
+        return StreamCursor.parse(lastEventId)
+                .map(place -> MissedEvents.since(place, filter, recent, history))
                 .orElseGet(() -> new MissedEvents(
                         List.of(),
                         recent.last(),

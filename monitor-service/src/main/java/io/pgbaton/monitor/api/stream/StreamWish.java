@@ -12,19 +12,19 @@ import java.util.function.Predicate;
 ///
 /// @param only the requested cluster; empty for all visible clusters
 /// @param least the minimum event severity
-record StreamWish(Optional<ClusterId> only, Predicate<ClusterId> visible, Map<String, String> labels, Severity least) {
+record StreamFilter(Optional<ClusterId> onlyCluster, Predicate<ClusterId> visible, Map<String, String> labels, Severity minSeverity) {
 
-    boolean wants(ClusterEvent event) {
-        return has(event.cluster())
+    boolean matches(ClusterEvent event) {
+        return includes(event.cluster())
                 && event.labels().entrySet().containsAll(labels.entrySet())
-                && event.outcome().severity().compareTo(least) >= 0;
+                && event.outcome().severity().compareTo(minSeverity) >= 0;
     }
 
-    boolean wants(ClusterSummary summary) {
-        return has(summary.cluster()) && summary.labels().entrySet().containsAll(labels.entrySet());
+    boolean matches(ClusterSummary summary) {
+        return includes(summary.cluster()) && summary.labels().entrySet().containsAll(labels.entrySet());
     }
 
-    private boolean has(ClusterId cluster) {
-        return only.map(cluster::equals).orElse(true) && visible.test(cluster);
+    private boolean includes(ClusterId cluster) {
+        return onlyCluster.map(cluster::equals).orElse(true) && visible.test(cluster);
     }
 }

@@ -6,7 +6,7 @@ import io.pgbaton.contracts.fleet.ClusterStatus.Health;
 import io.pgbaton.monitor.diagnose.finding.ClusterCheck;
 import io.pgbaton.monitor.diagnose.finding.ClusterFinding;
 import io.pgbaton.monitor.diagnose.finding.FindingKind;
-import io.pgbaton.monitor.fleet.ClusterNow;
+import io.pgbaton.monitor.fleet.ClusterSnapshot;
 import java.time.Duration;
 import java.util.stream.Stream;
 
@@ -21,8 +21,8 @@ public final class ClusterHalted implements ClusterCheck {
                             + " options. If the old primary may still be running, stop it or confirm that its host is"
                             + " down first. If the replication lag is unknown, `pgbaton cluster accept-loss` may lose"
                             + " any amount of data: prefer to bring the old primary back. See `docs/troubleshooting/cluster-halted.md`.")
-            .leaving(Health.HALTED)
-            .lasting(Duration.ofSeconds(2));
+            .withHealth(Health.HALTED)
+            .withMinDuration(Duration.ofSeconds(2));
 
     @Override
     public FindingKind kind() {
@@ -30,7 +30,7 @@ public final class ClusterHalted implements ClusterCheck {
     }
 
     @Override
-    public Stream<ClusterFinding> examine(ClusterNow now) {
+    public Stream<ClusterFinding> evaluate(ClusterSnapshot now) {
         return now.view().phase() instanceof Phase.Halted halted
                 ? Stream.of(KIND.found("The cluster is halted: %s. %s"
                         .formatted(halted.reason().meaning(), halted.advice())

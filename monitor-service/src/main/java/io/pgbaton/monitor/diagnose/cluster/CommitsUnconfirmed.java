@@ -7,7 +7,7 @@ import io.pgbaton.contracts.report.Role;
 import io.pgbaton.monitor.diagnose.finding.ClusterCheck;
 import io.pgbaton.monitor.diagnose.finding.ClusterFinding;
 import io.pgbaton.monitor.diagnose.finding.FindingKind;
-import io.pgbaton.monitor.fleet.ClusterNow;
+import io.pgbaton.monitor.fleet.ClusterSnapshot;
 import java.time.Duration;
 import java.util.stream.Stream;
 
@@ -20,8 +20,8 @@ public final class CommitsUnconfirmed implements ClusterCheck {
                     "commits on the primary are blocked waiting for a synchronous standby",
                     "Reconnect the standbys listed in `synchronous_standby_names`, or correct that setting on the primary."
                             + " `pg_stat_replication` lists the connected standbys. See `docs/troubleshooting/replication-problems.md`.")
-            .leaving(Health.DOWN)
-            .lasting(Duration.ofSeconds(10));
+            .withHealth(Health.DOWN)
+            .withMinDuration(Duration.ofSeconds(10));
 
     @Override
     public FindingKind kind() {
@@ -29,13 +29,13 @@ public final class CommitsUnconfirmed implements ClusterCheck {
     }
 
     @Override
-    public Stream<ClusterFinding> examine(ClusterNow now) {
+    public Stream<ClusterFinding> evaluate(ClusterSnapshot now) {
         return now.view().primary().stream()
-                .filter(primary -> now.isFresh(primary) && now.node(primary).serves(Role.PRIMARY))
+                .filter(primary -> now.isReporting(primary) && now.node(primary).serves(Role.PRIMARY))
                 .flatMap(primary -> examine(now, primary));
     }
 
-    private static Stream<ClusterFinding> examine(ClusterNow now, NodeId primary) {
+    private static Stream<ClusterFinding> examine(ClusterSnapshot now, NodeId primary) {
         return now
                 .node(primary)
                 .unconfirmed()

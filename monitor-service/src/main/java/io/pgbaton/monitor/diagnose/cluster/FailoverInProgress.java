@@ -7,7 +7,7 @@ import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.monitor.diagnose.finding.ClusterCheck;
 import io.pgbaton.monitor.diagnose.finding.ClusterFinding;
 import io.pgbaton.monitor.diagnose.finding.FindingKind;
-import io.pgbaton.monitor.fleet.ClusterNow;
+import io.pgbaton.monitor.fleet.ClusterSnapshot;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -21,8 +21,8 @@ public final class FailoverInProgress implements ClusterCheck {
                     Severity.ERROR,
                     "a failover or switchover has been in progress for more than a minute",
                     "Run `pgbaton cluster explain` to see what it is waiting for, and check the cluster's events for its progress. See `docs/troubleshooting/no-failover.md`.")
-            .leaving(Health.FAILING_OVER)
-            .lasting(Duration.ofMinutes(1));
+            .withHealth(Health.FAILING_OVER)
+            .withMinDuration(Duration.ofMinutes(1));
 
     @Override
     public FindingKind kind() {
@@ -30,11 +30,11 @@ public final class FailoverInProgress implements ClusterCheck {
     }
 
     @Override
-    public Stream<ClusterFinding> examine(ClusterNow now) {
-        return words(now).map(KIND::found).stream();
+    public Stream<ClusterFinding> evaluate(ClusterSnapshot now) {
+        return describe(now).map(KIND::found).stream();
     }
 
-    private static Optional<String> words(ClusterNow now) {
+    private static Optional<String> describe(ClusterSnapshot now) {
         return switch (now.view().phase()) {
             case Phase.Unregistered _, Phase.Steady _, Phase.Halted _ -> Optional.empty();
             case Phase.Stopping _ -> Optional.of("A switchover is in progress: %s is stopping.".formatted(primary(now)));
@@ -47,7 +47,7 @@ public final class FailoverInProgress implements ClusterCheck {
         };
     }
 
-    private static String primary(ClusterNow now) {
+    private static String primary(ClusterSnapshot now) {
         NodeId primary = now.view().primary().orElse(null);
         return primary == null ? "the primary" : now.name(primary);
     }

@@ -7,7 +7,7 @@ import io.pgbaton.contracts.report.Role;
 import io.pgbaton.monitor.diagnose.finding.ClusterCheck;
 import io.pgbaton.monitor.diagnose.finding.ClusterFinding;
 import io.pgbaton.monitor.diagnose.finding.FindingKind;
-import io.pgbaton.monitor.fleet.ClusterNow;
+import io.pgbaton.monitor.fleet.ClusterSnapshot;
 import java.time.Duration;
 import java.util.stream.Stream;
 
@@ -20,7 +20,7 @@ public final class NoElectableStandby implements ClusterCheck {
                     "no standby can be promoted, so a failure of the primary would take the cluster down",
                     "Run `pgbaton cluster what-if` to see why each node cannot be promoted, for example because it is down,"
                             + " disconnected or has `priority=0`. Add a standby if there is none. See `docs/troubleshooting/no-failover.md`.")
-            .lasting(Duration.ofMinutes(2));
+            .withMinDuration(Duration.ofMinutes(2));
 
     @Override
     public FindingKind kind() {
@@ -28,17 +28,17 @@ public final class NoElectableStandby implements ClusterCheck {
     }
 
     @Override
-    public Stream<ClusterFinding> examine(ClusterNow now) {
+    public Stream<ClusterFinding> evaluate(ClusterSnapshot now) {
         return now.view().phase() instanceof Phase.Steady
                 ? now.view().primary().filter(_ -> !hasSuccessor(now)).stream()
                         .map(primary -> KIND.found("No standby can be promoted if %s fails.".formatted(now.name(primary))))
                 : Stream.empty();
     }
 
-    private static boolean hasSuccessor(ClusterNow now) {
+    private static boolean hasSuccessor(ClusterSnapshot now) {
         return now.view().members().stream()
                 .filter(member -> member.electable() && !now.view().isPrimary(member.node()))
                 .map(ClusterView.Member::node)
-                .anyMatch(node -> now.isFresh(node) && now.node(node).serves(Role.STANDBY));
+                .anyMatch(node -> now.isReporting(node) && now.node(node).serves(Role.STANDBY));
     }
 }

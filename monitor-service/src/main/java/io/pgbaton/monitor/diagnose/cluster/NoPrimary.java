@@ -7,7 +7,7 @@ import io.pgbaton.contracts.report.Role;
 import io.pgbaton.monitor.diagnose.finding.ClusterCheck;
 import io.pgbaton.monitor.diagnose.finding.ClusterFinding;
 import io.pgbaton.monitor.diagnose.finding.FindingKind;
-import io.pgbaton.monitor.fleet.ClusterNow;
+import io.pgbaton.monitor.fleet.ClusterSnapshot;
 import io.pgbaton.monitor.fleet.StatusText;
 import java.time.Duration;
 import java.util.Optional;
@@ -22,8 +22,8 @@ public final class NoPrimary implements ClusterCheck {
                     "no node accepts writes",
                     "Failover starts automatically unless it is paused. Run `pgbaton cluster explain` to see why it has not"
                             + " started. For a new cluster, run `pgbaton primary register`. See `docs/troubleshooting/no-failover.md`.")
-            .leaving(Health.DOWN)
-            .lasting(Duration.ofSeconds(15));
+            .withHealth(Health.DOWN)
+            .withMinDuration(Duration.ofSeconds(15));
 
     @Override
     public FindingKind kind() {
@@ -31,25 +31,25 @@ public final class NoPrimary implements ClusterCheck {
     }
 
     @Override
-    public Stream<ClusterFinding> examine(ClusterNow now) {
+    public Stream<ClusterFinding> evaluate(ClusterSnapshot now) {
         return now
                 .view()
                 .primary()
-                .map(primary -> words(now, primary))
+                .map(primary -> describe(now, primary))
                 .orElseGet(() -> withoutRegisteredPrimary(now))
                 .map(KIND::found)
                 .stream();
     }
 
-    private static Optional<String> withoutRegisteredPrimary(ClusterNow now) {
+    private static Optional<String> withoutRegisteredPrimary(ClusterSnapshot now) {
         if (!now.isViewMissing()) {
             return Optional.of("No primary is registered.");
         }
         return now.writers().isEmpty() ? Optional.of("No node reports that it accepts writes.") : Optional.empty();
     }
 
-    private static Optional<String> words(ClusterNow now, NodeId primary) {
-        if (now.isFresh(primary)) {
+    private static Optional<String> describe(ClusterSnapshot now, NodeId primary) {
+        if (now.isReporting(primary)) {
             return now.node(primary).serves(Role.PRIMARY)
                     ? Optional.empty()
                     : Optional.of("The primary %s does not accept writes: its status is \"%s\"."
@@ -58,7 +58,7 @@ public final class NoPrimary implements ClusterCheck {
                                     StatusText.of(now, primary).substring(2)));
         }
         // Missing heartbeats alone do not prove that the server is down (rule F3).
-        return now.isHeardByAStandby(primary)
+        return now.hasStreamingStandby(primary)
                 ? Optional.empty()
                 : Optional.of("The primary %s is not sending heartbeats.".formatted(now.name(primary)));
     }

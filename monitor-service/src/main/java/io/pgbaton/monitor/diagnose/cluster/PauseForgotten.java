@@ -5,13 +5,13 @@ import io.pgbaton.contracts.decision.ClusterPolicy;
 import io.pgbaton.monitor.diagnose.finding.ClusterCheck;
 import io.pgbaton.monitor.diagnose.finding.ClusterFinding;
 import io.pgbaton.monitor.diagnose.finding.FindingKind;
-import io.pgbaton.monitor.fleet.ClusterNow;
+import io.pgbaton.monitor.fleet.ClusterSnapshot;
 import io.pgbaton.monitor.limit.Quantity;
 import java.time.Duration;
 import java.util.stream.Stream;
 
 /// Finds a cluster whose automatic failover has been paused for longer than maintenance normally takes.
-public final class PauseForgotten implements ClusterCheck {
+public final class LongPause implements ClusterCheck {
 
     private static final FindingKind KIND = FindingKind.of(
                     "pause_forgotten",
@@ -26,15 +26,15 @@ public final class PauseForgotten implements ClusterCheck {
     }
 
     @Override
-    public Stream<ClusterFinding> examine(ClusterNow now) {
+    public Stream<ClusterFinding> evaluate(ClusterSnapshot now) {
         return now.view().policy().paused().filter(pause -> !pause.isOver(now.asOf())).stream()
                 .flatMap(pause -> {
-                    long lasted = Duration.between(pause.since(), now.asOf()).toSeconds();
-                    return KIND.measured(now, null, lasted, () -> sentence(pause, lasted));
+                    long pausedSeconds = Duration.between(pause.since(), now.asOf()).toSeconds();
+                    return KIND.measured(now, null, pausedSeconds, () -> message(pause, pausedSeconds));
                 });
     }
 
-    private static String sentence(ClusterPolicy.Pause pause, long seconds) {
+    private static String message(ClusterPolicy.Pause pause, long seconds) {
         return "%s paused failover %d hours ago (%s). A failed primary will not be replaced."
                 .formatted(pause.by(), seconds / 3_600, pause.reason());
     }

@@ -5,7 +5,7 @@ import io.pgbaton.contracts.fleet.ClusterStatus.Health;
 import io.pgbaton.monitor.diagnose.finding.ClusterCheck;
 import io.pgbaton.monitor.diagnose.finding.ClusterFinding;
 import io.pgbaton.monitor.diagnose.finding.FindingKind;
-import io.pgbaton.monitor.fleet.ClusterNow;
+import io.pgbaton.monitor.fleet.ClusterSnapshot;
 import java.util.stream.Stream;
 
 /// Finds a primary whose agent sends no heartbeats although a streaming standby shows that its server is running.
@@ -17,7 +17,7 @@ public final class PrimaryAgentSilent implements ClusterCheck {
                     "the primary's agent is not sending heartbeats, but its server is still streaming",
                     "Check the agent (`systemctl status pgbaton-agent`) and its connection to Kafka. Without the agent, the"
                             + " lease expires and the guard stops the server. See `docs/troubleshooting/agent-not-starting.md`.")
-            .leaving(Health.DEGRADED);
+            .withHealth(Health.DEGRADED);
 
     @Override
     public FindingKind kind() {
@@ -25,9 +25,9 @@ public final class PrimaryAgentSilent implements ClusterCheck {
     }
 
     @Override
-    public Stream<ClusterFinding> examine(ClusterNow now) {
+    public Stream<ClusterFinding> evaluate(ClusterSnapshot now) {
         return now.view().primary().stream()
-                .filter(primary -> !now.isFresh(primary) && now.isHeardByAStandby(primary))
+                .filter(primary -> !now.isReporting(primary) && now.hasStreamingStandby(primary))
                 .map(primary ->
                         KIND.found("The agent of the primary %s is not sending heartbeats, but a standby is still streaming from its server."
                                 .formatted(now.name(primary))));

@@ -6,7 +6,7 @@ import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.monitor.diagnose.finding.ClusterCheck;
 import io.pgbaton.monitor.diagnose.finding.ClusterFinding;
 import io.pgbaton.monitor.diagnose.finding.FindingKind;
-import io.pgbaton.monitor.fleet.ClusterNow;
+import io.pgbaton.monitor.fleet.ClusterSnapshot;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// Finds a cluster that is configured for synchronous replication but has no synchronous standby left.
 public final class SynchronousDegraded implements ClusterCheck {
 
-    private static final Set<Optional<EventKind>> ABOUT_IT =
+    private static final Set<Optional<EventKind>> SYNCHRONOUS_EVENTS =
             Set.of(Optional.of(EventKind.SYNCHRONOUS_DEGRADED), Optional.of(EventKind.SYNCHRONOUS_CHANGED));
 
     private static final FindingKind KIND = FindingKind.of(
@@ -30,13 +30,13 @@ public final class SynchronousDegraded implements ClusterCheck {
     }
 
     @Override
-    public Stream<ClusterFinding> examine(ClusterNow now) {
-        return waitsForNobody(now) && lastWord(now).equals(Optional.of(EventKind.SYNCHRONOUS_DEGRADED))
+    public Stream<ClusterFinding> evaluate(ClusterSnapshot now) {
+        return hasNoSynchronousStandby(now) && lastSynchronousEvent(now).equals(Optional.of(EventKind.SYNCHRONOUS_DEGRADED))
                 ? Stream.of(KIND.found("No synchronous standby is available. A failover could lose committed transactions."))
                 : Stream.empty();
     }
 
-    private static boolean waitsForNobody(ClusterNow now) {
+    private static boolean hasNoSynchronousStandby(ClusterSnapshot now) {
         return now.view()
                 .policy()
                 .commitsWaitFor()
@@ -45,17 +45,17 @@ public final class SynchronousDegraded implements ClusterCheck {
     }
 
     /// The view alone does not distinguish an empty synchronous set from disabled synchronous replication.
-    private static Optional<EventKind> lastWord(ClusterNow now) {
-        return now.picture().recent().stream()
+    private static Optional<EventKind> lastSynchronousEvent(ClusterSnapshot now) {
+        return now.state().recent().stream()
                 .map(event -> event.knownKind())
-                .filter(ABOUT_IT::contains)
+                .filter(SYNCHRONOUS_EVENTS::contains)
                 .findFirst()
                 .flatMap(kind -> kind);
     }
 
     @Override
-    public boolean sees(ClusterNow now, @Nullable NodeId node) {
-        return ClusterCheck.super.sees(now, node)
-                && (!waitsForNobody(now) || lastWord(now).isPresent());
+    public boolean canEvaluate(ClusterSnapshot now, @Nullable NodeId node) {
+        return ClusterCheck.super.canEvaluate(now, node)
+                && (!hasNoSynchronousStandby(now) || lastSynchronousEvent(now).isPresent());
     }
 }

@@ -6,7 +6,7 @@ import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.monitor.diagnose.finding.ClusterCheck;
 import io.pgbaton.monitor.diagnose.finding.ClusterFinding;
 import io.pgbaton.monitor.diagnose.finding.FindingKind;
-import io.pgbaton.monitor.fleet.ClusterNow;
+import io.pgbaton.monitor.fleet.ClusterSnapshot;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -22,8 +22,8 @@ public final class TwoPrimaries implements ClusterCheck {
                     "Stop the node that is not the registered primary: run `pgbaton node service --action stop` on its"
                             + " host. Recover any data written to it manually, because that data is lost when the node"
                             + " rejoins. See `docs/troubleshooting/cluster-halted.md`.")
-            .leaving(Health.HALTED)
-            .lasting(Duration.ofSeconds(2));
+            .withHealth(Health.HALTED)
+            .withMinDuration(Duration.ofSeconds(2));
 
     @Override
     public FindingKind kind() {
@@ -31,7 +31,7 @@ public final class TwoPrimaries implements ClusterCheck {
     }
 
     @Override
-    public Stream<ClusterFinding> examine(ClusterNow now) {
+    public Stream<ClusterFinding> evaluate(ClusterSnapshot now) {
         List<NodeId> writers = now.writers();
         if (writers.size() < 2) {
             return Stream.empty();

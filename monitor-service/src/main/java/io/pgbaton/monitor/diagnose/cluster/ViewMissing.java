@@ -5,7 +5,7 @@ import io.pgbaton.contracts.fleet.ClusterStatus.Health;
 import io.pgbaton.monitor.diagnose.finding.ClusterCheck;
 import io.pgbaton.monitor.diagnose.finding.ClusterFinding;
 import io.pgbaton.monitor.diagnose.finding.FindingKind;
-import io.pgbaton.monitor.fleet.ClusterNow;
+import io.pgbaton.monitor.fleet.ClusterSnapshot;
 import java.time.Duration;
 import java.util.stream.Stream;
 
@@ -18,8 +18,8 @@ public final class ViewMissing implements ClusterCheck {
                     "Kafka has no view of a registered cluster, so automatic failover is unavailable",
                     "The failover service restores the view from the agents. Check that it is running and that every"
                             + " agent can reach Kafka. Do not register the primary again. See `docs/troubleshooting/kafka-outage.md`.")
-            .leaving(Health.DEGRADED)
-            .lasting(Duration.ofMinutes(1));
+            .withHealth(Health.DEGRADED)
+            .withMinDuration(Duration.ofMinutes(1));
 
     @Override
     public FindingKind kind() {
@@ -27,7 +27,7 @@ public final class ViewMissing implements ClusterCheck {
     }
 
     @Override
-    public Stream<ClusterFinding> examine(ClusterNow now) {
+    public Stream<ClusterFinding> evaluate(ClusterSnapshot now) {
         return now.isViewMissing()
                 ? Stream.of(KIND.found("Automatic failover is unavailable: the cluster's view is missing from Kafka"
                         + " and has not been restored yet. See docs/troubleshooting/kafka-outage.md."))

@@ -6,7 +6,7 @@ import io.pgbaton.contracts.report.Role;
 import io.pgbaton.monitor.diagnose.finding.ClusterCheck;
 import io.pgbaton.monitor.diagnose.finding.ClusterFinding;
 import io.pgbaton.monitor.diagnose.finding.FindingKind;
-import io.pgbaton.monitor.fleet.ClusterNow;
+import io.pgbaton.monitor.fleet.ClusterSnapshot;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -21,7 +21,7 @@ public final class WitnessRecommended implements ClusterCheck {
                             + " together",
                     "Add a witness or a second electable standby in a third zone. This finding is advice: it emits no"
                             + " event and does not affect health, the readiness score or exit codes. See `docs/installation/topologies.md`.")
-            .lasting(Duration.ofMinutes(10));
+            .withMinDuration(Duration.ofMinutes(10));
 
     @Override
     public FindingKind kind() {
@@ -29,7 +29,7 @@ public final class WitnessRecommended implements ClusterCheck {
     }
 
     @Override
-    public Stream<ClusterFinding> examine(ClusterNow now) {
+    public Stream<ClusterFinding> evaluate(ClusterSnapshot now) {
         List<ClusterView.Member> otherVoters = now.view().members().stream()
                 .filter(member -> !now.view().isPrimary(member.node()))
                 .filter(member -> member.electable() || now.role(member.node()) == Role.WITNESS)

@@ -1,7 +1,7 @@
 package io.pgbaton.monitor.diagnose.finding;
 
 import io.pgbaton.contracts.id.NodeId;
-import io.pgbaton.monitor.fleet.ClusterNow;
+import io.pgbaton.monitor.fleet.ClusterSnapshot;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -10,11 +10,11 @@ public interface ClusterCheck {
 
     FindingKind kind();
 
-    Stream<ClusterFinding> examine(ClusterNow now);
+    Stream<ClusterFinding> evaluate(ClusterSnapshot now);
 
     /// Whether there is enough current data to evaluate the check for `node`, or for the cluster if `node` is null.
     /// A finding on an unreachable node must not be resolved.
-    default boolean sees(ClusterNow now, @Nullable NodeId node) {
-        return node == null ? now.view().version() > 0 : now.isFresh(node);
+    default boolean canEvaluate(ClusterSnapshot now, @Nullable NodeId node) {
+        return node == null ? now.view().version() > 0 : now.isReporting(node);
     }
 }

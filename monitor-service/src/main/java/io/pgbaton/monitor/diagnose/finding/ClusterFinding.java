@@ -13,17 +13,17 @@ public record ClusterFinding(
         @Nullable NodeId node,
         String thing,
         String sentence,
-        @Nullable Figure figure) {
+        @Nullable Measurement measurement) {
 
     /// A measured value and its threshold, both in the quantity's base unit. If `exceeded` is false, the value is
     /// still close enough to the threshold to keep an open finding from resolving.
-    public record Figure(double value, double limit, boolean isOver) {}
+    public record Measurement(double value, double limit, boolean exceeded) {}
 
-    public ClusterFinding about(String which) {
-        return new ClusterFinding(kind, node, which, sentence, figure);
+    public ClusterFinding about(String subject) {
+        return new ClusterFinding(kind, node, subject, sentence, measurement);
     }
 
     public boolean isFound() {
-        return figure == null || figure.isOver();
+        return measurement == null || measurement.exceeded();
     }
 }

@@ -2,7 +2,7 @@ package io.pgbaton.monitor.diagnose.finding;
 
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.vitals.ServerVitals;
-import io.pgbaton.monitor.fleet.ClusterNow;
+import io.pgbaton.monitor.fleet.ClusterSnapshot;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -10,16 +10,16 @@ import org.jspecify.annotations.Nullable;
 /// the cluster's health.
 public interface VitalsCheck extends ClusterCheck {
 
-    Stream<ClusterFinding> examine(ClusterNow now, NodeId node, ServerVitals vitals);
+    Stream<ClusterFinding> examine(ClusterSnapshot now, NodeId node, ServerVitals vitals);
 
     @Override
-    default Stream<ClusterFinding> examine(ClusterNow now) {
+    default Stream<ClusterFinding> evaluate(ClusterSnapshot now) {
         return now.servers().stream()
                 .flatMap(node -> now.vitals(node).stream().flatMap(vitals -> examine(now, node, vitals)));
     }
 
     @Override
-    default boolean sees(ClusterNow now, @Nullable NodeId node) {
+    default boolean canEvaluate(ClusterSnapshot now, @Nullable NodeId node) {
         return node != null && now.vitals(node).isPresent();
     }
 }

@@ -1,16 +1,16 @@
 package io.pgbaton.monitor.diagnose.ledger;
 
 import io.pgbaton.monitor.diagnose.finding.ClusterFinding;
-import io.pgbaton.monitor.fleet.ClusterNow;
+import io.pgbaton.monitor.fleet.ClusterSnapshot;
 
 /// A finding that has to be opened or resolved.
 public sealed interface FindingChange {
 
-    ClusterNow now();
+    ClusterSnapshot now();
 
     /// The condition has persisted for the minimum duration of its kind.
-    record Opens(ClusterNow now, ClusterFinding found) implements FindingChange {}
+    record Opened(ClusterSnapshot now, ClusterFinding found) implements FindingChange {}
 
     /// The condition has been absent long enough to rule out flapping.
-    record Resolves(ClusterNow now, OpenFinding over) implements FindingChange {}
+    record Resolved(ClusterSnapshot now, OpenFinding finding) implements FindingChange {}
 }

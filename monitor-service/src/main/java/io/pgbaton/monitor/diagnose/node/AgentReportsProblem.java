@@ -8,7 +8,7 @@ import io.pgbaton.contracts.report.NodeDescribed;
 import io.pgbaton.monitor.diagnose.finding.ClusterCheck;
 import io.pgbaton.monitor.diagnose.finding.ClusterFinding;
 import io.pgbaton.monitor.diagnose.finding.FindingKind;
-import io.pgbaton.monitor.fleet.ClusterNow;
+import io.pgbaton.monitor.fleet.ClusterSnapshot;
 import java.util.EnumSet;
 import java.util.Objects;
 import java.util.Set;
@@ -22,9 +22,9 @@ public final class AgentReportsProblem implements ClusterCheck {
                     Severity.WARNING,
                     "the server is running, but its agent reports a problem with the server or its host",
                     "The finding's details describe the problem and how to fix it. For replication issues, see `docs/troubleshooting/replication-problems.md`.")
-            .leaving(Health.DEGRADED);
+            .withHealth(Health.DEGRADED);
 
-    private static final Set<Reason> SAID_BY_OTHERS = EnumSet.of(
+    private static final Set<Reason> COVERED_BY_OTHER_CHECKS = EnumSet.of(
             Reason.STANDBY_DETACHED,
             Reason.SERVER_CRASHED,
             Reason.SERVER_HUNG,
@@ -37,19 +37,19 @@ public final class AgentReportsProblem implements ClusterCheck {
     }
 
     @Override
-    public Stream<ClusterFinding> examine(ClusterNow now) {
+    public Stream<ClusterFinding> evaluate(ClusterSnapshot now) {
         return now.nodes().stream()
-                .filter(node -> now.isFresh(node) && !now.isForeign(node))
-                .flatMap(node -> now.node(node).wrong().stream().flatMap(wrong -> examine(now, node, wrong)));
+                .filter(node -> now.isReporting(node) && !now.isForeign(node))
+                .flatMap(node -> now.node(node).condition().stream().flatMap(condition -> examine(now, node, condition)));
     }
 
-    private static Stream<ClusterFinding> examine(ClusterNow now, NodeId node, NodeDescribed.Condition wrong) {
-        Reason trouble = wrong.trouble();
-        if (trouble == null || SAID_BY_OTHERS.contains(trouble)) {
+    private static Stream<ClusterFinding> examine(ClusterSnapshot now, NodeId node, NodeDescribed.Condition condition) {
+        Reason trouble = condition.trouble();
+        if (trouble == null || COVERED_BY_OTHER_CHECKS.contains(trouble)) {
             return Stream.empty();
         }
-        String words = Objects.requireNonNullElse(wrong.details(), trouble.meaning());
+        String details = Objects.requireNonNullElse(condition.details(), trouble.meaning());
         return Stream.of(
-                KIND.found(node, "%s: %s.".formatted(now.name(node), words)).about(trouble.name()));
+                KIND.found(node, "%s: %s.".formatted(now.name(node), details)).about(trouble.name()));
     }
 }

@@ -5,7 +5,7 @@ import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.monitor.diagnose.finding.ClusterCheck;
 import io.pgbaton.monitor.diagnose.finding.ClusterFinding;
 import io.pgbaton.monitor.diagnose.finding.FindingKind;
-import io.pgbaton.monitor.fleet.ClusterNow;
+import io.pgbaton.monitor.fleet.ClusterSnapshot;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +21,7 @@ public final class AgentVersionsDiffer implements ClusterCheck {
                     Severity.NOTICE,
                     "the agents of a cluster have been running different versions for an hour",
                     "Finish the upgrade: standby agents first, then the primary's agent. PostgreSQL keeps running during the upgrade. See `docs/operations/upgrades.md`.")
-            .lasting(Duration.ofHours(1));
+            .withMinDuration(Duration.ofHours(1));
 
     @Override
     public FindingKind kind() {
@@ -29,7 +29,7 @@ public final class AgentVersionsDiffer implements ClusterCheck {
     }
 
     @Override
-    public Stream<ClusterFinding> examine(ClusterNow now) {
+    public Stream<ClusterFinding> evaluate(ClusterSnapshot now) {
         Map<String, List<String>> versions = new TreeMap<>(now.view().members().stream()
                 .map(ClusterView.Member::node)
                 .collect(Collectors.groupingBy(

@@ -6,7 +6,7 @@ import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.monitor.diagnose.finding.ClusterCheck;
 import io.pgbaton.monitor.diagnose.finding.ClusterFinding;
 import io.pgbaton.monitor.diagnose.finding.FindingKind;
-import io.pgbaton.monitor.fleet.ClusterNow;
+import io.pgbaton.monitor.fleet.ClusterSnapshot;
 import io.pgbaton.monitor.limit.Quantity;
 import java.time.Duration;
 import java.util.Optional;
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Finds a host whose clock differs from the primary's. Leases do not depend on synchronized clocks, but comparing
 /// server logs does.
-public final class ClocksApart implements ClusterCheck {
+public final class ClockSkew implements ClusterCheck {
 
     private static final FindingKind KIND = FindingKind.of(
                     "clocks_apart",
@@ -23,7 +23,7 @@ public final class ClocksApart implements ClusterCheck {
                     "a host's clock differs from the primary's, which affects log timestamps, certificate validation and"
                             + " point-in-time recovery",
                     "Synchronize all hosts with the same time source, and check with `chronyc tracking` or `timedatectl`. For certificate errors, see `docs/troubleshooting/expired-certificates.md`.")
-            .lasting(Duration.ofMinutes(2))
+            .withMinDuration(Duration.ofMinutes(2))
             .above(Quantity.SECONDS, 2);
 
     @Override
@@ -32,35 +32,35 @@ public final class ClocksApart implements ClusterCheck {
     }
 
     @Override
-    public Stream<ClusterFinding> examine(ClusterNow now) {
-        return now.view().primary().flatMap(primary -> ahead(now, primary)).stream()
-                .flatMap(leading -> now.view().members().stream()
+    public Stream<ClusterFinding> evaluate(ClusterSnapshot now) {
+        return now.view().primary().flatMap(primary -> clockOffset(now, primary)).stream()
+                .flatMap(primaryOffset -> now.view().members().stream()
                         .map(ClusterView.Member::node)
                         .filter(node -> !now.view().isPrimary(node))
                         .flatMap(node ->
-                                ahead(now, node).stream().flatMap(own -> found(now, node, own.minus(leading)))));
+                                clockOffset(now, node).stream().flatMap(nodeOffset -> found(now, node, nodeOffset.minus(primaryOffset)))));
     }
 
-    private static Stream<ClusterFinding> found(ClusterNow now, NodeId node, Duration apart) {
-        double seconds = apart.abs().toMillis() / 1_000.0;
+    private static Stream<ClusterFinding> found(ClusterSnapshot now, NodeId node, Duration skew) {
+        double seconds = skew.abs().toMillis() / 1_000.0;
         return KIND.measured(
                 now,
                 node,
                 seconds,
                 () -> "The clock of %s is %.0f s %s the primary's."
-                        .formatted(now.name(node), seconds, apart.isNegative() ? "behind" : "ahead of"));
+                        .formatted(now.name(node), seconds, skew.isNegative() ? "behind" : "ahead of"));
     }
 
-    private static Optional<Duration> ahead(ClusterNow now, NodeId node) {
-        return now.isFresh(node)
+    private static Optional<Duration> clockOffset(ClusterSnapshot now, NodeId node) {
+        return now.isReporting(node)
                 ? Optional.ofNullable(now.node(node).described().clockAhead())
                 : Optional.empty();
     }
 
     @Override
-    public boolean sees(ClusterNow now, @Nullable NodeId node) {
+    public boolean canEvaluate(ClusterSnapshot now, @Nullable NodeId node) {
         return node != null
-                && ahead(now, node).isPresent()
-                && now.view().primary().flatMap(primary -> ahead(now, primary)).isPresent();
+                && clockOffset(now, node).isPresent()
+                && now.view().primary().flatMap(primary -> clockOffset(now, primary)).isPresent();
     }
 }

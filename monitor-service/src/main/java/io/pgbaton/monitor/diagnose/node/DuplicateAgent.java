@@ -6,8 +6,8 @@ import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.monitor.diagnose.finding.ClusterCheck;
 import io.pgbaton.monitor.diagnose.finding.ClusterFinding;
 import io.pgbaton.monitor.diagnose.finding.FindingKind;
-import io.pgbaton.monitor.fleet.ClusterNow;
-import io.pgbaton.monitor.fleet.NodePicture;
+import io.pgbaton.monitor.fleet.ClusterSnapshot;
+import io.pgbaton.monitor.fleet.MonitoredNode;
 import java.util.stream.Stream;
 
 /// Finds a second agent that uses the ID of a node that already has an active agent (rule D2). The usual cause is a
@@ -19,7 +19,7 @@ public final class DuplicateAgent implements ClusterCheck {
                     Severity.ERROR,
                     "two agents use the same node ID, usually because an `agent.conf` was copied",
                     "Stop the ignored agent, or give it a unique `node_id`. See `docs/troubleshooting/agent-not-starting.md`.")
-            .leaving(Health.DEGRADED);
+            .withHealth(Health.DEGRADED);
 
     @Override
     public FindingKind kind() {
@@ -27,13 +27,13 @@ public final class DuplicateAgent implements ClusterCheck {
     }
 
     @Override
-    public Stream<ClusterFinding> examine(ClusterNow now) {
-        return now.picture().others().ids().stream()
+    public Stream<ClusterFinding> evaluate(ClusterSnapshot now) {
+        return now.state().duplicateAgents().ids().stream()
                 .flatMap(node ->
-                        now.secondAgent(node).map(second -> KIND.found(node, sentence(now, node, second))).stream());
+                        now.secondAgent(node).map(second -> KIND.found(node, message(now, node, second))).stream());
     }
 
-    private static String sentence(ClusterNow now, NodeId node, NodePicture second) {
+    private static String message(ClusterSnapshot now, NodeId node, MonitoredNode second) {
         String where = second.profile()
                 .map(profile -> profile.address().url())
                 .filter(url -> !url.isEmpty())

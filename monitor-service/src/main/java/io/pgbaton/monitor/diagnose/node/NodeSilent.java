@@ -6,7 +6,7 @@ import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.monitor.diagnose.finding.ClusterCheck;
 import io.pgbaton.monitor.diagnose.finding.ClusterFinding;
 import io.pgbaton.monitor.diagnose.finding.FindingKind;
-import io.pgbaton.monitor.fleet.ClusterNow;
+import io.pgbaton.monitor.fleet.ClusterSnapshot;
 import java.util.stream.Stream;
 
 /// Finds a registered node that is not sending heartbeats. [NoPrimary] covers the primary.
@@ -18,7 +18,7 @@ public final class NodeSilent implements ClusterCheck {
                     "a registered node is not sending heartbeats",
                     "Check the host, the agent (`systemctl status pgbaton-agent`) and its connection to Kafka. If the node is"
                             + " permanently gone, run `pgbaton standby unregister`. See `docs/troubleshooting/agent-not-starting.md`.")
-            .leaving(Health.DEGRADED);
+            .withHealth(Health.DEGRADED);
 
     @Override
     public FindingKind kind() {
@@ -26,15 +26,15 @@ public final class NodeSilent implements ClusterCheck {
     }
 
     @Override
-    public Stream<ClusterFinding> examine(ClusterNow now) {
+    public Stream<ClusterFinding> evaluate(ClusterSnapshot now) {
         return now.view().members().stream()
                 .map(member -> member.node())
-                .filter(node -> !now.view().isPrimary(node) && !now.isFresh(node))
-                .map(node -> KIND.found(node, sentence(now, node)));
+                .filter(node -> !now.view().isPrimary(node) && !now.isReporting(node))
+                .map(node -> KIND.found(node, message(now, node)));
     }
 
     /// The message omits the heartbeat age, so that it stays identical while the problem lasts.
-    private static String sentence(ClusterNow now, NodeId node) {
+    private static String message(ClusterSnapshot now, NodeId node) {
         return now.node(node).heartbeat().isEmpty()
                 ? "%s has not sent a heartbeat yet.".formatted(now.name(node))
                 : "%s has stopped sending heartbeats.".formatted(now.name(node));

@@ -7,7 +7,7 @@ import io.pgbaton.contracts.report.Role;
 import io.pgbaton.monitor.diagnose.finding.ClusterCheck;
 import io.pgbaton.monitor.diagnose.finding.ClusterFinding;
 import io.pgbaton.monitor.diagnose.finding.FindingKind;
-import io.pgbaton.monitor.fleet.ClusterNow;
+import io.pgbaton.monitor.fleet.ClusterSnapshot;
 import java.time.Duration;
 import java.util.stream.Stream;
 
@@ -19,8 +19,8 @@ public final class NotRegistered implements ClusterCheck {
                     Severity.WARNING,
                     "a node sends heartbeats but is not a member of the cluster",
                     "Run `pgbaton standby register` to add the node, or stop its agent. See `docs/troubleshooting/standby-not-rejoining.md`.")
-            .leaving(Health.DEGRADED)
-            .lasting(Duration.ofMinutes(2));
+            .withHealth(Health.DEGRADED)
+            .withMinDuration(Duration.ofMinutes(2));
 
     @Override
     public FindingKind kind() {
@@ -28,21 +28,21 @@ public final class NotRegistered implements ClusterCheck {
     }
 
     @Override
-    public Stream<ClusterFinding> examine(ClusterNow now) {
+    public Stream<ClusterFinding> evaluate(ClusterSnapshot now) {
         if (now.view().primary().isEmpty()) {
             return Stream.empty();
         }
         return now.nodes().stream()
-                .filter(node -> now.isFresh(node)
+                .filter(node -> now.isReporting(node)
                         && !now.isForeign(node)
                         && !now.isRegistered(node)
                         && now.role(node) != Role.WITNESS)
-                .map(node -> KIND.found(node, sentence(now, node)));
+                .map(node -> KIND.found(node, message(now, node)));
     }
 
-    private static String sentence(ClusterNow now, NodeId node) {
-        boolean takenOut = now.view().policy().standingOrders().unregistered().contains(node);
-        return takenOut
+    private static String message(ClusterSnapshot now, NodeId node) {
+        boolean unregistered = now.view().policy().standingOrders().unregistered().contains(node);
+        return unregistered
                 ? "%s was unregistered by an operator, but its agent is still running. Stop the agent, or register the node again with pgbaton standby register --node-id %s."
                         .formatted(now.name(node), node)
                 : "%s is sending heartbeats but is not registered.".formatted(now.name(node));

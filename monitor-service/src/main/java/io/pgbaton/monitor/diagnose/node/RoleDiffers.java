@@ -7,7 +7,7 @@ import io.pgbaton.contracts.report.Role;
 import io.pgbaton.monitor.diagnose.finding.ClusterCheck;
 import io.pgbaton.monitor.diagnose.finding.ClusterFinding;
 import io.pgbaton.monitor.diagnose.finding.FindingKind;
-import io.pgbaton.monitor.fleet.ClusterNow;
+import io.pgbaton.monitor.fleet.ClusterSnapshot;
 import java.util.stream.Stream;
 
 /// Finds a registered standby that is running as a primary. [NoPrimary] covers the opposite case.
@@ -18,7 +18,7 @@ public final class RoleDiffers implements ClusterCheck {
                     Severity.ERROR,
                     "a node is registered as a standby but is running as a primary",
                     "Clients must not write to this node. Stop it, then run `pgbaton node rejoin`. See `docs/troubleshooting/standby-not-rejoining.md`.")
-            .leaving(Health.DEGRADED);
+            .withHealth(Health.DEGRADED);
 
     @Override
     public FindingKind kind() {
@@ -26,17 +26,17 @@ public final class RoleDiffers implements ClusterCheck {
     }
 
     @Override
-    public Stream<ClusterFinding> examine(ClusterNow now) {
+    public Stream<ClusterFinding> evaluate(ClusterSnapshot now) {
         return now.nodes().stream()
-                .filter(node -> now.isFresh(node)
+                .filter(node -> now.isReporting(node)
                         && !now.isForeign(node)
                         && now.isRegistered(node)
                         && now.role(node) == Role.STANDBY
                         && now.node(node).serves(Role.PRIMARY))
-                .map(node -> KIND.found(node, sentence(now, node)));
+                .map(node -> KIND.found(node, message(now, node)));
     }
 
-    private static String sentence(ClusterNow now, NodeId node) {
+    private static String message(ClusterSnapshot now, NodeId node) {
         return "%s is registered as a standby but is running as a primary.".formatted(now.name(node));
     }
 }

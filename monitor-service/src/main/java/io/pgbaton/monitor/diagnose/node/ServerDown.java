@@ -8,7 +8,7 @@ import io.pgbaton.contracts.report.ServerState;
 import io.pgbaton.monitor.diagnose.finding.ClusterCheck;
 import io.pgbaton.monitor.diagnose.finding.ClusterFinding;
 import io.pgbaton.monitor.diagnose.finding.FindingKind;
-import io.pgbaton.monitor.fleet.ClusterNow;
+import io.pgbaton.monitor.fleet.ClusterSnapshot;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -22,8 +22,8 @@ public final class ServerDown implements ClusterCheck {
                     "a standby's server is not running",
                     "The agent restarts the server automatically. If it does not, check `pgbaton node status` and the"
                             + " server log for the reason. See `docs/troubleshooting/standby-not-rejoining.md`.")
-            .leaving(Health.DEGRADED)
-            .lasting(Duration.ofMinutes(1));
+            .withHealth(Health.DEGRADED)
+            .withMinDuration(Duration.ofMinutes(1));
 
     @Override
     public FindingKind kind() {
@@ -31,18 +31,18 @@ public final class ServerDown implements ClusterCheck {
     }
 
     @Override
-    public Stream<ClusterFinding> examine(ClusterNow now) {
+    public Stream<ClusterFinding> evaluate(ClusterSnapshot now) {
         return now.nodes().stream()
-                .filter(node -> now.role(node) == Role.STANDBY && now.isFresh(node) && !now.isForeign(node))
-                .flatMap(node -> now.node(node).state().flatMap(ServerDown::words).stream()
-                        .map(words -> KIND.found(node, sentence(now, node, words))));
+                .filter(node -> now.role(node) == Role.STANDBY && now.isReporting(node) && !now.isForeign(node))
+                .flatMap(node -> now.node(node).state().flatMap(ServerDown::description).stream()
+                        .map(description -> KIND.found(node, message(now, node, description))));
     }
 
-    private static String sentence(ClusterNow now, NodeId node, String words) {
-        return "The standby %s %s.".formatted(now.name(node), words);
+    private static String message(ClusterSnapshot now, NodeId node, String description) {
+        return "The standby %s %s.".formatted(now.name(node), description);
     }
 
-    private static Optional<String> words(ServerState state) {
+    private static Optional<String> description(ServerState state) {
         return switch (state) {
             case RUNNING -> Optional.empty();
             case NO_DATA -> Optional.of("has no data directory yet");

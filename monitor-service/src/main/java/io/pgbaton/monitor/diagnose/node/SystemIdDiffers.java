@@ -7,7 +7,7 @@ import io.pgbaton.contracts.id.SystemId;
 import io.pgbaton.monitor.diagnose.finding.ClusterCheck;
 import io.pgbaton.monitor.diagnose.finding.ClusterFinding;
 import io.pgbaton.monitor.diagnose.finding.FindingKind;
-import io.pgbaton.monitor.fleet.ClusterNow;
+import io.pgbaton.monitor.fleet.ClusterSnapshot;
 import java.util.stream.Stream;
 
 /// Finds a node whose system identifier differs from the cluster's, because of a wrong `cluster` setting or another
@@ -20,7 +20,7 @@ public final class SystemIdDiffers implements ClusterCheck {
                     "a node's server belongs to a different database cluster",
                     "Correct `cluster` or `data_directory` in its `agent.conf`, or empty the data directory and run"
                             + " `pgbaton standby clone`. See `docs/troubleshooting/standby-not-rejoining.md`.")
-            .leaving(Health.DEGRADED);
+            .withHealth(Health.DEGRADED);
 
     @Override
     public FindingKind kind() {
@@ -28,18 +28,18 @@ public final class SystemIdDiffers implements ClusterCheck {
     }
 
     @Override
-    public Stream<ClusterFinding> examine(ClusterNow now) {
+    public Stream<ClusterFinding> evaluate(ClusterSnapshot now) {
         return now.nodes().stream()
-                .filter(node -> now.isFresh(node) && now.isForeign(node))
-                .map(node -> KIND.found(node, sentence(now, node)));
+                .filter(node -> now.isReporting(node) && now.isForeign(node))
+                .map(node -> KIND.found(node, message(now, node)));
     }
 
-    private static String sentence(ClusterNow now, NodeId node) {
-        SystemId ours = now.view().reign().systemId();
-        String theirs = now.node(node).systemId().map(SystemId::toString).orElse("unknown");
+    private static String message(ClusterSnapshot now, NodeId node) {
+        SystemId expected = now.view().reign().systemId();
+        String actual = now.node(node).systemId().map(SystemId::toString).orElse("unknown");
         return ("%s belongs to a different cluster: its system identifier is %s, but that of %s is %s. Correct cluster or"
                         + " data_directory in its agent.conf. To discard its data and make it a standby of this cluster, empty its"
                         + " data directory and run pgbaton standby clone --node-id %s.")
-                .formatted(now.name(node), theirs, now.picture().cluster(), ours, node);
+                .formatted(now.name(node), actual, now.state().cluster(), expected, node);
     }
 }

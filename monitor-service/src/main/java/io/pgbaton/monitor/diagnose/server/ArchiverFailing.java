@@ -6,7 +6,7 @@ import io.pgbaton.contracts.vitals.ServerVitals;
 import io.pgbaton.monitor.diagnose.finding.ClusterFinding;
 import io.pgbaton.monitor.diagnose.finding.FindingKind;
 import io.pgbaton.monitor.diagnose.finding.VitalsCheck;
-import io.pgbaton.monitor.fleet.ClusterNow;
+import io.pgbaton.monitor.fleet.ClusterSnapshot;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -19,7 +19,7 @@ public final class ArchiverFailing implements VitalsCheck {
                     Severity.ERROR,
                     "`archive_command` has been failing for five minutes, so backups are incomplete and `pg_wal` is growing",
                     "Check the server log for the command's output. Never delete files from `pg_wal` manually. See `docs/troubleshooting/replication-problems.md`.")
-            .lasting(Duration.ofMinutes(5));
+            .withMinDuration(Duration.ofMinutes(5));
 
     @Override
     public FindingKind kind() {
@@ -27,7 +27,7 @@ public final class ArchiverFailing implements VitalsCheck {
     }
 
     @Override
-    public Stream<ClusterFinding> examine(ClusterNow now, NodeId node, ServerVitals vitals) {
+    public Stream<ClusterFinding> examine(ClusterSnapshot now, NodeId node, ServerVitals vitals) {
         return Optional.ofNullable(vitals.archiveFailedAt()).stream()
                 .map(segment -> KIND.found(
                         node,

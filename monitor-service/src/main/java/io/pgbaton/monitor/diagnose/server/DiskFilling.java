@@ -6,7 +6,7 @@ import io.pgbaton.contracts.vitals.ServerVitals;
 import io.pgbaton.monitor.diagnose.finding.ClusterFinding;
 import io.pgbaton.monitor.diagnose.finding.FindingKind;
 import io.pgbaton.monitor.diagnose.finding.VitalsCheck;
-import io.pgbaton.monitor.fleet.ClusterNow;
+import io.pgbaton.monitor.fleet.ClusterSnapshot;
 import io.pgbaton.monitor.fleet.SizeText;
 import io.pgbaton.monitor.limit.Quantity;
 import java.time.Duration;
@@ -31,28 +31,28 @@ public final class DiskFilling implements VitalsCheck {
     }
 
     @Override
-    public Stream<ClusterFinding> examine(ClusterNow now, NodeId node, ServerVitals vitals) {
+    public Stream<ClusterFinding> examine(ClusterSnapshot now, NodeId node, ServerVitals vitals) {
         return IntStream.range(0, vitals.volumes().size())
                 .boxed()
                 .flatMap(volume -> DiskForecast.fullIn(now, node, vitals, volume).stream()
-                        .flatMap(left -> found(now, node, vitals.volumes().get(volume), left)));
+                        .flatMap(remaining -> found(now, node, vitals.volumes().get(volume), remaining)));
     }
 
     private static Stream<ClusterFinding> found(
-            ClusterNow now, NodeId node, ServerVitals.Volume volume, Duration left) {
-        String when = left.isZero()
+            ClusterSnapshot now, NodeId node, ServerVitals.Volume volume, Duration remaining) {
+        String when = remaining.isZero()
                 ? "is full"
-                : "will be full on %s at the current rate".formatted(DiskForecast.hour(now, left));
-        String sentence = "The %s disk of %s %s (%s free)."
+                : "will be full on %s at the current rate".formatted(DiskForecast.formatHour(now, remaining));
+        String message = "The %s disk of %s %s (%s free)."
                 .formatted(volume.holds(), now.name(node), when, SizeText.of(volume.free()));
-        return KIND.measured(now, node, left.toSeconds(), () -> sentence).map(found -> found.about(volume.holds()));
+        return KIND.measured(now, node, remaining.toSeconds(), () -> message).map(found -> found.about(volume.holds()));
     }
 
     /// The forecast needs at least half an hour of samples.
     @Override
-    public boolean sees(ClusterNow now, @Nullable NodeId node) {
+    public boolean canEvaluate(ClusterSnapshot now, @Nullable NodeId node) {
         return node != null
                 && now.vitals(node).isPresent()
-                && now.node(node).described().disks().tells(now.asOf());
+                && now.node(node).described().disks().hasEnoughData(now.asOf());
     }
 }

@@ -6,7 +6,7 @@ import io.pgbaton.contracts.vitals.ServerVitals;
 import io.pgbaton.monitor.diagnose.finding.ClusterFinding;
 import io.pgbaton.monitor.diagnose.finding.FindingKind;
 import io.pgbaton.monitor.diagnose.finding.VitalsCheck;
-import io.pgbaton.monitor.fleet.ClusterNow;
+import io.pgbaton.monitor.fleet.ClusterSnapshot;
 import java.util.stream.Stream;
 
 /// Finds a server that `pg_rewind` could not rewind after a failover, so that it would need a full clone.
@@ -26,7 +26,7 @@ public final class RewindImpossible implements VitalsCheck {
     }
 
     @Override
-    public Stream<ClusterFinding> examine(ClusterNow now, NodeId node, ServerVitals vitals) {
+    public Stream<ClusterFinding> examine(ClusterSnapshot now, NodeId node, ServerVitals vitals) {
         boolean noHints = isOff(vitals, "wal_log_hints") && isOff(vitals, "data_checksums");
         return noHints || isOff(vitals, "full_page_writes")
                 ? Stream.of(KIND.found(

@@ -6,7 +6,7 @@ import io.pgbaton.contracts.vitals.ServerVitals;
 import io.pgbaton.monitor.diagnose.finding.ClusterFinding;
 import io.pgbaton.monitor.diagnose.finding.FindingKind;
 import io.pgbaton.monitor.diagnose.finding.VitalsCheck;
-import io.pgbaton.monitor.fleet.ClusterNow;
+import io.pgbaton.monitor.fleet.ClusterSnapshot;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 public final class SettingsDiffer implements VitalsCheck {
 
     /// Settings that are expected to differ between nodes.
-    private static final Set<String> OWN = Set.of("recovery_min_apply_delay");
+    private static final Set<String> PER_NODE_SETTINGS = Set.of("recovery_min_apply_delay");
 
     private static final FindingKind KIND = FindingKind.of(
                     "settings_differ",
@@ -27,7 +27,7 @@ public final class SettingsDiffer implements VitalsCheck {
                     "a setting that affects failover differs between a standby and the primary",
                     "Set the same value on all nodes with `ALTER SYSTEM`. Restart the standbys first when raising a value, and the"
                             + " primary first when lowering it. See `docs/troubleshooting/replication-problems.md`.")
-            .lasting(Duration.ofMinutes(10));
+            .withMinDuration(Duration.ofMinutes(10));
 
     @Override
     public FindingKind kind() {
@@ -35,33 +35,33 @@ public final class SettingsDiffer implements VitalsCheck {
     }
 
     @Override
-    public Stream<ClusterFinding> examine(ClusterNow now, NodeId node, ServerVitals vitals) {
+    public Stream<ClusterFinding> examine(ClusterSnapshot now, NodeId node, ServerVitals vitals) {
         return now.view().primary().filter(primary -> !primary.equals(node)).stream()
                 .flatMap(primary -> now.vitals(primary).stream()
-                        .flatMap(leading -> new TreeMap<>(leading.settings())
+                        .flatMap(onPrimary -> new TreeMap<>(onPrimary.settings())
                                 .entrySet().stream()
-                                        .filter(setting -> isOther(setting, vitals.settings()))
+                                        .filter(setting -> differs(setting, vitals.settings()))
                                         .map(setting -> found(now, node, setting, vitals))));
     }
 
-    private static boolean isOther(Map.Entry<String, String> setting, Map<String, String> there) {
-        String other = there.get(setting.getKey());
-        return other != null && !other.equals(setting.getValue()) && !OWN.contains(setting.getKey());
+    private static boolean differs(Map.Entry<String, String> setting, Map<String, String> standbySettings) {
+        String other = standbySettings.get(setting.getKey());
+        return other != null && !other.equals(setting.getValue()) && !PER_NODE_SETTINGS.contains(setting.getKey());
     }
 
     private static ClusterFinding found(
-            ClusterNow now, NodeId node, Map.Entry<String, String> leading, ServerVitals vitals) {
-        String name = leading.getKey();
+            ClusterSnapshot now, NodeId node, Map.Entry<String, String> onPrimary, ServerVitals vitals) {
+        String name = onPrimary.getKey();
         return KIND.found(
                         node,
                         "%s is '%s' on %s and '%s' on the primary."
-                                .formatted(name, vitals.settings().get(name), now.name(node), leading.getValue()))
+                                .formatted(name, vitals.settings().get(name), now.name(node), onPrimary.getValue()))
                 .about(name);
     }
 
     @Override
-    public boolean sees(ClusterNow now, @Nullable NodeId node) {
-        return VitalsCheck.super.sees(now, node)
+    public boolean canEvaluate(ClusterSnapshot now, @Nullable NodeId node) {
+        return VitalsCheck.super.canEvaluate(now, node)
                 && now.view().primary().flatMap(now::vitals).isPresent();
     }
 }

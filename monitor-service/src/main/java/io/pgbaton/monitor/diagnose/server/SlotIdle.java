@@ -7,7 +7,7 @@ import io.pgbaton.contracts.vitals.ServerVitals;
 import io.pgbaton.monitor.diagnose.finding.ClusterFinding;
 import io.pgbaton.monitor.diagnose.finding.FindingKind;
 import io.pgbaton.monitor.diagnose.finding.VitalsCheck;
-import io.pgbaton.monitor.fleet.ClusterNow;
+import io.pgbaton.monitor.fleet.ClusterSnapshot;
 import java.time.Duration;
 import java.util.stream.Stream;
 
@@ -15,14 +15,14 @@ import java.util.stream.Stream;
 /// report those standbys.
 public final class SlotIdle implements VitalsCheck {
 
-    private static final String OF_NODE = "repmgr_slot_";
+    private static final String NODE_SLOT_PREFIX = "repmgr_slot_";
 
     private static final FindingKind KIND = FindingKind.of(
                     "slot_idle",
                     Severity.WARNING,
                     "a replication slot on the primary has been inactive for an hour and is retaining WAL",
                     "Reconnect the slot's consumer. If it is permanently gone, run `SELECT pg_drop_replication_slot('...')`. See `docs/troubleshooting/replication-problems.md`.")
-            .lasting(Duration.ofHours(1));
+            .withMinDuration(Duration.ofHours(1));
 
     @Override
     public FindingKind kind() {
@@ -30,11 +30,11 @@ public final class SlotIdle implements VitalsCheck {
     }
 
     @Override
-    public Stream<ClusterFinding> examine(ClusterNow now, NodeId node, ServerVitals vitals) {
+    public Stream<ClusterFinding> examine(ClusterSnapshot now, NodeId node, ServerVitals vitals) {
         return !now.node(node).serves(Role.PRIMARY)
                 ? Stream.empty()
                 : vitals.slots().stream()
-                        .filter(slot -> !slot.active() && !isOfMember(now, slot.name()))
+                        .filter(slot -> !slot.active() && !belongsToMember(now, slot.name()))
                         .map(slot -> KIND.found(
                                         node,
                                         "The replication slot %s on the primary %s is inactive."
@@ -42,7 +42,7 @@ public final class SlotIdle implements VitalsCheck {
                                 .about(slot.name()));
     }
 
-    private static boolean isOfMember(ClusterNow now, String slot) {
-        return now.view().members().stream().anyMatch(member -> slot.equals(OF_NODE + member.node()));
+    private static boolean belongsToMember(ClusterSnapshot now, String slot) {
+        return now.view().members().stream().anyMatch(member -> slot.equals(NODE_SLOT_PREFIX + member.node()));
     }
 }

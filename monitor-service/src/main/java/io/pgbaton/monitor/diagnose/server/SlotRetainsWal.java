@@ -6,7 +6,7 @@ import io.pgbaton.contracts.vitals.ServerVitals;
 import io.pgbaton.monitor.diagnose.finding.ClusterFinding;
 import io.pgbaton.monitor.diagnose.finding.FindingKind;
 import io.pgbaton.monitor.diagnose.finding.VitalsCheck;
-import io.pgbaton.monitor.fleet.ClusterNow;
+import io.pgbaton.monitor.fleet.ClusterSnapshot;
 import io.pgbaton.monitor.fleet.SizeText;
 import io.pgbaton.monitor.limit.Quantity;
 import java.util.stream.Stream;
@@ -28,19 +28,19 @@ public final class SlotRetainsWal implements VitalsCheck {
     }
 
     @Override
-    public Stream<ClusterFinding> examine(ClusterNow now, NodeId node, ServerVitals vitals) {
+    public Stream<ClusterFinding> examine(ClusterSnapshot now, NodeId node, ServerVitals vitals) {
         return vitals.slots().stream()
-                .flatMap(slot -> KIND.measured(now, node, slot.retained(), () -> sentence(now, node, vitals, slot))
+                .flatMap(slot -> KIND.measured(now, node, slot.retained(), () -> message(now, node, vitals, slot))
                         .map(found -> found.about(slot.name())));
     }
 
-    private static String sentence(ClusterNow now, NodeId node, ServerVitals vitals, ServerVitals.Slot slot) {
+    private static String message(ClusterSnapshot now, NodeId node, ServerVitals vitals, ServerVitals.Slot slot) {
         String full = vitals.volumes().isEmpty()
                 ? ""
                 : DiskForecast.fullIn(now, node, vitals, vitals.volumes().size() - 1)
-                        .map(left -> left.isZero()
+                        .map(remaining -> remaining.isZero()
                                 ? "; the disk is full"
-                                : "; the disk will be full on " + DiskForecast.hour(now, left) + " at the current rate")
+                                : "; the disk will be full on " + DiskForecast.formatHour(now, remaining) + " at the current rate")
                         .orElse("");
         return "The replication slot %s on %s%s retains %s of WAL%s."
                 .formatted(

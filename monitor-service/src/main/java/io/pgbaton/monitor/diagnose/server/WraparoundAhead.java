@@ -7,12 +7,12 @@ import io.pgbaton.contracts.vitals.ServerVitals;
 import io.pgbaton.monitor.diagnose.finding.ClusterFinding;
 import io.pgbaton.monitor.diagnose.finding.FindingKind;
 import io.pgbaton.monitor.diagnose.finding.VitalsCheck;
-import io.pgbaton.monitor.fleet.ClusterNow;
+import io.pgbaton.monitor.fleet.ClusterSnapshot;
 import io.pgbaton.monitor.limit.Quantity;
 import java.util.stream.Stream;
 
 /// Finds a primary that is approaching transaction ID wraparound, which blocks writes until it is vacuumed.
-public final class WraparoundAhead implements VitalsCheck {
+public final class WraparoundRisk implements VitalsCheck {
 
     private static final FindingKind KIND = FindingKind.of(
                     "wraparound_ahead",
@@ -29,7 +29,7 @@ public final class WraparoundAhead implements VitalsCheck {
     }
 
     @Override
-    public Stream<ClusterFinding> examine(ClusterNow now, NodeId node, ServerVitals vitals) {
+    public Stream<ClusterFinding> examine(ClusterSnapshot now, NodeId node, ServerVitals vitals) {
         long age = vitals.ages().transactions();
         return now.node(node).serves(Role.PRIMARY)
                 ? KIND.measured(

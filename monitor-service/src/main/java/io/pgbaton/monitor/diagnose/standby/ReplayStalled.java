@@ -6,7 +6,7 @@ import io.pgbaton.contracts.fleet.ClusterStatus.Health;
 import io.pgbaton.monitor.diagnose.finding.ClusterCheck;
 import io.pgbaton.monitor.diagnose.finding.ClusterFinding;
 import io.pgbaton.monitor.diagnose.finding.FindingKind;
-import io.pgbaton.monitor.fleet.ClusterNow;
+import io.pgbaton.monitor.fleet.ClusterSnapshot;
 import java.util.Objects;
 import java.util.stream.Stream;
 
@@ -20,7 +20,7 @@ public final class ReplayStalled implements ClusterCheck {
                             + " lower than on the primary",
                     "Depending on the cause, run `SELECT pg_wal_replay_resume()`, terminate the blocking session, or raise the setting"
                             + " and restart the standby. Until then, it is the last choice in a failover. See `docs/troubleshooting/replication-problems.md`.")
-            .leaving(Health.DEGRADED);
+            .withHealth(Health.DEGRADED);
 
     @Override
     public FindingKind kind() {
@@ -28,17 +28,17 @@ public final class ReplayStalled implements ClusterCheck {
     }
 
     @Override
-    public Stream<ClusterFinding> examine(ClusterNow now) {
+    public Stream<ClusterFinding> evaluate(ClusterSnapshot now) {
         return now.nodes().stream()
-                .filter(node -> now.isFresh(node) && !now.isForeign(node))
-                .flatMap(node -> now.node(node).wrong().stream()
-                        .filter(wrong -> wrong.trouble() == Reason.REPLICATION_STALLED)
-                        .map(wrong -> KIND.found(
+                .filter(node -> now.isReporting(node) && !now.isForeign(node))
+                .flatMap(node -> now.node(node).condition().stream()
+                        .filter(condition -> condition.trouble() == Reason.REPLICATION_STALLED)
+                        .map(condition -> KIND.found(
                                 node,
                                 "%s: %s."
                                         .formatted(
                                                 now.name(node),
                                                 Objects.requireNonNullElse(
-                                                        wrong.details(), Reason.REPLICATION_STALLED.meaning())))));
+                                                        condition.details(), Reason.REPLICATION_STALLED.meaning())))));
     }
 }

@@ -5,7 +5,7 @@ import io.pgbaton.contracts.fleet.ClusterStatus.Health;
 import io.pgbaton.monitor.diagnose.finding.ClusterCheck;
 import io.pgbaton.monitor.diagnose.finding.ClusterFinding;
 import io.pgbaton.monitor.diagnose.finding.FindingKind;
-import io.pgbaton.monitor.fleet.ClusterNow;
+import io.pgbaton.monitor.fleet.ClusterSnapshot;
 import io.pgbaton.monitor.fleet.SizeText;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -21,7 +21,7 @@ public final class SlotUnused implements ClusterCheck {
                             + " full",
                     "Connect the slot's consumer to the primary, then run `SELECT pg_drop_replication_slot('...')` on the"
                             + " standby. See `docs/troubleshooting/replication-problems.md`.")
-            .leaving(Health.DEGRADED);
+            .withHealth(Health.DEGRADED);
 
     @Override
     public FindingKind kind() {
@@ -29,16 +29,16 @@ public final class SlotUnused implements ClusterCheck {
     }
 
     @Override
-    public Stream<ClusterFinding> examine(ClusterNow now) {
+    public Stream<ClusterFinding> evaluate(ClusterSnapshot now) {
         return now.nodes().stream()
-                .filter(node -> now.isFresh(node) && !now.isForeign(node))
-                .flatMap(node -> now.node(node).wrong().stream()
-                        .flatMap(wrong -> new TreeMap<>(wrong.unusedSlots()).entrySet().stream())
-                        .map(slot -> KIND.found(node, sentence(now.name(node), slot.getKey(), slot.getValue()))
+                .filter(node -> now.isReporting(node) && !now.isForeign(node))
+                .flatMap(node -> now.node(node).condition().stream()
+                        .flatMap(condition -> new TreeMap<>(condition.unusedSlots()).entrySet().stream())
+                        .map(slot -> KIND.found(node, message(now.name(node), slot.getKey(), slot.getValue()))
                                 .about(slot.getKey())));
     }
 
-    private static String sentence(String node, String slot, long bytes) {
+    private static String message(String node, String slot, long bytes) {
         return ("The standby %s has the unused replication slot %s, which retains %s of WAL."
                         + " Connect its consumer to the primary, then run SELECT pg_drop_replication_slot('%s') on %s.")
                 .formatted(node, slot, SizeText.of(bytes), slot.replace("'", "''"), node);

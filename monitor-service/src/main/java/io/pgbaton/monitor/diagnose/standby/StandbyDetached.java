@@ -7,7 +7,7 @@ import io.pgbaton.contracts.report.Role;
 import io.pgbaton.monitor.diagnose.finding.ClusterCheck;
 import io.pgbaton.monitor.diagnose.finding.ClusterFinding;
 import io.pgbaton.monitor.diagnose.finding.FindingKind;
-import io.pgbaton.monitor.fleet.ClusterNow;
+import io.pgbaton.monitor.fleet.ClusterSnapshot;
 import java.util.stream.Stream;
 
 /// Finds a running standby that is not streaming, or that streams from a different upstream than the view
@@ -20,7 +20,7 @@ public final class StandbyDetached implements ClusterCheck {
                     "a running standby is not streaming, or is streaming from the wrong upstream",
                     "Check the standby's server log. Common causes are a rejected login (`pg_hba.conf`), no free WAL sender, and WAL that"
                             + " the upstream has removed (run `pgbaton node rejoin` or `pgbaton standby clone`). See `docs/troubleshooting/replication-problems.md`.")
-            .leaving(Health.DEGRADED);
+            .withHealth(Health.DEGRADED);
 
     @Override
     public FindingKind kind() {
@@ -28,16 +28,16 @@ public final class StandbyDetached implements ClusterCheck {
     }
 
     @Override
-    public Stream<ClusterFinding> examine(ClusterNow now) {
+    public Stream<ClusterFinding> evaluate(ClusterSnapshot now) {
         return now.view().members().stream()
-                .filter(member -> now.isFresh(member.node())
+                .filter(member -> now.isReporting(member.node())
                         && !now.isForeign(member.node())
                         && now.node(member.node()).serves(Role.STANDBY)
                         && member.upstream() != null)
                 .flatMap(member -> examine(now, member.node(), member.upstream()));
     }
 
-    private static Stream<ClusterFinding> examine(ClusterNow now, NodeId standby, NodeId upstream) {
+    private static Stream<ClusterFinding> examine(ClusterSnapshot now, NodeId standby, NodeId upstream) {
         if (!now.node(standby).isStreaming()) {
             return Stream.of(KIND.found(
                     standby,

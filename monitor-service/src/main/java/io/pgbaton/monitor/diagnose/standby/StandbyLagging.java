@@ -6,7 +6,7 @@ import io.pgbaton.contracts.report.Role;
 import io.pgbaton.monitor.diagnose.finding.ClusterCheck;
 import io.pgbaton.monitor.diagnose.finding.ClusterFinding;
 import io.pgbaton.monitor.diagnose.finding.FindingKind;
-import io.pgbaton.monitor.fleet.ClusterNow;
+import io.pgbaton.monitor.fleet.ClusterSnapshot;
 import io.pgbaton.monitor.fleet.SizeText;
 import io.pgbaton.monitor.limit.Quantity;
 import java.util.stream.Stream;
@@ -23,7 +23,7 @@ public final class StandbyLagging implements ClusterCheck {
                     "a standby has a large amount of WAL left to replay",
                     "Check `pg_stat_wal_receiver`. If WAL arrives slowly, check the network and the primary's disk. If replay is slow,"
                             + " check the standby's queries and disk. See `docs/troubleshooting/replication-problems.md`.")
-            .leaving(Health.DEGRADED)
+            .withHealth(Health.DEGRADED)
             .above(Quantity.BYTES, LIMIT_BYTES);
 
     @Override
@@ -32,9 +32,9 @@ public final class StandbyLagging implements ClusterCheck {
     }
 
     @Override
-    public Stream<ClusterFinding> examine(ClusterNow now) {
+    public Stream<ClusterFinding> evaluate(ClusterSnapshot now) {
         return now.nodes().stream()
-                .filter(node -> now.isFresh(node)
+                .filter(node -> now.isReporting(node)
                         && !now.isForeign(node)
                         && now.node(node).serves(Role.STANDBY))
                 .flatMap(node -> {

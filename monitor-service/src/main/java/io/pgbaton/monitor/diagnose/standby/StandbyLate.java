@@ -7,12 +7,12 @@ import io.pgbaton.contracts.vitals.ServerVitals;
 import io.pgbaton.monitor.diagnose.finding.ClusterFinding;
 import io.pgbaton.monitor.diagnose.finding.FindingKind;
 import io.pgbaton.monitor.diagnose.finding.VitalsCheck;
-import io.pgbaton.monitor.fleet.ClusterNow;
+import io.pgbaton.monitor.fleet.ClusterSnapshot;
 import io.pgbaton.monitor.limit.Quantity;
 import java.util.stream.Stream;
 
 /// Finds a standby whose replay delay exceeds its configured `recovery_min_apply_delay` by more than the threshold.
-public final class StandbyLate implements VitalsCheck {
+public final class ReplayDelayed implements VitalsCheck {
 
     private static final FindingKind KIND = FindingKind.of(
                     "standby_late",
@@ -28,8 +28,8 @@ public final class StandbyLate implements VitalsCheck {
     }
 
     @Override
-    public Stream<ClusterFinding> examine(ClusterNow now, NodeId node, ServerVitals vitals) {
-        long late = now.node(node)
+    public Stream<ClusterFinding> examine(ClusterSnapshot now, NodeId node, ServerVitals vitals) {
+        long delaySeconds = now.node(node)
                 .replication()
                 .map(Heartbeat.Replication::lagMillis)
                 .map(millis -> (millis - delayMillis(vitals)) / 1_000)
@@ -37,8 +37,8 @@ public final class StandbyLate implements VitalsCheck {
         return KIND.measured(
                 now,
                 node,
-                late,
-                () -> "The standby %s is %d minutes behind the primary.".formatted(now.name(node), late / 60));
+                delaySeconds,
+                () -> "The standby %s is %d minutes behind the primary.".formatted(now.name(node), delaySeconds / 60));
     }
 
     private static long delayMillis(ServerVitals vitals) {

@@ -9,7 +9,7 @@ import io.pgbaton.contracts.report.Role;
 import io.pgbaton.monitor.diagnose.finding.ClusterCheck;
 import io.pgbaton.monitor.diagnose.finding.ClusterFinding;
 import io.pgbaton.monitor.diagnose.finding.FindingKind;
-import io.pgbaton.monitor.fleet.ClusterNow;
+import io.pgbaton.monitor.fleet.ClusterSnapshot;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -21,7 +21,7 @@ public final class TimelineDiffers implements ClusterCheck {
                     Severity.ERROR,
                     "a running standby is on a different timeline and cannot follow the primary",
                     "Run `pgbaton node rejoin` on the standby to rewind or clone it and resume streaming. See `docs/troubleshooting/standby-not-rejoining.md`.")
-            .leaving(Health.DEGRADED);
+            .withHealth(Health.DEGRADED);
 
     @Override
     public FindingKind kind() {
@@ -29,14 +29,14 @@ public final class TimelineDiffers implements ClusterCheck {
     }
 
     @Override
-    public Stream<ClusterFinding> examine(ClusterNow now) {
-        Optional<Timeline> primarys = now.view()
+    public Stream<ClusterFinding> evaluate(ClusterSnapshot now) {
+        Optional<Timeline> primaryTimeline = now.view()
                 .primary()
                 .filter(primary -> now.node(primary).serves(Role.PRIMARY))
                 .flatMap(primary -> timeline(now, primary));
-        return primarys.stream()
+        return primaryTimeline.stream()
                 .flatMap(expected -> now.nodes().stream()
-                        .filter(node -> now.isFresh(node)
+                        .filter(node -> now.isReporting(node)
                                 && !now.isForeign(node)
                                 && now.node(node).serves(Role.STANDBY))
                         .flatMap(node -> timeline(now, node).stream()
@@ -47,7 +47,7 @@ public final class TimelineDiffers implements ClusterCheck {
                                                 .formatted(now.name(node), actual, expected)))));
     }
 
-    private static Optional<Timeline> timeline(ClusterNow now, NodeId node) {
+    private static Optional<Timeline> timeline(ClusterSnapshot now, NodeId node) {
         return now.node(node).wal().map(Heartbeat.Wal::timeline);
     }
 }

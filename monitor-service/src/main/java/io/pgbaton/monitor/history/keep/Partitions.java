@@ -20,15 +20,15 @@ import java.util.stream.LongStream;
 public final class Partitions {
 
     /// Hourly sample partitions up to this size get an index by cluster, which triples the cost of a write.
-    private static final long INDEXED_BYTES = 2L << 30;
+    private static final long MAX_INDEXED_BYTES = 2L << 30;
 
     private static final long HOUR_SECONDS = 3_600;
     private static final long SAMPLE_BYTES = 100;
 
-    private final Set<TimedTable.Slice> known = ConcurrentHashMap.newKeySet();
+    private final Set<PartitionedTable.Partition> known = ConcurrentHashMap.newKeySet();
 
     /// Returns the partitions that rows with these epoch seconds need and that are not known to exist.
-    public List<TimedTable.Slice> missing(TimedTable table, LongStream seconds) {
+    public List<PartitionedTable.Partition> missing(PartitionedTable table, LongStream seconds) {
         return seconds.map(second -> Math.floorDiv(second, HOUR_SECONDS))
                 .distinct()
                 .mapToObj(hour -> table.at(Instant.ofEpochSecond(hour * HOUR_SECONDS)))
@@ -38,20 +38,20 @@ public final class Partitions {
     }
 
     /// Records partitions as existing. Call it after the creating transaction has committed.
-    public void note(Collection<TimedTable.Slice> made) {
-        known.addAll(made);
+    public void markCreated(Collection<PartitionedTable.Partition> created) {
+        known.addAll(created);
     }
 
-    public static void make(Connection connection, Collection<TimedTable.Slice> slices) throws SQLException {
+    public static void create(Connection connection, Collection<PartitionedTable.Partition> slices) throws SQLException {
         try (PreparedStatement add = connection.prepareStatement("SELECT repmgr.add_partition(?, ?, ?, ?)")) {
-            for (TimedTable.Slice slice : slices) {
+            for (PartitionedTable.Partition slice : slices) {
                 add.setString(1, slice.table().relation());
                 add.setString(2, slice.name());
                 add.setObject(3, slice.begin());
                 add.setObject(4, slice.end());
-                try (ResultSet made = add.executeQuery()) {
-                    made.next();
-                    if (made.getBoolean(1) && slice.table() == TimedTable.SAMPLES && isSmall(connection, slice)) {
+                try (ResultSet created = add.executeQuery()) {
+                    created.next();
+                    if (created.getBoolean(1) && slice.table() == PartitionedTable.SAMPLES && isSmall(connection, slice)) {
                         execute(connection, "CREATE INDEX ON repmgr." + slice.name() + " (cluster, last_monitor_time)");
                     }
                 }
@@ -59,7 +59,7 @@ public final class Partitions {
         }
     }
 
-    private static boolean isSmall(Connection connection, TimedTable.Slice slice) throws SQLException {
+    private static boolean isSmall(Connection connection, PartitionedTable.Partition slice) throws SQLException {
         String sql = "SELECT coalesce(greatest(pg_relation_size(to_regclass(?)), pg_relation_size(to_regclass(?))), 0)";
         try (PreparedStatement query = connection.prepareStatement(sql)) {
             // The partition is created early in the previous hour, so only the hour before that is complete.
@@ -67,20 +67,20 @@ public final class Partitions {
             query.setString(2, "repmgr." + slice.previous().previous().name());
             try (ResultSet size = query.executeQuery()) {
                 size.next();
-                return size.getLong(1) < INDEXED_BYTES;
+                return size.getLong(1) < MAX_INDEXED_BYTES;
             }
         }
     }
 
     /// Whether this sample rate makes an hourly partition too large to index. Earlier partitions do not reveal this
     /// for a new database or a fleet that has just grown.
-    public static boolean areTooManyToIndex(double samplesASecond) {
-        return samplesASecond * HOUR_SECONDS * SAMPLE_BYTES >= INDEXED_BYTES;
+    public static boolean areTooManyToIndex(double samplesPerSecond) {
+        return samplesPerSecond * HOUR_SECONDS * SAMPLE_BYTES >= MAX_INDEXED_BYTES;
     }
 
     /// Drops the per-cluster index of one sample partition. It gives up if a long query holds a lock, because
     /// writers would queue behind it.
-    public static void dropIndex(Connection connection, TimedTable.Slice samples) throws SQLException {
+    public static void dropIndex(Connection connection, PartitionedTable.Partition samples) throws SQLException {
         // Longer than the one second after which autovacuum releases its lock.
         execute(connection, "SET LOCAL lock_timeout = '1500ms'");
         execute(connection, """
@@ -95,7 +95,7 @@ public final class Partitions {
     public static boolean isIndexed(Connection connection, Instant at) throws SQLException {
         String sql = "SELECT count(*) <> 1 FROM pg_indexes WHERE schemaname = 'repmgr' AND tablename = ?";
         try (PreparedStatement query = connection.prepareStatement(sql)) {
-            query.setString(1, TimedTable.SAMPLES.at(at).name());
+            query.setString(1, PartitionedTable.SAMPLES.at(at).name());
             try (ResultSet row = query.executeQuery()) {
                 row.next();
                 return row.getBoolean(1);
@@ -105,7 +105,7 @@ public final class Partitions {
 
     /// Drops the partitions that contain only rows older than `keep`, and records the time from which the table is
     /// complete.
-    public void drop(Connection connection, TimedTable table, Duration keep, Instant now) throws SQLException {
+    public void drop(Connection connection, PartitionedTable table, Duration keep, Instant now) throws SQLException {
         OffsetDateTime oldest = now.minus(keep).atOffset(ZoneOffset.UTC);
         List<String> tooOld = new ArrayList<>();
         OffsetDateTime begin = null;
@@ -132,13 +132,13 @@ public final class Partitions {
             for (String name : tooOld) {
                 execute(connection, "DROP TABLE repmgr." + name);
             }
-            beginsAt(connection, table.relation(), begin);
+            setCompleteSince(connection, table.relation(), begin);
             known.removeIf(slice -> tooOld.contains(slice.name()));
         }
     }
 
     /// Returns the time from which the table is complete, or [Instant#MIN] if nothing has been dropped.
-    public static Instant wholeSince(Connection connection, TimedTable table) throws SQLException {
+    public static Instant completeSince(Connection connection, PartitionedTable table) throws SQLException {
         String sql = "SELECT since FROM repmgr.history_begins WHERE relation = ? AND since > '-infinity'";
         try (PreparedStatement query = connection.prepareStatement(sql)) {
             query.setString(1, table.relation());
@@ -148,7 +148,7 @@ public final class Partitions {
         }
     }
 
-    private static void beginsAt(Connection connection, String relation, OffsetDateTime since) throws SQLException {
+    private static void setCompleteSince(Connection connection, String relation, OffsetDateTime since) throws SQLException {
         String sql = "UPDATE repmgr.history_begins SET since = ? WHERE relation = ? AND since < ?";
         try (PreparedStatement update = connection.prepareStatement(sql)) {
             update.setObject(1, since);
@@ -160,7 +160,7 @@ public final class Partitions {
 
     /// Deletes the samples from before the table was partitioned once the newest has expired. Queries then use
     /// their rollups.
-    public static void dropFormer(Connection connection, Duration keep, Instant now) throws SQLException {
+    public static void dropLegacySamples(Connection connection, Duration keep, Instant now) throws SQLException {
         String sql = """
                 UPDATE repmgr.history_begins SET since = '-infinity'
                  WHERE relation = 'rollups' AND since > '-infinity' AND since < ?

@@ -64,7 +64,7 @@ public final class RollUps {
     private RollUps() {}
 
     /// Marks the minutes of these epoch seconds for rollup. Call it in the transaction that writes the samples.
-    public static void due(Connection connection, LongStream seconds) throws SQLException {
+    public static void markDue(Connection connection, LongStream seconds) throws SQLException {
         Object[] minutes = seconds.map(second -> Math.floorDiv(second, 60) * 60)
                 .distinct()
                 .mapToObj(minute -> Instant.ofEpochSecond(minute).toString())
@@ -79,14 +79,14 @@ public final class RollUps {
     /// Rolls up the newest completed minutes, or the newest completed hour, with new rows. Returns false if nothing
     /// is due or another monitor holds the lock. Concurrent writers add their own marks, so no rows are missed.
     public static boolean next(Connection connection) throws SQLException {
-        if (!isAlone(connection)) {
+        if (!tryLock(connection)) {
             return false;
         }
-        Optional<Due> minutes = takeDue(connection, "1 minute", "10 seconds");
+        Optional<DueRange> minutes = takeDue(connection, "1 minute", "10 seconds");
         if (minutes.isPresent()) {
             OffsetDateTime last = minutes.get().last();
-            summarize(connection);
-            roll(connection, MINUTE, TimedTable.MINUTES, minutes.get().first(), last.plusMinutes(1));
+            summarizeBrinIndexes(connection);
+            rollUp(connection, MINUTE, PartitionedTable.MINUTES, minutes.get().first(), last.plusMinutes(1));
             try (PreparedStatement insert = connection.prepareStatement("""
                     INSERT INTO repmgr.rollups_due
                     SELECT DISTINCT date_trunc('hour', at, 'UTC'), interval '1 hour' FROM unnest(ARRAY[?, ?]::timestamptz[]) AS at
@@ -97,15 +97,15 @@ public final class RollUps {
             }
             return true;
         }
-        Optional<Due> hour = takeDue(connection, "1 hour", "3 minutes");
+        Optional<DueRange> hour = takeDue(connection, "1 hour", "3 minutes");
         if (hour.isPresent()) {
             OffsetDateTime begin = hour.get().last();
-            roll(connection, HOUR, TimedTable.HOURS, begin, begin.plusHours(1));
+            rollUp(connection, HOUR, PartitionedTable.HOURS, begin, begin.plusHours(1));
         }
         return hour.isPresent();
     }
 
-    private static boolean isAlone(Connection connection) throws SQLException {
+    private static boolean tryLock(Connection connection) throws SQLException {
         try (Statement statement = connection.createStatement();
                 ResultSet row =
                         statement.executeQuery("SELECT pg_try_advisory_xact_lock(hashtext('repmgr.rollups_due'))")) {
@@ -114,12 +114,12 @@ public final class RollUps {
         }
     }
 
-    private record Due(OffsetDateTime first, OffsetDateTime last) {}
+    private record DueRange(OffsetDateTime first, OffsetDateTime last) {}
 
     /// Claims the newest due period and those within ten minutes of it, since many are due after an outage. A
     /// period must have ended and received no rows for `grace`, so that it is not aggregated repeatedly during a
     /// catch-up. Marks dated in the future come from a wrong clock and cause no delay.
-    private static Optional<Due> takeDue(Connection connection, String span, String grace) throws SQLException {
+    private static Optional<DueRange> takeDue(Connection connection, String span, String grace) throws SQLException {
         String sql = """
                 WITH quiet AS (SELECT since FROM repmgr.rollups_due
                                 WHERE span = interval '%1$s' AND since + span < now() - interval '%2$s'
@@ -137,12 +137,12 @@ public final class RollUps {
             OffsetDateTime first = row.getObject(1, OffsetDateTime.class);
             return first == null
                     ? Optional.empty()
-                    : Optional.of(new Due(first, row.getObject(2, OffsetDateTime.class)));
+                    : Optional.of(new DueRange(first, row.getObject(2, OffsetDateTime.class)));
         }
     }
 
     /// Summarizes the BRIN ranges filled since the last vacuum, which would otherwise all be scanned.
-    private static void summarize(Connection connection) throws SQLException {
+    private static void summarizeBrinIndexes(Connection connection) throws SQLException {
         try (Statement statement = connection.createStatement()) {
             statement.execute("""
                     SELECT brin_summarize_new_values(i.inhrelid) FROM pg_inherits AS i
@@ -151,10 +151,10 @@ public final class RollUps {
         }
     }
 
-    private static void roll(
-            Connection connection, String sql, TimedTable table, OffsetDateTime from, OffsetDateTime to)
+    private static void rollUp(
+            Connection connection, String sql, PartitionedTable table, OffsetDateTime from, OffsetDateTime to)
             throws SQLException {
-        Partitions.make(connection, List.of(table.at(from.toInstant()), table.at(to.toInstant())));
+        Partitions.create(connection, List.of(table.at(from.toInstant()), table.at(to.toInstant())));
         try (Statement settings = connection.createStatement();
                 PreparedStatement insert = connection.prepareStatement(sql)) {
             // The groups of 10,000 clusters do not fit in the default 4 MB.

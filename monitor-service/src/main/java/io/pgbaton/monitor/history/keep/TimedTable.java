@@ -8,7 +8,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 
 /// The history tables that are partitioned by time, in UTC. Tables with shorter retention have shorter partitions.
-public enum TimedTable {
+public enum PartitionedTable {
     SAMPLES("samples", ChronoUnit.HOURS, "uuuuMMdd_HH"),
     MINUTES("lag_by_minute", ChronoUnit.DAYS, "uuuuMMdd"),
     HOURS("lag_by_hour", ChronoUnit.MONTHS, "uuuuMM"),
@@ -19,7 +19,7 @@ public enum TimedTable {
     private final ChronoUnit length;
     private final DateTimeFormatter suffix;
 
-    TimedTable(String relation, ChronoUnit length, String suffix) {
+    PartitionedTable(String relation, ChronoUnit length, String suffix) {
         this.relation = relation;
         this.length = length;
         this.suffix = DateTimeFormatter.ofPattern(suffix, Locale.ROOT);
@@ -30,16 +30,16 @@ public enum TimedTable {
     }
 
     /// Returns the partition that contains this instant.
-    public Slice at(Instant instant) {
+    public Partition at(Instant instant) {
         OffsetDateTime time = instant.atOffset(ZoneOffset.UTC);
-        return new Slice(
+        return new Partition(
                 this,
                 length == ChronoUnit.MONTHS
                         ? time.truncatedTo(ChronoUnit.DAYS).withDayOfMonth(1)
                         : time.truncatedTo(length));
     }
 
-    public record Slice(TimedTable table, OffsetDateTime begin) {
+    public record Partition(PartitionedTable table, OffsetDateTime begin) {
 
         public String name() {
             return table.relation + "_" + table.suffix.format(begin);
@@ -49,12 +49,12 @@ public enum TimedTable {
             return begin.plus(1, table.length);
         }
 
-        public Slice next() {
-            return new Slice(table, end());
+        public Partition next() {
+            return new Partition(table, end());
         }
 
-        public Slice previous() {
-            return new Slice(table, begin.minus(1, table.length));
+        public Partition previous() {
+            return new Partition(table, begin.minus(1, table.length));
         }
     }
 }

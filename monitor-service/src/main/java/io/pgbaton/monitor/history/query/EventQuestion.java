@@ -16,7 +16,7 @@ import java.util.List;
 
 /// Translates a filter to a query on `repmgr.events`, newest first. Unused criteria are omitted so that PostgreSQL
 /// can choose the best index.
-public final class EventQuestion {
+public final class EventQuery {
 
     private static final String SELECT = """
             SELECT event_id, event_timestamp, cluster, event, node_id, term, request, successful, severity,
@@ -32,7 +32,7 @@ public final class EventQuestion {
     private final List<String> conditions = new ArrayList<>();
     private final List<Object> values = new ArrayList<>();
 
-    public EventQuestion(EventFilter filter) {
+    public EventQuery(EventFilter filter) {
         filter.cluster().ifPresent(cluster -> add("cluster = ?", cluster.name()));
         filter.node().ifPresent(node -> add("node_id = ?", node.value()));
         filter.kind().ifPresent(kind -> add("(event = ? OR repmgr_event = ?)", kind, kind));
@@ -42,9 +42,9 @@ public final class EventQuestion {
         if (!filter.labels().isEmpty()) {
             add("labels @> ?::jsonb", new String(JsonCodec.write(filter.labels()), StandardCharsets.UTF_8));
         }
-        if (filter.least() != Severity.INFO) {
+        if (filter.minSeverity() != Severity.INFO) {
             add("severity = ANY (?)", (Object) Arrays.stream(Severity.values())
-                    .filter(severity -> severity.compareTo(filter.least()) >= 0)
+                    .filter(severity -> severity.compareTo(filter.minSeverity()) >= 0)
                     .map(Severity::name)
                     .toArray(String[]::new));
         }
@@ -78,7 +78,7 @@ public final class EventQuestion {
     }
 
     /// Binds the parameters and the row limit.
-    public void set(PreparedStatement query, int limit) throws SQLException {
+    public void bind(PreparedStatement query, int limit) throws SQLException {
         int next = 1;
         for (Object value : values) {
             switch (value) {

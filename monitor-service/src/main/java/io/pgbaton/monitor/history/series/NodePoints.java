@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 final class NodePoints {
 
     /// No WAL rate is computed across a longer gap.
-    private static final int MOST_STEPS = 5;
+    private static final int MAX_GAP_STEPS = 5;
 
     private final SortedMap<Long, Point> points = new TreeMap<>();
 
@@ -62,18 +62,18 @@ final class NodePoints {
                 node,
                 name,
                 List.copyOf(points.keySet()),
-                each(point -> point.lag),
-                each(point -> point.applyLag),
+                column(point -> point.lag),
+                column(point -> point.applyLag),
                 rates(stepSeconds),
-                each(point -> point.disk == null ? null : point.disk.free()),
-                each(point -> point.disk == null ? null : point.disk.size()),
-                each(point -> point.disk == null ? null : point.disk.retained()));
+                column(point -> point.disk == null ? null : point.disk.free()),
+                column(point -> point.disk == null ? null : point.disk.size()),
+                column(point -> point.disk == null ? null : point.disk.retained()));
     }
 
-    private List<@Nullable Long> each(Function<Point, @Nullable Long> figure) {
-        List<@Nullable Long> figures = new ArrayList<>(points.size());
-        points.values().forEach(point -> figures.add(figure.apply(point)));
-        return figures;
+    private List<@Nullable Long> column(Function<Point, @Nullable Long> getter) {
+        List<@Nullable Long> values = new ArrayList<>(points.size());
+        points.values().forEach(point -> values.add(getter.apply(point)));
+        return values;
     }
 
     private List<@Nullable Long> rates(long stepSeconds) {
@@ -84,7 +84,7 @@ final class NodePoints {
             Long written = entry.getValue().written;
             long seconds = entry.getKey() - lastAt;
             rates.add(
-                    written != null && last != null && written >= last && seconds <= MOST_STEPS * stepSeconds
+                    written != null && last != null && written >= last && seconds <= MAX_GAP_STEPS * stepSeconds
                             ? (Long) ((written - last) / seconds)
                             : null);
             if (written != null) {

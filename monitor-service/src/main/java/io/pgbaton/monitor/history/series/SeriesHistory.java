@@ -4,7 +4,7 @@ import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.monitor.history.History;
 import io.pgbaton.monitor.history.keep.Partitions;
-import io.pgbaton.monitor.history.keep.TimedTable;
+import io.pgbaton.monitor.history.keep.PartitionedTable;
 import io.pgbaton.monitor.history.table.HistoryDatabase;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.Connection;
@@ -65,9 +65,9 @@ public class SeriesHistory {
     }
 
     private static ClusterSeries read(
-            Connection connection, ClusterId cluster, SeriesSpan wanted, Function<NodeId, String> names)
+            Connection connection, ClusterId cluster, SeriesSpan requested, Function<NodeId, String> names)
             throws SQLException {
-        SeriesSpan span = wanted.atLeast(finest(connection, wanted));
+        SeriesSpan span = requested.atLeast(finestStepSeconds(connection, requested));
         Map<NodeId, NodePoints> nodes = new TreeMap<>();
         readLags(connection, cluster, span, nodes);
         readDisks(connection, cluster, span, nodes);
@@ -82,12 +82,12 @@ public class SeriesHistory {
 
     /// Returns the finest available resolution. Samples are kept for hours and minutes for weeks, and a large
     /// fleet's samples have no index by cluster.
-    private static long finest(Connection connection, SeriesSpan span) throws SQLException {
-        if (span.stepSeconds() >= HOUR || span.from().isBefore(Partitions.wholeSince(connection, TimedTable.MINUTES))) {
+    private static long finestStepSeconds(Connection connection, SeriesSpan span) throws SQLException {
+        if (span.stepSeconds() >= HOUR || span.from().isBefore(Partitions.completeSince(connection, PartitionedTable.MINUTES))) {
             return HOUR;
         }
         return span.stepSeconds() >= MINUTE
-                        || span.from().isBefore(Partitions.wholeSince(connection, TimedTable.SAMPLES))
+                        || span.from().isBefore(Partitions.completeSince(connection, PartitionedTable.SAMPLES))
                         || !Partitions.isIndexed(connection, span.to())
                 ? MINUTE
                 : 1;

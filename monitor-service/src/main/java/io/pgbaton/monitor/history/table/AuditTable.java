@@ -54,10 +54,10 @@ public final class AuditTable {
         return read(connection, "WHERE position > ? ORDER BY position DESC LIMIT ?", 0, limit);
     }
 
-    private static List<AuditEntry> read(Connection connection, String which, long position, int limit)
+    private static List<AuditEntry> read(Connection connection, String clause, long position, int limit)
             throws SQLException {
         try (PreparedStatement query =
-                connection.prepareStatement("SELECT position, event, hash FROM repmgr.audit " + which)) {
+                connection.prepareStatement("SELECT position, event, hash FROM repmgr.audit " + clause)) {
             query.setLong(1, position);
             query.setInt(2, limit);
             try (ResultSet rows = query.executeQuery()) {

@@ -19,27 +19,27 @@ final class CopyBuffer {
     CopyBuffer(int expectedBytes) {
         bytes = ByteBuffer.allocate(expectedBytes);
         // No flags and no header extension.
-        room(SIGNATURE.length + 8).put(SIGNATURE).putInt(0).putInt(0);
+        ensureCapacity(SIGNATURE.length + 8).put(SIGNATURE).putInt(0).putInt(0);
     }
 
     void row(int columns) {
-        room(Short.BYTES).putShort((short) columns);
+        ensureCapacity(Short.BYTES).putShort((short) columns);
     }
 
     void text(String value) {
         byte[] utf8 = value.getBytes(StandardCharsets.UTF_8);
-        room(Integer.BYTES + utf8.length).putInt(utf8.length).put(utf8);
+        ensureCapacity(Integer.BYTES + utf8.length).putInt(utf8.length).put(utf8);
     }
 
     void int4(int value) {
-        room(2 * Integer.BYTES).putInt(Integer.BYTES).putInt(value);
+        ensureCapacity(2 * Integer.BYTES).putInt(Integer.BYTES).putInt(value);
     }
 
     void int8(@Nullable Long value) {
         if (value == null) {
-            none();
+            putNull();
         } else {
-            room(Integer.BYTES + Long.BYTES).putInt(Long.BYTES).putLong(value);
+            ensureCapacity(Integer.BYTES + Long.BYTES).putInt(Long.BYTES).putLong(value);
         }
     }
 
@@ -60,26 +60,26 @@ final class CopyBuffer {
         return bytes.position();
     }
 
-    byte[] take() {
+    byte[] drain() {
         byte[] taken = Arrays.copyOf(bytes.array(), bytes.position());
         bytes.clear();
         return taken;
     }
 
     /// Returns the buffered bytes followed by the trailer.
-    byte[] end() {
-        room(Short.BYTES).putShort((short) -1);
-        return take();
+    byte[] finish() {
+        ensureCapacity(Short.BYTES).putShort((short) -1);
+        return drain();
     }
 
-    private void none() {
-        room(Integer.BYTES).putInt(-1);
+    private void putNull() {
+        ensureCapacity(Integer.BYTES).putInt(-1);
     }
 
-    private ByteBuffer room(int wanted) {
-        if (bytes.remaining() < wanted) {
+    private ByteBuffer ensureCapacity(int needed) {
+        if (bytes.remaining() < needed) {
             bytes.flip();
-            bytes = ByteBuffer.allocate(Math.max(bytes.capacity() * 2, bytes.limit() + wanted))
+            bytes = ByteBuffer.allocate(Math.max(bytes.capacity() * 2, bytes.limit() + needed))
                     .put(bytes);
         }
         return bytes;

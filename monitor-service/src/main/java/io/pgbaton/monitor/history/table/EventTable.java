@@ -12,7 +12,7 @@ import io.pgbaton.contracts.id.RequestId;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.monitor.fleet.EventFilter;
-import io.pgbaton.monitor.history.query.EventQuestion;
+import io.pgbaton.monitor.history.query.EventQuery;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -55,16 +55,16 @@ public final class EventTable {
                 ON CONFLICT DO NOTHING
                 """;
         try (PreparedStatement insert = connection.prepareStatement(sql)) {
-            Map<String, ClusterEvent> once = new LinkedHashMap<>();
-            events.forEach(event -> once.putIfAbsent(event.id(), event));
-            Columns columns = new Columns(connection, insert, List.copyOf(once.values()));
+            Map<String, ClusterEvent> distinct = new LinkedHashMap<>();
+            events.forEach(event -> distinct.putIfAbsent(event.id(), event));
+            Columns columns = new Columns(connection, insert, List.copyOf(distinct.values()));
             columns.set("text", event -> event.cluster().name());
             columns.set("int4", event -> nodeNumber(event.subject().node()));
-            columns.set("text", event -> clean(event.subject().kind()));
+            columns.set("text", event -> stripNul(event.subject().kind()));
             columns.set("bool", event -> event.outcome().successful());
             columns.set("timestamptz", event -> event.at().toString());
-            columns.set("text", event -> clean(event.outcome().details()));
-            columns.set("text", event -> clean(event.id()));
+            columns.set("text", event -> stripNul(event.outcome().details()));
+            columns.set("text", event -> stripNul(event.id()));
             columns.set(
                     "text",
                     event -> event.knownKind().map(EventKind::repmgrName).orElse(""));
@@ -104,16 +104,16 @@ public final class EventTable {
     /// Returns a full page whenever enough events exist, even if some rows are invalid. Callers treat a short page
     /// as the last one.
     public static List<ClusterEvent> read(Connection connection, EventFilter filter) throws SQLException {
-        EventQuestion question = new EventQuestion(filter);
-        try (PreparedStatement query = connection.prepareStatement(question.sql())) {
-            for (int most = filter.limit(); ; most *= 2) {
-                question.set(query, most);
+        EventQuery eventQuery = new EventQuery(filter);
+        try (PreparedStatement query = connection.prepareStatement(eventQuery.sql())) {
+            for (int rowLimit = filter.limit(); ; rowLimit *= 2) {
+                eventQuery.bind(query, rowLimit);
                 List<Optional<ClusterEvent>> rows = read(query);
                 List<ClusterEvent> events = rows.stream()
                         .flatMap(Optional::stream)
                         .limit(filter.limit())
                         .toList();
-                if (events.size() == filter.limit() || rows.size() < most) {
+                if (events.size() == filter.limit() || rows.size() < rowLimit) {
                     return events;
                 }
             }
@@ -175,7 +175,7 @@ public final class EventTable {
 
     private static String json(Map<String, String> data) {
         try {
-            return clean(JSON.writeValueAsString(data).replace("\\u0000", ""));
+            return stripNul(JSON.writeValueAsString(data).replace("\\u0000", ""));
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("Failed to serialize event data", e);
         }
@@ -190,7 +190,7 @@ public final class EventTable {
     }
 
     /// PostgreSQL's `text` type cannot store NUL characters.
-    private static String clean(String text) {
+    private static String stripNul(String text) {
         return text.indexOf('\0') < 0 ? text : text.replace("\0", "");
     }
 }

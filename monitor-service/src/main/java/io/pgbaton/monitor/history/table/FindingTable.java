@@ -49,7 +49,7 @@ public final class FindingTable {
     }
 
     /// Returns false if another monitor has already opened the finding.
-    public static boolean open(Connection connection, OpenFinding one, ClusterFinding.@Nullable Figure figure)
+    public static boolean open(Connection connection, OpenFinding finding, ClusterFinding.@Nullable Measurement figure)
             throws SQLException {
         String sql = """
                 INSERT INTO repmgr.findings (finding_id, cluster, finding, node_id, thing, severity, details, opened,
@@ -58,15 +58,15 @@ public final class FindingTable {
                 ON CONFLICT DO NOTHING
                 """;
         try (PreparedStatement insert = connection.prepareStatement(sql)) {
-            NodeId node = one.key().node();
-            insert.setString(1, one.id());
-            insert.setString(2, one.cluster().name());
-            insert.setString(3, one.key().finding());
+            NodeId node = finding.key().node();
+            insert.setString(1, finding.id());
+            insert.setString(2, finding.cluster().name());
+            insert.setString(3, finding.key().finding());
             insert.setInt(4, node == null ? WHOLE_CLUSTER : node.value());
-            insert.setString(5, one.key().thing());
-            insert.setString(6, one.severity().name());
-            insert.setString(7, one.sentence());
-            insert.setObject(8, one.opened().atOffset(ZoneOffset.UTC));
+            insert.setString(5, finding.key().thing());
+            insert.setString(6, finding.severity().name());
+            insert.setString(7, finding.sentence());
+            insert.setObject(8, finding.opened().atOffset(ZoneOffset.UTC));
             insert.setObject(9, figure == null ? null : figure.value(), Types.DOUBLE);
             insert.setObject(10, figure == null ? null : figure.limit(), Types.DOUBLE);
             return insert.executeUpdate() == 1;
@@ -74,22 +74,22 @@ public final class FindingTable {
     }
 
     /// Returns false if another monitor has already resolved the finding.
-    public static boolean resolve(Connection connection, OpenFinding one, Instant at) throws SQLException {
+    public static boolean resolve(Connection connection, OpenFinding finding, Instant at) throws SQLException {
         String sql = "UPDATE repmgr.findings SET resolved = ? WHERE finding_id = ? AND resolved IS NULL";
         try (PreparedStatement update = connection.prepareStatement(sql)) {
             update.setObject(1, at.atOffset(ZoneOffset.UTC));
-            update.setString(2, one.id());
+            update.setString(2, finding.id());
             return update.executeUpdate() == 1;
         }
     }
 
     /// Returns the value measured when the finding opened, or null if there is none.
-    public static ClusterFinding.@Nullable Figure figure(Connection connection, OpenFinding one) throws SQLException {
+    public static ClusterFinding.@Nullable Measurement figure(Connection connection, OpenFinding finding) throws SQLException {
         String sql = "SELECT figure, threshold FROM repmgr.findings WHERE finding_id = ? AND figure IS NOT NULL";
         try (PreparedStatement query = connection.prepareStatement(sql)) {
-            query.setString(1, one.id());
+            query.setString(1, finding.id());
             try (ResultSet row = query.executeQuery()) {
-                return row.next() ? new ClusterFinding.Figure(row.getDouble(1), row.getDouble(2), true) : null;
+                return row.next() ? new ClusterFinding.Measurement(row.getDouble(1), row.getDouble(2), true) : null;
             }
         }
     }

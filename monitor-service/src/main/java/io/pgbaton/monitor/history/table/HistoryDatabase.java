@@ -26,20 +26,20 @@ public class HistoryDatabase {
     /// The SQLSTATE for a connection that cannot be established.
     private static final String CONNECTION_UNABLE = "08001";
 
-    private static final int PATIENCE_SECONDS = 5;
+    private static final int MIGRATION_LOCK_TIMEOUT_SECONDS = 5;
 
-    private static final long LATELY_NANOS = Duration.ofSeconds(2).toNanos();
+    private static final long RECENT_FAILURE_NANOS = Duration.ofSeconds(2).toNanos();
 
-    private static final Set<String> ROWS_REFUSED = Set.of("22", "23", "54");
+    private static final Set<String> DATA_ERROR_CLASSES = Set.of("22", "23", "54");
 
     private final DataSource source;
     private final Flyway flyway;
     private final Lock migrating = new ReentrantLock();
     private volatile boolean migrated;
     private volatile long downSinceNanos;
-    private volatile long failedNanos = System.nanoTime() - LATELY_NANOS;
+    private volatile long failedNanos = System.nanoTime() - RECENT_FAILURE_NANOS;
     private volatile boolean down = true;
-    private volatile boolean said;
+    private volatile boolean outageLogged;
 
     /// `this` escapes only to the gauge, which is not read until metrics are scraped.
     @SuppressWarnings("this-escape")
@@ -54,7 +54,7 @@ public class HistoryDatabase {
     /// The body of a transaction.
     @FunctionalInterface
     public interface Work<T> {
-        T in(Connection connection) throws SQLException;
+        T execute(Connection connection) throws SQLException;
     }
 
     /// Runs the work in one transaction, without retrying.
@@ -62,11 +62,11 @@ public class HistoryDatabase {
         try {
             migrate();
             T result = attempt(work);
-            noteUp();
+            markUp();
             return result;
         } catch (SQLException e) {
             if (isUnreachable(e)) {
-                noteDown(e);
+                markDown(e);
             }
             throw e;
         }
@@ -76,7 +76,7 @@ public class HistoryDatabase {
         try (Connection connection = source.getConnection()) {
             connection.setAutoCommit(false);
             try {
-                T result = work.in(connection);
+                T result = work.execute(connection);
                 connection.commit();
                 return result;
             } catch (SQLException e) {
@@ -86,11 +86,11 @@ public class HistoryDatabase {
         }
     }
 
-    private static void rollback(Connection connection, SQLException why) {
+    private static void rollback(Connection connection, SQLException cause) {
         try {
             connection.rollback();
         } catch (SQLException e) {
-            why.addSuppressed(e);
+            cause.addSuppressed(e);
         }
     }
 
@@ -100,26 +100,26 @@ public class HistoryDatabase {
         if (migrated) {
             return;
         }
-        if (!isMyTurn()) {
+        if (!tryLockMigration()) {
             throw new SQLException("the schema has not been created yet", CONNECTION_UNABLE);
         }
         try {
-            migrateAlone();
+            migrateLocked();
         } finally {
             migrating.unlock();
         }
     }
 
-    private boolean isMyTurn() {
+    private boolean tryLockMigration() {
         try {
-            return migrating.tryLock(PATIENCE_SECONDS, TimeUnit.SECONDS);
+            return migrating.tryLock(MIGRATION_LOCK_TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return false;
         }
     }
 
-    private void migrateAlone() throws SQLException {
+    private void migrateLocked() throws SQLException {
         if (migrated) {
             return;
         }
@@ -135,28 +135,28 @@ public class HistoryDatabase {
 
     /// Whether an access has just failed. Callers with a fallback use it, because another attempt would take
     /// seconds.
-    public boolean failedLately() {
-        return down && System.nanoTime() - failedNanos < LATELY_NANOS;
+    public boolean failedRecently() {
+        return down && System.nanoTime() - failedNanos < RECENT_FAILURE_NANOS;
     }
 
     public boolean isUp() {
         return migrated && !down;
     }
 
-    private synchronized void noteUp() {
-        if (down && said) {
+    private synchronized void markUp() {
+        if (down && outageLogged) {
             Duration outage = Duration.ofNanos(System.nanoTime() - downSinceNanos);
             LOG.info("The history database is available again after {} s; catching up from Kafka", outage.toSeconds());
         }
         down = false;
-        said = false;
+        outageLogged = false;
     }
 
-    private synchronized void noteDown(SQLException why) {
-        if (!said) {
-            said = true;
+    private synchronized void markDown(SQLException cause) {
+        if (!outageLogged) {
+            outageLogged = true;
             downSinceNanos = System.nanoTime();
-            LOG.warn("Cannot reach the history database: {}. Records stay in Kafka and will be stored when it is available again.", oneLine(why));
+            LOG.warn("Cannot reach the history database: {}. Records stay in Kafka and will be stored when it is available again.", oneLine(cause));
         }
         failedNanos = System.nanoTime();
         down = true;
@@ -166,11 +166,11 @@ public class HistoryDatabase {
     /// oversized value.
     public static boolean isUnreachable(SQLException e) {
         String state = e.getSQLState();
-        return state == null || ROWS_REFUSED.stream().noneMatch(state::startsWith);
+        return state == null || DATA_ERROR_CLASSES.stream().noneMatch(state::startsWith);
     }
 
-    public static String oneLine(Throwable why) {
-        String message = String.valueOf(why.getMessage());
+    public static String oneLine(Throwable cause) {
+        String message = String.valueOf(cause.getMessage());
         return message.lines()
                 .map(String::strip)
                 .filter(line -> !line.isEmpty())

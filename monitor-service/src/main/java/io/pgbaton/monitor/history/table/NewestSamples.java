@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 /// fleet, and every few seconds for a large one. Not thread-safe.
 public final class NewestSamples {
 
-    private static final int SMALL = 1_000;
-    private static final long EVERY_NANOS = Duration.ofSeconds(10).toNanos();
+    private static final int SMALL_FLEET_STANDBYS = 1_000;
+    private static final long INTERVAL_NANOS = Duration.ofSeconds(10).toNanos();
 
     private static final String UPSERT = """
             INSERT INTO repmgr.newest_samples AS known
@@ -34,15 +34,15 @@ public final class NewestSamples {
              WHERE known.last_monitor_time < EXCLUDED.last_monitor_time
             """;
 
-    private final Map<Standby, Waiting> standbys = new HashMap<>();
-    private int waiting;
-    private long writtenNanos = System.nanoTime() - EVERY_NANOS;
+    private final Map<Standby, PendingSample> standbys = new HashMap<>();
+    private int pendingCount;
+    private long writtenNanos = System.nanoTime() - INTERVAL_NANOS;
 
     private record Standby(ClusterId cluster, NodeId node) {}
 
     /// A standby's latest sample as mutable primitives. Retaining sample objects would make each GC pause copy
     /// about 250,000 objects in a large fleet.
-    private static final class Waiting {
+    private static final class PendingSample {
 
         private static final long NONE = Long.MIN_VALUE;
 
@@ -56,7 +56,7 @@ public final class NewestSamples {
         private long appliedSecond;
         private int appliedNano;
 
-        void take(Sample sample) {
+        void update(Sample sample) {
             if (!isWritten && Instant.ofEpochSecond(second, nano).isAfter(sample.at())) {
                 return;
             }
@@ -75,7 +75,7 @@ public final class NewestSamples {
             appliedNano = applied == null ? 0 : applied.getNano();
         }
 
-        Sample handOut(Standby standby) {
+        Sample drain(Standby standby) {
             isWritten = true;
             Sample.Progress progress = new Sample.Progress(
                     new Lsn(primaryAt),
@@ -94,22 +94,22 @@ public final class NewestSamples {
     /// Samples lost with a failed transaction are replaced by the next ones.
     public void write(Connection connection, List<Sample> samples) throws SQLException {
         for (Sample sample : samples) {
-            Waiting newest =
-                    standbys.computeIfAbsent(new Standby(sample.cluster(), sample.standby()), _ -> new Waiting());
-            waiting += newest.isWritten ? 1 : 0;
-            newest.take(sample);
+            PendingSample newest =
+                    standbys.computeIfAbsent(new Standby(sample.cluster(), sample.standby()), _ -> new PendingSample());
+            pendingCount += newest.isWritten ? 1 : 0;
+            newest.update(sample);
         }
-        if (waiting == 0 || (waiting >= SMALL && System.nanoTime() - writtenNanos < EVERY_NANOS)) {
+        if (pendingCount == 0 || (pendingCount >= SMALL_FLEET_STANDBYS && System.nanoTime() - writtenNanos < INTERVAL_NANOS)) {
             return;
         }
         writtenNanos = System.nanoTime();
-        waiting = 0;
+        pendingCount = 0;
         // Forget standbys that have not reported since the last write.
         standbys.values().removeIf(standby -> standby.isWritten);
         upsert(
                 connection,
                 standbys.entrySet().stream()
-                        .map(one -> one.getValue().handOut(one.getKey()))
+                        .map(entry -> entry.getValue().drain(entry.getKey()))
                         .toList());
     }
 

@@ -6,7 +6,7 @@ import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.report.NodeProfile;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ServerState;
-import io.pgbaton.monitor.fleet.ClusterNow;
+import io.pgbaton.monitor.fleet.ClusterSnapshot;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
@@ -22,11 +22,11 @@ public record NodeRow(
 
     private static final Pattern USER = Pattern.compile("(?:^|\\s)user\\s*=\\s*'?([^\\s']+)");
 
-    public static List<NodeRow> of(ClusterNow now) {
+    public static List<NodeRow> of(ClusterSnapshot now) {
         return now.view().members().stream().map(member -> of(now, member)).toList();
     }
 
-    private static NodeRow of(ClusterNow now, ClusterView.Member member) {
+    private static NodeRow of(ClusterSnapshot now, ClusterView.Member member) {
         NodeId node = member.node();
         Role role = now.role(node);
         boolean runs = role == Role.WITNESS
@@ -34,10 +34,10 @@ public record NodeRow(
         NodeId upstream =
                 role == Role.PRIMARY ? null : now.node(node).upstream().orElse(member.upstream());
         return new NodeRow(
-                now.picture().cluster(),
+                now.state().cluster(),
                 node,
                 upstream,
-                new Registered(role.name().toLowerCase(Locale.ROOT), runs && now.isFresh(node)),
+                new Registered(role.name().toLowerCase(Locale.ROOT), runs && now.isReporting(node)),
                 now.profile(node).orElse(member.profile()));
     }
 

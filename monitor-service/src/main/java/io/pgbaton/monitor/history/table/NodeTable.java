@@ -18,7 +18,7 @@ public final class NodeTable {
 
     public static long write(Connection connection, Collection<ClusterRows> changed) throws SQLException {
         upsert(connection, changed);
-        forget(connection, changed);
+        deleteRemoved(connection, changed);
         return changed.stream().mapToLong(cluster -> cluster.rows().size()).sum();
     }
 
@@ -61,7 +61,7 @@ public final class NodeTable {
     }
 
     /// Deletes the nodes that have left their cluster.
-    private static void forget(Connection connection, Collection<ClusterRows> changed) throws SQLException {
+    private static void deleteRemoved(Connection connection, Collection<ClusterRows> changed) throws SQLException {
         String sql = "DELETE FROM repmgr.nodes WHERE cluster = ? AND node_id <> ALL (?)";
         try (PreparedStatement delete = connection.prepareStatement(sql)) {
             for (ClusterRows cluster : changed) {

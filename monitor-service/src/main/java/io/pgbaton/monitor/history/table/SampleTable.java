@@ -5,7 +5,7 @@ import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.monitor.history.keep.Partitions;
 import io.pgbaton.monitor.history.keep.RollUps;
-import io.pgbaton.monitor.history.keep.TimedTable;
+import io.pgbaton.monitor.history.keep.PartitionedTable;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -34,7 +34,7 @@ public final class SampleTable {
             last_wal_primary_location, last_wal_standby_location, replication_lag, apply_lag""";
     private static final int COLUMN_COUNT = 9;
     /// Rows are sent in chunks, so that the server writes one while the next is encoded.
-    private static final int PIECE_BYTES = 64 << 10;
+    private static final int CHUNK_BYTES = 64 << 10;
 
     private SampleTable() {}
 
@@ -44,10 +44,10 @@ public final class SampleTable {
         /// Returns the finest resolution at which the period fits within the limit.
         private Resolution resolution() {
             long seconds = Duration.between(from, to).toSeconds();
-            if (seconds <= Resolution.SAMPLES.longestSeconds) {
+            if (seconds <= Resolution.SAMPLES.maxSpanSeconds) {
                 return Resolution.SAMPLES;
             }
-            return seconds <= Resolution.MINUTES.longestSeconds && seconds / 60 <= limit
+            return seconds <= Resolution.MINUTES.maxSpanSeconds && seconds / 60 <= limit
                     ? Resolution.MINUTES
                     : Resolution.HOURS;
         }
@@ -66,14 +66,14 @@ public final class SampleTable {
                 SELECT since, primary_node_id, standby_node_id, replication_lag_max, apply_lag_max FROM repmgr.lag_by_hour
                 """);
 
-        private final long longestSeconds;
+        private final long maxSpanSeconds;
         /// A rollup row is dated at the start of its minute or hour.
         private final ChronoUnit unit;
 
         private final String sql;
 
-        Resolution(long longestSeconds, String time, ChronoUnit unit, String select) {
-            this.longestSeconds = longestSeconds;
+        Resolution(long maxSpanSeconds, String time, ChronoUnit unit, String select) {
+            this.maxSpanSeconds = maxSpanSeconds;
             this.unit = unit;
             this.sql = select + """
                      WHERE cluster = ? AND (?::int IS NULL OR standby_node_id = ?) AND %1$s >= ? AND %1$s < ?
@@ -85,7 +85,7 @@ public final class SampleTable {
     /// Writes samples in the caller's transaction.
     public static long write(Connection connection, List<Sample> samples) throws SQLException {
         long written = copy(connection, samples);
-        RollUps.due(connection, samples.stream().mapToLong(sample -> sample.at().getEpochSecond()));
+        RollUps.markDue(connection, samples.stream().mapToLong(sample -> sample.at().getEpochSecond()));
         return written;
     }
 
@@ -95,14 +95,14 @@ public final class SampleTable {
                 .getCopyAPI()
                 .copyIn("COPY repmgr.samples (" + COLUMNS + ") FROM STDIN (FORMAT binary)");
         try {
-            CopyBuffer buffer = new CopyBuffer(2 * PIECE_BYTES);
+            CopyBuffer buffer = new CopyBuffer(2 * CHUNK_BYTES);
             for (Sample sample : samples) {
                 add(sample, buffer);
-                if (buffer.size() >= PIECE_BYTES) {
-                    send(buffer.take(), copy);
+                if (buffer.size() >= CHUNK_BYTES) {
+                    send(buffer.drain(), copy);
                 }
             }
-            send(buffer.end(), copy);
+            send(buffer.finish(), copy);
             return copy.endCopy();
         } finally {
             // Otherwise the connection would keep waiting for rows and could not roll back.
@@ -112,15 +112,15 @@ public final class SampleTable {
         }
     }
 
-    private static void send(byte[] piece, CopyIn copy) throws SQLException {
-        copy.writeToCopy(piece, 0, piece.length);
+    private static void send(byte[] chunk, CopyIn copy) throws SQLException {
+        copy.writeToCopy(chunk, 0, chunk.length);
     }
 
     /// Encodes samples as one binary COPY stream.
     public static byte[] rows(List<Sample> samples) {
-        CopyBuffer buffer = new CopyBuffer(PIECE_BYTES);
+        CopyBuffer buffer = new CopyBuffer(CHUNK_BYTES);
         samples.forEach(sample -> add(sample, buffer));
-        return buffer.end();
+        return buffer.finish();
     }
 
     private static void add(Sample sample, CopyBuffer buffer) {
@@ -138,7 +138,7 @@ public final class SampleTable {
     }
 
     public static List<HistorySample> read(Connection connection, Range range) throws SQLException {
-        Resolution resolution = kept(connection, range);
+        Resolution resolution = availableResolution(connection, range);
         try (PreparedStatement query = connection.prepareStatement(resolution.sql)) {
             query.setString(1, range.cluster().name());
             setNode(query, 2, range.standby());
@@ -157,15 +157,15 @@ public final class SampleTable {
     }
 
     /// Falls back to a coarser table if the finer one does not cover the period.
-    private static Resolution kept(Connection connection, Range range) throws SQLException {
-        Resolution wanted = range.resolution();
-        if (wanted == Resolution.SAMPLES
+    private static Resolution availableResolution(Connection connection, Range range) throws SQLException {
+        Resolution preferred = range.resolution();
+        if (preferred == Resolution.SAMPLES
                 && Partitions.isIndexed(connection, range.to())
-                && !range.from().isBefore(Partitions.wholeSince(connection, TimedTable.SAMPLES))) {
-            return wanted;
+                && !range.from().isBefore(Partitions.completeSince(connection, PartitionedTable.SAMPLES))) {
+            return preferred;
         }
-        return wanted == Resolution.HOURS
-                        || range.from().isBefore(Partitions.wholeSince(connection, TimedTable.MINUTES))
+        return preferred == Resolution.HOURS
+                        || range.from().isBefore(Partitions.completeSince(connection, PartitionedTable.MINUTES))
                 ? Resolution.HOURS
                 : Resolution.MINUTES;
     }

@@ -11,9 +11,9 @@ import java.util.TreeMap;
 /// Reads and updates `repmgr.positions`, the stored offset of each Kafka partition. An offset advances by
 /// compare-and-set in the transaction that stores the rows, so each record is stored exactly once even with several
 /// monitors.
-public final class StoredUpTo {
+public final class StoredOffsets {
 
-    private StoredUpTo() {}
+    private StoredOffsets() {}
 
     /// The offsets of one batch, by partition.
     public record Span(String topic, Map<Integer, Step> steps) {

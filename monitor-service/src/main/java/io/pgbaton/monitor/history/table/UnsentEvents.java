@@ -12,11 +12,11 @@ import java.util.Collection;
 import java.util.List;
 
 /// The transactional outbox `repmgr.unsent_events`, which holds the monitor's events until Kafka acknowledges them.
-public final class UnsentEvents {
+public final class EventOutbox {
 
-    private static final int AT_ONCE = 500;
+    private static final int BATCH_SIZE = 500;
 
-    private UnsentEvents() {}
+    private EventOutbox() {}
 
     public static void add(Connection connection, ClusterEvent event) throws SQLException {
         String sql = "INSERT INTO repmgr.unsent_events (event_id, event) VALUES (?, ?::json) ON CONFLICT DO NOTHING";
@@ -31,7 +31,7 @@ public final class UnsentEvents {
     public static List<ClusterEvent> take(Connection connection) throws SQLException {
         String sql = "SELECT event FROM repmgr.unsent_events ORDER BY position LIMIT ? FOR UPDATE SKIP LOCKED";
         try (PreparedStatement query = connection.prepareStatement(sql)) {
-            query.setInt(1, AT_ONCE);
+            query.setInt(1, BATCH_SIZE);
             try (ResultSet rows = query.executeQuery()) {
                 List<ClusterEvent> events = new ArrayList<>();
                 while (rows.next()) {

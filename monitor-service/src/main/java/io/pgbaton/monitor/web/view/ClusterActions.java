@@ -3,7 +3,7 @@ package io.pgbaton.monitor.web.view;
 import io.pgbaton.contracts.decision.ClusterPolicy;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.credentials.access.AccessRole;
-import io.pgbaton.monitor.fleet.ClusterNow;
+import io.pgbaton.monitor.fleet.ClusterSnapshot;
 import io.pgbaton.service.access.Caller;
 import java.time.Instant;
 import java.util.Optional;
@@ -29,8 +29,8 @@ public record ClusterActions(boolean operates, boolean administers, Pause pause,
         }
     }
 
-    public static ClusterActions of(ClusterNow now, Caller caller) {
-        ClusterId cluster = now.picture().cluster();
+    public static ClusterActions of(ClusterSnapshot now, Caller caller) {
+        ClusterId cluster = now.state().cluster();
         ClusterPolicy policy = now.view().policy();
         return new ClusterActions(
                 caller.may(AccessRole.OPERATOR, cluster),

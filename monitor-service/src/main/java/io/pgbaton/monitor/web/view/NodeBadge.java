@@ -40,7 +40,7 @@ public record NodeBadge(int id, String name, String role, String mark, String wo
                 .orElse("–");
     }
 
-    static String lagBoth(NodeStatus node) {
+    static String lagBytesAndTime(NodeStatus node) {
         Optional<String> bytes =
                 position(node).map(NodeStatus.Position::lagBytes).map(SizeText::of);
         Optional<String> time =

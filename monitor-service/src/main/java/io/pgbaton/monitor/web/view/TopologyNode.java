@@ -15,7 +15,7 @@ public record TopologyNode(String cluster, NodeBadge node, Facts facts, String l
     /// primary.
     public record Facts(String lsn, String timeline, String lag, String lease, String silent, String location) {}
 
-    private static final long SILENT_MILLIS = 3_000;
+    private static final long HEARTBEAT_TIMEOUT_MILLIS = 3_000;
 
     public static List<TopologyNode> tree(ClusterStatus status) {
         return Topology.of(status).roots().stream()
@@ -31,14 +31,14 @@ public record TopologyNode(String cluster, NodeBadge node, Facts facts, String l
     }
 
     private static String link(ClusterStatus status, NodeStatus node) {
-        boolean observes = node.role() == Role.WITNESS;
-        if (node.node().equals(status.primary()) || observes) {
-            return observes ? "monitoring" : "";
+        boolean isWitness = node.role() == Role.WITNESS;
+        if (node.node().equals(status.primary()) || isWitness) {
+            return isWitness ? "monitoring" : "";
         }
         boolean detached = status.standing().issues().stream()
                 .anyMatch(issue -> issue.contains(" " + node.profile().name() + " is not attached"));
-        boolean well = NodeBadge.of(node).tone().equals("good");
-        return well && !detached && Topology.upstream(node).isPresent() ? "streaming" : "not streaming";
+        boolean healthy = NodeBadge.of(node).tone().equals("good");
+        return healthy && !detached && Topology.upstream(node).isPresent() ? "streaming" : "not streaming";
     }
 
     private static Facts facts(NodeStatus node) {
@@ -50,7 +50,7 @@ public record TopologyNode(String cluster, NodeBadge node, Facts facts, String l
                 position.map(NodeStatus.Position::timeline)
                         .map(Object::toString)
                         .orElse("–"),
-                node.role() == Role.STANDBY ? NodeBadge.lagBoth(node) : "",
+                node.role() == Role.STANDBY ? NodeBadge.lagBytesAndTime(node) : "",
                 node.role() == Role.PRIMARY || "released".equals(node.reported().lease())
                         ? Optional.ofNullable(node.reported().lease()).orElse("none")
                         : "",
@@ -62,6 +62,6 @@ public record TopologyNode(String cluster, NodeBadge node, Facts facts, String l
         if (age < 0) {
             return "no heartbeat received";
         }
-        return age < SILENT_MILLIS ? "" : "no heartbeat for " + DurationText.span(age);
+        return age < HEARTBEAT_TIMEOUT_MILLIS ? "" : "no heartbeat for " + DurationText.span(age);
     }
 }

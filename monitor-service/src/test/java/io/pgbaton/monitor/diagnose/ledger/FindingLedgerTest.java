@@ -7,12 +7,12 @@ import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.monitor.fixture.Node;
 import io.pgbaton.monitor.fixture.Views;
-import io.pgbaton.monitor.fleet.ClusterPicture;
+import io.pgbaton.monitor.fleet.MonitoredCluster;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class FindingLedgerTest {
+class FindingDebouncerTest {
 
     private static final Instant START = Instant.parse("2026-11-23T04:00:00Z");
     private static final long MB = 1024 * 1024;
@@ -26,21 +26,21 @@ class FindingLedgerTest {
             START,
             "The standby n2 is 40 MB behind the primary.");
 
-    private final FindingLedger ledger = new FindingLedger();
+    private final FindingDebouncer ledger = new FindingDebouncer();
     private long sequence;
 
     /// Returns the changes at the given second, with n2 lagging by `lag` bytes.
     private List<FindingChange> at(int second, long lag, OpenFinding... open) {
         Instant now = START.plusSeconds(second);
-        return look(now, N2.standby(++sequence, 1, 100 * MB, 100 * MB - lag), now, open);
+        return evaluate(now, N2.standby(++sequence, 1, 100 * MB, 100 * MB - lag), now, open);
     }
 
-    private List<FindingChange> look(Instant now, Heartbeat second, Instant heard, OpenFinding... open) {
-        ClusterPicture picture = ClusterPicture.unknown(new ClusterId("orders"))
+    private List<FindingChange> evaluate(Instant now, Heartbeat second, Instant receivedAt, OpenFinding... open) {
+        MonitoredCluster picture = MonitoredCluster.unknown(new ClusterId("orders"))
                 .with(Views.steady("orders", 1, 2))
                 .with(N1.primary(++sequence, 100 * MB), now)
-                .with(second, heard);
-        return ledger.look(picture.at(now), List.of(open));
+                .with(second, receivedAt);
+        return ledger.evaluate(picture.at(now), List.of(open));
     }
 
     @Test
@@ -50,7 +50,7 @@ class FindingLedgerTest {
         assertThat(at(31, 40 * MB))
                 .singleElement()
                 .isInstanceOfSatisfying(
-                        FindingChange.Opens.class,
+                        FindingChange.Opened.class,
                         opens -> assertThat(FindingKey.of(opens.found())).isEqualTo(LAGGING.key()));
         assertThat(at(36, 40 * MB, LAGGING)).as("already open").isEmpty();
     }
@@ -72,19 +72,19 @@ class FindingLedgerTest {
         assertThat(at(251, 2 * MB, LAGGING))
                 .singleElement()
                 .isInstanceOfSatisfying(
-                        FindingChange.Resolves.class,
-                        over -> assertThat(over.over()).isEqualTo(LAGGING));
+                        FindingChange.Resolved.class,
+                        resolved -> assertThat(resolved.finding()).isEqualTo(LAGGING));
     }
 
     @Test
     void keepsFindingOpenWhenNodeStopsSendingHeartbeats() {
         Heartbeat last = N2.standby(++sequence, 1, 100 * MB, 60 * MB);
 
-        assertThat(look(START.plusSeconds(300), last, START, LAGGING)).isEmpty();
-        assertThat(look(START.plusSeconds(400), last, START, LAGGING))
+        assertThat(evaluate(START.plusSeconds(300), last, START, LAGGING)).isEmpty();
+        assertThat(evaluate(START.plusSeconds(400), last, START, LAGGING))
                 .singleElement()
                 .isInstanceOfSatisfying(
-                        FindingChange.Opens.class,
+                        FindingChange.Opened.class,
                         opens -> assertThat(opens.found().kind().name()).isEqualTo("node_silent"));
     }
 }

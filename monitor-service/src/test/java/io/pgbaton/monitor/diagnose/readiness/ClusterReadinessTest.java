@@ -10,7 +10,7 @@ import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.report.ServerState;
 import io.pgbaton.monitor.fixture.Node;
 import io.pgbaton.monitor.fixture.Views;
-import io.pgbaton.monitor.fleet.ClusterPicture;
+import io.pgbaton.monitor.fleet.MonitoredCluster;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -26,14 +26,14 @@ class ClusterReadinessTest {
 
     private static ClusterReadiness of(ClusterPolicy policy, long written, long received, long replayed) {
         ClusterView view = Views.steady("orders", 1, 3);
-        ClusterPicture picture = ClusterPicture.unknown(new ClusterId("orders"))
+        MonitoredCluster picture = MonitoredCluster.unknown(new ClusterId("orders"))
                 .with(new ClusterView(
                         view.cluster(), view.version(), view.reign(), view.phase(), view.members(), policy))
                 .with(N1.described(), NOW)
                 .with(N1.primary(1, written), NOW)
                 .with(N2.standby(1, 1, received, replayed), NOW)
                 .with(N3.standby(1, 1, received / 2, replayed / 2), NOW);
-        return ClusterReadiness.of(picture.at(NOW), FailoverPace.STANDARD);
+        return ClusterReadiness.of(picture.at(NOW), FailoverParameters.DEFAULTS);
     }
 
     private static List<String> findings(ClusterReadiness readiness) {
@@ -51,11 +51,11 @@ class ClusterReadinessTest {
 
     @Test
     void lossIsUnknownWithoutPrimaryWalPosition() {
-        ClusterPicture picture = ClusterPicture.unknown(new ClusterId("orders"))
+        MonitoredCluster picture = MonitoredCluster.unknown(new ClusterId("orders"))
                 .with(Views.steady("orders", 1, 3))
                 .with(N2.standby(1, 1, 5, 5), NOW);
 
-        assertThat(ClusterReadiness.of(picture.at(NOW), FailoverPace.STANDARD).expectedLossBytes())
+        assertThat(ClusterReadiness.of(picture.at(NOW), FailoverParameters.DEFAULTS).expectedLossBytes())
                 .isNull();
     }
 
@@ -106,12 +106,12 @@ class ClusterReadinessTest {
 
     @Test
     void hasNoEstimateWithoutStandby() {
-        ClusterPicture alone = ClusterPicture.unknown(new ClusterId("orders"))
+        MonitoredCluster alone = MonitoredCluster.unknown(new ClusterId("orders"))
                 .with(Views.steady("orders", 1, 2))
                 .with(N1.primary(1, 5), NOW)
-                .with(N2.without(1, ServerState.CRASHED), NOW);
+                .with(N2.withState(1, ServerState.CRASHED), NOW);
 
-        ClusterReadiness ready = ClusterReadiness.of(alone.at(NOW), FailoverPace.STANDARD);
+        ClusterReadiness ready = ClusterReadiness.of(alone.at(NOW), FailoverParameters.DEFAULTS);
 
         assertThat(ready.score()).isZero();
         assertThat(ready.expectedMillis()).isNull();

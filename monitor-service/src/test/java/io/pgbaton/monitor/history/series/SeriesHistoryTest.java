@@ -8,12 +8,12 @@ import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.fleet.junit.RealPostgres;
 import io.pgbaton.fleet.postgres.PostgresServer;
-import io.pgbaton.monitor.fixture.QuietHistory;
+import io.pgbaton.monitor.fixture.RollupFixture;
 import io.pgbaton.monitor.history.History;
 import io.pgbaton.monitor.history.keep.Partitions;
 import io.pgbaton.monitor.history.table.HistoryDatabase;
 import io.pgbaton.monitor.history.table.Sample;
-import io.pgbaton.monitor.history.table.StoredUpTo.Span;
+import io.pgbaton.monitor.history.table.StoredOffsets.Span;
 import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
@@ -77,7 +77,7 @@ class SeriesHistoryTest {
                         .mapToObj(second -> sample(begin, second))
                         .toList(),
                 Span.NONE);
-        QuietHistory.rollUp(database);
+        RollupFixture.rollUp(database);
 
         ClusterSeries fine = read(begin, begin.plusSeconds(600), 60);
         ClusterSeries coarse = read(hour.minus(Duration.ofDays(1)), hour, 1_440);
@@ -103,7 +103,7 @@ class SeriesHistoryTest {
         Instant begin = hour.minus(Duration.ofHours(2));
         history.storeSamples(
                 IntStream.range(0, 60).mapToObj(second -> sample(begin, second)).toList(), Span.NONE);
-        QuietHistory.rollUp(database);
+        RollupFixture.rollUp(database);
         database.transact(connection -> {
             try (Statement statement = connection.createStatement()) {
                 return statement.executeUpdate("UPDATE repmgr.history_begins SET since = now()");

@@ -6,7 +6,7 @@ import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.monitor.diagnose.StatusReport;
 import io.pgbaton.monitor.fixture.Node;
 import io.pgbaton.monitor.fixture.Views;
-import io.pgbaton.monitor.fleet.ClusterPicture;
+import io.pgbaton.monitor.fleet.MonitoredCluster;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -15,7 +15,7 @@ class TopologyTest {
 
     private static final Instant NOW = Instant.parse("2026-11-23T04:00:00Z");
 
-    private final ClusterPicture picture = ClusterPicture.unknown(new ClusterId("orders"))
+    private final MonitoredCluster picture = MonitoredCluster.unknown(new ClusterId("orders"))
             .with(Views.steady("orders", 1, 3))
             .with(Node.of("orders", 1).primary(1, 9_000), NOW);
 
@@ -55,7 +55,7 @@ class TopologyTest {
                 .containsExactly(3);
     }
 
-    private static List<TopologyNode> roots(ClusterPicture picture) {
+    private static List<TopologyNode> roots(MonitoredCluster picture) {
         return TopologyNode.tree(StatusReport.of(picture.at(NOW)));
     }
 }

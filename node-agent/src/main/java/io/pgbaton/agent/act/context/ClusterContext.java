@@ -5,7 +5,7 @@ import io.pgbaton.agent.report.Events;
 import io.pgbaton.agent.report.HeartbeatPublisher;
 import io.pgbaton.agent.report.Reports;
 import io.pgbaton.agent.state.DecisionLogState;
-import io.pgbaton.agent.state.DurableStanding;
+import io.pgbaton.agent.state.DurableNodeState;
 import io.pgbaton.agent.state.LeaseState;
 
 /// The cluster-related dependencies of a move: decisions, lease state, publishers and the client for other agents.
@@ -17,7 +17,7 @@ public record ClusterContext(
         Events events,
         PeerHttp peers) {
 
-    public DurableStanding durable() {
+    public DurableNodeState durable() {
         return leases.durable();
     }
 }

@@ -26,12 +26,12 @@ public final class LineageTracker {
     }
 
     /// Records a promotion before it is requested, so that one that crashes midway is also known.
-    public void attempt(Term term, Timeline from) {
-        change(known -> known.attempting(term, from));
+    public void recordAttempt(Term term, Timeline from) {
+        change(current -> current.attempting(term, from));
     }
 
     public void settle(Timeline now) {
-        change(known -> known.settled(now));
+        change(current -> current.resolveAttempt(now));
     }
 
     /// Called before the data directory is replaced.
@@ -39,28 +39,28 @@ public final class LineageTracker {
         change(_ -> Lineage.UNKNOWN);
     }
 
-    public void keepUp(DecisionLog log, Observation seen) {
-        ServerStatus status = seen.status();
-        boolean standby = seen.streams() && log.otherPrimary().isPresent();
-        boolean primary = seen.runsAs(Role.PRIMARY) && log.iAmPrimary();
+    public void update(DecisionLog log, Observation observation) {
+        ServerStatus status = observation.status();
+        boolean standby = observation.streams() && log.otherPrimary().isPresent();
+        boolean primary = observation.runsAs(Role.PRIMARY) && log.isSelfPrimary();
         if (status != null && (standby || primary)) {
-            change(known -> known.attachedUnder(log.view(), status.wal().timeline()));
+            change(current -> current.attachedUnder(log.view(), status.wal().timeline()));
         }
     }
 
     /// Records a manual promotion: the server accepts writes, or did before it stopped, and this agent did not
     /// promote it. `onDisk` supplies the highest timeline in the data directory.
-    public void witness(Observation seen, Supplier<Optional<Timeline>> onDisk) {
-        if (seen.role() == Role.PRIMARY) {
-            Optional.ofNullable(seen.status())
+    public void recordIfWritable(Observation observation, Supplier<Optional<Timeline>> onDisk) {
+        if (observation.role() == Role.PRIMARY) {
+            Optional.ofNullable(observation.status())
                     .map(status -> status.wal().timeline())
                     .or(onDisk)
-                    .ifPresent(now -> change(known -> known.writableOn(now)));
+                    .ifPresent(now -> change(current -> current.writableOn(now)));
         }
     }
 
-    public Lineage.Kinship kinship(ClusterView view, TimelineHistory own, TimelineHistory primary, boolean trusting) {
-        return lineage.kinship(view.reign().opened(), own, primary, trusting);
+    public Lineage.Comparison compare(ClusterView view, TimelineHistory local, TimelineHistory primary, boolean trusting) {
+        return lineage.compare(view.reign().opened(), local, primary, trusting);
     }
 
     public boolean isInDoubt(ClusterView view, Optional<Timeline> onDisk) {

@@ -7,18 +7,18 @@ public sealed interface MoveResult {
     record Done() implements MoveResult {}
 
     /// The move is incomplete and is due again after this delay. This is not a failure.
-    record Again(long afterMillis) implements MoveResult {}
+    record Retry(long afterMillis) implements MoveResult {}
 
     /// A more urgent decision interrupted the move.
-    record GaveWay() implements MoveResult {}
+    record Preempted() implements MoveResult {}
 
     /// The move failed. `reason` is a one-line clause for operators.
-    record Failed(String why) implements MoveResult {}
+    record Failed(String reason) implements MoveResult {}
 
     MoveResult DONE = new Done();
-    MoveResult GAVE_WAY = new GaveWay();
+    MoveResult PREEMPTED = new Preempted();
 
-    static MoveResult failed(String why) {
-        return new Failed(why);
+    static MoveResult failed(String reason) {
+        return new Failed(reason);
     }
 }

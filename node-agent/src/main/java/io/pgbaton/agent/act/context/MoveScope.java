@@ -15,8 +15,8 @@ import java.util.concurrent.FutureTask;
 /// (rule F4).
 public final class MoveScope {
 
-    private static final long STEP_MILLIS = 5;
-    private static final Duration LONGEST_ANSWER = Duration.ofSeconds(15);
+    private static final long POLL_MILLIS = 5;
+    private static final Duration CALL_TIMEOUT = Duration.ofSeconds(15);
 
     private final DecisionLogState decisions;
     private final long urgency;
@@ -26,28 +26,28 @@ public final class MoveScope {
         this.urgency = decisions.urgency();
     }
 
-    public boolean isOver() {
+    public boolean isCancelled() {
         return decisions.urgency() != urgency;
     }
 
     /// Runs `task` on a separate thread. Returns empty if the scope is canceled first; the abandoned task then ends
     /// through its own timeouts.
-    public <T> Optional<T> ask(Callable<T> question) throws SQLException, IOException {
-        FutureTask<T> asked = new FutureTask<>(question);
-        Thread.ofVirtual().name("question").start(asked);
-        boolean answered = Pause.until(() -> asked.isDone() || isOver(), LONGEST_ANSWER, STEP_MILLIS);
-        if (isOver()) {
+    public <T> Optional<T> call(Callable<T> task) throws SQLException, IOException {
+        FutureTask<T> future = new FutureTask<>(task);
+        Thread.ofVirtual().name("question").start(future);
+        boolean completed = Pause.until(() -> future.isDone() || isCancelled(), CALL_TIMEOUT, POLL_MILLIS);
+        if (isCancelled()) {
             return Optional.empty();
         }
-        if (!answered) {
-            throw new IOException("no response within " + LONGEST_ANSWER.toSeconds() + " s");
+        if (!completed) {
+            throw new IOException("no response within " + CALL_TIMEOUT.toSeconds() + " s");
         }
-        return Optional.of(answer(asked));
+        return Optional.of(result(future));
     }
 
-    private static <T> T answer(FutureTask<T> asked) throws SQLException, IOException {
+    private static <T> T result(FutureTask<T> future) throws SQLException, IOException {
         try {
-            return asked.get();
+            return future.get();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted while waiting for a response", e);

@@ -12,8 +12,8 @@ import java.sql.SQLException;
 public record ServerContext(
         AgentConfig config, Postgres postgres, DataDirectory directory, Observer observer, StateDirectory state) {
 
-    public AgentConfig.Patience patience() {
-        return config.timing().patience();
+    public AgentConfig.Timeouts timeouts() {
+        return config.timing().timeouts();
     }
 
     /// Returns a one-line description of an exception for operators.

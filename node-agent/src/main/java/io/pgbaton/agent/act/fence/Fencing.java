@@ -21,12 +21,12 @@ import org.slf4j.LoggerFactory;
 /// make sure that the server cannot restart writable, then persist the fence, and only then publish it.
 public final class Fencing {
 
-    private static final Duration KILL = Duration.ofSeconds(10);
+    private static final Duration KILL_TIMEOUT = Duration.ofSeconds(10);
 
     /// Clients wait during the stop, for at most 30 s behind PgBouncer. The checkpoint runs beforehand, so a longer
     /// stop means a hung server or a standby that is not receiving WAL. WAL that the standbys then lack is fetched
     /// from disk.
-    private static final Duration LONGEST_CLEAN_STOP = Duration.ofSeconds(15);
+    private static final Duration MAX_CLEAN_STOP = Duration.ofSeconds(15);
 
     private static final Logger LOG = LoggerFactory.getLogger(Fencing.class);
 
@@ -40,7 +40,7 @@ public final class Fencing {
     }
 
     /// Returns the time since this agent process last fenced the node.
-    public long millisAgo() {
+    public long millisSinceFence() {
         Long at = fencedAt;
         return at == null ? Long.MAX_VALUE : (System.nanoTime() - at) / 1_000_000;
     }
@@ -48,71 +48,71 @@ public final class Fencing {
     /// Stops the server as requested, then records the fence. Stopping takes no lock, because another thread may be
     /// in the middle of a clean stop when the lease expires.
     public MoveResult fence(Move.Fence fence) {
-        if (fence.how() == Move.How.CLEAN) {
+        if (fence.how() == Move.ShutdownMode.CLEAN) {
             checkpointFirst();
-            if (!isStillAsked(fence)) {
+            if (!isStillRequested(fence)) {
                 LOG.info("Not stopping PostgreSQL: the switchover was abandoned");
-                return MoveResult.GAVE_WAY;
+                return MoveResult.PREEMPTED;
             }
         }
-        Postgres.Outcome gone = end(fence.how());
-        if (!gone.done()) {
-            return MoveResult.failed("cannot release term " + fence.term() + ": " + gone.words());
+        Postgres.Outcome stopped = stopServer(fence.how());
+        if (!stopped.done()) {
+            return MoveResult.failed("cannot release term " + fence.term() + ": " + stopped.message());
         }
-        return mark(fence);
+        return recordFence(fence);
     }
 
-    private Postgres.Outcome end(Move.How how) {
+    private Postgres.Outcome stopServer(Move.ShutdownMode how) {
         switch (how) {
-            case CLEAN -> server.postgres().stopCleanly(cleanStop());
+            case CLEAN -> server.postgres().stopCleanly(cleanStopTimeout());
             case FAST ->
                 server.postgres()
                         .stopFast(Duration.ofMillis(cluster.leases()
                                 .lease()
-                                .fastAttempt(cluster.leases().now())));
+                                .fastShutdownMillis(cluster.leases().now())));
             case AT_ONCE -> {}
         }
-        return server.postgres().kill(KILL);
+        return server.postgres().kill(KILL_TIMEOUT);
     }
 
-    private Duration cleanStop() {
-        Duration allowed = server.patience().shutdown();
-        return allowed.compareTo(LONGEST_CLEAN_STOP) < 0 ? allowed : LONGEST_CLEAN_STOP;
+    private Duration cleanStopTimeout() {
+        Duration allowed = server.timeouts().shutdown();
+        return allowed.compareTo(MAX_CLEAN_STOP) < 0 ? allowed : MAX_CLEAN_STOP;
     }
 
     /// The failover service abandons a switchover that takes too long, and reports that nothing was stopped.
-    private boolean isStillAsked(Move.Fence fence) {
+    private boolean isStillRequested(Move.Fence fence) {
         return cluster.decisions()
                 .log()
                 .orders()
                 .pending(Decision.Fence.class)
-                .filter(asked -> asked.term().isAtLeast(fence.term()))
+                .filter(request -> request.term().isAtLeast(fence.term()))
                 .isPresent();
     }
 
     /// Runs a checkpoint while clients can still work, so that the shutdown checkpoint has little to write.
     private void checkpointFirst() {
         try {
-            server.postgres().checkpoint(server.patience().shutdown());
+            server.postgres().checkpoint(server.timeouts().shutdown());
         } catch (SQLException e) {
             LOG.info("Failed to run a checkpoint before the shutdown: {}", ServerContext.oneLine(e));
         }
     }
 
-    private boolean isMarked(Term term) {
-        return !cluster.durable().standing().mayWrite(term)
+    private boolean isRecorded(Term term) {
+        return !cluster.durable().current().mayWrite(term)
                 && !cluster.leases().lease().term().equals(term);
     }
 
-    private synchronized MoveResult mark(Move.Fence fence) {
-        if (fence.how() == Move.How.FAST && isMarked(fence.term())) {
+    private synchronized MoveResult recordFence(Move.Fence fence) {
+        if (fence.how() == Move.ShutdownMode.FAST && isRecorded(fence.term())) {
             return MoveResult.DONE; // another thread has already recorded it
         }
         try {
             // Write standby.signal before publishing the fence, so that any later start is as a standby (rule L5).
             // A directory without a server cannot be started and must stay empty.
             if (server.directory().hasServer()) {
-                server.directory().keepStandbySignal();
+                server.directory().ensureStandbySignal();
             }
         } catch (IOException e) {
             return MoveResult.failed(
@@ -121,20 +121,20 @@ public final class Fencing {
         cluster.durable().change(standing -> standing.fence(fence.term()));
         cluster.leases().end(fence.term());
         fencedAt = System.nanoTime();
-        server.observer().lookForDeath();
-        cluster.heartbeats().beat();
+        server.observer().checkPostmaster();
+        cluster.heartbeats().publish();
         cluster.events()
-                .announce(
+                .emit(
                         EventKind.NODE_FENCED,
                         Events.fenced(fence.term().toString(), cluster.leases().boot()),
-                        Events.Said.well(
+                        Events.Content.succeeded(
                                 "Fenced and released term " + fence.term() + ": " + fence.why(),
                                 Map.of(
                                         "fenced",
                                         fence.term().toString(),
                                         "how",
                                         fence.how().name())));
-        server.observer().look();
+        server.observer().observe();
         return MoveResult.DONE;
     }
 }

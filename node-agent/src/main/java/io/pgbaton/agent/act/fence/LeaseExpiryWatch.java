@@ -13,16 +13,16 @@ import org.slf4j.LoggerFactory;
 public final class LeaseExpiryWatch implements Runnable {
 
     private static final Logger LOG = LoggerFactory.getLogger(LeaseExpiryWatch.class);
-    private static final long LOOK_AGAIN_MILLIS = 50;
+    private static final long POLL_MILLIS = 50;
 
     private final LeaseState leases;
     private final Fencing fencing;
-    private final Runnable fenced;
+    private final Runnable onFenced;
 
-    public LeaseExpiryWatch(LeaseState leases, Fencing fencing, Runnable fenced) {
+    public LeaseExpiryWatch(LeaseState leases, Fencing fencing, Runnable onFenced) {
         this.leases = leases;
         this.fencing = fencing;
-        this.fenced = fenced;
+        this.onFenced = onFenced;
     }
 
     @Override
@@ -33,8 +33,8 @@ public final class LeaseExpiryWatch implements Runnable {
             if (lease.fenceDue(now)) {
                 fence(lease, now);
             }
-            long left = lease.begun() ? lease.fenceAt() - now : LOOK_AGAIN_MILLIS;
-            Pause.millis(Math.clamp(left, 1, LOOK_AGAIN_MILLIS));
+            long left = lease.begun() ? lease.fenceAt() - now : POLL_MILLIS;
+            Pause.millis(Math.clamp(left, 1, POLL_MILLIS));
         }
     }
 
@@ -43,15 +43,15 @@ public final class LeaseExpiryWatch implements Runnable {
                 "Fencing this node: the lease of term {} expires in {} ms (the Kafka route expired {} ms ago, the peer route {} ms ago)",
                 lease.term(),
                 lease.until() - now,
-                now - lease.busUntil(),
+                now - lease.kafkaUntil(),
                 lease.peerUntil() == LeaseClock.NEVER ? 0 : now - lease.peerUntil());
         try {
-            if (fencing.fence(Move.Fence.lapsed(lease, now)) instanceof MoveResult.Failed(String why)) {
-                LOG.error("Failed to fence this node: {}", why);
+            if (fencing.fence(Move.Fence.leaseExpired(lease, now)) instanceof MoveResult.Failed(String reason)) {
+                LOG.error("Failed to fence this node: {}", reason);
             }
         } catch (RuntimeException e) {
             LOG.error("Failed to fence term {}, will retry: {}", lease.term(), e.toString());
         }
-        fenced.run();
+        onFenced.run();
     }
 }

@@ -1,7 +1,7 @@
 package io.pgbaton.agent.act.fence;
 
 import io.pgbaton.agent.concurrent.Pause;
-import io.pgbaton.agent.disk.StateProblem;
+import io.pgbaton.agent.disk.StateFileException;
 import io.pgbaton.agent.lease.LeaseClock;
 import io.pgbaton.agent.state.LeaseState;
 import org.slf4j.Logger;
@@ -14,10 +14,10 @@ public final class LeaseFileRefresh implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(LeaseFileRefresh.class);
 
     private final LeaseState leases;
-    private boolean begun;
-    private boolean bus;
-    private boolean peer;
-    private String failure = "";
+    private boolean wasActive;
+    private boolean kafkaWasValid;
+    private boolean peerWasValid;
+    private String lastFailure = "";
 
     public LeaseFileRefresh(LeaseState leases) {
         this.leases = leases;
@@ -25,49 +25,49 @@ public final class LeaseFileRefresh implements Runnable {
 
     @Override
     public void run() {
-        long step = Math.clamp(leases.rules().heartbeat() / 4, 10, 100);
+        long intervalMillis = Math.clamp(leases.rules().heartbeat() / 4, 10, 100);
         while (!Thread.currentThread().isInterrupted()) {
-            keep();
-            tell(leases.lease(), leases.now());
-            Pause.millis(step);
+            refresh();
+            logChanges(leases.lease(), leases.now());
+            Pause.millis(intervalMillis);
         }
     }
 
     /// If the file cannot be written, the guard considers the lease expired. The next renewal retries the write.
-    private void keep() {
+    private void refresh() {
         try {
-            leases.heedGuard();
+            leases.applyGuardFence();
             leases.write();
-            failure = "";
-        } catch (StateProblem e) {
-            String why = String.valueOf(e.getMessage());
-            if (!why.equals(failure)) {
-                failure = why;
-                LOG.error("{}", why);
+            lastFailure = "";
+        } catch (StateFileException e) {
+            String message = String.valueOf(e.getMessage());
+            if (!message.equals(lastFailure)) {
+                lastFailure = message;
+                LOG.error("{}", message);
             }
         }
     }
 
-    private void tell(LeaseClock lease, long now) {
-        boolean busHolds = lease.busHolds(now);
-        boolean peerHolds = lease.peerHolds(now);
-        if (lease.begun() && !begun) {
+    private void logChanges(LeaseClock lease, long now) {
+        boolean kafkaValid = lease.kafkaRouteValid(now);
+        boolean peerValid = lease.peerRouteValid(now);
+        if (lease.begun() && !wasActive) {
             LOG.info("Acquired the lease of term {}", lease.term());
-        } else if (!lease.begun() && begun) {
+        } else if (!lease.begun() && wasActive) {
             LOG.info("The lease has ended");
         } else if (lease.begun()) {
-            tellRoute("Kafka", bus, busHolds, lease.term().value());
-            tellRoute("peer", peer, peerHolds, lease.term().value());
+            logRouteChange("Kafka", kafkaWasValid, kafkaValid, lease.term().value());
+            logRouteChange("peer", peerWasValid, peerValid, lease.term().value());
         }
-        begun = lease.begun();
-        bus = busHolds;
-        peer = peerHolds;
+        wasActive = lease.begun();
+        kafkaWasValid = kafkaValid;
+        peerWasValid = peerValid;
     }
 
-    private static void tellRoute(String name, boolean held, boolean holds, long term) {
-        if (held && !holds) {
+    private static void logRouteChange(String name, boolean wasValid, boolean isValid, long term) {
+        if (wasValid && !isValid) {
             LOG.warn("Lost the {} route for renewing the lease of term {}", name, term);
-        } else if (!held && holds) {
+        } else if (!wasValid && isValid) {
             LOG.info("The {} route for renewing the lease of term {} is available", name, term);
         }
     }

@@ -23,12 +23,12 @@ import org.slf4j.LoggerFactory;
 public final class BlockingSessions {
 
     private static final Logger LOG = LoggerFactory.getLogger(BlockingSessions.class);
-    private static final long EVERY_NANOS = 50_000_000;
+    private static final long MIN_INTERVAL_NANOS = 50_000_000;
 
     /// For snapshot conflicts, selects only the sessions with the oldest snapshot: PostgreSQL would cancel those
     /// first, and the others may not conflict. Recovery rechecks up to a second later, and a transaction that
     /// started after the first check here cannot be blocking it.
-    private static final String IN_THE_WAY = """
+    private static final String BLOCKING_PIDS = """
             SELECT a.pid
               FROM pg_catalog.pg_stat_activity AS s
               JOIN pg_catalog.pg_stat_activity AS a
@@ -47,34 +47,34 @@ public final class BlockingSessions {
                                                                       AND xact_start <= first.look
                                                                       AND pid <> pg_catalog.pg_backend_pid())
                         ELSE false END
-            """.formatted(StatusQuery.IN_THE_WAY);
+            """.formatted(StatusQuery.LOCK_CONFLICT);
 
     private final Connection connection;
     private final ServerProcesses processes;
-    private final Set<Long> ended = new HashSet<>();
+    private final Set<Long> terminated = new HashSet<>();
     /// According to the server's clock.
-    private @Nullable String firstLook;
-    private long lookedAt;
+    private @Nullable String firstCheckTime;
+    private long lastCheckNanos;
 
     public BlockingSessions(Connection connection, ServerProcesses processes) {
         this.connection = connection;
         this.processes = processes;
-        this.lookedAt = System.nanoTime() - EVERY_NANOS;
+        this.lastCheckNanos = System.nanoTime() - MIN_INTERVAL_NANOS;
     }
 
     /// Terminates the sessions that currently block replay, at most 20 times per second. `status` must be fresh.
     /// Failing to terminate a session does not abort the promotion.
-    public void end(ServerStatus seen) {
-        String blocked = seen.receiver().replayBlockedBy();
+    public void terminate(ServerStatus status) {
+        String blocked = status.receiver().replayBlockedBy();
         long now = System.nanoTime();
-        if (blocked == null || now - lookedAt < EVERY_NANOS) {
+        if (blocked == null || now - lastCheckNanos < MIN_INTERVAL_NANOS) {
             return;
         }
-        lookedAt = now;
+        lastCheckNanos = now;
         try (Statement statement = connection.createStatement()) {
-            for (long pid : inTheWay(began(statement))) {
-                end(pid, statement);
-                if (ended.add(pid)) {
+            for (long pid : blockingPids(firstCheck(statement))) {
+                terminate(pid, statement);
+                if (terminated.add(pid)) {
                     LOG.warn("Terminated the session with pid {} because it blocked the promotion: {}", pid, blocked);
                 }
             }
@@ -83,20 +83,20 @@ public final class BlockingSessions {
         }
     }
 
-    private String began(Statement statement) throws SQLException {
-        if (firstLook == null) {
+    private String firstCheck(Statement statement) throws SQLException {
+        if (firstCheckTime == null) {
             try (ResultSet row = statement.executeQuery("SELECT pg_catalog.clock_timestamp()")) {
                 row.next();
-                firstLook = row.getString(1);
+                firstCheckTime = row.getString(1);
             }
         }
-        return firstLook;
+        return firstCheckTime;
     }
 
-    private List<Long> inTheWay(String began) throws SQLException {
+    private List<Long> blockingPids(String firstCheck) throws SQLException {
         List<Long> pids = new ArrayList<>();
-        try (PreparedStatement statement = connection.prepareStatement(IN_THE_WAY)) {
-            statement.setString(1, began);
+        try (PreparedStatement statement = connection.prepareStatement(BLOCKING_PIDS)) {
+            statement.setString(1, firstCheck);
             try (ResultSet row = statement.executeQuery()) {
                 while (row.next()) {
                     pids.add(row.getLong(1));
@@ -108,18 +108,18 @@ public final class BlockingSessions {
 
     /// Falls back to sending the signal directly if the role may not call `pg_terminate_backend`. Without
     /// `pg_signal_backend` it cannot terminate other roles' sessions, and even with it not those of a superuser.
-    private void end(long pid, Statement statement) {
+    private void terminate(long pid, Statement statement) {
         try {
             statement.execute("SELECT pg_catalog.pg_terminate_backend(" + pid + ")");
         } catch (SQLException e) {
-            if (processes.isOne(pid)) {
+            if (processes.contains(pid)) {
                 ProcessHandle.of(pid).ifPresent(ProcessHandle::destroy);
             }
         }
     }
 
     /// Returns a clause to append to a message, or an empty string if no session was terminated.
-    public String words() {
-        return ended.isEmpty() ? "" : "; terminated " + ended.size() + " sessions that blocked replay";
+    public String summary() {
+        return terminated.isEmpty() ? "" : "; terminated " + terminated.size() + " sessions that blocked replay";
     }
 }

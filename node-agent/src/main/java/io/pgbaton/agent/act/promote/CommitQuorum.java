@@ -22,82 +22,82 @@ import org.jspecify.annotations.Nullable;
 /// the operator.
 public final class CommitQuorum {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(1);
+    private static final Duration TIMEOUT = Duration.ofSeconds(1);
     /// How long the server's processes get to act on a reload signal.
-    private static final long HEEDED_NANOS = 200_000_000;
+    private static final long RELOAD_GRACE_NANOS = 200_000_000;
 
     private final ServerContext server;
     /// The names of the view's synchronous standbys, once commits wait for exactly these.
-    private @Nullable SynchronousStandbyNames inForce;
+    private @Nullable SynchronousStandbyNames active;
     /// The names from the most recently adopted view.
-    private @Nullable SynchronousStandbyNames before;
-    private @Nullable Wanted configured;
+    private @Nullable SynchronousStandbyNames previous;
+    private @Nullable Quorum configured;
     private @Nullable Long seenAt;
-    private @Nullable Lsn end;
+    private @Nullable Lsn targetLsn;
 
     public CommitQuorum(ServerContext server) {
         this.server = server;
     }
 
-    private record Wanted(int required, List<String> names) {
+    private record Quorum(int required, List<String> names) {
 
         String setting() {
             return SynchronousCommitState.setting(required, names);
         }
     }
 
-    private static Optional<SynchronousStandbyNames> by(ClusterView view) {
+    private static Optional<SynchronousStandbyNames> standbyNames(ClusterView view) {
         return view.policy().commitsWaitFor().map(synchronous -> SynchronousStandbyNames.of(synchronous, view));
     }
 
-    private static Wanted all(SynchronousStandbyNames by) {
-        return new Wanted(by.required(), by.all());
+    private static Quorum all(SynchronousStandbyNames standbyNames) {
+        return new Quorum(standbyNames.required(), standbyNames.all());
     }
 
     /// On the primary: returns empty if commits wait as the view specifies. Otherwise returns the reason, and the
     /// caller must retry.
-    public Optional<String> lacking(ClusterView view) {
-        Optional<SynchronousStandbyNames> by = by(view);
-        if (by.isEmpty() || by.get().equals(inForce)) {
+    public Optional<String> pendingReason(ClusterView view) {
+        Optional<SynchronousStandbyNames> standbyNames = standbyNames(view);
+        if (standbyNames.isEmpty() || standbyNames.get().equals(active)) {
             return Optional.empty();
         }
         try {
-            return lacking(by.get());
+            return pendingReason(standbyNames.get());
         } catch (SQLException | IOException e) {
             return Optional.of(ServerContext.oneLine(e));
         }
     }
 
-    private Optional<String> lacking(SynchronousStandbyNames by) throws SQLException, IOException {
-        Wanted wanted = all(by);
-        SynchronousStandbyNames earlier = before;
+    private Optional<String> pendingReason(SynchronousStandbyNames standbyNames) throws SQLException, IOException {
+        Quorum quorum = all(standbyNames);
+        SynchronousStandbyNames earlier = previous;
         if (earlier != null) {
-            SynchronousCommitState there = look();
-            wanted = new Wanted(by.required(), by.since(earlier, there::shows));
+            SynchronousCommitState current = queryState();
+            quorum = new Quorum(standbyNames.required(), standbyNames.transitionFrom(earlier, current::hasSender));
         }
-        if (!wanted.equals(configured)) {
-            configure(wanted);
+        if (!quorum.equals(configured)) {
+            configure(quorum);
         }
-        Optional<String> lacking = lacking(wanted);
-        if (lacking.isEmpty() && !wanted.equals(all(by))) {
+        Optional<String> pendingReason = pendingReason(quorum);
+        if (pendingReason.isEmpty() && !quorum.equals(all(standbyNames))) {
             return Optional.of("a renamed standby has not connected under its new name yet");
         }
-        if (lacking.isEmpty()) {
-            inForce = by;
-            before = by;
+        if (pendingReason.isEmpty()) {
+            active = standbyNames;
+            previous = standbyNames;
         }
-        return lacking;
+        return pendingReason;
     }
 
-    private SynchronousCommitState look() throws SQLException {
-        try (Connection connection = server.postgres().connect(PATIENCE)) {
-            return SynchronousCommitState.look(connection);
+    private SynchronousCommitState queryState() throws SQLException {
+        try (Connection connection = server.postgres().connect(TIMEOUT)) {
+            return SynchronousCommitState.query(connection);
         }
     }
 
-    private Optional<String> lacking(Wanted wanted) throws SQLException {
-        SynchronousCommitState found = look();
-        if (!found.setting().equals(wanted.setting())) {
+    private Optional<String> pendingReason(Quorum quorum) throws SQLException {
+        SynchronousCommitState found = queryState();
+        if (!found.setting().equals(quorum.setting())) {
             seenAt = null;
             configured = null;
             return Optional.of("the server has not reloaded its configuration yet");
@@ -105,48 +105,48 @@ public final class CommitQuorum {
         if (seenAt == null) {
             seenAt = System.nanoTime();
         }
-        if (System.nanoTime() - seenAt < HEEDED_NANOS) {
+        if (System.nanoTime() - seenAt < RELOAD_GRACE_NANOS) {
             return Optional.of("waiting for the server processes to apply the setting");
         }
-        Optional<String> lacking = found.lacking(wanted.required(), wanted.names());
-        if (lacking.isPresent()) {
-            return lacking;
+        Optional<String> pendingReason = found.pendingReason(quorum.required(), quorum.names());
+        if (pendingReason.isPresent()) {
+            return pendingReason;
         }
-        if (end == null) {
-            end = found.end();
+        if (targetLsn == null) {
+            targetLsn = found.end();
         }
-        long have = found.have(end, wanted.names());
-        return have >= wanted.required()
+        long confirmed = found.countFlushed(targetLsn, quorum.names());
+        return confirmed >= quorum.required()
                 ? Optional.empty()
-                : Optional.of(have + " of " + wanted.setting() + " have WAL up to " + end);
+                : Optional.of(confirmed + " of " + quorum.setting() + " have WAL up to " + targetLsn);
     }
 
     /// Sets the quorum before a promotion, or ahead of time on a standby, so that the very first commit is
     /// synchronous.
     public void prepare(ClusterView view) throws SQLException, IOException {
-        Optional<SynchronousStandbyNames> by = by(view);
-        inForce = null;
-        before = by.orElse(null);
-        if (by.isEmpty() || all(by.get()).equals(configured)) {
+        Optional<SynchronousStandbyNames> standbyNames = standbyNames(view);
+        active = null;
+        previous = standbyNames.orElse(null);
+        if (standbyNames.isEmpty() || all(standbyNames.get()).equals(configured)) {
             return;
         }
-        configure(all(by.get()));
+        configure(all(standbyNames.get()));
     }
 
     /// Like [#prepare], but waits until every new server process uses the setting.
     void prepareNow(ClusterView view) throws SQLException, IOException {
         configured = null;
         prepare(view);
-        Optional<Wanted> wanted = by(view).map(CommitQuorum::all);
-        if (wanted.isEmpty()) {
+        Optional<Quorum> quorum = standbyNames(view).map(CommitQuorum::all);
+        if (quorum.isEmpty()) {
             return;
         }
         boolean read = false;
-        long until = System.nanoTime() + PATIENCE.toNanos();
-        while (!read && System.nanoTime() < until) {
-            try (Connection connection = server.postgres().connect(PATIENCE)) {
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
+        while (!read && System.nanoTime() < deadline) {
+            try (Connection connection = server.postgres().connect(TIMEOUT)) {
                 read = SynchronousCommitState.setting(connection)
-                        .equals(wanted.get().setting());
+                        .equals(quorum.get().setting());
             }
             if (!read) {
                 Pause.millis(5);
@@ -157,12 +157,12 @@ public final class CommitQuorum {
         }
     }
 
-    private void configure(Wanted wanted) throws SQLException, IOException {
+    private void configure(Quorum quorum) throws SQLException, IOException {
         configured = null;
-        inForce = null;
+        active = null;
         seenAt = null;
-        end = null;
-        server.postgres().configure(Map.of("synchronous_standby_names", wanted.setting()));
-        configured = wanted;
+        targetLsn = null;
+        server.postgres().configure(Map.of("synchronous_standby_names", quorum.setting()));
+        configured = quorum;
     }
 }

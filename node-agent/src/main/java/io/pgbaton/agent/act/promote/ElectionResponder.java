@@ -28,16 +28,16 @@ import org.slf4j.LoggerFactory;
 public final class ElectionResponder {
 
     private static final Logger LOG = LoggerFactory.getLogger(ElectionResponder.class);
-    private static final long ASK_AGAIN_MILLIS = 200;
+    private static final long RETRY_MILLIS = 200;
 
     private final ServerContext server;
     private final ClusterContext cluster;
-    private final ReadySession session;
+    private final PreopenedSession session;
     private final FailoverValidation validation;
-    private final FreezeSteps steps = new FreezeSteps();
+    private final FreezeTimer steps = new FreezeTimer();
     private long answered;
 
-    public ElectionResponder(ServerContext server, ClusterContext cluster, ReadySession session) {
+    public ElectionResponder(ServerContext server, ClusterContext cluster, PreopenedSession session) {
         this.server = server;
         this.cluster = cluster;
         this.session = session;
@@ -45,11 +45,11 @@ public final class ElectionResponder {
     }
 
     /// Produces dummy step timings to warm up the code that records them.
-    public static List<FreezeAnswer.Took> rehearse(Term term) {
-        FreezeSteps nobodys = new FreezeSteps();
-        nobodys.attempt(term);
-        nobodys.over(FreezeAnswer.Step.SERVER);
-        return nobodys.end();
+    public static List<FreezeAnswer.Took> warmUp(Term term) {
+        FreezeTimer scratch = new FreezeTimer();
+        scratch.attempt(term);
+        scratch.stepDone(FreezeAnswer.Step.SERVER);
+        return scratch.finish();
     }
 
     /// Returns how many freeze requests this agent process had read when it last responded.
@@ -64,32 +64,32 @@ public final class ElectionResponder {
         }
         steps.attempt(election.term());
         try {
-            ReadySession.Open open = session.take();
-            steps.over(FreezeAnswer.Step.SERVER);
-            switch (cluster.leases().reply(election, receivedMillisAgo(open.first()))) {
+            PreopenedSession.Open open = session.acquire();
+            steps.stepDone(FreezeAnswer.Step.SERVER);
+            switch (cluster.leases().reply(election, receivedMillisAgo(open.status()))) {
                 case FreezeReply.Alive(long ago) -> {
                     cluster.reports().report(FreezeAnswer.alive(cluster(), node(), election.term(), ago));
-                    steps.putOff(FreezeAnswer.Step.HEARING);
+                    steps.defer(FreezeAnswer.Step.HEARING);
                     // The election needs this promise as soon as the grant has expired.
-                    return new MoveResult.Again(
-                            Math.clamp(cluster.leases().rules().grantLasts() - ago, 1, ASK_AGAIN_MILLIS));
+                    return new MoveResult.Retry(
+                            Math.clamp(cluster.leases().rules().grantDuration() - ago, 1, RETRY_MILLIS));
                 }
                 case FreezeReply.Ignore _ -> {
                     answered = move.asked();
                     return MoveResult.DONE;
                 }
-                case FreezeReply.Promise _ -> steps.over(FreezeAnswer.Step.PROMISE);
+                case FreezeReply.Promise _ -> steps.stepDone(FreezeAnswer.Step.PROMISE);
             }
-            if (receives(open)) {
-                open.receivers().end();
+            if (isReceiving(open)) {
+                open.receivers().stop();
             }
-            steps.over(FreezeAnswer.Step.RECEIVER);
-            FreezeAnswer.Position end = position(open.query().ask());
-            steps.over(FreezeAnswer.Step.POSITION);
+            steps.stepDone(FreezeAnswer.Step.RECEIVER);
+            FreezeAnswer.Position end = position(open.query().run());
+            steps.stepDone(FreezeAnswer.Step.POSITION);
             return promised(move, end);
         } catch (SQLException | IOException e) {
-            session.drop();
-            steps.putOff(FreezeAnswer.Step.SERVER);
+            session.discard();
+            steps.defer(FreezeAnswer.Step.SERVER);
             return MoveResult.failed(
                     "cannot respond to the election of term " + election.term() + ": " + ServerContext.oneLine(e));
         }
@@ -99,31 +99,31 @@ public final class ElectionResponder {
     /// granting the old primary's lease.
     private MoveResult promiseWithoutServer(Decision.Freeze election) {
         if (cluster.leases().reply(election, null) instanceof FreezeReply.Promise) {
-            cluster.heartbeats().beat();
+            cluster.heartbeats().publish();
             return MoveResult.DONE;
         }
-        return new MoveResult.Again(ASK_AGAIN_MILLIS);
+        return new MoveResult.Retry(RETRY_MILLIS);
     }
 
     private MoveResult promised(Move.Freeze move, FreezeAnswer.Position end) {
         Term term = move.election().term();
         FreezeAnswer answer;
-        switch (validation.of(move.election())) {
+        switch (validation.validate(move.election())) {
             case FailoverValidation.Verdict.Allowed _ -> answer = FreezeAnswer.promised(cluster(), node(), term, end);
-            case FailoverValidation.Verdict.Refused(String words) -> {
-                LOG.warn("Refusing promotion in term {}: {}", term, words);
-                answer = FreezeAnswer.refused(cluster(), node(), term, end, words);
+            case FailoverValidation.Verdict.Refused(String reason) -> {
+                LOG.warn("Refusing promotion in term {}: {}", term, reason);
+                answer = FreezeAnswer.refused(cluster(), node(), term, end, reason);
             }
-            case FailoverValidation.Verdict.Overtaken _ -> {
-                return MoveResult.GAVE_WAY;
+            case FailoverValidation.Verdict.Superseded _ -> {
+                return MoveResult.PREEMPTED;
             }
         }
-        steps.over(FreezeAnswer.Step.VALIDATION);
+        steps.stepDone(FreezeAnswer.Step.VALIDATION);
         cluster.reports()
-                .report(answer.after(steps.end())
+                .report(answer.after(steps.finish())
                         .withPrimaryPosition(cluster.leases().facts().position()));
         answered = move.asked();
-        cluster.heartbeats().beat();
+        cluster.heartbeats().publish();
         return MoveResult.DONE;
     }
 
@@ -142,13 +142,13 @@ public final class ElectionResponder {
         ServerStatus.Receiver receiver = status.receiver();
         boolean fromPrimary =
                 UpstreamNode.nodeOf(receiver.primaryConninfo(), view).equals(view.primary());
-        return fromPrimary ? receiver.heardMillis() : null;
+        return fromPrimary ? receiver.lastMessageMillis() : null;
     }
 
     /// Returns false on a repeated request, because the first response has already stopped the receiver.
-    private static boolean receives(ReadySession.Open open) throws SQLException {
-        return !open.first().receiver().primaryConninfo().isEmpty()
-                || open.receivers().any();
+    private static boolean isReceiving(PreopenedSession.Open open) throws SQLException {
+        return !open.status().receiver().primaryConninfo().isEmpty()
+                || open.receivers().isRunning();
     }
 
     /// `received` is the position flushed to disk. It is null if the server has not received WAL since it started,
@@ -161,8 +161,8 @@ public final class ElectionResponder {
                 wal.timeline(), flushed, replayed, status.receiver().replayBlockedBy());
     }
 
-    public static Optional<FreezeAnswer.Position> position(Observation seen) {
-        return Optional.ofNullable(seen.status()).map(ElectionResponder::position);
+    public static Optional<FreezeAnswer.Position> position(Observation observation) {
+        return Optional.ofNullable(observation.status()).map(ElectionResponder::position);
     }
 
     private static Lsn orZero(@Nullable Lsn lsn) {

@@ -22,16 +22,16 @@ import java.util.concurrent.atomic.AtomicReference;
 /// succeeded, it is not run again in the same election.
 final class FailoverValidation {
 
-    private static final int MOST_OUTPUT = 4_000;
+    private static final int MAX_OUTPUT_BYTES = 4_000;
 
     private final AgentConfig.Node node;
     private final DecisionLogState decisions;
-    private final VisibleNodes neighbours;
-    private Term allowed = Term.NONE;
+    private final VisibleNodes visibleNodes;
+    private Term allowedTerm = Term.NONE;
 
     FailoverValidation(AgentConfig.Node node, DecisionLogState decisions, PeerHttp http) {
         this.node = node;
-        this.neighbours = new VisibleNodes(http);
+        this.visibleNodes = new VisibleNodes(http);
         this.decisions = decisions;
     }
 
@@ -39,22 +39,22 @@ final class FailoverValidation {
 
         record Allowed() implements Verdict {}
 
-        record Refused(String words) implements Verdict {}
+        record Refused(String reason) implements Verdict {}
 
         /// The election has ended, so the result is not needed.
-        record Overtaken() implements Verdict {}
+        record Superseded() implements Verdict {}
     }
 
-    Verdict of(Decision.Freeze election) {
+    Verdict validate(Decision.Freeze election) {
         String command = node.election().validation().command();
         ClusterView view = decisions.log().view();
-        if (command.isEmpty() || allowed.equals(election.term()) || ValidationCommand.isAskedFor(view.phase())) {
+        if (command.isEmpty() || allowedTerm.equals(election.term()) || ValidationCommand.isOperatorRequested(view.phase())) {
             return new Verdict.Allowed();
         }
         try {
-            int visible = command.contains("%v") ? neighbours.visible(view, node.id()) : 0;
-            Verdict verdict = run(new ValidationCommand(command, node.id(), node.name()).text(view, visible), election);
-            allowed = verdict instanceof Verdict.Allowed ? election.term() : allowed;
+            int visible = command.contains("%v") ? visibleNodes.visible(view, node.id()) : 0;
+            Verdict verdict = run(new ValidationCommand(command, node.id(), node.name()).expand(view, visible), election);
+            allowedTerm = verdict instanceof Verdict.Allowed ? election.term() : allowedTerm;
             return verdict;
         } catch (IOException e) {
             return new Verdict.Refused("cannot run failover_validation_command: " + e.getMessage());
@@ -62,33 +62,33 @@ final class FailoverValidation {
     }
 
     private Verdict run(String command, Decision.Freeze election) throws IOException {
-        Process process = new ProcessBuilder(Niceness.usual(List.of("sh", "-c", command)))
+        Process process = new ProcessBuilder(Niceness.atNormalPriority(List.of("sh", "-c", command)))
                 .redirectErrorStream(true)
                 .start();
         try {
             process.getOutputStream().close();
             AtomicReference<String> output = new AtomicReference<>("");
             Thread reader = Thread.ofVirtual().start(() -> output.set(read(process.getInputStream())));
-            boolean over = Pause.until(
-                    () -> !process.isAlive() || isOvertaken(election),
+            boolean finished = Pause.until(
+                    () -> !process.isAlive() || isSuperseded(election),
                     node.election().validation().timeout(),
                     10);
             if (process.isAlive()) {
-                return over ? new Verdict.Overtaken() : new Verdict.Refused(tooLong());
+                return finished ? new Verdict.Superseded() : new Verdict.Refused(timeoutMessage());
             }
             reader.join(Duration.ofMillis(500));
             return process.exitValue() == 0
                     ? new Verdict.Allowed()
-                    : new Verdict.Refused(words(process.exitValue(), output.get()));
+                    : new Verdict.Refused(reason(process.exitValue(), output.get()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return new Verdict.Overtaken();
+            return new Verdict.Superseded();
         } finally {
-            end(process);
+            killTree(process);
         }
     }
 
-    private boolean isOvertaken(Decision.Freeze election) {
+    private boolean isSuperseded(Decision.Freeze election) {
         return decisions
                 .log()
                 .orders()
@@ -98,17 +98,17 @@ final class FailoverValidation {
     }
 
     /// Kills the process and all its descendants.
-    private static void end(Process process) {
+    private static void killTree(Process process) {
         process.descendants().forEach(ProcessHandle::destroyForcibly);
         process.destroyForcibly();
     }
 
-    private String tooLong() {
+    private String timeoutMessage() {
         return "failover_validation_command timed out after "
                 + node.election().validation().timeout().toMillis() + " ms";
     }
 
-    private static String words(int status, String output) {
+    private static String reason(int status, String output) {
         String last = output.lines()
                 .filter(line -> !line.isBlank())
                 .reduce((_, line) -> line)
@@ -118,7 +118,7 @@ final class FailoverValidation {
 
     private static String read(InputStream source) {
         try {
-            String text = new String(source.readNBytes(MOST_OUTPUT), StandardCharsets.UTF_8);
+            String text = new String(source.readNBytes(MAX_OUTPUT_BYTES), StandardCharsets.UTF_8);
             source.transferTo(OutputStream.nullOutputStream());
             return text;
         } catch (IOException e) {

@@ -34,20 +34,20 @@ import org.slf4j.LoggerFactory;
 public final class Promotion {
 
     private static final Logger LOG = LoggerFactory.getLogger(Promotion.class);
-    private static final Duration KILL = Duration.ofSeconds(10);
+    private static final Duration KILL_TIMEOUT = Duration.ofSeconds(10);
 
     private final ServerContext server;
     private final ClusterContext cluster;
-    private final ReadySession session;
+    private final PreopenedSession session;
     private final CommitQuorum commits;
     private final LineageTracker lineage;
-    private final StandbySettingsRaise raising;
-    private Term toldFailed = Term.NONE;
+    private final StandbySettingsRaise settingsRaise;
+    private Term lastReportedFailure = Term.NONE;
 
     public Promotion(
             ServerContext server,
             ClusterContext cluster,
-            ReadySession session,
+            PreopenedSession session,
             CommitQuorum commits,
             LineageTracker lineage) {
         this.server = server;
@@ -55,19 +55,19 @@ public final class Promotion {
         this.session = session;
         this.commits = commits;
         this.lineage = lineage;
-        this.raising = new StandbySettingsRaise(server, cluster, session);
+        this.settingsRaise = new StandbySettingsRaise(server, cluster, session);
     }
 
     /// The connection is opened before the lease is checked, so the call cannot reach a server that was restarted
     /// in between (rule L6).
     public MoveResult promote(Decision.Promote command) {
         try {
-            ReadySession.Open found = session.take();
+            PreopenedSession.Open found = session.acquire();
             // Read the position first: a freshly restarted server does not report how much WAL it had received.
-            FreezeAnswer.Position end = ElectionResponder.position(found.first());
-            return new Attempt(command, raising.promotable(found), end).run();
+            FreezeAnswer.Position end = ElectionResponder.position(found.status());
+            return new Attempt(command, settingsRaise.ensurePromotable(found), end).run();
         } catch (SQLException | IOException e) {
-            session.drop();
+            session.discard();
             return failed(command, ServerContext.oneLine(e));
         }
     }
@@ -76,90 +76,90 @@ public final class Promotion {
     private final class Attempt {
 
         private final Decision.Promote command;
-        private final PromotionSession promoted;
+        private final PromotionSession promotionSession;
         private final FreezeAnswer.Position end;
-        private final StringBuilder words = new StringBuilder();
+        private final StringBuilder details = new StringBuilder();
         private final Map<String, String> data = new HashMap<>();
-        private final long claimBy =
-                cluster.leases().now() + cluster.leases().rules().claimWait();
-        private long called;
+        private final long claimDeadline =
+                cluster.leases().now() + cluster.leases().rules().claimTimeout();
+        private long calledAtNanos;
         private PromotionStep.Progress progress;
 
-        Attempt(Decision.Promote command, ReadySession.Open open, FreezeAnswer.Position end) {
+        Attempt(Decision.Promote command, PreopenedSession.Open open, FreezeAnswer.Position end) {
             this.command = command;
-            this.promoted = new PromotionSession(server, session, open);
+            this.promotionSession = new PromotionSession(server, session, open);
             this.end = end;
-            this.progress = PromotionStep.Progress.NONE.seen(isPrimary(open.first()), false);
+            this.progress = PromotionStep.Progress.NONE.withObservation(isPrimary(open.status()), false);
         }
 
         MoveResult run() throws SQLException, IOException {
             while (true) {
-                PromotionStep step = PromotionStep.next(command, look(), progress);
+                PromotionStep step = PromotionStep.next(command, snapshot(), progress);
                 Optional<MoveResult> end = end(step);
                 if (end.isPresent()) {
                     return end.get();
                 }
                 if (step instanceof PromotionStep.Call || progress.called()) {
                     try {
-                        take(step);
+                        execute(step);
                     } catch (SQLException | IOException e) {
                         // The call may have reached the server, so an error does not mean that it stays a standby
                         // (rule L4).
                         return abandon(command, ServerContext.oneLine(e));
                     }
                 } else {
-                    take(step);
+                    execute(step);
                 }
             }
         }
 
-        private PromotionStep.Look look() {
+        private PromotionStep.Snapshot snapshot() {
             LeaseState leases = cluster.leases();
-            return new PromotionStep.Look(
-                    cluster.decisions().log(), cluster.durable().standing(), leases.lease(), leases.now());
+            return new PromotionStep.Snapshot(
+                    cluster.decisions().log(), cluster.durable().current(), leases.lease(), leases.now());
         }
 
         private Optional<MoveResult> end(PromotionStep step) throws IOException {
             return switch (step) {
-                case PromotionStep.Refuse(String why) ->
-                    Optional.of(MoveResult.failed("promotion in term " + command.term() + " refused: " + why));
-                case PromotionStep.GiveWay _ -> {
-                    cluster.leases().standBack();
-                    yield Optional.of(MoveResult.GAVE_WAY);
+                case PromotionStep.Refuse(String reason) ->
+                    Optional.of(MoveResult.failed("promotion in term " + command.term() + " refused: " + reason));
+                case PromotionStep.Yield _ -> {
+                    cluster.leases().withdraw();
+                    yield Optional.of(MoveResult.PREEMPTED);
                 }
-                case PromotionStep.Fail(String why) -> Optional.of(failed(command, why));
-                case PromotionStep.Abandon(String why) -> Optional.of(abandon(command, why));
+                case PromotionStep.Fail(String reason) -> Optional.of(failed(command, reason));
+                case PromotionStep.Abandon(String reason) -> Optional.of(abandon(command, reason));
                 case PromotionStep.Done _ -> Optional.of(done());
                 case PromotionStep.FetchTail _, PromotionStep.Accept _, PromotionStep.Claim _ -> Optional.empty();
                 case PromotionStep.Await _, PromotionStep.Arm _, PromotionStep.Call _ -> Optional.empty();
             };
         }
 
-        private void take(PromotionStep step) throws SQLException, IOException {
+        private void execute(PromotionStep step) throws SQLException, IOException {
             switch (step) {
                 case PromotionStep.FetchTail(Decision.Tail tail) -> fetch(tail);
                 case PromotionStep.Accept _ -> accept();
                 // A separate thread sends the claim as soon as it is due.
-                case PromotionStep.Claim _, PromotionStep.Await _ -> lookAgain();
+                case PromotionStep.Claim _, PromotionStep.Await _ -> poll();
                 case PromotionStep.Arm _ -> arm();
                 case PromotionStep.Call _ -> {
-                    called = System.nanoTime();
+                    calledAtNanos = System.nanoTime();
                     progress = progress.withCall();
-                    promoted.promote();
+                    promotionSession.promote();
                 }
-                case PromotionStep.Refuse _, PromotionStep.GiveWay _, PromotionStep.Fail _ -> {}
+                case PromotionStep.Refuse _, PromotionStep.Yield _, PromotionStep.Fail _ -> {}
                 case PromotionStep.Abandon _, PromotionStep.Done _ -> {}
             }
         }
 
         private void fetch(Decision.Tail tail) {
-            WalTailFetch.Rescued rescued =
+            WalTailFetch.Result fetched =
                     new WalTailFetch(server.config().local(), cluster.peers(), server.directory()).fetch(tail, end);
-            words.append("; ").append(rescued.words());
-            data.putAll(rescued.data());
-            progress = progress.withTail(rescued.whole());
-            if (rescued.bytes() > 0) {
-                reportExtendedWal(new Lsn(end.furthest().bytes() + rescued.bytes()));
+            details.append("; ").append(fetched.message());
+            data.putAll(fetched.data());
+            progress = progress.withTail(fetched.complete());
+            if (fetched.bytes() > 0) {
+                reportExtendedWal(new Lsn(end.furthest().bytes() + fetched.bytes()));
             }
         }
 
@@ -179,44 +179,44 @@ public final class Promotion {
                 commits.prepareNow(view);
             }
             cluster.durable().change(standing -> standing.promise(command.term()));
-            LeaseClock.Reign reign = new LeaseClock.Reign(
+            LeaseClock.Leadership leadership = new LeaseClock.Leadership(
                     command.term(),
                     view.version(),
                     Voters.of(view, server.config().node().id()));
-            cluster.leases().change((lease, now) -> lease.lead(reign, now));
+            cluster.leases().change((lease, now) -> lease.lead(leadership, now));
         }
 
         private void arm() {
-            boolean goesOn = progress.writable();
-            if (!goesOn) {
-                lineage.attempt(command.term(), promoted.before().wal().timeline());
+            boolean alreadyPrimary = progress.writable();
+            if (!alreadyPrimary) {
+                lineage.recordAttempt(command.term(), promotionSession.initialStatus().wal().timeline());
             }
             // Commits may still wait for the standbys of the older view (rule F10).
             cluster.durable()
-                    .change(standing -> standing.adopt(command.term(), goesOn ? standing.view() : command.basedOn()));
+                    .change(standing -> standing.adopt(command.term(), alreadyPrimary ? standing.view() : command.basedOn()));
             cluster.leases().write();
-            cluster.heartbeats().beat();
+            cluster.heartbeats().publish();
             progress = progress.armedFor(command.term());
         }
 
-        private void lookAgain() throws SQLException, IOException {
+        private void poll() throws SQLException, IOException {
             // Each query takes a millisecond of CPU time away from the promotion.
             Pause.millis(progress.called() ? 10 : 2);
             if (progress.called()) {
-                boolean late =
-                        System.nanoTime() - called > server.patience().promote().toNanos();
-                progress = progress.seen(isPrimary(promoted.look(called)), late);
+                boolean timedOut =
+                        System.nanoTime() - calledAtNanos > server.timeouts().promote().toNanos();
+                progress = progress.withObservation(isPrimary(promotionSession.poll(calledAtNanos)), timedOut);
             } else {
-                progress = progress.seen(progress.writable(), cluster.leases().now() > claimBy);
+                progress = progress.withObservation(progress.writable(), cluster.leases().now() > claimDeadline);
             }
         }
 
         /// PostgreSQL deletes `standby.signal` at the end of recovery (L5).
         private MoveResult done() throws IOException {
-            server.directory().keepStandbySignal();
-            Observation seen = server.observer().look();
-            cluster.heartbeats().beat();
-            ServerStatus status = seen.status();
+            server.directory().ensureStandbySignal();
+            Observation observation = server.observer().observe();
+            cluster.heartbeats().publish();
+            ServerStatus status = observation.status();
             if (status != null) {
                 lineage.settle(status.wal().timeline());
             }
@@ -225,19 +225,19 @@ public final class Promotion {
                 if (status != null) {
                     data.put("timeline", status.wal().timeline().toString());
                     data.put("lsn", String.valueOf(status.wal().written()));
-                    words.insert(0, " on timeline " + status.wal().timeline());
+                    details.insert(0, " on timeline " + status.wal().timeline());
                 }
-                words.append(promoted.ended());
-                data.put("millis", Long.toString((System.nanoTime() - called) / 1_000_000));
+                details.append(promotionSession.terminatedSummary());
+                data.put("millis", Long.toString((System.nanoTime() - calledAtNanos) / 1_000_000));
             } else {
                 // The same primary continues in a new term, without a restart or an outage (rule F10).
-                words.append(", unchanged from the previous term");
+                details.append(", unchanged from the previous term");
             }
             cluster.events()
-                    .announce(
+                    .emit(
                             EventKind.STANDBY_PROMOTE,
-                            Events.Said.well("Primary in term " + command.term() + words, data));
-            LOG.info("This node is the primary in term {} (server state: {})", command.term(), seen.state());
+                            Events.Content.succeeded("Primary in term " + command.term() + details, data));
+            LOG.info("This node is the primary in term {} (server state: {})", command.term(), observation.state());
             return MoveResult.DONE;
         }
     }
@@ -247,35 +247,35 @@ public final class Promotion {
     }
 
     /// Kills the server, because an incomplete promotion could otherwise still complete unnoticed (rule F9).
-    private MoveResult abandon(Decision.Promote command, String why) {
-        session.drop();
-        if (!server.postgres().kill(KILL).done()) {
-            return failed(command, why);
+    private MoveResult abandon(Decision.Promote command, String reason) {
+        session.discard();
+        if (!server.postgres().kill(KILL_TIMEOUT).done()) {
+            return failed(command, reason);
         }
         try {
             // PostgreSQL may already have deleted standby.signal. As in any fence, it must exist before the
             // release is published (rule L5).
-            server.directory().keepStandbySignal();
+            server.directory().ensureStandbySignal();
         } catch (IOException e) {
-            return failed(command, why + "; cannot release the term: failed to write standby.signal: " + e.getMessage());
+            return failed(command, reason + "; cannot release the term: failed to write standby.signal: " + e.getMessage());
         }
         cluster.durable().change(standing -> standing.fence(command.term()));
         cluster.leases().end(command.term());
-        server.observer().look();
-        cluster.heartbeats().beat();
-        return failed(command, why);
+        server.observer().observe();
+        cluster.heartbeats().publish();
+        return failed(command, reason);
     }
 
     /// Emits the failure event once per term. The promotion is retried as long as the command is current.
-    private MoveResult failed(Decision.Promote command, String why) {
-        if (command.term().isAbove(toldFailed)) {
-            toldFailed = command.term();
+    private MoveResult failed(Decision.Promote command, String reason) {
+        if (command.term().isAbove(lastReportedFailure)) {
+            lastReportedFailure = command.term();
             cluster.events()
-                    .announce(
+                    .emit(
                             EventKind.PROMOTE_ERROR,
-                            Events.Said.failed("Promotion in term " + command.term() + " failed: " + why));
+                            Events.Content.failed("Promotion in term " + command.term() + " failed: " + reason));
         }
-        return MoveResult.failed("promotion in term " + command.term() + " did not complete: " + why);
+        return MoveResult.failed("promotion in term " + command.term() + " did not complete: " + reason);
     }
 
     /// Until the first checkpoint, the control file shows the old timeline, and `pg_rewind` on the other nodes

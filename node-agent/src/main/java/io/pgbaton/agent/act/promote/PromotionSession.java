@@ -17,27 +17,27 @@ final class PromotionSession {
     private static final Logger LOG = LoggerFactory.getLogger(PromotionSession.class);
 
     private final ServerContext server;
-    private final ReadySession session;
-    private final ServerStatus before;
-    private final StringBuilder ended = new StringBuilder();
-    private ReadySession.Open open;
+    private final PreopenedSession session;
+    private final ServerStatus initialStatus;
+    private final StringBuilder terminatedSummary = new StringBuilder();
+    private PreopenedSession.Open open;
     private BlockingSessions blockers;
 
-    PromotionSession(ServerContext server, ReadySession session, ReadySession.Open open) {
+    PromotionSession(ServerContext server, PreopenedSession session, PreopenedSession.Open open) {
         this.server = server;
         this.session = session;
-        this.before = open.first();
+        this.initialStatus = open.status();
         this.open = open;
         this.blockers = blockersOf(open);
     }
 
-    private BlockingSessions blockersOf(ReadySession.Open found) {
+    private BlockingSessions blockersOf(PreopenedSession.Open found) {
         return new BlockingSessions(found.connection(), new ServerProcesses(server.directory()));
     }
 
     /// Returns the server status from when the session was acquired.
-    ServerStatus before() {
-        return before;
+    ServerStatus initialStatus() {
+        return initialStatus;
     }
 
     void promote() throws SQLException {
@@ -45,38 +45,38 @@ final class PromotionSession {
     }
 
     /// Returns the current status. `calledAtNanos` is when `pg_promote` was called.
-    ServerStatus look(long called) throws SQLException, IOException {
-        ServerStatus seen = asked(called);
-        if (seen.receiver().settingsTooLow()) {
+    ServerStatus poll(long calledAtNanos) throws SQLException, IOException {
+        ServerStatus status = queryStatus(calledAtNanos);
+        if (status.receiver().settingsTooLow()) {
             // Replay found this after a pause or in the old primary's WAL tail. The next start raises the
             // settings.
-            throw new IOException(seen.receiver().replayBlockedBy());
+            throw new IOException(status.receiver().replayBlockedBy());
         }
-        if (seen.role() != Role.PRIMARY) {
-            blockers.end(seen);
+        if (status.role() != Role.PRIMARY) {
+            blockers.terminate(status);
         }
-        return seen;
+        return status;
     }
 
     /// A lost or blocked session does not stop the promotion. It is abandoned only if the server hangs or is down.
-    private ServerStatus asked(long called) throws SQLException {
+    private ServerStatus queryStatus(long calledAtNanos) throws SQLException {
         try {
-            return open.query().ask();
+            return open.query().run();
         } catch (SQLException e) {
             LOG.info("Reconnecting to check the progress of the promotion: {}", ServerContext.oneLine(e));
-            open = another(called, e);
-            ended.append(blockers.words());
+            open = reconnect(calledAtNanos, e);
+            terminatedSummary.append(blockers.summary());
             blockers = blockersOf(open);
-            return open.first();
+            return open.status();
         }
     }
 
-    private ReadySession.Open another(long called, SQLException why) throws SQLException {
-        SQLException last = why;
-        while (server.observer().look().state() == ServerState.RUNNING
-                && System.nanoTime() - called < server.patience().promote().toNanos()) {
+    private PreopenedSession.Open reconnect(long calledAtNanos, SQLException cause) throws SQLException {
+        SQLException last = cause;
+        while (server.observer().observe().state() == ServerState.RUNNING
+                && System.nanoTime() - calledAtNanos < server.timeouts().promote().toNanos()) {
             try {
-                return session.take();
+                return session.acquire();
             } catch (SQLException e) {
                 last = e;
             }
@@ -85,7 +85,7 @@ final class PromotionSession {
     }
 
     /// Returns a clause about terminated sessions to append to a message.
-    String ended() {
-        return ended + blockers.words();
+    String terminatedSummary() {
+        return terminatedSummary + blockers.summary();
     }
 }

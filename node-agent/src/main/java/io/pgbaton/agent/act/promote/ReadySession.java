@@ -13,27 +13,27 @@ import org.jspecify.annotations.Nullable;
 
 /// A connection to the server that is opened ahead of need. An election then does not wait for a connection, and a
 /// promotion uses a connection that is older than the decision to promote (rule L6).
-public final class ReadySession {
+public final class PreopenedSession {
 
     private final Postgres postgres;
     private final Duration deadline;
     private @Nullable Open open;
 
-    public ReadySession(Postgres postgres, Duration deadline) {
+    public PreopenedSession(Postgres postgres, Duration deadline) {
         this.postgres = postgres;
         this.deadline = deadline;
     }
 
     /// An open connection and the status that was just read through it.
-    record Open(Connection connection, StatusQuery query, WalReceivers receivers, ServerStatus first) {}
+    record Open(Connection connection, StatusQuery query, WalReceivers receivers, ServerStatus status) {}
 
     /// Opens the connection while the agent is idle, and closes it when the server has stopped.
-    public void keep(Observation seen) {
-        if (seen.state() != ServerState.RUNNING) {
-            drop();
-        } else if (open == null && seen.status() != null) {
+    public void maintain(Observation observation) {
+        if (observation.state() != ServerState.RUNNING) {
+            discard();
+        } else if (open == null && observation.status() != null) {
             try {
-                open = anew();
+                open = connect();
             } catch (SQLException e) {
                 // Not needed yet; the next call retries.
             }
@@ -41,37 +41,37 @@ public final class ReadySession {
     }
 
     /// Returns the connection for a short query on the owning thread. The caller must not close it.
-    public Connection lend() throws SQLException {
-        return take().connection();
+    public Connection borrow() throws SQLException {
+        return acquire().connection();
     }
 
     /// Returns a verified connection, replacing one that has broken.
-    Open take() throws SQLException {
-        Open kept = open;
-        if (kept != null) {
+    Open acquire() throws SQLException {
+        Open current = open;
+        if (current != null) {
             try {
-                kept = new Open(
-                        kept.connection(),
-                        kept.query(),
-                        kept.receivers(),
-                        kept.query().ask());
-                open = kept;
-                return kept;
+                current = new Open(
+                        current.connection(),
+                        current.query(),
+                        current.receivers(),
+                        current.query().run());
+                open = current;
+                return current;
             } catch (SQLException e) {
-                drop();
+                discard();
             }
         }
-        Open fresh = anew();
+        Open fresh = connect();
         open = fresh;
         return fresh;
     }
 
     /// Like [#acquire], but retries while the server is starting.
-    Open await(Duration patience) throws SQLException {
-        long deadline = System.nanoTime() + patience.toNanos();
+    Open await(Duration timeout) throws SQLException {
+        long deadline = System.nanoTime() + timeout.toNanos();
         while (true) {
             try {
-                return take();
+                return acquire();
             } catch (SQLException e) {
                 if (System.nanoTime() > deadline) {
                     throw e;
@@ -81,24 +81,24 @@ public final class ReadySession {
         }
     }
 
-    private Open anew() throws SQLException {
+    private Open connect() throws SQLException {
         Connection connection = postgres.connect(deadline);
         try {
-            StatusQuery query = new StatusQuery(connection, postgres::tooLow);
+            StatusQuery query = new StatusQuery(connection, postgres::settingsBelowPrimary);
             WalReceivers receivers = new WalReceivers(connection);
-            query.ask();
-            return new Open(connection, query, receivers, query.ask());
+            query.run();
+            return new Open(connection, query, receivers, query.run());
         } catch (SQLException e) {
             close(connection);
             throw e;
         }
     }
 
-    void drop() {
-        Open kept = open;
+    void discard() {
+        Open current = open;
         open = null;
-        if (kept != null) {
-            close(kept.connection());
+        if (current != null) {
+            close(current.connection());
         }
     }
 

@@ -18,42 +18,42 @@ final class StandbySettingsRaise {
     private static final Logger LOG = LoggerFactory.getLogger(StandbySettingsRaise.class);
 
     /// Beyond this time, crash recovery at the next start is faster than finishing the shutdown.
-    private static final Duration STOP = Duration.ofSeconds(15);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(15);
 
-    private static final Duration KILL = Duration.ofSeconds(10);
+    private static final Duration KILL_TIMEOUT = Duration.ofSeconds(10);
 
-    private final ServerContext body;
-    private final ReadySession session;
+    private final ServerContext server;
+    private final PreopenedSession session;
     private final InheritedSettingsRepair inherited;
 
-    StandbySettingsRaise(ServerContext body, ClusterContext voice, ReadySession session) {
-        this.body = body;
+    StandbySettingsRaise(ServerContext server, ClusterContext cluster, PreopenedSession session) {
+        this.server = server;
         this.session = session;
-        this.inherited = new InheritedSettingsRepair(body, voice);
+        this.inherited = new InheritedSettingsRepair(server, cluster);
     }
 
     /// Returns `found` unchanged if no setting is too low. Must be called before the lease is requested, because a
     /// stopped server must not hold one.
-    ReadySession.Open promotable(ReadySession.Open found) throws SQLException, IOException {
-        if (!found.first().receiver().settingsTooLow()) {
+    PreopenedSession.Open ensurePromotable(PreopenedSession.Open found) throws SQLException, IOException {
+        if (!found.status().receiver().settingsTooLow()) {
             return found;
         }
         LOG.warn(
                 "Restarting PostgreSQL with higher settings before the promotion: {}",
-                found.first().receiver().replayBlockedBy());
-        session.drop();
-        Postgres postgres = body.postgres();
+                found.status().receiver().replayBlockedBy());
+        session.discard();
+        Postgres postgres = server.postgres();
         postgres.raiseSettings();
-        postgres.stopCleanly(STOP);
-        Postgres.Outcome gone = postgres.kill(KILL);
-        Optional<String> wrong = gone.done() ? inherited.beforeStart() : Optional.of(gone.words());
-        if (wrong.isPresent()) {
-            throw new IOException(wrong.get());
+        postgres.stopCleanly(STOP_TIMEOUT);
+        Postgres.Outcome killed = postgres.kill(KILL_TIMEOUT);
+        Optional<String> problem = killed.done() ? inherited.beforeStart() : Optional.of(killed.message());
+        if (problem.isPresent()) {
+            throw new IOException(problem.get());
         }
-        Postgres.Outcome started = postgres.start(body.patience().promote());
+        Postgres.Outcome started = postgres.start(server.timeouts().promote());
         if (!started.done()) {
-            throw new IOException(started.words());
+            throw new IOException(started.message());
         }
-        return session.await(body.patience().promote());
+        return session.await(server.timeouts().promote());
     }
 }

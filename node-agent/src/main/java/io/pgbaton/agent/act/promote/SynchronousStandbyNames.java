@@ -21,13 +21,13 @@ record SynchronousStandbyNames(int required, Map<NodeId, String> names) {
 
     static SynchronousStandbyNames of(ClusterPolicy.Synchronous synchronous, ClusterView view) {
         Map<NodeId, String> names = new LinkedHashMap<>();
-        synchronous.standbys().forEach(node -> names.put(node, usable(node, view.nameOf(node))));
+        synchronous.standbys().forEach(node -> names.put(node, safeName(node, view.nameOf(node))));
         return new SynchronousStandbyNames(synchronous.required(), names);
     }
 
     /// Replaces an unsafe name with a reserved one. `*`, for example, would let any replication client acknowledge
     /// commits.
-    private static String usable(NodeId node, String name) {
+    private static String safeName(NodeId node, String name) {
         return NodeName.isUsable(name) ? name : "pgbaton-node-" + node;
     }
 
@@ -37,10 +37,10 @@ record SynchronousStandbyNames(int required, Map<NodeId, String> names) {
 
     /// Returns the names to set while `previous` is active. `attached` tests whether a name is streaming. An old
     /// name that now belongs to another node is not kept.
-    List<String> since(SynchronousStandbyNames before, Predicate<String> attached) {
+    List<String> transitionFrom(SynchronousStandbyNames previous, Predicate<String> attached) {
         List<String> set = new ArrayList<>();
         names.forEach((node, name) -> {
-            String old = before.names.get(node);
+            String old = previous.names.get(node);
             boolean renamed = old != null && !NodeName.same(old, name) && !isTaken(old);
             if (renamed && required == 1 && (attached.test(old) || !attached.test(name))) {
                 set.add(old);

@@ -14,7 +14,7 @@ import java.util.Optional;
 /// Stops a standby's WAL receiver. A frozen standby must not receive WAL from any node (rule F4).
 final class WalReceivers {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(2);
 
     private static final String COUNT = """
             SELECT (SELECT pg_catalog.count(*) FROM pg_catalog.pg_stat_activity WHERE backend_type = 'walreceiver')
@@ -29,33 +29,33 @@ final class WalReceivers {
 
     WalReceivers(Connection connection) throws SQLException {
         this.connection = connection;
-        this.count = PlannedStatement.rehearsed(connection, COUNT);
+        this.count = PlannedStatement.prepareAndWarmUp(connection, COUNT);
     }
 
-    boolean any() throws SQLException {
+    boolean isRunning() throws SQLException {
         try (ResultSet row = count.executeQuery()) {
             row.next();
             return row.getInt(1) > 0;
         }
     }
 
-    void end() throws SQLException, IOException {
+    void stop() throws SQLException, IOException {
         try (Statement statement = connection.createStatement()) {
             statement.execute("ALTER SYSTEM SET primary_conninfo = ''");
             statement.execute("SELECT pg_catalog.pg_reload_conf()");
-            if (!ended(PATIENCE.dividedBy(4))) {
+            if (!awaitStopped(STOP_TIMEOUT.dividedBy(4))) {
                 terminate(statement);
-                if (!ended(PATIENCE)) {
+                if (!awaitStopped(STOP_TIMEOUT)) {
                     throw new IOException("the WAL receiver did not stop");
                 }
             }
         }
     }
 
-    private boolean ended(Duration patience) throws SQLException {
-        long deadline = System.nanoTime() + patience.toNanos();
+    private boolean awaitStopped(Duration timeout) throws SQLException {
+        long deadline = System.nanoTime() + timeout.toNanos();
         while (System.nanoTime() < deadline) {
-            if (!any()) {
+            if (!isRunning()) {
                 return true;
             }
             Pause.millis(2);

@@ -28,7 +28,7 @@ import java.util.Map;
 public final class WalTailFetch {
 
     /// How much of the other agent's error response is read.
-    private static final int MOST_WORDS = 200;
+    private static final int MAX_ERROR_BYTES = 200;
 
     private final AgentConfig.Local local;
     private final PeerHttp http;
@@ -41,7 +41,7 @@ public final class WalTailFetch {
     }
 
     /// The result of a fetch. `data` is added to the promotion event.
-    record Rescued(boolean whole, String words, Map<String, String> data) {
+    record Result(boolean complete, String message, Map<String, String> data) {
 
         /// The bytes that were appended to the local WAL.
         long bytes() {
@@ -49,75 +49,75 @@ public final class WalTailFetch {
         }
     }
 
-    Rescued fetch(Decision.Tail tail, FreezeAnswer.Position own) {
+    Result fetch(Decision.Tail tail, FreezeAnswer.Position position) {
         long started = System.nanoTime();
-        String query = WalTailRequest.query(own);
+        String query = WalTailRequest.query(position);
         try {
             URI uri = URI.create(tail.url() + WalTailRequest.PATH + "?" + query);
-            Duration patience = Duration.ofMillis(tail.timeoutMillis());
-            HttpURLConnection connection = http.open(new PeerHttp.Page(tail.from(), uri), patience, patience);
+            Duration timeout = Duration.ofMillis(tail.timeoutMillis());
+            HttpURLConnection connection = http.open(new PeerHttp.Endpoint(tail.from(), uri), timeout, timeout);
             if (local.secret().isSet()) {
                 connection.setRequestProperty(GrantMessage.SIGNATURE, WalTailRequest.sign(local.secret(), query));
             }
             if (connection.getResponseCode() != HttpURLConnection.HTTP_OK) {
-                return missed("node " + tail.from() + " returned HTTP " + connection.getResponseCode() + ": "
-                        + whyNot(connection));
+                return failed("node " + tail.from() + " returned HTTP " + connection.getResponseCode() + ": "
+                        + errorBody(connection));
             }
             try (InputStream body =
-                    new Bounded(connection.getInputStream(), started + tail.timeoutMillis() * 1_000_000)) {
-                return laidDown(body, connection, query, own);
+                    new DeadlineInputStream(connection.getInputStream(), started + tail.timeoutMillis() * 1_000_000)) {
+                return verifyAndAppend(body, connection, query, position);
             }
         } catch (IOException | IllegalArgumentException e) {
-            return missed(ServerContext.oneLine(e));
+            return failed(ServerContext.oneLine(e));
         }
     }
 
     /// Writes nothing to `pg_wal` until the download is complete and verified, because recovery would replay it.
-    private Rescued laidDown(InputStream body, HttpURLConnection connection, String query, FreezeAnswer.Position own)
+    private Result verifyAndAppend(InputStream body, HttpURLConnection connection, String query, FreezeAnswer.Position position)
             throws IOException {
-        long promised = Math.max(0, connection.getContentLengthLong());
-        Path aside = local.stateDirectory().resolve("tail");
-        long room = Files.getFileStore(local.stateDirectory()).getUsableSpace();
-        if (promised > room / 2) {
-            return missed("not enough disk space: two copies of " + promised + " bytes are needed, and " + room + " bytes are free");
+        long expectedBytes = Math.max(0, connection.getContentLengthLong());
+        Path staged = local.stateDirectory().resolve("tail");
+        long freeBytes = Files.getFileStore(local.stateDirectory()).getUsableSpace();
+        if (expectedBytes > freeBytes / 2) {
+            return failed("not enough disk space: two copies of " + expectedBytes + " bytes are needed, and " + freeBytes + " bytes are free");
         }
         MessageDigest digest = WalTailRequest.digest();
         try {
-            long bytes = Files.copy(new DigestInputStream(body, digest), aside, StandardCopyOption.REPLACE_EXISTING);
-            if (bytes != promised) {
-                return missed("the download stopped after " + bytes + " of " + promised + " bytes");
+            long bytes = Files.copy(new DigestInputStream(body, digest), staged, StandardCopyOption.REPLACE_EXISTING);
+            if (bytes != expectedBytes) {
+                return failed("the download stopped after " + bytes + " of " + expectedBytes + " bytes");
             }
             String found = HexFormat.of().formatHex(digest.digest());
-            if (!WalTailRequest.isGenuine(
+            if (!WalTailRequest.isAuthentic(
                     local.secret(), query, found, connection.getHeaderField(GrantMessage.SIGNATURE))) {
-                return missed("the response is not signed with this cluster's cluster_secret");
+                return failed("the response is not signed with this cluster's cluster_secret");
             }
-            WalFiles files = WalFiles.of(directory, own.timeline());
-            files.check(aside, own.furthest());
-            try (InputStream whole = Files.newInputStream(aside)) {
-                files.append(whole, own.furthest());
+            WalFiles files = WalFiles.of(directory, position.timeline());
+            files.check(staged, position.furthest());
+            try (InputStream complete = Files.newInputStream(staged)) {
+                files.append(complete, position.furthest());
             }
-            return new Rescued(
+            return new Result(
                     true,
                     "fetched " + bytes + " more bytes of WAL from the old primary's disk",
                     Map.of("tail_bytes", Long.toString(bytes)));
         } finally {
-            Files.deleteIfExists(aside);
+            Files.deleteIfExists(staged);
         }
     }
 
-    private static String whyNot(HttpURLConnection connection) throws IOException {
+    private static String errorBody(HttpURLConnection connection) throws IOException {
         try (InputStream body = connection.getErrorStream()) {
-            return body == null ? "" : new String(body.readNBytes(MOST_WORDS), StandardCharsets.UTF_8).strip();
+            return body == null ? "" : new String(body.readNBytes(MAX_ERROR_BYTES), StandardCharsets.UTF_8).strip();
         }
     }
 
     /// Sends one request to the local agent, which rejects it. The first use of HTTP takes about 100 ms, which
     /// should not happen during a failover.
-    public static void rehearse(PeerHttp http) {
+    public static void warmUp(PeerHttp http) {
         try {
             HttpURLConnection connection = http.open(
-                    http.here(WalTailRequest.PATH + "?from=0/1"), Duration.ofSeconds(1), Duration.ofSeconds(1));
+                    http.localEndpoint(WalTailRequest.PATH + "?from=0/1"), Duration.ofSeconds(1), Duration.ofSeconds(1));
             connection.getResponseCode();
             connection.disconnect();
         } catch (IOException | IllegalArgumentException e) {
@@ -125,18 +125,18 @@ public final class WalTailFetch {
         }
     }
 
-    private static Rescued missed(String why) {
-        return new Rescued(
+    private static Result failed(String reason) {
+        return new Result(
                 false,
-                "failed to fetch the remaining WAL from the old primary (" + why + ")",
-                Map.of("tail_failed", why));
+                "failed to fetch the remaining WAL from the old primary (" + reason + ")",
+                Map.of("tail_failed", reason));
     }
 
     /// Fails a read once the deadline for the whole download has passed.
-    private static final class Bounded extends java.io.FilterInputStream {
+    private static final class DeadlineInputStream extends java.io.FilterInputStream {
         private final long deadline;
 
-        Bounded(InputStream in, long deadline) {
+        DeadlineInputStream(InputStream in, long deadline) {
             super(in);
             this.deadline = deadline;
         }

@@ -24,47 +24,47 @@ final class CheckpointWait {
     private static final Logger LOG = LoggerFactory.getLogger(CheckpointWait.class);
 
     /// PostgreSQL's own checkpoint after a promotion can take minutes, but a requested one is immediate.
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration CHECKPOINT_TIMEOUT = Duration.ofSeconds(10);
 
     /// From this version on, `pg_rewind` detects a promotion before its first checkpoint.
-    private static final int SEES_PROMOTIONS = 160_000;
+    private static final int REWIND_DETECTS_PROMOTION_VERSION = 160_000;
 
     private static final String CANCELED = "57014";
 
-    private final ServerContext body;
+    private final ServerContext server;
     private final SourceTimeline sources;
 
-    CheckpointWait(ServerContext body) {
-        this.body = body;
+    CheckpointWait(ServerContext server) {
+        this.server = server;
         this.sources = new SourceTimeline(
-                new Sessions(body.config().server().replication().passfile()));
+                new Sessions(server.config().server().replication().passfile()));
     }
 
     /// Diagnoses the diverged local server as `pg_rewind` would see it.
-    StandbyDiagnosis found(TimelineHistory.Divergence divergence) {
-        Timeline own = divergence.timeline();
-        var status = body.observer().last().status();
-        boolean seen = status != null && status.version() >= SEES_PROMOTIONS;
-        if (seen || shown(own).equals(own)) {
-            return new StandbyDiagnosis.Diverged(divergence, own);
+    StandbyDiagnosis diagnose(TimelineHistory.Divergence divergence) {
+        Timeline localTimeline = divergence.timeline();
+        var status = server.observer().last().status();
+        boolean detectsPromotion = status != null && status.version() >= REWIND_DETECTS_PROMOTION_VERSION;
+        if (detectsPromotion || controlFileTimeline(localTimeline).equals(localTimeline)) {
+            return new StandbyDiagnosis.Diverged(divergence, localTimeline);
         }
-        boolean over = restartpoint();
-        Timeline shown = shown(own);
-        return over || shown.equals(own)
-                ? new StandbyDiagnosis.Diverged(divergence, shown)
-                : new StandbyDiagnosis.Unsettled(
-                        "waiting for a restartpoint on this server, which pg_rewind needs to detect timeline " + own);
+        boolean finished = restartpoint();
+        Timeline controlFileTimeline = controlFileTimeline(localTimeline);
+        return finished || controlFileTimeline.equals(localTimeline)
+                ? new StandbyDiagnosis.Diverged(divergence, controlFileTimeline)
+                : new StandbyDiagnosis.Inconclusive(
+                        "waiting for a restartpoint on this server, which pg_rewind needs to detect timeline " + localTimeline);
     }
 
-    private Timeline shown(Timeline otherwise) {
-        return body.directory().control().map(ControlFile::timeline).orElse(otherwise);
+    private Timeline controlFileTimeline(Timeline fallback) {
+        return server.directory().control().map(ControlFile::timeline).orElse(fallback);
     }
 
     /// Requests a restartpoint to update the control file. Returns false if it may still be running, and true if it
     /// completed or was rejected.
     private boolean restartpoint() {
         try {
-            body.postgres().checkpoint(PATIENCE);
+            server.postgres().checkpoint(CHECKPOINT_TIMEOUT);
             return true;
         } catch (SQLException e) {
             LOG.warn("Failed to run a restartpoint before the rewind: {}", ServerContext.oneLine(e));
@@ -74,26 +74,26 @@ final class CheckpointWait {
 
     /// Returns the reason to wait, or empty once the source has a checkpoint on its timeline. Before that,
     /// `pg_rewind` would rewind to the previous timeline and leave a server that cannot start.
-    Optional<String> unready(Conninfo source, String name, Timeline wanted, MoveScope turn)
+    Optional<String> sourceNotReady(Conninfo source, String name, Timeline expected, MoveScope scope)
             throws SQLException, IOException {
-        if (shows(source, wanted, turn)) {
+        if (sourceShows(source, expected, scope)) {
             return Optional.empty();
         }
         try {
-            turn.ask(() -> {
-                sources.checkpoint(source, PATIENCE);
-                return wanted;
+            scope.call(() -> {
+                sources.checkpoint(source, CHECKPOINT_TIMEOUT);
+                return expected;
             });
         } catch (SQLException e) {
             LOG.info("Failed to request a checkpoint on {}: {}", name, ServerContext.oneLine(e));
         }
-        return shows(source, wanted, turn)
+        return sourceShows(source, expected, scope)
                 ? Optional.empty()
-                : Optional.of("waiting for the first checkpoint of " + name + " on timeline " + wanted
+                : Optional.of("waiting for the first checkpoint of " + name + " on timeline " + expected
                         + ", which pg_rewind needs to detect that timeline");
     }
 
-    private boolean shows(Conninfo source, Timeline wanted, MoveScope turn) throws SQLException, IOException {
-        return turn.ask(() -> sources.shown(source)).filter(wanted::equals).isPresent();
+    private boolean sourceShows(Conninfo source, Timeline expected, MoveScope scope) throws SQLException, IOException {
+        return scope.call(() -> sources.query(source)).filter(expected::equals).isPresent();
     }
 }

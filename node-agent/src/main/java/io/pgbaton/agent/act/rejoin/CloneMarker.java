@@ -19,12 +19,12 @@ final class CloneMarker {
 
     private CloneMarker() {}
 
-    static String written(CloneOptions options) throws IOException {
+    static String format(CloneOptions options) throws IOException {
         return options.areNone() ? CLONE : CLONE + " " + JSON.writeValueAsString(options);
     }
 
     /// An automatic clone, or one started by an older agent, has no options.
-    static CloneOptions read(String marker) {
+    static CloneOptions parse(String marker) {
         if (!marker.startsWith(CLONE + " ")) {
             return CloneOptions.NONE;
         }

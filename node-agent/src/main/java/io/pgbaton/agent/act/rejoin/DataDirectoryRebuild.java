@@ -4,7 +4,7 @@ import io.pgbaton.agent.act.context.LineageTracker;
 import io.pgbaton.agent.act.context.ServerContext;
 import io.pgbaton.agent.act.upkeep.ReplicationSettings;
 import io.pgbaton.agent.config.Conninfo;
-import io.pgbaton.agent.copy.Copier;
+import io.pgbaton.agent.copy.Cloner;
 import io.pgbaton.agent.postgres.LocalPostgres;
 import io.pgbaton.agent.postgres.Postgres;
 import io.pgbaton.agent.postgres.files.PreservedFiles;
@@ -12,7 +12,7 @@ import io.pgbaton.agent.postgres.session.Sessions;
 import io.pgbaton.agent.postgres.wal.RewindEffect;
 import io.pgbaton.agent.postgres.wal.UpstreamQuery;
 import io.pgbaton.agent.remedy.RejoinRecord.Rebuild;
-import io.pgbaton.agent.remedy.TriedRemedies;
+import io.pgbaton.agent.remedy.RepairAttempts;
 import io.pgbaton.contracts.id.Timeline;
 import io.pgbaton.contracts.report.Copying;
 import io.pgbaton.contracts.request.CloneOptions;
@@ -29,34 +29,34 @@ import org.slf4j.LoggerFactory;
 final class DataDirectoryRebuild {
 
     private static final Logger LOG = LoggerFactory.getLogger(DataDirectoryRebuild.class);
-    private static final Duration REWIND = Duration.ofHours(1);
-    private static final Duration BACKUP = Duration.ofDays(2);
+    private static final Duration REWIND_TIMEOUT = Duration.ofHours(1);
+    private static final Duration BACKUP_TIMEOUT = Duration.ofDays(2);
 
     private final ServerContext server;
     private final ReplicationSettings replicationSettings;
     private final LineageTracker lineage;
-    private final Copier copier;
+    private final Cloner copier;
     private final RewindEffect effects;
-    private final PreservedFiles own;
+    private final PreservedFiles preservedFiles;
     private final UpstreamQuery upstreams;
-    private final RejoinAttempts trials;
+    private final RejoinAttempts attempts;
     private final RejoinReport report;
 
     DataDirectoryRebuild(
             ServerContext server,
             ReplicationSettings replicationSettings,
             LineageTracker lineage,
-            RejoinAttempts trials,
+            RejoinAttempts attempts,
             RejoinReport report) {
         this.server = server;
         this.replicationSettings = replicationSettings;
         this.lineage = lineage;
-        this.copier = new Copier(
+        this.copier = new Cloner(
                 server.config(), server.directory(), server.state(), LocalPostgres.programs(server.config()));
         this.effects = new RewindEffect(LocalPostgres.programs(server.config()), server.directory());
-        this.own = new PreservedFiles(server.directory().path(), server.state().path());
+        this.preservedFiles = new PreservedFiles(server.directory().path(), server.state().path());
         this.upstreams = new UpstreamQuery(Sessions.of(server.config()));
-        this.trials = trials;
+        this.attempts = attempts;
         this.report = report;
     }
 
@@ -64,22 +64,22 @@ final class DataDirectoryRebuild {
     /// the local files are restored afterwards. A rewind that changes nothing is a failure regardless of its exit
     /// status, and leaves the server intact.
     Postgres.Outcome rewind(Conninfo source, Timeline timeline) throws IOException, SQLException {
-        own.keep();
+        preservedFiles.save();
         return whileMarked("rewind", Rebuild.REWIND, () -> {
-            Postgres.Outcome rewound = server.postgres().rewind(source, REWIND);
-            if (rewound.done() && !effects.ofRewind()) {
+            Postgres.Outcome rewound = server.postgres().rewind(source, REWIND_TIMEOUT);
+            if (rewound.done() && !effects.wasRewound()) {
                 report.changedNothing();
-                own.forget();
-                server.state().rebuilt();
-                return Postgres.Outcome.failed("pg_rewind changed nothing (" + rewound.words() + ")");
+                preservedFiles.discard();
+                server.state().markRebuilt();
+                return Postgres.Outcome.failed("pg_rewind changed nothing (" + rewound.message() + ")");
             }
-            if (rewound.done() && !effects.leadsTo(timeline)) {
+            if (rewound.done() && !effects.recoversTo(timeline)) {
                 return Postgres.Outcome.failed("pg_rewind did not rewind to timeline " + timeline);
             }
             if (rewound.done()) {
-                own.putInto(server.directory().path());
-                prepare(replicationSettings.following(source));
-                own.forget();
+                preservedFiles.restoreInto(server.directory().path());
+                prepare(replicationSettings.toFollow(source));
+                preservedFiles.discard();
             }
             return rewound;
         });
@@ -90,40 +90,40 @@ final class DataDirectoryRebuild {
             // Create the slot before the copy starts. An existing slot may have lost its WAL.
             upstreams.createSlot(source, replicationSettings.slot());
         }
-        boolean whole = !own.areKept();
-        own.keep();
-        boolean again = own.areKept();
+        boolean wasIntact = !preservedFiles.areSaved();
+        preservedFiles.save();
+        boolean hasPreservedFiles = preservedFiles.areSaved();
         Progress progress = new Progress();
-        TriedRemedies before = trials.tried();
-        return whileMarked(CloneMarker.written(options), purpose, () -> {
-            Postgres.Outcome copied = copier.take(
-                    new Copier.Order(
-                            new Copier.Source(source, replicationSettings.forBackup(source)),
+        RepairAttempts before = attempts.tried();
+        return whileMarked(CloneMarker.format(options), purpose, () -> {
+            Postgres.Outcome copied = copier.run(
+                    new Cloner.Request(
+                            new Cloner.Source(source, replicationSettings.forBackup(source)),
                             options,
-                            own,
+                            preservedFiles,
                             progress::reached),
-                    BACKUP);
+                    BACKUP_TIMEOUT);
             if (copied.done()) {
-                trials.cloned(before);
-                keepSlot(source);
-                prepare(replicationSettings.following(source));
-                if (!again) {
+                attempts.cloned(before);
+                ensureSlot(source);
+                prepare(replicationSettings.toFollow(source));
+                if (!hasPreservedFiles) {
                     server.postgres().configure(ReplicationSettings.undelayed());
                 }
             }
             if (!copied.done()) {
-                trials.broken(progress.begun, copied.words());
+                attempts.cloneFailed(progress.started, copied.message());
             }
-            if (copied.done() || whole) {
+            if (copied.done() || wasIntact) {
                 // Otherwise the saved files are the only remaining copy.
-                own.forget();
+                preservedFiles.discard();
             }
             return copied;
         });
     }
 
     /// Recreates the slot if needed. A long copy may have produced more WAL than a slot is allowed to retain.
-    private void keepSlot(Conninfo source) {
+    private void ensureSlot(Conninfo source) {
         if (!server.config().server().replication().slots()) {
             return;
         }
@@ -137,27 +137,27 @@ final class DataDirectoryRebuild {
     /// Returns why `source` cannot be cloned to this node, or empty if it can. Checked before anything is stopped
     /// or changed.
     Optional<String> obstacle(Conninfo source) throws SQLException, IOException {
-        Optional<String> ownFiles = tooMuchOfItsOwn();
+        Optional<String> ownFiles = preservedFilesObstacle();
         return ownFiles.isPresent() ? ownFiles : copier.obstacle(source);
     }
 
     /// Returns why the node's own files cannot be saved before a rewind, or empty if they can.
-    Optional<String> tooMuchOfItsOwn() {
-        return own.obstacle();
+    Optional<String> preservedFilesObstacle() {
+        return preservedFiles.problem();
     }
 
     /// Clones with the options of the interrupted clone, if any. Otherwise restores from the configured backups,
     /// and falls back to `pg_basebackup` if that fails.
     Postgres.Outcome backup(Conninfo source, Rebuild purpose) throws IOException, SQLException {
-        CloneOptions asked = CloneMarker.read(server.state().rebuildingHow());
-        Postgres.Outcome copied = backup(source, asked, purpose);
-        boolean another = asked.tool() == null
+        CloneOptions requested = CloneMarker.parse(server.state().rebuildMethod());
+        Postgres.Outcome copied = backup(source, requested, purpose);
+        boolean canFallBack = requested.tool() == null
                 && server.config().server().replication().cloning().backups().isPresent();
-        if (copied.done() || !another) {
+        if (copied.done() || !canFallBack) {
             return copied;
         }
-        LOG.warn("Failed to restore from a backup, falling back to pg_basebackup: {}", copied.words());
-        return backup(source, asked.by(CloneOptions.Tool.PG_BASEBACKUP), purpose);
+        LOG.warn("Failed to restore from a backup, falling back to pg_basebackup: {}", copied.message());
+        return backup(source, requested.by(CloneOptions.Tool.PG_BASEBACKUP), purpose);
     }
 
     /// Cleans up after an agent that stopped during a rebuild. A partial copy is removed, and a complete one is
@@ -165,16 +165,16 @@ final class DataDirectoryRebuild {
     boolean cleanUp() {
         try {
             if (!server.state().halfRebuilt()) {
-                own.forget();
+                preservedFiles.discard();
                 return false;
             }
-            Copier.Found found = copier.finish();
-            if (found == Copier.Found.WHOLE) {
-                own.forget();
-                server.state().rebuilt();
+            Cloner.Leftover found = copier.recoverInterrupted();
+            if (found == Cloner.Leftover.COMPLETE) {
+                preservedFiles.discard();
+                server.state().markRebuilt();
                 return true;
             }
-            if (found == Copier.Found.HALF) {
+            if (found == Cloner.Leftover.PARTIAL) {
                 LOG.info("Removed a partial copy left by a previous agent process");
             }
         } catch (IOException e) {
@@ -184,8 +184,8 @@ final class DataDirectoryRebuild {
     }
 
     private void prepare(Map<String, String> following) throws IOException, SQLException {
-        server.directory().keepStandbySignal();
-        server.postgres().configure(replicationSettings.always());
+        server.directory().ensureStandbySignal();
+        server.postgres().configure(replicationSettings.required());
         server.postgres().configure(following);
         if (!replicationSettings.delayed().isEmpty()) {
             server.postgres().configure(ReplicationSettings.undelayed());
@@ -199,12 +199,12 @@ final class DataDirectoryRebuild {
     private Postgres.Outcome whileMarked(String how, Rebuild purpose, Work work) throws IOException, SQLException {
         server.observer().rebuilding(true);
         try {
-            server.state().rebuilding(how);
+            server.state().markRebuilding(how);
             report.started(purpose);
             lineage.forget();
             Postgres.Outcome outcome = work.run();
             if (outcome.done()) {
-                server.state().rebuilt();
+                server.state().markRebuilt();
             }
             return outcome;
         } finally {
@@ -214,17 +214,17 @@ final class DataDirectoryRebuild {
 
     /// Reports progress in every heartbeat, and logs it every 10 percent.
     private final class Progress {
-        private int said = -1;
-        private volatile boolean begun;
+        private int lastLoggedDecile = -1;
+        private volatile boolean started;
 
         void reached(Copying now) {
-            if (!begun && now.copiedBytes() > 0) {
-                begun = true;
-                trials.cloning();
+            if (!started && now.copiedBytes() > 0) {
+                started = true;
+                attempts.cloning();
             }
             server.observer().copying(now);
-            if (now.percent() / 10 > said) {
-                said = now.percent() / 10;
+            if (now.percent() / 10 > lastLoggedDecile) {
+                lastLoggedDecile = now.percent() / 10;
                 LOG.info(
                         "Clone progress: {} %, {} of {} MB, {} MB/s",
                         now.percent(), now.copiedBytes() >> 20, now.totalBytes() >> 20, now.bytesPerSecond() >> 20);

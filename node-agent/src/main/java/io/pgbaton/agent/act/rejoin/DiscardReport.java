@@ -16,12 +16,12 @@ final class DiscardReport {
 
     private static final Logger LOG = LoggerFactory.getLogger(DiscardReport.class);
 
-    private final DiscardedWal log;
+    private final DiscardedWal discardedWal;
 
     DiscardReport(ServerContext server) {
         PostgresPrograms programs =
                 PostgresPrograms.of(server.config().server().binaries(), server.directory(), Map.of());
-        this.log = new DiscardedWal(
+        this.discardedWal = new DiscardedWal(
                 programs, server.directory(), server.state().path().resolve("discarded"));
     }
 
@@ -33,7 +33,7 @@ final class DiscardReport {
             data.put("discarded_bytes", Long.toString(divergence.bytes()));
             data.put("diverged_at", fork.toString());
             try {
-                DiscardedWal.Discarded discarded = log.keep(divergence.timeline(), fork, divergence.bytes());
+                DiscardedWal.Discarded discarded = discardedWal.preserve(divergence.timeline(), fork, divergence.bytes());
                 data.put("discarded_to", discarded.to().toString());
                 discarded
                         .transactions()

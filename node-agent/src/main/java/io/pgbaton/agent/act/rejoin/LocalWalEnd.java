@@ -16,10 +16,10 @@ import java.util.function.BooleanSupplier;
 /// for `recovery_min_apply_delay`.
 final class LocalWalEnd {
 
-    private static final long STANDS_STILL_NANOS = Duration.ofMillis(300).toNanos();
+    private static final long IDLE_NANOS = Duration.ofMillis(300).toNanos();
 
     private final Observer observer;
-    private Lsn last = new Lsn(0);
+    private Lsn lastReplayed = new Lsn(0);
     private long since = System.nanoTime();
 
     LocalWalEnd(Observer observer) {
@@ -27,21 +27,21 @@ final class LocalWalEnd {
     }
 
     /// Returns whether replay finished before the timeout and before `cancelled` became true.
-    boolean reached(Duration patience, BooleanSupplier givesWay) {
-        return Pause.until(() -> givesWay.getAsBoolean() || standsStill(observer.look()), patience, 50)
-                && !givesWay.getAsBoolean();
+    boolean await(Duration timeout, BooleanSupplier cancelled) {
+        return Pause.until(() -> cancelled.getAsBoolean() || isReplayFinished(observer.observe()), timeout, 50)
+                && !cancelled.getAsBoolean();
     }
 
-    private boolean standsStill(Observation seen) {
-        Optional<FreezeAnswer.Position> position = ElectionResponder.position(seen);
-        if (position.isEmpty() || !seen.runsAs(Role.STANDBY) || (seen.isDelayed() && !seen.streams())) {
+    private boolean isReplayFinished(Observation observation) {
+        Optional<FreezeAnswer.Position> position = ElectionResponder.position(observation);
+        if (position.isEmpty() || !observation.runsAs(Role.STANDBY) || (observation.isDelayed() && !observation.streams())) {
             since = System.nanoTime();
             return false;
         }
-        if (!position.get().replayed().equals(last)) {
-            last = position.get().replayed();
+        if (!position.get().replayed().equals(lastReplayed)) {
+            lastReplayed = position.get().replayed();
             since = System.nanoTime();
         }
-        return seen.streams() || System.nanoTime() - since > STANDS_STILL_NANOS;
+        return observation.streams() || System.nanoTime() - since > IDLE_NANOS;
     }
 }

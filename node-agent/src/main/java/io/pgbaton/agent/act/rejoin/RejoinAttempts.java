@@ -1,9 +1,9 @@
 package io.pgbaton.agent.act.rejoin;
 
 import io.pgbaton.agent.act.context.ServerContext;
-import io.pgbaton.agent.disk.TriedRemediesFile;
+import io.pgbaton.agent.disk.RepairAttemptsFile;
 import io.pgbaton.agent.remedy.StandbyDiagnosis;
-import io.pgbaton.agent.remedy.TriedRemedies;
+import io.pgbaton.agent.remedy.RepairAttempts;
 import io.pgbaton.contracts.id.RequestId;
 import io.pgbaton.contracts.id.Term;
 import java.io.IOException;
@@ -18,83 +18,83 @@ import org.slf4j.LoggerFactory;
 final class RejoinAttempts {
 
     private static final Logger LOG = LoggerFactory.getLogger(RejoinAttempts.class);
-    private static final long MILLION = 1_000_000;
+    private static final long NANOS_PER_MILLI = 1_000_000;
 
-    private final TriedRemediesFile file;
-    private final Supplier<Term> inForce;
-    private TriedRemediesFile.Entry known;
+    private final RepairAttemptsFile file;
+    private final Supplier<Term> currentTerm;
+    private RepairAttemptsFile.Entry stored;
     private long lastAt;
-    private String asked = "";
-    private boolean pauseIsOver;
+    private String requestId = "";
+    private boolean backoffSkipped;
     private String failure = "";
 
     /// `currentTerm` supplies the view's term. A new term resets the backoff, because a new primary may have what
     /// the previous one lacked.
-    RejoinAttempts(Path stateDirectory, Supplier<Term> inForce) {
-        this.file = new TriedRemediesFile(stateDirectory);
-        this.inForce = inForce;
-        this.known = file.read();
+    RejoinAttempts(Path stateDirectory, Supplier<Term> currentTerm) {
+        this.file = new RepairAttemptsFile(stateDirectory);
+        this.currentTerm = currentTerm;
+        this.stored = file.read();
         // If the clock was set back, the backoff starts again but does not get longer.
-        long ago = known.last()
+        long ago = stored.last()
                 .map(last -> Math.max(0, System.currentTimeMillis() - last.atMillis()))
                 .orElse(0L);
-        this.lastAt = System.nanoTime() - ago * MILLION;
+        this.lastAt = System.nanoTime() - ago * NANOS_PER_MILLI;
     }
 
-    synchronized TriedRemedies tried() {
-        return known.tried();
+    synchronized RepairAttempts tried() {
+        return stored.tried();
     }
 
     /// Called when the server is streaming.
-    synchronized void arrived() {
+    synchronized void succeeded() {
         failure = "";
-        remember(TriedRemediesFile.Entry.NOTHING);
+        store(RepairAttemptsFile.Entry.NOTHING);
     }
 
     /// Skips the backoff between two base backups for an operator's request. A request that was already handled
     /// before the last base backup does not skip it, even after an agent restart.
-    synchronized void askedAnew(RequestId request) {
-        asked = request.toString();
-        pauseIsOver = known.last().filter(last -> last.request().equals(asked)).isEmpty();
+    synchronized void requested(RequestId request) {
+        requestId = request.toString();
+        backoffSkipped = stored.last().filter(last -> last.request().equals(requestId)).isEmpty();
     }
 
-    synchronized void rewinding(StandbyDiagnosis finding) {
-        remember(new TriedRemediesFile.Entry(known.tried().rewindOf(finding), known.last()));
+    synchronized void rewinding(StandbyDiagnosis diagnosis) {
+        store(new RepairAttemptsFile.Entry(stored.tried().withRewind(diagnosis), stored.last()));
     }
 
     /// Called when the first bytes have been copied.
     synchronized void cloning() {
-        ended(known.tried().brokenClone());
+        recordClone(stored.tried().withFailedClone());
     }
 
     /// Called when a clone is complete and in place.
-    synchronized void cloned(TriedRemedies before) {
+    synchronized void cloned(RepairAttempts before) {
         failure = "";
-        ended(before.anotherClone());
+        recordClone(before.withClone());
     }
 
     /// `reason` is reported during the backoff. A clone that copied nothing is not counted.
-    synchronized void broken(boolean begun, String why) {
-        failure = why;
-        if (begun) {
-            ended(known.tried());
+    synchronized void cloneFailed(boolean started, String reason) {
+        failure = reason;
+        if (started) {
+            recordClone(stored.tried());
         }
     }
 
-    private void ended(TriedRemedies now) {
+    private void recordClone(RepairAttempts now) {
         lastAt = System.nanoTime();
-        pauseIsOver = false;
-        remember(new TriedRemediesFile.Entry(
-                now, Optional.of(new TriedRemediesFile.LastClone(inForce.get(), System.currentTimeMillis(), asked))));
+        backoffSkipped = false;
+        store(new RepairAttemptsFile.Entry(
+                now, Optional.of(new RepairAttemptsFile.LastClone(currentTerm.get(), System.currentTimeMillis(), requestId))));
     }
 
     /// Returns `Long.MAX_VALUE` if no backoff applies.
     synchronized long millisSinceClone() {
-        boolean counts = !pauseIsOver
-                && known.last()
-                        .filter(last -> last.under().equals(inForce.get()))
+        boolean backoffApplies = !backoffSkipped
+                && stored.last()
+                        .filter(last -> last.under().equals(currentTerm.get()))
                         .isPresent();
-        return counts ? (System.nanoTime() - lastAt) / MILLION : Long.MAX_VALUE;
+        return backoffApplies ? (System.nanoTime() - lastAt) / NANOS_PER_MILLI : Long.MAX_VALUE;
     }
 
     /// Returns the last clone failure as a clause to append to a message, or an empty string if there is none.
@@ -102,14 +102,14 @@ final class RejoinAttempts {
         return failure.isEmpty() ? "" : " (last failure: " + failure + ")";
     }
 
-    private void remember(TriedRemediesFile.Entry now) {
-        if (!now.equals(known)) {
+    private void store(RepairAttemptsFile.Entry now) {
+        if (!now.equals(stored)) {
             try {
                 file.write(now);
             } catch (IOException e) {
                 LOG.warn("Failed to save the record of rejoin attempts: {}", ServerContext.oneLine(e));
             }
-            known = now;
+            stored = now;
         }
     }
 }

@@ -10,8 +10,8 @@ import io.pgbaton.agent.moves.Move;
 import io.pgbaton.agent.observe.Observation;
 import io.pgbaton.agent.postgres.Postgres;
 import io.pgbaton.agent.remedy.RejoinRecord;
-import io.pgbaton.agent.remedy.Remedies;
-import io.pgbaton.agent.remedy.Remedy;
+import io.pgbaton.agent.remedy.RepairPolicy;
+import io.pgbaton.agent.remedy.Repair;
 import io.pgbaton.agent.remedy.StandbyDiagnosis;
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.ClusterView;
@@ -32,14 +32,14 @@ final class RejoinProcedure {
     private static final Logger LOG = LoggerFactory.getLogger(RejoinProcedure.class);
 
     /// How often to check whether the upstream can provide the next WAL.
-    private static final long BESIDE_MILLIS = 1_000;
+    private static final long UPSTREAM_RECHECK_MILLIS = 1_000;
 
     private static final String HALF_REBUILT = "half rebuilt";
 
     private final ServerContext server;
     private final ClusterContext cluster;
     private final Steps steps;
-    private final RejoinAttempts trials;
+    private final RejoinAttempts attempts;
     private final CheckpointWait checkpoints;
     private final RejoinReport report;
 
@@ -50,10 +50,10 @@ final class RejoinProcedure {
             UpstreamAttachment attachment,
             StandbyInspection inspection,
             DataDirectoryRebuild rebuild,
-            Start start) {}
+            Starter start) {}
 
-    interface Start {
-        MoveResult once(Move.Source source);
+    interface Starter {
+        MoveResult start(Move.Source source);
     }
 
     /// One rejoin attempt: its upstream and what is known about the upstream's timeline history.
@@ -64,179 +64,179 @@ final class RejoinProcedure {
     }
 
     RejoinProcedure(
-            ServerContext server, ClusterContext cluster, Steps steps, RejoinAttempts trials, RejoinReport report) {
+            ServerContext server, ClusterContext cluster, Steps steps, RejoinAttempts attempts, RejoinReport report) {
         this.server = server;
         this.cluster = cluster;
         this.steps = steps;
-        this.trials = trials;
+        this.attempts = attempts;
         this.checkpoints = new CheckpointWait(server);
         this.report = report;
     }
 
-    MoveResult comeBack(Move.Rejoin move, MoveScope scope) throws SQLException, IOException {
+    MoveResult rejoin(Move.Rejoin move, MoveScope scope) throws SQLException, IOException {
         Attempt attempt = new Attempt(move, Optional.empty(), scope);
         if (server.state().halfRebuilt()) {
-            return carryOut(new StandbyDiagnosis.Lost(HALF_REBUILT, "the data directory is only partially rebuilt"), attempt);
+            return applyRemedy(new StandbyDiagnosis.Lost(HALF_REBUILT, "the data directory is only partially rebuilt"), attempt);
         }
         if (server.observer().last().state() == ServerState.STARTING) {
-            Optional<StandbyDiagnosis> missing = steps.attachment().missingAtStart(move.upstream(), scope);
-            if (scope.isOver()) {
-                return MoveResult.GAVE_WAY;
+            Optional<StandbyDiagnosis> missing = steps.attachment().missingWalAtStartup(move.upstream(), scope);
+            if (scope.isCancelled()) {
+                return MoveResult.PREEMPTED;
             }
             return missing.isPresent()
-                    ? carryOut(missing.get(), attempt)
+                    ? applyRemedy(missing.get(), attempt)
                     : MoveResult.failed("recovery is waiting for WAL that " + name(move.upstream()) + " still has");
         }
         MoveResult readable = server.observer().last().state() == ServerState.RUNNING
                 ? MoveResult.DONE
-                : steps.start().once(new Move.Nobody());
+                : steps.start().start(new Move.NoUpstream());
         if (readable instanceof MoveResult.Failed failed) {
             Optional<StandbyDiagnosis.Lost> unusable = steps.inspection().unusable(failed);
-            return unusable.isPresent() ? carryOut(unusable.get(), attempt) : readable;
+            return unusable.isPresent() ? applyRemedy(unusable.get(), attempt) : readable;
         }
-        if (!new LocalWalEnd(server.observer()).reached(server.patience().rejoin(), scope::isOver)) {
-            return scope.isOver()
-                    ? MoveResult.GAVE_WAY
+        if (!new LocalWalEnd(server.observer()).await(server.timeouts().rejoin(), scope::isCancelled)) {
+            return scope.isCancelled()
+                    ? MoveResult.PREEMPTED
                     : MoveResult.failed("recovery did not finish within node_rejoin_timeout");
         }
         Optional<TimelineComparison.Plan> plan =
                 steps.timelines().plan(new TimelineComparison.Target(move.upstream(), false), scope);
-        return plan.isEmpty() ? MoveResult.GAVE_WAY : comeBack(move, plan.get(), scope);
+        return plan.isEmpty() ? MoveResult.PREEMPTED : rejoin(move, plan.get(), scope);
     }
 
     /// Continues with a server that is running and has replayed all of its local WAL.
-    MoveResult comeBack(Move.Rejoin move, TimelineComparison.Plan plan, MoveScope scope)
+    MoveResult rejoin(Move.Rejoin move, TimelineComparison.Plan plan, MoveScope scope)
             throws SQLException, IOException {
-        StandbyDiagnosis finding = steps.inspection().inspect(plan, scope);
-        return scope.isOver() ? MoveResult.GAVE_WAY : carryOut(finding, new Attempt(move, Optional.of(plan), scope));
+        StandbyDiagnosis diagnosis = steps.inspection().inspect(plan, scope);
+        return scope.isCancelled() ? MoveResult.PREEMPTED : applyRemedy(diagnosis, new Attempt(move, Optional.of(plan), scope));
     }
 
     /// Called when the server failed to stream from the plan's upstream. Applies a remedy if the upstream lacks the
     /// required WAL.
-    MoveResult afterAll(Move.Rejoin move, TimelineComparison.Plan plan, MoveResult notAttached, MoveScope scope)
+    MoveResult diagnoseFailedAttach(Move.Rejoin move, TimelineComparison.Plan plan, MoveResult notAttached, MoveScope scope)
             throws SQLException, IOException {
-        Optional<StandbyDiagnosis> missing = steps.attachment().missingNow(plan, scope);
-        return missing.isPresent() && !scope.isOver()
-                ? carryOut(missing.get(), new Attempt(move, Optional.of(plan), scope))
+        Optional<StandbyDiagnosis> missing = steps.attachment().missingWalAfterAttempt(plan, scope);
+        return missing.isPresent() && !scope.isCancelled()
+                ? applyRemedy(missing.get(), new Attempt(move, Optional.of(plan), scope))
                 : notAttached;
     }
 
-    MoveResult carryOut(StandbyDiagnosis finding, Move.Rejoin move, MoveScope scope) throws SQLException, IOException {
-        return carryOut(finding, new Attempt(move, Optional.empty(), scope));
+    MoveResult applyRemedy(StandbyDiagnosis diagnosis, Move.Rejoin move, MoveScope scope) throws SQLException, IOException {
+        return applyRemedy(diagnosis, new Attempt(move, Optional.empty(), scope));
     }
 
-    private MoveResult carryOut(StandbyDiagnosis finding, Attempt attempt) throws SQLException, IOException {
-        Remedies.Means means = new Remedies.Means(
-                attempt.move().cloneAllowed(), server.directory().path().toString(), trials.millisSinceClone());
-        return switch (Remedies.next(finding, trials.tried(), means)) {
-            case Remedy.Follow _ -> followed(attempt);
-            case Remedy.FollowFirst(NodeId primary, String why) -> followedFirst(primary, why, attempt);
-            case Remedy.Rewind _ -> rewound((StandbyDiagnosis.Diverged) finding, attempt);
-            case Remedy.CloneAnew(String why) -> clone(why, finding, attempt);
-            case Remedy.Wait(long _, String why) ->
-                MoveResult.failed(finding instanceof StandbyDiagnosis.Lost ? why + trials.lastFailure() : why);
-            case Remedy.AskPerson(String why) -> MoveResult.failed(why);
+    private MoveResult applyRemedy(StandbyDiagnosis diagnosis, Attempt attempt) throws SQLException, IOException {
+        RepairPolicy.Options options = new RepairPolicy.Options(
+                attempt.move().cloneAllowed(), server.directory().path().toString(), attempts.millisSinceClone());
+        return switch (RepairPolicy.next(diagnosis, attempts.tried(), options)) {
+            case Repair.Follow _ -> follow(attempt);
+            case Repair.FollowPrimaryFirst(NodeId primary, String reason) -> followPrimaryFirst(primary, reason, attempt);
+            case Repair.Rewind _ -> rewound((StandbyDiagnosis.Diverged) diagnosis, attempt);
+            case Repair.Reclone(String reason) -> clone(reason, diagnosis, attempt);
+            case Repair.Wait(long _, String reason) ->
+                MoveResult.failed(diagnosis instanceof StandbyDiagnosis.Lost ? reason + attempts.lastFailure() : reason);
+            case Repair.NeedsOperator(String reason) -> MoveResult.failed(reason);
         };
     }
 
-    private MoveResult followed(Attempt attempt) throws SQLException, IOException {
+    private MoveResult follow(Attempt attempt) throws SQLException, IOException {
         TimelineComparison.Plan plan = attempt.plan().orElseThrow();
         MoveResult attached = steps.attachment().attach(plan, attempt.scope());
         return attached instanceof MoveResult.Failed
-                ? afterAll(attempt.move(), plan, attached, attempt.scope())
-                : back(attached, attempt.upstream(), "");
+                ? diagnoseFailedAttach(attempt.move(), plan, attached, attempt.scope())
+                : finish(attached, attempt.upstream(), "");
     }
 
     /// Streams from the primary until the upstream can provide the next WAL, which is rechecked periodically (see
     /// [StandbyMoves#follow]).
-    private MoveResult followedFirst(NodeId primary, String why, Attempt attempt) throws SQLException, IOException {
+    private MoveResult followPrimaryFirst(NodeId primary, String reason, Attempt attempt) throws SQLException, IOException {
         ClusterView view = cluster.decisions().log().view();
-        Observation seen = server.observer().look();
-        if (seen.streams()
-                && StandbyMoves.upstreamOf(seen, view).filter(primary::equals).isPresent()) {
-            return new MoveResult.Again(BESIDE_MILLIS);
+        Observation observation = server.observer().observe();
+        if (observation.streams()
+                && StandbyMoves.upstreamOf(observation, view).filter(primary::equals).isPresent()) {
+            return new MoveResult.Retry(UPSTREAM_RECHECK_MILLIS);
         }
         MoveResult attached = attempt.plan().isPresent()
-                ? steps.attachment().attach(attempt.plan().get().by(primary), attempt.scope())
+                ? steps.attachment().attach(attempt.plan().get().withUpstream(primary), attempt.scope())
                 : steps.attachment().attachAtStart(primary, attempt.scope());
-        return back(attached, primary, why + "; catching up from the primary first");
+        return finish(attached, primary, reason + "; catching up from the primary first");
     }
 
-    private MoveResult rewound(StandbyDiagnosis.Diverged finding, Attempt attempt) throws SQLException, IOException {
+    private MoveResult rewound(StandbyDiagnosis.Diverged diagnosis, Attempt attempt) throws SQLException, IOException {
         TimelineComparison.Plan plan = attempt.plan().orElseThrow();
-        Optional<String> unready = checkpoints
-                .unready(
+        Optional<String> notReady = checkpoints
+                .sourceNotReady(
                         conninfo(plan.source()),
                         name(plan.source()),
-                        plan.course().timeline(),
+                        plan.positions().timeline(),
                         attempt.scope())
-                .or(steps.rebuild()::tooMuchOfItsOwn);
-        if (attempt.scope().isOver()) {
-            return MoveResult.GAVE_WAY;
+                .or(steps.rebuild()::preservedFilesObstacle);
+        if (attempt.scope().isCancelled()) {
+            return MoveResult.PREEMPTED;
         }
-        if (unready.isPresent()) {
-            return MoveResult.failed(unready.get());
+        if (notReady.isPresent()) {
+            return MoveResult.failed(notReady.get());
         }
         Postgres.Outcome stopped = stop();
         if (!stopped.done()) {
-            return MoveResult.failed(stopped.words());
+            return MoveResult.failed(stopped.message());
         }
-        report.plan(finding.divergence());
-        trials.rewinding(finding);
+        report.plan(diagnosis.divergence());
+        attempts.rewinding(diagnosis);
         Postgres.Outcome rewound =
-                steps.rebuild().rewind(conninfo(plan.source()), plan.course().timeline());
+                steps.rebuild().rewind(conninfo(plan.source()), plan.positions().timeline());
         if (!rewound.done()) {
-            return carryOut(new StandbyDiagnosis.Lost("no rewind", rewound.words()), attempt);
+            return applyRemedy(new StandbyDiagnosis.Lost("no rewind", rewound.message()), attempt);
         }
-        MoveResult started = steps.start().once(new Move.From(plan.upstream()));
+        MoveResult started = steps.start().start(new Move.From(plan.upstream()));
         if (started instanceof MoveResult.Failed failed) {
             Optional<StandbyDiagnosis.Lost> unusable = steps.inspection().unusable(failed);
-            return unusable.isPresent() ? carryOut(unusable.get(), attempt) : started;
+            return unusable.isPresent() ? applyRemedy(unusable.get(), attempt) : started;
         }
         MoveResult attached = steps.attachment().attach(plan, attempt.scope());
         return attached instanceof MoveResult.Failed
-                ? afterAll(attempt.move(), plan, attached, attempt.scope())
-                : back(attached, plan.upstream(), "");
+                ? diagnoseFailedAttach(attempt.move(), plan, attached, attempt.scope())
+                : finish(attached, plan.upstream(), "");
     }
 
     private Postgres.Outcome stop() {
         Postgres.Outcome stopped =
-                server.postgres().stopCleanly(server.patience().shutdown());
-        server.observer().look();
+                server.postgres().stopCleanly(server.timeouts().shutdown());
+        server.observer().observe();
         return stopped;
     }
 
-    private MoveResult clone(String why, StandbyDiagnosis finding, Attempt attempt) throws SQLException, IOException {
+    private MoveResult clone(String reason, StandbyDiagnosis diagnosis, Attempt attempt) throws SQLException, IOException {
         Conninfo upstream = conninfo(attempt.upstream());
         Optional<String> obstacle = steps.rebuild().obstacle(upstream);
         if (obstacle.isPresent()) {
-            return MoveResult.failed(why + "; " + obstacle.get());
+            return MoveResult.failed(reason + "; " + obstacle.get());
         }
-        LOG.info("Cloning this node again: {}", why);
+        LOG.info("Cloning this node again: {}", reason);
         Postgres.Outcome stopped = stop();
         if (!stopped.done() && server.observer().last().state() == ServerState.RUNNING) {
-            return MoveResult.failed(stopped.words());
+            return MoveResult.failed(stopped.message());
         }
         attempt.plan().ifPresent(this::planDiscard);
-        Postgres.Outcome copied = steps.rebuild().backup(upstream, cloneFor(why, finding));
+        Postgres.Outcome copied = steps.rebuild().backup(upstream, cloneFor(reason, diagnosis));
         if (!copied.done()) {
-            return MoveResult.failed(copied.words());
+            return MoveResult.failed(copied.message());
         }
-        cloneCarriedOut();
-        MoveResult started = steps.start().once(new Move.From(attempt.upstream()));
+        markCloneRequestDone();
+        MoveResult started = steps.start().start(new Move.From(attempt.upstream()));
         MoveResult attached = started instanceof MoveResult.Done
                 ? steps.attachment()
-                        .until(
+                        .awaitStreaming(
                                 Optional.empty(),
                                 upstream,
                                 attempt.scope(),
-                                server.patience().rejoin())
+                                server.timeouts().rejoin())
                 : started;
-        return back(attached, attempt.upstream(), "");
+        return finish(attached, attempt.upstream(), "");
     }
 
     private void planDiscard(TimelineComparison.Plan plan) {
-        if (plan.taken().isPresent()) {
+        if (plan.reusedTimeline().isPresent()) {
             // positions on two timelines with the same number cannot be compared
             report.plan(RejoinRecord.Discard.UNKNOWN);
         } else {
@@ -245,17 +245,17 @@ final class RejoinProcedure {
     }
 
     /// A clone that repeats an interrupted one keeps the original cause.
-    private RejoinRecord.Rebuild cloneFor(String why, StandbyDiagnosis finding) {
+    private RejoinRecord.Rebuild cloneFor(String why, StandbyDiagnosis diagnosis) {
         RejoinRecord.Rebuild last = report.lastRebuild();
-        if (finding.cause().equals(HALF_REBUILT) && last.method() == RejoinRecord.Method.CLONE) {
+        if (diagnosis.cause().equals(HALF_REBUILT) && last.method() == RejoinRecord.Method.CLONE) {
             return last;
         }
-        String reason = finding.cause().equals(Reason.TIMELINE_TAKEN.name()) ? finding.cause() : "";
+        String reason = diagnosis.cause().equals(Reason.TIMELINE_TAKEN.name()) ? diagnosis.cause() : "";
         return new RejoinRecord.Rebuild(RejoinRecord.Method.CLONE, why, reason);
     }
 
     /// Marks a pending clone request as done. A previous agent process may have started that clone.
-    private void cloneCarriedOut() throws IOException {
+    private void markCloneRequestDone() throws IOException {
         RequestId request = cluster.decisions()
                 .log()
                 .orders()
@@ -267,16 +267,16 @@ final class RejoinProcedure {
         }
     }
 
-    private MoveResult back(MoveResult result, NodeId upstream, String remark) {
+    private MoveResult finish(MoveResult result, NodeId upstream, String remark) {
         if (result instanceof MoveResult.Done) {
-            trials.arrived();
+            attempts.succeeded();
             report.rejoined("Rejoined as a standby of " + name(upstream), remark);
         }
         return result;
     }
 
     private Conninfo conninfo(NodeId node) throws IOException {
-        return steps.replicationSettings().known(cluster.decisions().log().view(), node);
+        return steps.replicationSettings().conninfoOf(cluster.decisions().log().view(), node);
     }
 
     private String name(NodeId node) {

@@ -137,7 +137,7 @@ final class RejoinReport {
     }
 
     /// The node is healthy, by whatever route: emits the pending events. `state` describes its role.
-    synchronized void arrived(String state) {
+    synchronized void healthy(String state) {
         justReported |= stored.record().wasRebuilt();
         emit(state, "");
     }
@@ -151,7 +151,7 @@ final class RejoinReport {
     synchronized void rejoined(String state, String remark) {
         if (!stored.record().wasRebuilt() && !justReported) {
             String how = remark.isEmpty() ? stored.record().details() : remark;
-            events.announce(EventKind.NODE_REJOIN, Events.Said.well(state + ", " + how));
+            events.emit(EventKind.NODE_REJOIN, Events.Content.succeeded(state + ", " + how));
         }
         justReported = false;
         if (stored.record().wasRebuilt()) {
@@ -167,14 +167,14 @@ final class RejoinReport {
         stored = Stored.EMPTY;
         RejoinRecord record = sent.record();
         if (!record.pendingClone().isEmpty()) {
-            events.announce(
-                    EventKind.STANDBY_CLONE, sent.id(), Events.Said.well(record.pendingClone() + "; the standby is streaming"));
+            events.emit(
+                    EventKind.STANDBY_CLONE, sent.id(), Events.Content.succeeded(record.pendingClone() + "; the standby is streaming"));
         }
         if (record.wasRebuilt()) {
-            events.announce(
+            events.emit(
                     EventKind.NODE_REJOIN,
                     sent.id(),
-                    Events.Said.well(state + ", " + record.details() + suffix, record.data()));
+                    Events.Content.succeeded(state + ", " + record.details() + suffix, record.data()));
         }
         events.afterDelivery(this::deleteFile);
     }

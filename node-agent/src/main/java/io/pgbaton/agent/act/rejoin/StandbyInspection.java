@@ -18,44 +18,44 @@ final class StandbyInspection {
     private final ServerContext server;
     private final UpstreamAttachment attachment;
     private final CheckpointWait checkpoints;
-    private final RejoinAttempts trials;
+    private final RejoinAttempts attempts;
 
-    StandbyInspection(ServerContext server, UpstreamAttachment attachment, RejoinAttempts trials) {
+    StandbyInspection(ServerContext server, UpstreamAttachment attachment, RejoinAttempts attempts) {
         this.server = server;
         this.attachment = attachment;
         this.checkpoints = new CheckpointWait(server);
-        this.trials = trials;
+        this.attempts = attempts;
     }
 
     /// Returns a diagnosis for a failed start if retrying cannot succeed.
     Optional<StandbyDiagnosis.Lost> unusable(MoveResult.Failed start) {
-        if (server.directory().logIsGone()) {
+        if (server.directory().hasNoWal()) {
             return Optional.of(new StandbyDiagnosis.Lost("no log", "the WAL of this server is missing"));
         }
-        if (RecoveryFailure.isFinal(start.why())) {
+        if (RecoveryFailure.isUnrecoverable(start.reason())) {
             return Optional.of(new StandbyDiagnosis.Lost(
-                    "unusable", "this server cannot recover from its own WAL (" + start.why() + ")"));
+                    "unusable", "this server cannot recover from its own WAL (" + start.reason() + ")"));
         }
-        return trials.tried().isRewound()
+        return attempts.tried().isRewound()
                 ? Optional.of(new StandbyDiagnosis.Lost(
                         "unusable after a rewind",
-                        "the server fails to start after the rewind (" + start.why() + ")"))
+                        "the server fails to start after the rewind (" + start.reason() + ")"))
                 : Optional.empty();
     }
 
     /// Diagnoses a server that is running and has replayed all of its local WAL. `plan` compares it with the
     /// primary.
     StandbyDiagnosis inspect(TimelineComparison.Plan plan, MoveScope scope) throws SQLException, IOException {
-        if (plan.taken().isPresent()) {
-            ClusterView.Opened own = plan.taken().get();
-            String opened = own.term().isAbove(Term.NONE) ? "in term " + own.term() : "without an election";
-            String what = "timeline " + own.timeline() + " was created " + opened + " on this node";
+        if (plan.reusedTimeline().isPresent()) {
+            ClusterView.Opened local = plan.reusedTimeline().get();
+            String opened = local.term().isAbove(Term.NONE) ? "in term " + local.term() : "without an election";
+            String description = "timeline " + local.timeline() + " was created " + opened + " on this node";
             return new StandbyDiagnosis.Lost(
-                    Reason.TIMELINE_TAKEN.name(), what + ": " + Reason.TIMELINE_TAKEN.meaning());
+                    Reason.TIMELINE_TAKEN.name(), description + ": " + Reason.TIMELINE_TAKEN.meaning());
         }
         if (plan.divergence().isPresent()) {
-            return checkpoints.found(plan.divergence().get());
+            return checkpoints.diagnose(plan.divergence().get());
         }
-        return attachment.missing(plan, scope).orElse(new StandbyDiagnosis.Fits());
+        return attachment.missingWal(plan, scope).orElse(new StandbyDiagnosis.Compatible());
     }
 }

@@ -15,7 +15,7 @@ import io.pgbaton.agent.postgres.Postgres;
 import io.pgbaton.agent.postgres.session.Sessions;
 import io.pgbaton.agent.postgres.wal.UpstreamQuery;
 import io.pgbaton.agent.remedy.RejoinRecord;
-import io.pgbaton.agent.remedy.Remedies;
+import io.pgbaton.agent.remedy.RepairPolicy;
 import io.pgbaton.agent.remedy.StandbyDiagnosis;
 import io.pgbaton.agent.report.Events;
 import io.pgbaton.contracts.EventKind;
@@ -36,7 +36,7 @@ import java.util.Optional;
 /// with a rewind, and as a last resort with a new base backup (rules F8, R2).
 public final class StandbyMoves {
 
-    private static final Duration START = Duration.ofSeconds(60);
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
 
     private final ServerContext server;
     private final ClusterContext cluster;
@@ -45,7 +45,7 @@ public final class StandbyMoves {
     private final LineageTracker lineage;
     private final TimelineComparison timelines;
     private final UpstreamAttachment attachment;
-    private final RejoinAttempts trials;
+    private final RejoinAttempts attempts;
     private final StandbyInspection inspection;
     private final RejoinProcedure procedure;
     private final RejoinReport report;
@@ -57,38 +57,38 @@ public final class StandbyMoves {
         this.replicationSettings = new ReplicationSettings(
                 server.config(), () -> cluster.decisions().log().view());
         UpstreamQuery upstreams = new UpstreamQuery(Sessions.of(server.config()));
-        this.trials = new RejoinAttempts(
+        this.attempts = new RejoinAttempts(
                 server.state().path(), () -> cluster.decisions().log().view().term());
         this.report = new RejoinReport(
-                server.state().path(), trials.tried().isRewound(), cluster.events(), new DiscardReport(server)::of);
-        this.rebuild = new DataDirectoryRebuild(server, replicationSettings, lineage, trials, report);
+                server.state().path(), attempts.tried().isRewound(), cluster.events(), new DiscardReport(server)::of);
+        this.rebuild = new DataDirectoryRebuild(server, replicationSettings, lineage, attempts, report);
         this.lineage = lineage;
         this.inheritedSettings = new InheritedSettingsRepair(server, cluster);
         this.timelines = new TimelineComparison(server, cluster, replicationSettings, upstreams, lineage);
         this.attachment = new UpstreamAttachment(server, cluster, replicationSettings, upstreams);
-        this.inspection = new StandbyInspection(server, attachment, trials);
+        this.inspection = new StandbyInspection(server, attachment, attempts);
         this.procedure = new RejoinProcedure(
                 server,
                 cluster,
                 new RejoinProcedure.Steps(
                         replicationSettings, timelines, attachment, inspection, rebuild, this::startOnce),
-                trials,
+                attempts,
                 report);
     }
 
     /// Called when the server streams on the timeline of the view's primary, or is itself primary.
-    public void arrived() {
-        trials.arrived();
-        Observation seen = server.observer().last();
-        String standby = upstreamOf(seen, cluster.decisions().log().view())
+    public void healthy() {
+        attempts.succeeded();
+        Observation observation = server.observer().last();
+        String standby = upstreamOf(observation, cluster.decisions().log().view())
                 .map(upstream -> "Rejoined as a standby of " + name(upstream))
                 .orElse("Rejoined as a standby");
-        report.arrived(seen.runsAs(Role.PRIMARY) ? "Promoted before the rejoin completed" : standby);
+        report.healthy(observation.runsAs(Role.PRIMARY) ? "Promoted before the rejoin completed" : standby);
     }
 
     /// Returns how long a starting server has been waiting for WAL that is not available locally.
-    public long waitsAtStartMillis() {
-        return attachment.waitsAtStartMillis();
+    public long startupWaitMillis() {
+        return attachment.startupWaitMillis();
     }
 
     /// The server is neither streaming nor primary.
@@ -97,13 +97,13 @@ public final class StandbyMoves {
     }
 
     /// A requested clone is reported only when its server streams or fails to start.
-    public boolean hasUntoldClone() {
+    public boolean hasUnreportedClone() {
         return report.hasPendingClone();
     }
 
     /// Called when an operator requests a rejoin or a clone.
-    public void askedAnew(RequestId request) {
-        trials.askedAnew(request);
+    public void requested(RequestId request) {
+        attempts.requested(request);
     }
 
     /// Called once, before the agent's first move.
@@ -119,7 +119,7 @@ public final class StandbyMoves {
         boolean inDoubt = source instanceof Move.From
                 && lineage.isInDoubt(
                         cluster.decisions().log().view(), server.directory().highestTimeline());
-        MoveResult started = startOnce(inDoubt ? new Move.Nobody() : source);
+        MoveResult started = startOnce(inDoubt ? new Move.NoUpstream() : source);
         Optional<StandbyDiagnosis.Lost> unusable =
                 started instanceof MoveResult.Failed failed ? inspection.unusable(failed) : Optional.empty();
         if (unusable.isEmpty() || !(source instanceof Move.From(NodeId upstream))) {
@@ -133,7 +133,7 @@ public final class StandbyMoves {
                         .map(order -> order.how().cloneAllowed())
                         .orElse(true);
         try {
-            return procedure.carryOut(unusable.get(), new Move.Rejoin(upstream, allowed), scope);
+            return procedure.applyRemedy(unusable.get(), new Move.Rejoin(upstream, allowed), scope);
         } catch (SQLException | IOException e) {
             return MoveResult.failed("cannot clone from " + name(upstream) + ": " + ServerContext.oneLine(e));
         }
@@ -141,21 +141,21 @@ public final class StandbyMoves {
 
     private MoveResult startOnce(Move.Source source) {
         try {
-            Optional<String> wrong = inheritedSettings.beforeStart();
-            if (wrong.isPresent()) {
-                return MoveResult.failed(wrong.get());
+            Optional<String> problem = inheritedSettings.beforeStart();
+            if (problem.isPresent()) {
+                return MoveResult.failed(problem.get());
             }
-            server.postgres().configure(replicationSettings.always());
+            server.postgres().configure(replicationSettings.required());
             switch (source) {
                 case Move.AsConfigured _ -> {}
-                case Move.Nobody _ -> server.postgres().configure(ReplicationSettings.followingNobody());
+                case Move.NoUpstream _ -> server.postgres().configure(ReplicationSettings.withoutUpstream());
                 case Move.From(NodeId upstream) ->
-                    server.postgres().configure(replicationSettings.following(conninfo(upstream)));
+                    server.postgres().configure(replicationSettings.toFollow(conninfo(upstream)));
             }
-            Postgres.Outcome started = server.postgres().start(START);
-            server.observer().look();
-            cluster.heartbeats().beat();
-            return started.done() ? MoveResult.DONE : MoveResult.failed(started.words());
+            Postgres.Outcome started = server.postgres().start(START_TIMEOUT);
+            server.observer().observe();
+            cluster.heartbeats().publish();
+            return started.done() ? MoveResult.DONE : MoveResult.failed(started.message());
         } catch (SQLException | IOException e) {
             return MoveResult.failed(ServerContext.oneLine(e));
         }
@@ -166,28 +166,28 @@ public final class StandbyMoves {
             Optional<TimelineComparison.Plan> plan =
                     timelines.plan(new TimelineComparison.Target(move.upstream(), true), scope);
             if (plan.isEmpty()) {
-                return MoveResult.GAVE_WAY;
+                return MoveResult.PREEMPTED;
             }
             boolean allowed = server.config().server().replication().cloneAllowed();
             Move.Rejoin rejoin = new Move.Rejoin(move.upstream(), allowed);
-            if (!plan.get().fits()) {
-                return procedure.comeBack(rejoin, scope);
+            if (!plan.get().isCompatible()) {
+                return procedure.rejoin(rejoin, scope);
             }
-            if (!plan.get().isDirect() && attachment.missing(plan.get(), scope).isPresent()) {
-                return procedure.comeBack(rejoin, plan.get(), scope);
+            if (!plan.get().isDirect() && attachment.missingWal(plan.get(), scope).isPresent()) {
+                return procedure.rejoin(rejoin, plan.get(), scope);
             }
-            Term before = cluster.durable().standing().term();
+            Term previousTerm = cluster.durable().current().term();
             MoveResult attached = attachment.attach(plan.get(), scope);
             if (attached instanceof MoveResult.Done) {
-                trials.arrived();
-                announceFollow(move.upstream(), before);
+                attempts.succeeded();
+                emitFollowEvent(move.upstream(), previousTerm);
             }
             return attached instanceof MoveResult.Failed
-                    ? procedure.afterAll(rejoin, plan.get(), attached, scope)
+                    ? procedure.diagnoseFailedAttach(rejoin, plan.get(), attached, scope)
                     : attached;
         } catch (SQLException | IOException e) {
-            return isTurnedAway(server.observer().last())
-                    ? followUnasked(move.upstream())
+            return rejectsAgent(server.observer().last())
+                    ? followWithoutSession(move.upstream())
                     : MoveResult.failed(ServerContext.oneLine(e));
         }
     }
@@ -195,49 +195,49 @@ public final class StandbyMoves {
     /// Changes the upstream of a server that rejects the agent's connections, for example because the role was
     /// locked before the failover. A fix on the new primary can only reach it through streaming. This is safe for
     /// diverged WAL, where the receiver just gets an error, but not if the timeline number was reused (rule R4).
-    private MoveResult followUnasked(NodeId upstream) {
+    private MoveResult followWithoutSession(NodeId upstream) {
         if (lineage.isInDoubt(
                 cluster.decisions().log().view(), server.directory().highestTimeline())) {
             return MoveResult.failed(
                     "this server rejects the agent's connections, and its timeline may have diverged from that of " + name(upstream));
         }
         try {
-            server.directory().autoConf().set(replicationSettings.following(conninfo(upstream)));
-            Postgres.Outcome heard = server.postgres().reload();
-            return heard.done() ? MoveResult.DONE : MoveResult.failed(heard.words());
+            server.directory().autoConf().set(replicationSettings.toFollow(conninfo(upstream)));
+            Postgres.Outcome reloaded = server.postgres().reload();
+            return reloaded.done() ? MoveResult.DONE : MoveResult.failed(reloaded.message());
         } catch (IOException e) {
             return MoveResult.failed(ServerContext.oneLine(e));
         }
     }
 
-    private static boolean isTurnedAway(Observation seen) {
-        return seen.state() == ServerState.RUNNING && seen.status() == null;
+    private static boolean rejectsAgent(Observation observation) {
+        return observation.state() == ServerState.RUNNING && observation.status() == null;
     }
 
     public MoveResult rejoin(Move.Rejoin move, MoveScope scope) {
         try {
-            return procedure.comeBack(move, scope);
+            return procedure.rejoin(move, scope);
         } catch (SQLException | IOException e) {
             return MoveResult.failed(ServerContext.oneLine(e));
         }
     }
 
     public MoveResult copy(Move.Clone move) {
-        long left = Remedies.pauseMillis(trials.tried(), trials.millisSinceClone());
-        if (left > 0) {
+        long backoffMillis = RepairPolicy.backoffMillis(attempts.tried(), attempts.millisSinceClone());
+        if (backoffMillis > 0) {
             return MoveResult.failed(
-                    "waiting before the next base backup, after " + trials.tried().clones() + " failed" + trials.lastFailure());
+                    "waiting before the next base backup, after " + attempts.tried().clones() + " failed" + attempts.lastFailure());
         }
         try {
             Conninfo source = conninfo(move.upstream());
-            Postgres.Outcome taken = rebuild.backup(source, move.options(), RejoinRecord.Rebuild.NONE);
-            if (!taken.done()) {
-                return MoveResult.failed(taken.words());
+            Postgres.Outcome copied = rebuild.backup(source, move.options(), RejoinRecord.Rebuild.NONE);
+            if (!copied.done()) {
+                return MoveResult.failed(copied.message());
             }
             if (move.request() != null) {
                 server.state().cloned(move.request());
             }
-            report.cloned("Cloned from " + name(move.upstream()) + ": " + taken.words());
+            report.cloned("Cloned from " + name(move.upstream()) + ": " + copied.message());
             return MoveResult.DONE;
         } catch (SQLException | IOException e) {
             return MoveResult.failed(ServerContext.oneLine(e));
@@ -246,17 +246,17 @@ public final class StandbyMoves {
 
     /// The event is a failover follow only if the node was a member before the failover. `previousTerm` is the term
     /// it had adopted until then.
-    private void announceFollow(NodeId upstream, Term before) {
+    private void emitFollowEvent(NodeId upstream, Term previousTerm) {
         ClusterView view = cluster.decisions().log().view();
         boolean failedOver = view.policy()
                 .failedOver()
                 .filter(last -> last.term().equals(view.term()))
                 .isPresent();
-        boolean wasThere = before.isAbove(Term.NONE) && view.term().isAbove(before);
-        EventKind kind = view.isPrimary(upstream) && failedOver && wasThere
+        boolean wasMember = previousTerm.isAbove(Term.NONE) && view.term().isAbove(previousTerm);
+        EventKind kind = view.isPrimary(upstream) && failedOver && wasMember
                 ? EventKind.FAILOVER_FOLLOW
                 : EventKind.STANDBY_FOLLOW;
-        cluster.events().announce(kind, Events.Said.well("Streaming from " + name(upstream), facts(view, upstream)));
+        cluster.events().emit(kind, Events.Content.succeeded("Streaming from " + name(upstream), facts(view, upstream)));
     }
 
     private static Map<String, String> facts(ClusterView view, NodeId upstream) {
@@ -269,7 +269,7 @@ public final class StandbyMoves {
     }
 
     private Conninfo conninfo(NodeId node) throws IOException {
-        return replicationSettings.known(cluster.decisions().log().view(), node);
+        return replicationSettings.conninfoOf(cluster.decisions().log().view(), node);
     }
 
     private String name(NodeId node) {
@@ -277,20 +277,20 @@ public final class StandbyMoves {
     }
 
     /// Returns the configured upstream, even if the server rejects the agent's connections.
-    public Optional<NodeId> upstreamOf(Observation seen) {
+    public Optional<NodeId> upstreamOf(Observation observation) {
         ClusterView view = cluster.decisions().log().view();
-        return isTurnedAway(seen)
+        return rejectsAgent(observation)
                 ? server.directory()
                         .autoConf()
                         .get("primary_conninfo")
                         .flatMap(conninfo -> UpstreamNode.nodeOf(conninfo, view))
-                : upstreamOf(seen, view);
+                : upstreamOf(observation, view);
     }
 
     /// Returns the member of the view that the server is configured to stream from.
-    public static Optional<NodeId> upstreamOf(Observation seen, ClusterView view) {
-        return seen.status() == null
+    public static Optional<NodeId> upstreamOf(Observation observation, ClusterView view) {
+        return observation.status() == null
                 ? Optional.empty()
-                : UpstreamNode.nodeOf(seen.status().receiver().primaryConninfo(), view);
+                : UpstreamNode.nodeOf(observation.status().receiver().primaryConninfo(), view);
     }
 }

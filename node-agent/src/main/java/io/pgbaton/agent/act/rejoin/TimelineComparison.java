@@ -28,7 +28,7 @@ final class TimelineComparison {
     private final ReplicationSettings replicationSettings;
     private final UpstreamQuery upstreams;
     private final LineageTracker lineage;
-    private final WalComparison logs;
+    private final WalComparison walComparison;
 
     TimelineComparison(
             ServerContext server,
@@ -41,7 +41,7 @@ final class TimelineComparison {
         this.replicationSettings = replicationSettings;
         this.upstreams = upstreams;
         this.lineage = lineage;
-        this.logs = new WalComparison(Sessions.of(server.config()), server.directory());
+        this.walComparison = new WalComparison(Sessions.of(server.config()), server.directory());
     }
 
     /// The result of the comparison.
@@ -53,12 +53,12 @@ final class TimelineComparison {
     record Plan(
             NodeId upstream,
             NodeId source,
-            Course course,
-            Optional<ClusterView.Opened> taken,
+            Positions positions,
+            Optional<ClusterView.Opened> reusedTimeline,
             Optional<TimelineHistory.Divergence> divergence) {
 
-        boolean fits() {
-            return taken.isEmpty() && divergence.isEmpty();
+        boolean isCompatible() {
+            return reusedTimeline.isEmpty() && divergence.isEmpty();
         }
 
         /// Whether the upstream is the primary. Another standby may not have switched timelines yet, or may lack
@@ -67,12 +67,12 @@ final class TimelineComparison {
             return upstream.equals(source);
         }
 
-        Plan by(NodeId another) {
-            return new Plan(another, source, course, taken, divergence);
+        Plan withUpstream(NodeId newUpstream) {
+            return new Plan(newUpstream, source, positions, reusedTimeline, divergence);
         }
     }
 
-    record Course(Timeline timeline, FreezeAnswer.Position own) {}
+    record Positions(Timeline timeline, FreezeAnswer.Position local) {}
 
     /// The node to stream from, and whether the agent's record of the local timelines is sufficient (see
     /// [Lineage#kinship]).
@@ -82,44 +82,44 @@ final class TimelineComparison {
     Optional<Plan> plan(Target target, MoveScope scope) throws SQLException, IOException {
         ClusterView view = cluster.decisions().log().view();
         NodeId source = view.primary().orElse(target.upstream());
-        var address = replicationSettings.forStreaming(replicationSettings.known(view, source));
-        Optional<UpstreamQuery.Identity> identity = scope.ask(() -> upstreams.identify(address));
+        var address = replicationSettings.forStreaming(replicationSettings.conninfoOf(view, source));
+        Optional<UpstreamQuery.Identity> identity = scope.call(() -> upstreams.identify(address));
         if (identity.isEmpty()) {
             return Optional.empty();
         }
-        TimelineHistory theirs = identity.get().history();
-        FreezeAnswer.Position own = position(view, source, identity.get());
-        Optional<Lineage.Kinship> kinship = kinship(target, own, theirs, scope);
-        return kinship.map(told -> new Plan(
+        TimelineHistory remote = identity.get().history();
+        FreezeAnswer.Position local = position(view, source, identity.get());
+        Optional<Lineage.Comparison> relation = relation(target, local, remote, scope);
+        return relation.map(result -> new Plan(
                 target.upstream(),
                 source,
-                new Course(theirs.current(), own),
-                told instanceof Lineage.Kinship.Other(var opened) ? Optional.of(opened) : Optional.empty(),
-                theirs.divergence(own.timeline(), own.furthest())));
+                new Positions(remote.current(), local),
+                result instanceof Lineage.Comparison.Different(var opened) ? Optional.of(opened) : Optional.empty(),
+                remote.divergence(local.timeline(), local.furthest())));
     }
 
-    private FreezeAnswer.Position position(ClusterView view, NodeId source, UpstreamQuery.Identity theirs)
+    private FreezeAnswer.Position position(ClusterView view, NodeId source, UpstreamQuery.Identity remote)
             throws IOException {
-        Observation seen = server.observer().look();
-        if (seen.systemId() != null && !seen.systemId().equals(theirs.systemId())) {
-            throw new IOException(view.nameOf(source) + " has system identifier " + theirs.systemId()
-                    + ", but the local data directory has " + seen.systemId());
+        Observation observation = server.observer().observe();
+        if (observation.systemId() != null && !observation.systemId().equals(remote.systemId())) {
+            throw new IOException(view.nameOf(source) + " has system identifier " + remote.systemId()
+                    + ", but the local data directory has " + observation.systemId());
         }
-        return ElectionResponder.position(seen).orElseThrow(() -> new IOException("the local server is not responding"));
+        return ElectionResponder.position(observation).orElseThrow(() -> new IOException("the local server is not responding"));
     }
 
-    private Optional<Lineage.Kinship> kinship(
-            Target target, FreezeAnswer.Position own, TimelineHistory theirs, MoveScope scope)
+    private Optional<Lineage.Comparison> relation(
+            Target target, FreezeAnswer.Position local, TimelineHistory remote, MoveScope scope)
             throws SQLException, IOException {
         ClusterView view = cluster.decisions().log().view();
-        lineage.settle(own.timeline());
-        TimelineHistory ours = server.directory().history(own.timeline());
-        Lineage.Kinship kinship = lineage.kinship(view, ours, theirs, target.trusting());
-        if (!(kinship instanceof Lineage.Kinship.Untold untold)) {
-            return Optional.of(kinship);
+        lineage.settle(local.timeline());
+        TimelineHistory localHistory = server.directory().history(local.timeline());
+        Lineage.Comparison relation = lineage.compare(view, localHistory, remote, target.trusting());
+        if (!(relation instanceof Lineage.Comparison.Undetermined undetermined)) {
+            return Optional.of(relation);
         }
-        var source = replicationSettings.known(view, view.primary().orElse(target.upstream()));
-        return scope.ask(() -> logs.same(source, theirs, own.timeline(), own.furthest()))
-                .map(same -> untold.told(same.orElse(!untold.strange())));
+        var source = replicationSettings.conninfoOf(view, view.primary().orElse(target.upstream()));
+        return scope.call(() -> walComparison.matches(source, remote, local.timeline(), local.furthest()))
+                .map(same -> undetermined.resolve(same.orElse(!undetermined.unexplained())));
     }
 }

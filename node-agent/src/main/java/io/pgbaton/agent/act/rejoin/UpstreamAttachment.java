@@ -42,10 +42,10 @@ final class UpstreamAttachment {
     private final ClusterContext cluster;
     private final ReplicationSettings replicationSettings;
     private final UpstreamQuery upstreams;
-    private final WalAvailability supply;
+    private final WalAvailability walAvailability;
     private final StartupProcess startup;
     private final InheritedSettings files;
-    private WalAvailability.@Nullable Need awaited;
+    private WalAvailability.@Nullable Position awaitedWal;
     private long awaitedSince;
 
     UpstreamAttachment(
@@ -57,7 +57,7 @@ final class UpstreamAttachment {
         this.cluster = cluster;
         this.replicationSettings = replicationSettings;
         this.upstreams = upstreams;
-        this.supply = new WalAvailability(
+        this.walAvailability = new WalAvailability(
                 new Sessions(server.config().server().replication().passfile()));
         PostgresPrograms programs = LocalPostgres.programs(server.config());
         this.startup = new StartupProcess(server.directory(), programs);
@@ -67,151 +67,151 @@ final class UpstreamAttachment {
     MoveResult attach(TimelineComparison.Plan plan, MoveScope scope) throws SQLException, IOException {
         Conninfo upstream = conninfo(plan.upstream());
         if (server.config().server().replication().slots()
-                && scope.ask(() -> upstreams.createSlot(upstream, replicationSettings.slot()))
+                && scope.call(() -> upstreams.createSlot(upstream, replicationSettings.slot()))
                         .isEmpty()) {
-            return MoveResult.GAVE_WAY;
+            return MoveResult.PREEMPTED;
         }
-        server.postgres().configure(replicationSettings.following(upstream));
-        return until(
-                plan.isDirect() ? Optional.of(plan.course().timeline()) : Optional.empty(),
+        server.postgres().configure(replicationSettings.toFollow(upstream));
+        return awaitStreaming(
+                plan.isDirect() ? Optional.of(plan.positions().timeline()) : Optional.empty(),
                 upstream,
                 scope,
-                server.patience().follow());
+                server.timeouts().follow());
     }
 
     /// Like [#attach], for a server that does not accept connections yet. Writes the configuration file directly.
     MoveResult attachAtStart(NodeId node, MoveScope scope) throws SQLException, IOException {
         Conninfo upstream = conninfo(node);
         if (server.config().server().replication().slots()
-                && scope.ask(() -> upstreams.createSlot(upstream, replicationSettings.slot()))
+                && scope.call(() -> upstreams.createSlot(upstream, replicationSettings.slot()))
                         .isEmpty()) {
-            return MoveResult.GAVE_WAY;
+            return MoveResult.PREEMPTED;
         }
-        server.directory().autoConf().set(replicationSettings.following(upstream));
+        server.directory().autoConf().set(replicationSettings.toFollow(upstream));
         Postgres.Outcome read = server.postgres().reload();
         return read.done()
-                ? until(Optional.empty(), upstream, scope, server.patience().rejoin())
-                : MoveResult.failed(read.words());
+                ? awaitStreaming(Optional.empty(), upstream, scope, server.timeouts().rejoin())
+                : MoveResult.failed(read.message());
     }
 
     /// Waits until the server streams from `upstream`. An empty `timeline` accepts any timeline.
-    MoveResult until(Optional<Timeline> timeline, Conninfo upstream, MoveScope scope, Duration patience) {
-        Optional<Lsn> before = replayed(server.observer().look());
+    MoveResult awaitStreaming(Optional<Timeline> timeline, Conninfo upstream, MoveScope scope, Duration timeout) {
+        Optional<Lsn> before = replayed(server.observer().observe());
         boolean attached = Pause.until(
-                () -> scope.isOver() || receives(server.observer().look(), upstream, timeline), patience, 20);
-        if (scope.isOver()) {
-            return MoveResult.GAVE_WAY;
+                () -> scope.isCancelled() || isReceivingFrom(server.observer().observe(), upstream, timeline), timeout, 20);
+        if (scope.isCancelled()) {
+            return MoveResult.PREEMPTED;
         }
         if (!attached) {
-            boolean getsOn = !replayed(server.observer().last()).equals(before);
-            return MoveResult.failed("streaming did not start within " + patience.toSeconds() + " s"
-                    + (getsOn ? ", although WAL replay is progressing" : ""));
+            boolean progressing = !replayed(server.observer().last()).equals(before);
+            return MoveResult.failed("streaming did not start within " + timeout.toSeconds() + " s"
+                    + (progressing ? ", although WAL replay is progressing" : ""));
         }
         ClusterView view = cluster.decisions().log().view();
         cluster.durable().change(standing -> standing.adopt(view.term(), view.version()));
-        cluster.heartbeats().beat();
+        cluster.heartbeats().publish();
         return MoveResult.DONE;
     }
 
-    private static boolean receives(Observation seen, Conninfo upstream, Optional<Timeline> timeline) {
-        ServerStatus status = seen.status();
-        return seen.streams()
+    private static boolean isReceivingFrom(Observation observation, Conninfo upstream, Optional<Timeline> timeline) {
+        ServerStatus status = observation.status();
+        return observation.streams()
                 && status != null
-                && status.receiver().comesFrom(upstream)
+                && status.receiver().isConnectedTo(upstream)
                 && timeline.filter(wanted -> !wanted.equals(status.wal().timeline()))
                         .isEmpty();
     }
 
-    private static Optional<Lsn> replayed(Observation seen) {
-        return ElectionResponder.position(seen).map(position -> position.replayed());
+    private static Optional<Lsn> replayed(Observation observation) {
+        return ElectionResponder.position(observation).map(position -> position.replayed());
     }
 
     /// Checks, before attaching, whether the upstream has the WAL that follows the local WAL. Reports nothing if an
     /// archive may have it.
-    Optional<StandbyDiagnosis> missing(TimelineComparison.Plan plan, MoveScope scope) throws SQLException, IOException {
-        FreezeAnswer.Position own = plan.course().own();
+    Optional<StandbyDiagnosis> missingWal(TimelineComparison.Plan plan, MoveScope scope) throws SQLException, IOException {
+        FreezeAnswer.Position position = plan.positions().local();
         return plan.isDirect() && usesArchive()
                 ? Optional.empty()
-                : missing(plan.upstream(), own, own.furthest(), scope)
+                : missingWal(plan.upstream(), position, position.furthest(), scope)
                         .filter(found -> !(found instanceof StandbyDiagnosis.InArchive));
     }
 
     /// Checks, after a failed attach, whether the upstream has the WAL at the replay position. Reports nothing
     /// while replay is progressing.
-    Optional<StandbyDiagnosis> missingNow(TimelineComparison.Plan plan, MoveScope scope)
+    Optional<StandbyDiagnosis> missingWalAfterAttempt(TimelineComparison.Plan plan, MoveScope scope)
             throws SQLException, IOException {
-        Observation seen = server.observer().look();
-        Optional<FreezeAnswer.Position> at = ElectionResponder.position(seen);
-        if (at.isEmpty() || seen.isDelayed() || isPaused()) {
+        Observation observation = server.observer().observe();
+        Optional<FreezeAnswer.Position> at = ElectionResponder.position(observation);
+        if (at.isEmpty() || observation.isDelayed() || isPaused()) {
             return Optional.empty();
         }
-        Duration watched = Duration.ofSeconds(usesArchive() ? 5 : 1);
-        boolean getsOn = Pause.until(
-                () -> !ElectionResponder.position(server.observer().look()).equals(at), watched, 50);
-        return getsOn
+        Duration observationPeriod = Duration.ofSeconds(usesArchive() ? 5 : 1);
+        boolean progressing = Pause.until(
+                () -> !ElectionResponder.position(server.observer().observe()).equals(at), observationPeriod, 50);
+        return progressing
                 ? Optional.empty()
-                : missing(plan.upstream(), at.get(), at.get().replayed(), scope);
+                : missingWal(plan.upstream(), at.get(), at.get().replayed(), scope);
     }
 
     /// The same check for a server that does not accept connections because recovery is waiting for missing WAL.
     /// Without an upstream, that WAL can only come from an archive.
-    Optional<StandbyDiagnosis> missingAtStart(NodeId upstream, MoveScope scope) throws SQLException, IOException {
-        Optional<WalAvailability.Need> need = startup.need();
+    Optional<StandbyDiagnosis> missingWalAtStartup(NodeId upstream, MoveScope scope) throws SQLException, IOException {
+        Optional<WalAvailability.Position> need = startup.neededPosition();
         if (need.isEmpty()) {
             return Optional.empty();
         }
-        boolean alone =
+        boolean noUpstream =
                 server.directory().autoConf().get("primary_conninfo").orElse("").isEmpty();
-        return alone
+        return noUpstream
                 ? Optional.of(lost(need.get(), "recovery needs WAL from " + need.get() + " onward, which is not available"))
-                : missing(upstream, need.get(), scope);
+                : missingWal(upstream, need.get(), scope);
     }
 
     /// Returns how long recovery has been waiting for missing WAL.
-    long waitsAtStartMillis() {
-        return startup.waitsMillis();
+    long startupWaitMillis() {
+        return startup.waitingMillis();
     }
 
     /// Rounds down to the start of the segment, because a WAL receiver requests whole segments.
-    private Optional<StandbyDiagnosis> missing(NodeId upstream, FreezeAnswer.Position own, Lsn from, MoveScope scope)
+    private Optional<StandbyDiagnosis> missingWal(NodeId upstream, FreezeAnswer.Position position, Lsn from, MoveScope scope)
             throws SQLException, IOException {
-        WalFiles files = WalFiles.of(server.directory(), own.timeline());
-        return missing(
+        WalFiles files = WalFiles.of(server.directory(), position.timeline());
+        return missingWal(
                 upstream,
-                new WalAvailability.Need(own.timeline(), new Lsn(from.bytes() - files.offsetOf(from))),
+                new WalAvailability.Position(position.timeline(), new Lsn(from.bytes() - files.offsetOf(from))),
                 scope);
     }
 
-    private Optional<StandbyDiagnosis> missing(NodeId upstream, WalAvailability.Need need, MoveScope scope)
+    private Optional<StandbyDiagnosis> missingWal(NodeId upstream, WalAvailability.Position need, MoveScope scope)
             throws SQLException, IOException {
         ClusterView view = cluster.decisions().log().view();
-        Optional<String> lacks = lacks(upstream, need, scope);
-        if (lacks.isEmpty()) {
+        Optional<String> whyUnavailable = whyUnavailable(upstream, need, scope);
+        if (whyUnavailable.isEmpty()) {
             return Optional.empty();
         }
-        String why = view.nameOf(upstream) + " has already removed the WAL from " + need + " onward: " + lacks.get();
+        String reason = view.nameOf(upstream) + " has already removed the WAL from " + need + " onward: " + whyUnavailable.get();
         // A standby that was itself cloned has no WAL from before its clone.
         Optional<NodeId> primary = view.primary().filter(node -> !node.equals(upstream));
-        return primary.isPresent() && lacks(primary.get(), need, scope).isEmpty()
-                ? Optional.of(new StandbyDiagnosis.AtPrimary(primary.get(), why))
-                : Optional.of(lost(need, why));
+        return primary.isPresent() && whyUnavailable(primary.get(), need, scope).isEmpty()
+                ? Optional.of(new StandbyDiagnosis.OnlyOnPrimary(primary.get(), reason))
+                : Optional.of(lost(need, reason));
     }
 
     /// Also returns empty if `scope` is canceled.
-    private Optional<String> lacks(NodeId node, WalAvailability.Need need, MoveScope scope)
+    private Optional<String> whyUnavailable(NodeId node, WalAvailability.Position need, MoveScope scope)
             throws SQLException, IOException {
         Conninfo streaming = replicationSettings.forBackup(conninfo(node));
-        return scope.ask(() -> supply.lacks(streaming, need)).flatMap(lacks -> lacks);
+        return scope.call(() -> walAvailability.unavailableReason(streaming, need)).flatMap(whyUnavailable -> whyUnavailable);
     }
 
     /// If an archive is configured, its grace period starts when this WAL is first found to be missing.
-    private StandbyDiagnosis lost(WalAvailability.Need need, String why) {
-        StandbyDiagnosis.Lost lost = new StandbyDiagnosis.Lost("log gone at " + need, why);
+    private StandbyDiagnosis lost(WalAvailability.Position need, String reason) {
+        StandbyDiagnosis.Lost lost = new StandbyDiagnosis.Lost("log gone at " + need, reason);
         if (!usesArchive()) {
             return lost;
         }
-        if (!need.equals(awaited)) {
-            awaited = need;
+        if (!need.equals(awaitedWal)) {
+            awaitedWal = need;
             awaitedSince = System.nanoTime();
         }
         return new StandbyDiagnosis.InArchive(lost, (System.nanoTime() - awaitedSince) / 1_000_000);
@@ -221,18 +221,18 @@ final class UpstreamAttachment {
     private boolean usesArchive() {
         return server.observer().last().status() == null
                 ? !files.configured("restore_command").isBlank()
-                : says("SELECT pg_catalog.current_setting('restore_command') <> ''");
+                : queryBoolean("SELECT pg_catalog.current_setting('restore_command') <> ''");
     }
 
     private boolean isPaused() {
-        return says("SELECT pg_catalog.pg_is_in_recovery() AND pg_catalog.pg_is_wal_replay_paused()");
+        return queryBoolean("SELECT pg_catalog.pg_is_in_recovery() AND pg_catalog.pg_is_wal_replay_paused()");
     }
 
-    private boolean says(String question) {
+    private boolean queryBoolean(String sql) {
         try (Connection connection =
                         server.postgres().connect(server.config().timing().hang());
                 Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(question)) {
+                ResultSet row = statement.executeQuery(sql)) {
             return row.next() && row.getBoolean(1);
         } catch (SQLException e) {
             // If in doubt, answer so that the data directory is not replaced.
@@ -241,6 +241,6 @@ final class UpstreamAttachment {
     }
 
     private Conninfo conninfo(NodeId node) throws IOException {
-        return replicationSettings.known(cluster.decisions().log().view(), node);
+        return replicationSettings.conninfoOf(cluster.decisions().log().view(), node);
     }
 }

@@ -18,38 +18,38 @@ public final class ArchiveCatchUp {
     private static final Logger LOG = LoggerFactory.getLogger(ArchiveCatchUp.class);
 
     /// How long replay may stall before the standby is considered detached.
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration STALL_TIMEOUT = Duration.ofSeconds(60);
 
     private final ServerContext server;
     private @Nullable Lsn replayed;
-    private long advanced = System.nanoTime();
+    private long lastProgressNanos = System.nanoTime();
 
     public ArchiveCatchUp(ServerContext server) {
         this.server = server;
     }
 
     /// Returns whether the server is catching up from the archive and making progress.
-    public boolean goesOn(Observation seen) {
-        if (!server.state().catchesUp() || seen.status() == null) {
+    public boolean isProgressing(Observation observation) {
+        if (!server.state().catchesUp() || observation.status() == null) {
             return false;
         }
         long now = System.nanoTime();
-        Lsn reached = seen.status().wal().replayed();
+        Lsn reached = observation.status().wal().replayed();
         if (reached != null && (replayed == null || reached.compareTo(replayed) > 0)) {
             replayed = reached;
-            advanced = now;
+            lastProgressNanos = now;
         }
-        return now - advanced < PATIENCE.toNanos();
+        return now - lastProgressNanos < STALL_TIMEOUT.toNanos();
     }
 
     /// Removes `restore_command` once the server streams or has become primary.
-    public void keep(Observation seen) {
-        if (!server.state().catchesUp() || !(seen.streams() || seen.runsAs(Role.PRIMARY))) {
+    public void finishIfStreaming(Observation observation) {
+        if (!server.state().catchesUp() || !(observation.streams() || observation.runsAs(Role.PRIMARY))) {
             return;
         }
         try {
-            server.postgres().forget("restore_command");
-            server.state().caughtUp();
+            server.postgres().reset("restore_command");
+            server.state().markCaughtUp();
             replayed = null;
             LOG.info("Caught up; removed the restore_command that fetched WAL from the backup archive");
         } catch (SQLException | IOException e) {

@@ -24,61 +24,61 @@ import org.slf4j.LoggerFactory;
 public final class CertificateReload implements Runnable {
 
     private static final Logger LOG = LoggerFactory.getLogger(CertificateReload.class);
-    private static final long LOOK_MILLIS = 1_000;
-    private static final long AFTER_FAILURE_MILLIS = 60_000;
+    private static final long POLL_MILLIS = 1_000;
+    private static final long RETRY_MILLIS = 60_000;
 
     private final ServerContext server;
     private final LiveCredentials credentials;
-    private final Path note;
+    private final Path loadedRecord;
 
     public CertificateReload(ServerContext server, LiveCredentials credentials) {
         this.server = server;
         this.credentials = credentials;
-        this.note = server.state().path().resolve("certificates");
+        this.loadedRecord = server.state().path().resolve("certificates");
     }
 
     @Override
     public void run() {
-        String told = noted();
+        String loaded = readLoaded();
         while (!Thread.currentThread().isInterrupted()) {
-            String now = signatures(credentials.current());
+            String current = signatures(credentials.current());
             // Reload with a signal: a server with an expired certificate may reject all connections.
-            if (!now.equals(told) && server.observer().last().state() == ServerState.RUNNING) {
-                Postgres.Outcome heard = server.postgres().reload();
-                if (heard.done()) {
-                    told = now;
-                    note(now);
+            if (!current.equals(loaded) && server.observer().last().state() == ServerState.RUNNING) {
+                Postgres.Outcome reloaded = server.postgres().reload();
+                if (reloaded.done()) {
+                    loaded = current;
+                    loadedRecord(current);
                 } else {
-                    LOG.warn("Failed to reload PostgreSQL after a certificate change; it still uses the previous certificates. Will retry: {}", heard.words());
-                    Pause.millis(AFTER_FAILURE_MILLIS);
+                    LOG.warn("Failed to reload PostgreSQL after a certificate change; it still uses the previous certificates. Will retry: {}", reloaded.message());
+                    Pause.millis(RETRY_MILLIS);
                 }
             }
-            Pause.millis(LOOK_MILLIS);
+            Pause.millis(POLL_MILLIS);
         }
     }
 
     /// A signature covers the entire content of its certificate or CRL.
-    private static String signatures(Credentials now) {
+    private static String signatures(Credentials current) {
         return Stream.of(
-                        now.tls().chain().stream().map(X509Certificate::getSignature),
-                        now.trusted().authorities().stream().map(X509Certificate::getSignature),
-                        now.trusted().revocations().stream().map(X509CRL::getSignature))
+                        current.tls().chain().stream().map(X509Certificate::getSignature),
+                        current.trusted().authorities().stream().map(X509Certificate::getSignature),
+                        current.trusted().revocations().stream().map(X509CRL::getSignature))
                 .flatMap(some -> some)
                 .map(HexFormat.of()::formatHex)
                 .collect(Collectors.joining("\n", "", "\n"));
     }
 
-    private String noted() {
+    private String readLoaded() {
         try {
-            return Files.readString(note);
+            return Files.readString(loadedRecord);
         } catch (IOException e) {
             return "";
         }
     }
 
-    private void note(String told) {
+    private void loadedRecord(String loaded) {
         try {
-            DurableFiles.replace(note, told);
+            DurableFiles.replace(loadedRecord, loaded);
         } catch (IOException e) {
             LOG.debug("Failed to record the loaded certificates, so the next agent start reloads PostgreSQL again: {}", ServerContext.oneLine(e));
         }

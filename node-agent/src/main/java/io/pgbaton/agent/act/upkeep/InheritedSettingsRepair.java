@@ -3,7 +3,7 @@ package io.pgbaton.agent.act.upkeep;
 import io.pgbaton.agent.act.context.ClusterContext;
 import io.pgbaton.agent.act.context.ServerContext;
 import io.pgbaton.agent.inherited.InheritedSettings;
-import io.pgbaton.agent.inherited.OverruledSetting;
+import io.pgbaton.agent.inherited.SettingOverride;
 import io.pgbaton.agent.postgres.LocalPostgres;
 import io.pgbaton.agent.report.Events;
 import io.pgbaton.contracts.EventKind;
@@ -27,78 +27,78 @@ import org.slf4j.LoggerFactory;
 public final class InheritedSettingsRepair {
 
     private static final Logger LOG = LoggerFactory.getLogger(InheritedSettingsRepair.class);
-    private static final long AGAIN_NANOS = Duration.ofSeconds(30).toNanos();
+    private static final long RETRY_NANOS = Duration.ofSeconds(30).toNanos();
 
     private final ServerContext server;
     private final ClusterContext cluster;
-    private final InheritedSettings overruling;
-    private @Nullable FileTime lookedAt;
+    private final InheritedSettings inherited;
+    private @Nullable FileTime lastChecked;
     private long failedAt;
-    private String failure = "";
+    private String lastFailure = "";
 
     public InheritedSettingsRepair(ServerContext server, ClusterContext cluster) {
         this.server = server;
         this.cluster = cluster;
-        this.overruling =
+        this.inherited =
                 new InheritedSettings(server.config(), server.directory(), LocalPostgres.programs(server.config()));
     }
 
     /// Returns why the server must not be started, or empty if its configuration is correct.
     public Optional<String> beforeStart() throws IOException {
-        Optional<String> another = overruling.anotherPlace();
-        if (another.isEmpty()) {
-            tell(overruling.beforeStart());
+        Optional<String> conflict = inherited.dataDirectoryMismatch();
+        if (conflict.isEmpty()) {
+            report(inherited.beforeStart());
         }
-        return another;
+        return conflict;
     }
 
     /// Supplies an open connection that the caller must not close.
     @FunctionalInterface
-    public interface Kept {
-        Connection lend() throws SQLException;
+    public interface SessionSupplier {
+        Connection borrow() throws SQLException;
     }
 
     /// Checks a running server through an existing session. Every election modifies the file, and a new login with
     /// TLS and SCRAM would be the slowest step of the election.
-    void look(Kept session) throws IOException {
-        FileTime changed = changed();
-        boolean wait = !failure.isEmpty() && System.nanoTime() - failedAt < AGAIN_NANOS;
-        if (changed.equals(lookedAt) || wait) {
+    void check(SessionSupplier session) throws IOException {
+        FileTime lastModified = lastModified();
+        boolean wait = !lastFailure.isEmpty() && System.nanoTime() - failedAt < RETRY_NANOS;
+        if (lastModified.equals(lastChecked) || wait) {
             return;
         }
         try {
-            List<OverruledSetting> found = overruling.whileRunning(session.lend());
-            Map<String, String> settings = overruling.lacking();
-            found.forEach(one -> settings.put(one.name(), one.set()));
+            List<SettingOverride> found = inherited.whileRunning(session.borrow());
+            Map<String, String> settings = inherited.missingSettings();
+            found.forEach(setting -> settings.put(setting.name(), setting.set()));
             if (!settings.isEmpty()) {
                 server.postgres().configure(settings);
-                tell(found);
+                report(found);
             }
             // Store the time from before the check, so that any later write, including ours, triggers another
             // check.
-            lookedAt = changed;
-            failure = "";
+            lastChecked = lastModified;
+            lastFailure = "";
         } catch (SQLException e) {
             failedAt = System.nanoTime();
-            String why = ServerContext.oneLine(e);
-            if (!why.equals(failure)) {
-                failure = why;
-                LOG.warn("Failed to override inherited PostgreSQL settings: {}", why);
+            String message = ServerContext.oneLine(e);
+            if (!message.equals(lastFailure)) {
+                lastFailure = message;
+                LOG.warn("Failed to override inherited PostgreSQL settings: {}", message);
             }
         }
     }
 
-    private FileTime changed() throws IOException {
+    private FileTime lastModified() throws IOException {
         Path file = server.directory().path().resolve("postgresql.auto.conf");
         return Files.exists(file) ? Files.getLastModifiedTime(file) : FileTime.fromMillis(0);
     }
 
-    private void tell(List<OverruledSetting> overruled) {
-        for (OverruledSetting one : overruled) {
-            LOG.warn("{}", one.words());
+    private void report(List<SettingOverride> overruled) {
+        for (SettingOverride setting : overruled) {
+            LOG.warn("{}", setting.message());
             cluster.events()
-                    .announce(
-                            EventKind.SETTING_OVERRULED, Events.Said.well(one.words(), Map.of("setting", one.name())));
+                    .emit(
+                            EventKind.SETTING_OVERRULED, Events.Content.succeeded(setting.message(), Map.of("setting", setting.name())));
         }
     }
 }

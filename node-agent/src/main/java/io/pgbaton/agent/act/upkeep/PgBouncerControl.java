@@ -30,21 +30,21 @@ import org.slf4j.LoggerFactory;
 public final class PgBouncerControl implements Runnable {
 
     private static final Logger LOG = LoggerFactory.getLogger(PgBouncerControl.class);
-    private static final Duration CONSOLE = Duration.ofSeconds(5);
-    private static final long LOOK_AGAIN_MILLIS = 1_000;
+    private static final Duration CONSOLE_TIMEOUT = Duration.ofSeconds(5);
+    private static final long POLL_MILLIS = 1_000;
 
     private final AgentConfig.Pooler pooler;
     private final PostgresPrograms programs;
     private final DecisionLogState decisions;
     private final WakeUp wakeUp = new WakeUp();
     private final Runnable changed;
-    private volatile @Nullable RequestId held;
-    private @Nullable RequestId over;
-    private long heldSince;
-    private String pointedTo = "";
+    private volatile @Nullable RequestId pausedFor;
+    private @Nullable RequestId resumedFor;
+    private long pausedAtNanos;
+    private String appliedDatabases = "";
     /// Clients may have been paused by a previous agent process, or by a command that timed out.
-    private boolean unsure = true;
-    private String said = "";
+    private boolean maybePaused = true;
+    private String lastWarning = "";
 
     /// `changed` is called when clients are paused or resumed.
     public PgBouncerControl(
@@ -60,7 +60,7 @@ public final class PgBouncerControl implements Runnable {
     }
 
     public NodeDescribed.Pooler described() {
-        return new NodeDescribed.Pooler(held);
+        return new NodeDescribed.Pooler(pausedFor);
     }
 
     /// Signals that the decision log has a new record.
@@ -73,76 +73,76 @@ public final class PgBouncerControl implements Runnable {
         try {
             while (!Thread.currentThread().isInterrupted()) {
                 if (decisions.isCaughtUp()) {
-                    look(decisions.log().view());
+                    reconcile(decisions.log().view());
                 }
-                wakeUp.await(LOOK_AGAIN_MILLIS);
+                wakeUp.await(POLL_MILLIS);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private void look(ClusterView view) {
-        long heldMillis = held == null ? 0 : (System.nanoTime() - heldSince) / 1_000_000;
-        switch (PoolerPlan.of(view, new PoolerPlan.Done(held, heldMillis, over))) {
-            case PoolerPlan.Stay _ -> {}
-            case PoolerPlan.Hold(RequestId request) -> {
-                if (!request.equals(held)) {
-                    hold(request);
+    private void reconcile(ClusterView view) {
+        long pausedMillis = pausedFor == null ? 0 : (System.nanoTime() - pausedAtNanos) / 1_000_000;
+        switch (PoolerPlan.of(view, new PoolerPlan.History(pausedFor, pausedMillis, resumedFor))) {
+            case PoolerPlan.Unchanged _ -> {}
+            case PoolerPlan.PauseClients(RequestId request) -> {
+                if (!request.equals(pausedFor)) {
+                    pause(request);
                 } else if (view.phase() instanceof Phase.Promoting
                         && view.primary().isPresent()) {
                     // Repoint early, so that paused clients do not have to wait for it later.
-                    point(view, view.primary().get());
+                    pointTo(view, view.primary().get());
                 }
             }
-            case PoolerPlan.LetThrough(NodeId primary) -> letThrough(view, primary);
+            case PoolerPlan.RouteTo(NodeId primary) -> resume(view, primary);
         }
     }
 
     /// PAUSE returns when all open transactions have finished. If that takes too long, the pause is canceled and
     /// clients continue as before.
-    private void hold(RequestId request) {
-        PostgresPrograms.Ended paused = console(each("PAUSE"));
-        if (paused.well()) {
-            held = request;
-            heldSince = System.nanoTime();
+    private void pause(RequestId request) {
+        PostgresPrograms.Result paused = console(forEachDatabase("PAUSE"));
+        if (paused.succeeded()) {
+            pausedFor = request;
+            pausedAtNanos = System.nanoTime();
             LOG.info("Paused PgBouncer for switchover {}", request);
             changed.run();
             return;
         }
-        console(each("RESUME"));
+        console(forEachDatabase("RESUME"));
         // The pause may have taken effect even though the console did not respond.
-        unsure = true;
-        complain("failed to pause clients: " + paused.lastLine());
+        maybePaused = true;
+        warnOnce("failed to pause clients: " + paused.lastLine());
     }
 
-    private void letThrough(ClusterView view, NodeId primary) {
-        boolean idle = held == null && !unsure;
-        if (!point(view, primary) || idle) {
+    private void resume(ClusterView view, NodeId primary) {
+        boolean idle = pausedFor == null && !maybePaused;
+        if (!pointTo(view, primary) || idle) {
             return;
         }
         for (String name : pooler.databases()) {
-            PostgresPrograms.Ended resumed = console(List.of("RESUME " + name));
-            if (!resumed.well() && !resumed.lastLine().contains("not paused")) {
-                complain("failed to resume clients: " + resumed.lastLine());
+            PostgresPrograms.Result resumed = console(List.of("RESUME " + name));
+            if (!resumed.succeeded() && !resumed.lastLine().contains("not paused")) {
+                warnOnce("failed to resume clients: " + resumed.lastLine());
                 return;
             }
         }
         LOG.info("PgBouncer is routing clients to {}", view.nameOf(primary));
-        unsure = false;
-        said = "";
-        if (held != null) {
-            over = held;
-            held = null;
+        maybePaused = false;
+        lastWarning = "";
+        if (pausedFor != null) {
+            resumedFor = pausedFor;
+            pausedFor = null;
             changed.run();
         }
     }
 
     /// Returns whether PgBouncer's databases point to `primary` afterwards.
-    private boolean point(ClusterView view, NodeId primary) {
+    private boolean pointTo(ClusterView view, NodeId primary) {
         Optional<String> databases =
                 view.member(primary).flatMap(MemberAddress::of).map(this::databases);
-        if (databases.isEmpty() || databases.get().equals(pointedTo)) {
+        if (databases.isEmpty() || databases.get().equals(appliedDatabases)) {
             return databases.isPresent();
         }
         try {
@@ -154,16 +154,16 @@ public final class PgBouncerControl implements Runnable {
                 }
                 DurableFiles.replace(pooler.databaseFile(), databases.get());
             }
-            PostgresPrograms.Ended reloaded = console(List.of("RELOAD"));
-            if (!reloaded.well()) {
-                complain("failed to switch to " + view.nameOf(primary) + ": " + reloaded.lastLine());
+            PostgresPrograms.Result reloaded = console(List.of("RELOAD"));
+            if (!reloaded.succeeded()) {
+                warnOnce("failed to switch to " + view.nameOf(primary) + ": " + reloaded.lastLine());
                 return false;
             }
-            pointedTo = databases.get();
+            appliedDatabases = databases.get();
             LOG.info("Pointed PgBouncer to {}", view.nameOf(primary));
             return true;
         } catch (IOException e) {
-            complain("failed to write " + pooler.databaseFile() + ": " + ServerContext.oneLine(e));
+            warnOnce("failed to write " + pooler.databaseFile() + ": " + ServerContext.oneLine(e));
             return false;
         }
     }
@@ -184,25 +184,25 @@ public final class PgBouncerControl implements Runnable {
                 .collect(Collectors.joining("\n", "; written by pgbaton: changes are lost\n[databases]\n", "\n"));
     }
 
-    private List<String> each(String verb) {
+    private List<String> forEachDatabase(String verb) {
         return pooler.databases().stream().map(name -> verb + " " + name).toList();
     }
 
-    private PostgresPrograms.Ended console(List<String> commands) {
+    private PostgresPrograms.Result console(List<String> commands) {
         List<String> psql = new ArrayList<>(List.of("psql", "-XAtq", "-v", "ON_ERROR_STOP=1"));
         psql.addAll(List.of(
                 "-d",
                 pooler.console()
                         .without("password")
                         .with("connect_timeout", "2")
-                        .written()));
+                        .format()));
         commands.forEach(command -> psql.addAll(List.of("-c", command)));
-        return programs.run(psql, CONSOLE);
+        return programs.run(psql, CONSOLE_TIMEOUT);
     }
 
-    private void complain(String problem) {
-        if (!problem.equals(said)) {
-            said = problem;
+    private void warnOnce(String problem) {
+        if (!problem.equals(lastWarning)) {
+            lastWarning = problem;
             LOG.warn(
                     "Cannot control PgBouncer at {}:{}: {}",
                     pooler.console().host(),

@@ -30,7 +30,7 @@ public final class ReplicationSettings {
     }
 
     /// Returns the connection string for another node: its address from the view, with this node's login settings.
-    public Conninfo known(ClusterView view, NodeId node) throws IOException {
+    public Conninfo conninfoOf(ClusterView view, NodeId node) throws IOException {
         return view.member(node)
                 .flatMap(MemberAddress::of)
                 .map(config.node()::at)
@@ -43,12 +43,12 @@ public final class ReplicationSettings {
     public Conninfo forStreaming(Conninfo upstream) {
         return withPassfile(upstream.without("dbname").without("password"))
                 .with("user", config.server().replication().user())
-                .with("application_name", name());
+                .with("application_name", applicationName());
     }
 
     /// Returns this node's name in the view. Falls back to the configured name if the node is not a member yet, or
     /// if PostgreSQL would alter the view's name.
-    String name() {
+    String applicationName() {
         return view.get()
                 .member(config.node().id())
                 .map(member -> member.profile().name())
@@ -56,17 +56,17 @@ public final class ReplicationSettings {
                 .orElse(config.node().name());
     }
 
-    public Map<String, String> following(Conninfo upstream) {
+    public Map<String, String> toFollow(Conninfo upstream) {
         Map<String, String> settings = new LinkedHashMap<>();
         int server = new DataDirectory(config.server().dataDirectory())
                 .majorVersion()
                 .orElse(0);
-        settings.put("primary_conninfo", forStreaming(upstream).writtenForLibpq(server));
+        settings.put("primary_conninfo", forStreaming(upstream).formatForLibpq(server));
         settings.put("primary_slot_name", config.server().replication().slots() ? slot() : "");
         return settings;
     }
 
-    public static Map<String, String> followingNobody() {
+    public static Map<String, String> withoutUpstream() {
         return Map.of("primary_conninfo", "");
     }
 
@@ -83,7 +83,7 @@ public final class ReplicationSettings {
     /// lease, a standby always receives a message from an idle but healthy primary within one lease. Silence is
     /// then meaningful when the standby is asked for its promise (rule F3), which it would not be with the default
     /// of 60 s.
-    public Map<String, String> always() {
+    public Map<String, String> required() {
         return Map.of(
                 "restart_after_crash", "off",
                 "recovery_target_timeline", "latest",

@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 public final class ReplicationSlots implements Runnable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReplicationSlots.class);
-    private static final Duration EVERY = Duration.ofSeconds(5);
+    private static final Duration INTERVAL = Duration.ofSeconds(5);
     private static final String CREATE = "SELECT pg_catalog.pg_create_physical_replication_slot(?, true)";
     private static final String DROP = "SELECT pg_catalog.pg_drop_replication_slot(?)";
     private static final String SHOW = """
@@ -46,12 +46,12 @@ public final class ReplicationSlots implements Runnable {
     private volatile Map<String, Long> retained = Map.of();
     private volatile List<String> idle = List.of();
     private volatile Map<String, Long> unused = Map.of();
-    private Set<String> seenUnused = Set.of();
+    private Set<String> previouslyUnused = Set.of();
     /// Reused between checks, because a login costs more than the queries.
     private @Nullable Connection session;
     private volatile @Nullable Long archiveReady;
     private volatile @Nullable Readiness readiness;
-    private String failure = "";
+    private String lastFailure = "";
 
     public ReplicationSlots(ServerContext server, DecisionLogState decisions) {
         this.server = server;
@@ -89,106 +89,106 @@ public final class ReplicationSlots implements Runnable {
     public void run() {
         while (!Thread.currentThread().isInterrupted()) {
             archiveReady = server.directory().archiveReady().orElse(null);
-            boolean answers = server.observer().last().state() == ServerState.RUNNING
+            boolean responding = server.observer().last().state() == ServerState.RUNNING
                     && server.observer().last().status() != null;
-            if (answers && decisions.isCaughtUp()) {
-                look();
+            if (responding && decisions.isCaughtUp()) {
+                reconcile();
             } else {
                 readiness = null;
-                drop();
+                closeSession();
             }
-            Pause.millis(EVERY.toMillis());
+            Pause.millis(INTERVAL.toMillis());
         }
     }
 
-    private void look() {
+    private void reconcile() {
         try {
             Connection connection = session();
-            readiness = ReadinessQuery.ask(connection, beside());
-            List<SlotPlan.Slot> there = show(connection);
+            readiness = ReadinessQuery.run(connection, hostFacts());
+            List<SlotPlan.Slot> existing = listSlots(connection);
             if (server.config().server().replication().slots()) {
                 SlotPlan plan =
-                        SlotPlan.of(decisions.log().view(), decisions.log().me(), there);
-                each(connection, plan.create(), CREATE, "Created");
-                each(connection, plan.drop(), DROP, "Dropped");
+                        SlotPlan.of(decisions.log().view(), decisions.log().self(), existing);
+                executeForEach(connection, plan.create(), CREATE, "Created");
+                executeForEach(connection, plan.drop(), DROP, "Dropped");
             }
-            failure = "";
+            lastFailure = "";
         } catch (SQLException e) {
-            drop();
+            closeSession();
             readiness = null;
-            String why = ServerContext.oneLine(e);
-            if (!why.equals(failure)) {
-                failure = why;
-                LOG.warn("Failed to update the replication slots to match the view: {}", why);
+            String message = ServerContext.oneLine(e);
+            if (!message.equals(lastFailure)) {
+                lastFailure = message;
+                LOG.warn("Failed to update the replication slots to match the view: {}", message);
             }
         }
     }
 
     private Connection session() throws SQLException {
-        Connection kept = session;
-        if (kept == null) {
-            kept = server.postgres().connect(server.config().timing().hang());
-            session = kept;
+        Connection current = session;
+        if (current == null) {
+            current = server.postgres().connect(server.config().timing().hang());
+            session = current;
         }
-        return kept;
+        return current;
     }
 
-    private void drop() {
-        Connection kept = session;
+    private void closeSession() {
+        Connection current = session;
         session = null;
-        if (kept != null) {
+        if (current != null) {
             try {
-                kept.close();
+                current.close();
             } catch (SQLException _) {
                 // The connection is unusable either way.
             }
         }
     }
 
-    private ReadinessQuery.Beside beside() {
-        return new ReadinessQuery.Beside(
+    private ReadinessQuery.HostFacts hostFacts() {
+        return new ReadinessQuery.HostFacts(
                 archiveReady,
                 server.directory().walBytesFree(),
                 server.directory().volumes(),
                 server.config().server().replication().slots());
     }
 
-    private List<SlotPlan.Slot> show(Connection connection) throws SQLException {
-        List<SlotPlan.Slot> there = new ArrayList<>();
+    private List<SlotPlan.Slot> listSlots(Connection connection) throws SQLException {
+        List<SlotPlan.Slot> existing = new ArrayList<>();
         Map<String, Long> bytes = new LinkedHashMap<>();
-        Map<String, Long> nobodys = new LinkedHashMap<>();
+        Map<String, Long> unusedNow = new LinkedHashMap<>();
         try (Statement statement = connection.createStatement();
                 ResultSet row = statement.executeQuery(SHOW)) {
             while (row.next()) {
                 String slot = row.getString(1);
-                long held = Math.max(0, row.getLong(3));
+                long retainedBytes = Math.max(0, row.getLong(3));
                 if (row.getBoolean(4)) {
-                    there.add(new SlotPlan.Slot(slot, row.getBoolean(2)));
-                    bytes.put(slot, held);
+                    existing.add(new SlotPlan.Slot(slot, row.getBoolean(2)));
+                    bytes.put(slot, retainedBytes);
                 }
-                if (row.getBoolean(5) && !SlotPlan.isOurs(slot)) {
-                    nobodys.put(slot, held);
+                if (row.getBoolean(5) && !SlotPlan.isManaged(slot)) {
+                    unusedNow.put(slot, retainedBytes);
                 }
             }
         }
         retained = Map.copyOf(bytes);
-        Set<String> before = seenUnused;
-        seenUnused = Set.copyOf(nobodys.keySet());
-        nobodys.keySet().retainAll(before);
-        unused = Map.copyOf(nobodys);
-        idle = there.stream()
+        Set<String> before = previouslyUnused;
+        previouslyUnused = Set.copyOf(unusedNow.keySet());
+        unusedNow.keySet().retainAll(before);
+        unused = Map.copyOf(unusedNow);
+        idle = existing.stream()
                 .filter(slot -> !slot.active())
                 .map(SlotPlan.Slot::name)
                 .toList();
-        return there;
+        return existing;
     }
 
-    private static void each(Connection connection, List<String> slots, String sql, String done) throws SQLException {
+    private static void executeForEach(Connection connection, List<String> slots, String sql, String verb) throws SQLException {
         for (String slot : slots) {
             try (PreparedStatement statement = connection.prepareStatement(sql)) {
                 statement.setString(1, slot);
                 statement.execute();
-                LOG.info("{} replication slot {}", done, slot);
+                LOG.info("{} replication slot {}", verb, slot);
             }
         }
     }

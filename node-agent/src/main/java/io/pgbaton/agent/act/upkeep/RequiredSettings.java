@@ -26,12 +26,12 @@ public final class RequiredSettings {
     private final ClusterContext cluster;
     private final ReplicationSettings replicationSettings;
     private final InheritedSettingsRepair inheritedSettings;
-    private final InheritedSettingsRepair.Kept session;
-    private boolean settled;
+    private final InheritedSettingsRepair.SessionSupplier session;
+    private boolean applied;
     private boolean delayed;
-    private String said = "";
+    private String lastWarning = "";
 
-    public RequiredSettings(ServerContext server, ClusterContext cluster, InheritedSettingsRepair.Kept session) {
+    public RequiredSettings(ServerContext server, ClusterContext cluster, InheritedSettingsRepair.SessionSupplier session) {
         this.session = session;
         this.server = server;
         this.cluster = cluster;
@@ -41,22 +41,22 @@ public final class RequiredSettings {
     }
 
     /// Called when the data directory may be replaced by a copy of another server.
-    public void anew() {
+    public void reset() {
         delayed = false;
     }
 
-    public void look() {
-        Observation seen = server.observer().last();
-        if (seen.state() == ServerState.NO_DATA
-                || seen.state() == ServerState.REBUILDING
+    public void enforce() {
+        Observation observation = server.observer().last();
+        if (observation.state() == ServerState.NO_DATA
+                || observation.state() == ServerState.REBUILDING
                 || !cluster.decisions().isCaughtUp()) {
             return;
         }
         try {
-            server.directory().keepStandbySignal();
-            boolean answers = (seen.runsAs(Role.PRIMARY) || seen.runsAs(Role.STANDBY)) && seen.status() != null;
-            if (answers && cluster.decisions().log().view().primary().isPresent()) {
-                settle(seen);
+            server.directory().ensureStandbySignal();
+            boolean responding = (observation.runsAs(Role.PRIMARY) || observation.runsAs(Role.STANDBY)) && observation.status() != null;
+            if (responding && cluster.decisions().log().view().primary().isPresent()) {
+                apply(observation);
             }
         } catch (IOException | SQLException | IllegalArgumentException e) {
             warn("Failed to apply the required PostgreSQL settings: " + ServerContext.oneLine(e));
@@ -65,20 +65,20 @@ public final class RequiredSettings {
 
     /// The operation is retried on every iteration, but each failure is logged once.
     private void warn(String failure) {
-        if (!failure.equals(said)) {
-            said = failure;
+        if (!failure.equals(lastWarning)) {
+            lastWarning = failure;
             LOG.warn("{}", failure);
         }
     }
 
-    private void settle(Observation seen) throws IOException, SQLException {
-        if (!settled) {
-            server.postgres().configure(replicationSettings.always());
-            settled = true;
+    private void apply(Observation observation) throws IOException, SQLException {
+        if (!applied) {
+            server.postgres().configure(replicationSettings.required());
+            applied = true;
         }
-        inheritedSettings.look(session);
-        keepName(seen);
-        if (!delayed && seen.streams()) {
+        inheritedSettings.check(session);
+        syncApplicationName(observation);
+        if (!delayed && observation.streams()) {
             if (!replicationSettings.delayed().isEmpty()) {
                 server.postgres().configure(replicationSettings.delayed());
             }
@@ -89,25 +89,25 @@ public final class RequiredSettings {
     /// Keeps the standby's `application_name` equal to its name in the view, which the primary uses for
     /// `synchronous_standby_names`. Reads `primary_conninfo` from the file, because an election may have cleared it
     /// since the last observation (rule F4).
-    private void keepName(Observation seen) throws IOException, SQLException {
-        ServerStatus status = seen.status();
-        if (!seen.streams() || status == null) {
+    private void syncApplicationName(Observation observation) throws IOException, SQLException {
+        ServerStatus status = observation.status();
+        if (!observation.streams() || status == null) {
             return;
         }
-        String name = replicationSettings.name();
-        String set = server.directory()
+        String name = replicationSettings.applicationName();
+        String configured = server.directory()
                 .autoConf()
                 .get("primary_conninfo")
                 .orElse(status.receiver().primaryConninfo());
-        if (set.isEmpty()) {
+        if (configured.isEmpty()) {
             return;
         }
-        Conninfo following = Conninfo.parse(set);
+        Conninfo following = Conninfo.parse(configured);
         if (following.get("application_name").filter(name::equals).isEmpty()) {
             server.postgres()
                     .configure(Map.of(
                             "primary_conninfo",
-                            following.with("application_name", name).written()));
+                            following.with("application_name", name).format()));
             LOG.info("Changed application_name in primary_conninfo to {}", name);
         }
     }

@@ -48,12 +48,12 @@ public final class AutoConf {
         List<String> kept = new ArrayList<>(lines().stream()
                 .filter(line -> !settings.containsKey(nameOf(line)))
                 .toList());
-        new LinkedHashMap<>(settings).forEach((name, value) -> kept.add(name + " = '" + bytes(inFile(value)) + "'"));
+        new LinkedHashMap<>(settings).forEach((name, value) -> kept.add(name + " = '" + bytes(escapeForFile(value)) + "'"));
         replace(kept);
     }
 
     /// Removes the setting, so that the value in `postgresql.conf` applies.
-    public void forget(String name) throws IOException {
+    public void remove(String name) throws IOException {
         replace(lines().stream().filter(line -> !nameOf(line).equals(name)).toList());
     }
 
@@ -63,7 +63,7 @@ public final class AutoConf {
     }
 
     /// Escapes a value for this file, where a backslash is also an escape character.
-    private static String inFile(String value) {
+    private static String escapeForFile(String value) {
         return value.replace("\\", "\\\\").replace("'", "''");
     }
 
@@ -99,13 +99,13 @@ public final class AutoConf {
 
     private static int endOfName(String line, int from) {
         int end = from;
-        while (end < line.length() && isOfName(line.charAt(end))) {
+        while (end < line.length() && isNameCharacter(line.charAt(end))) {
             end++;
         }
         return end;
     }
 
-    private static boolean isOfName(char c) {
+    private static boolean isNameCharacter(char c) {
         return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '_' || c == '.';
     }
 

@@ -14,9 +14,9 @@ import java.util.Optional;
 /// directly because `pg_controldata` is too slow right after a crash.
 public record ControlFile(SystemId systemId, DbState state, Timeline timeline) {
 
-    private static final int STATE_AT = 16;
-    private static final int TIMELINE_AT = 48;
-    private static final int ENOUGH = 56;
+    private static final int STATE_OFFSET = 16;
+    private static final int TIMELINE_OFFSET = 48;
+    private static final int HEADER_BYTES = 56;
 
     /// PostgreSQL's `DBState`, in the same order.
     public enum DbState {
@@ -43,7 +43,7 @@ public record ControlFile(SystemId systemId, DbState state, Timeline timeline) {
 
     /// Reads the control file. Empty if it is missing or being written.
     static Optional<ControlFile> read(Path dataDirectory) {
-        ByteBuffer bytes = ByteBuffer.allocate(ENOUGH).order(ByteOrder.nativeOrder());
+        ByteBuffer bytes = ByteBuffer.allocate(HEADER_BYTES).order(ByteOrder.nativeOrder());
         try (FileChannel channel = FileChannel.open(dataDirectory.resolve("global/pg_control"))) {
             while (bytes.hasRemaining() && channel.read(bytes) >= 0) {
                 // Continue after a short read.
@@ -51,8 +51,8 @@ public record ControlFile(SystemId systemId, DbState state, Timeline timeline) {
         } catch (IOException e) {
             return Optional.empty();
         }
-        int state = bytes.getInt(STATE_AT);
-        long timeline = Integer.toUnsignedLong(bytes.getInt(TIMELINE_AT));
+        int state = bytes.getInt(STATE_OFFSET);
+        long timeline = Integer.toUnsignedLong(bytes.getInt(TIMELINE_OFFSET));
         if (bytes.hasRemaining() || state < 0 || state >= DbState.values().length || timeline == 0) {
             return Optional.empty();
         }

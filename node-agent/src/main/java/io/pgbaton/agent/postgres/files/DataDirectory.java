@@ -65,7 +65,7 @@ public final class DataDirectory {
     }
 
     /// Creates `standby.signal` if it is missing, so that any start is a standby start (rule L5).
-    public void keepStandbySignal() throws IOException {
+    public void ensureStandbySignal() throws IOException {
         Path signal = path.resolve("standby.signal");
         if (!Files.exists(signal, LinkOption.NOFOLLOW_LINKS)) {
             DurableFiles.replace(signal, "");
@@ -95,9 +95,9 @@ public final class DataDirectory {
         }
     }
 
-    private static String line(List<String> lines, int at, String otherwise) {
-        String line = lines.size() > at ? lines.get(at).strip() : "";
-        return line.isEmpty() ? otherwise : line;
+    private static String line(List<String> lines, int index, String defaultValue) {
+        String line = lines.size() > index ? lines.get(index).strip() : "";
+        return line.isEmpty() ? defaultValue : line;
     }
 
     public AutoConf autoConf() {
@@ -106,7 +106,7 @@ public final class DataDirectory {
 
     /// Whether `pg_wal` has no segments, so that neither a start nor a rewind can succeed. False if `pg_wal` is a
     /// symbolic link, because an unmounted file system would look the same.
-    public boolean logIsGone() {
+    public boolean hasNoWal() {
         if (!hasServer() || !Files.isDirectory(wal(), LinkOption.NOFOLLOW_LINKS)) {
             return false;
         }
@@ -121,18 +121,18 @@ public final class DataDirectory {
     /// Returns the highest timeline in the history files and the control file, which a starting server follows.
     /// Empty if neither can be read.
     public Optional<Timeline> highestTimeline() {
-        Optional<Timeline> named = control().map(ControlFile::timeline);
+        Optional<Timeline> fromControlFile = control().map(ControlFile::timeline);
         try (Stream<Path> files = Files.list(wal())) {
-            return Stream.concat(named.stream(), files.flatMap(file -> timelineOf(file).stream()))
+            return Stream.concat(fromControlFile.stream(), files.flatMap(file -> timelineOf(file).stream()))
                     .max(Comparator.naturalOrder());
         } catch (IOException | UncheckedIOException e) {
-            return named;
+            return fromControlFile;
         }
     }
 
     /// Like [#highestTimeline], but empty for a base backup that was never started, whose control file describes
     /// another server.
-    public Optional<Timeline> timelineLeftBehind() {
+    public Optional<Timeline> lastLocalTimeline() {
         return Files.exists(path.resolve("backup_label")) ? Optional.empty() : highestTimeline();
     }
 

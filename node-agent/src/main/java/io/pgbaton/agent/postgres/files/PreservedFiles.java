@@ -28,16 +28,16 @@ public final class PreservedFiles {
     private static final Logger LOG = LoggerFactory.getLogger(PreservedFiles.class);
 
     /// A generous limit for configuration, keys and password files.
-    private static final long MOST = 256L << 20;
+    private static final long MAX_BYTES = 256L << 20;
 
     /// Space left free in the state directory for promises and the lease.
     private static final long RESERVE = 64L << 20;
 
     /// Log files and core dumps.
-    private static final Pattern LEFT_BEHIND = Pattern.compile("core(\\.[0-9]+)?|logfile|.*\\.log");
+    private static final Pattern EXCLUDED = Pattern.compile("core(\\.[0-9]+)?|logfile|.*\\.log");
 
     /// Entries that belong to PostgreSQL. So do all entries that start with `pg_`, except configuration files.
-    private static final Set<String> POSTGRES = Set.of(
+    private static final Set<String> POSTGRES_ENTRIES = Set.of(
             "PG_VERSION",
             "base",
             "global",
@@ -56,74 +56,74 @@ public final class PreservedFiles {
             "lost+found");
 
     /// `pg_hba.conf`, `pg_ident.conf` and included configuration files.
-    private static final Pattern OWN_ALL_THE_SAME = Pattern.compile("pg_(hba|ident)[._-].*|pg_.*\\.conf");
+    private static final Pattern CONFIGURATION_FILE = Pattern.compile("pg_(hba|ident)[._-].*|pg_.*\\.conf");
 
     private final Path data;
-    private final Path kept;
+    private final Path backup;
 
     public PreservedFiles(Path dataDirectory, Path stateDirectory) {
         this.data = dataDirectory;
-        this.kept = stateDirectory.resolve("own-files");
+        this.backup = stateDirectory.resolve("own-files");
     }
 
     /// Returns why the files cannot be saved, typically because they include an archive or dumps. Call this before
     /// stopping or replacing anything.
-    public Optional<String> obstacle() {
-        if (!areToBeKept()) {
+    public Optional<String> problem() {
+        if (!needsSaving()) {
             return Optional.empty();
         }
         try {
             Map<Path, Long> sizes = new HashMap<>();
-            for (Path entry : own()) {
+            for (Path entry : localEntries()) {
                 sizes.put(entry, sizeOf(entry));
             }
-            long all = sizes.values().stream().mapToLong(Long::longValue).sum();
-            long free = Files.getFileStore(kept.resolveSibling("")).getUsableSpace() - RESERVE;
-            return all <= Math.min(MOST, free)
+            long total = sizes.values().stream().mapToLong(Long::longValue).sum();
+            long free = Files.getFileStore(backup.resolveSibling("")).getUsableSpace() - RESERVE;
+            return total <= Math.min(MAX_BYTES, free)
                     ? Optional.empty()
                     : sizes.entrySet().stream()
                             .max(Map.Entry.comparingByValue())
-                            .map(largest -> tooMuch(all, largest.getKey(), largest.getValue(), free));
+                            .map(largest -> tooLarge(total, largest.getKey(), largest.getValue(), free));
         } catch (IOException e) {
             return Optional.of("cannot read the node-specific files in " + data + ": " + e);
         }
     }
 
-    private String tooMuch(long all, Path largest, long size, long free) {
-        String most = all > MOST
-                ? "at most " + (MOST >> 20) + " MB can be preserved"
+    private String tooLarge(long total, Path largest, long size, long free) {
+        String limit = total > MAX_BYTES
+                ? "at most " + (MAX_BYTES >> 20) + " MB can be preserved"
                 : "state_directory has only " + (Math.max(0, free) >> 20) + " MB available";
-        return "a rewind or clone would delete " + (all >> 20) + " MB of node-specific files in " + data
-         + ", and " + most + "; move " + largest + " (" + (size >> 20) + " MB) out of the data directory";
+        return "a rewind or clone would delete " + (total >> 20) + " MB of node-specific files in " + data
+         + ", and " + limit + "; move " + largest + " (" + (size >> 20) + " MB) out of the data directory";
     }
 
     /// Files that were saved and not restored yet must not be overwritten.
-    private boolean areToBeKept() {
-        return !Files.isDirectory(kept) && Files.isRegularFile(data.resolve("PG_VERSION"));
+    private boolean needsSaving() {
+        return !Files.isDirectory(backup) && Files.isRegularFile(data.resolve("PG_VERSION"));
     }
 
     /// Saves the files in the state directory.
-    public void keep() throws IOException {
-        if (!areToBeKept()) {
+    public void save() throws IOException {
+        if (!needsSaving()) {
             return;
         }
-        Optional<String> obstacle = obstacle();
-        if (obstacle.isPresent()) {
-            throw new IOException(obstacle.get());
+        Optional<String> problem = problem();
+        if (problem.isPresent()) {
+            throw new IOException(problem.get());
         }
-        Path growing = kept.resolveSibling("own-files.new");
-        delete(growing);
-        Files.createDirectories(growing);
-        for (Path entry : own()) {
-            keep(entry, growing.resolve(entry.getFileName()));
+        Path staging = backup.resolveSibling("own-files.new");
+        delete(staging);
+        Files.createDirectories(staging);
+        for (Path entry : localEntries()) {
+            save(entry, staging.resolve(entry.getFileName()));
         }
-        Files.move(growing, kept, StandardCopyOption.ATOMIC_MOVE);
+        Files.move(staging, backup, StandardCopyOption.ATOMIC_MOVE);
     }
 
-    private List<Path> own() throws IOException {
+    private List<Path> localEntries() throws IOException {
         Set<Path> logs = logs();
         return entries(data).stream()
-                .filter(entry -> isOwn(entry.getFileName().toString()) && !logs.contains(entry))
+                .filter(entry -> isNodeLocal(entry.getFileName().toString()) && !logs.contains(entry))
                 .toList();
     }
 
@@ -144,7 +144,7 @@ public final class PreservedFiles {
         long size = 0;
         try {
             for (Path file : walk(entry)) {
-                if (Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS) && !isLeftBehind(file)) {
+                if (Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS) && !isExcluded(file)) {
                     size += Files.size(file);
                 }
             }
@@ -155,7 +155,7 @@ public final class PreservedFiles {
     }
 
     /// Skips unreadable files, which PostgreSQL could not use either.
-    private static void keep(Path entry, Path to) throws IOException {
+    private static void save(Path entry, Path to) throws IOException {
         try {
             copy(entry, to);
         } catch (AccessDeniedException e) {
@@ -163,16 +163,16 @@ public final class PreservedFiles {
         }
     }
 
-    public boolean areKept() {
-        return Files.isDirectory(kept);
+    public boolean areSaved() {
+        return Files.isDirectory(backup);
     }
 
     /// Restores the files into `directory`, replacing entries with the same names.
-    public void putInto(Path directory) throws IOException {
-        if (!areKept()) {
+    public void restoreInto(Path directory) throws IOException {
+        if (!areSaved()) {
             return;
         }
-        for (Path entry : entries(kept)) {
+        for (Path entry : entries(backup)) {
             Path target = directory.resolve(entry.getFileName());
             delete(target);
             copy(entry, target);
@@ -180,24 +180,24 @@ public final class PreservedFiles {
     }
 
     /// Deletes the saved files after they have been restored.
-    public void forget() throws IOException {
-        Path done = kept.resolveSibling("own-files.done");
+    public void discard() throws IOException {
+        Path done = backup.resolveSibling("own-files.done");
         delete(done);
-        if (areKept()) {
-            Files.move(kept, done, StandardCopyOption.ATOMIC_MOVE);
+        if (areSaved()) {
+            Files.move(backup, done, StandardCopyOption.ATOMIC_MOVE);
             delete(done);
         }
     }
 
-    static boolean isOwn(String name) {
-        boolean postgres = POSTGRES.contains(name) || name.startsWith("pg_") || name.startsWith("pgbaton-");
-        return OWN_ALL_THE_SAME.matcher(name).matches() || !postgres;
+    static boolean isNodeLocal(String name) {
+        boolean postgres = POSTGRES_ENTRIES.contains(name) || name.startsWith("pg_") || name.startsWith("pgbaton-");
+        return CONFIGURATION_FILE.matcher(name).matches() || !postgres;
     }
 
     /// Copies a tree with its permissions and timestamps, without following links.
     private static void copy(Path from, Path to) throws IOException {
         for (Path file : walk(from)) {
-            if (!isLeftBehind(file)) {
+            if (!isExcluded(file)) {
                 Files.copy(
                         file,
                         to.resolve(from.relativize(file).toString()),
@@ -208,12 +208,12 @@ public final class PreservedFiles {
     }
 
     /// Excludes log files, core dumps and special files such as sockets.
-    private static boolean isLeftBehind(Path file) {
+    private static boolean isExcluded(Path file) {
         if (Files.isSymbolicLink(file) || Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS)) {
             return false;
         }
         return !Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)
-                || LEFT_BEHIND.matcher(file.getFileName().toString()).matches();
+                || EXCLUDED.matcher(file.getFileName().toString()).matches();
     }
 
     private static List<Path> walk(Path root) throws IOException {
@@ -225,8 +225,8 @@ public final class PreservedFiles {
     }
 
     private static List<Path> entries(Path directory) throws IOException {
-        try (Stream<Path> all = Files.list(directory)) {
-            return all.sorted().toList();
+        try (Stream<Path> total = Files.list(directory)) {
+            return total.sorted().toList();
         }
     }
 
@@ -234,11 +234,11 @@ public final class PreservedFiles {
         if (!Files.exists(root, LinkOption.NOFOLLOW_LINKS)) {
             return;
         }
-        List<Path> all;
+        List<Path> total;
         try (Stream<Path> files = Files.walk(root)) {
-            all = files.sorted(Comparator.reverseOrder()).toList();
+            total = files.sorted(Comparator.reverseOrder()).toList();
         }
-        for (Path file : all) {
+        for (Path file : total) {
             Files.delete(file);
         }
     }

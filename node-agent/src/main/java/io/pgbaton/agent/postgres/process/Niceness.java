@@ -16,29 +16,29 @@ public final class Niceness {
     private Niceness() {}
 
     /// Wraps `command` so that it runs with a nice value of 0 if this process has a lower one.
-    public static List<String> usual(List<String> command) {
-        return usual(own(), command);
+    public static List<String> atNormalPriority(List<String> command) {
+        return atNormalPriority(currentNiceness(), command);
     }
 
-    static List<String> usual(int own, List<String> command) {
-        if (own >= 0) {
+    static List<String> atNormalPriority(int currentNiceness, List<String> command) {
+        if (currentNiceness >= 0) {
             return command;
         }
-        List<String> usual = new ArrayList<>(List.of("nice", "-n", Integer.toString(-own)));
-        usual.addAll(command);
-        return usual;
+        List<String> atNormalPriority = new ArrayList<>(List.of("nice", "-n", Integer.toString(-currentNiceness)));
+        atNormalPriority.addAll(command);
+        return atNormalPriority;
     }
 
-    private static int own() {
+    private static int currentNiceness() {
         try {
-            return in(Files.readString(Path.of("/proc/self/stat")));
+            return parse(Files.readString(Path.of("/proc/self/stat")));
         } catch (IOException | RuntimeException e) {
             return 0;
         }
     }
 
     /// Extracts the nice value from the content of `/proc/PID/stat`.
-    static int in(String stat) {
+    static int parse(String stat) {
         String afterName = stat.substring(stat.lastIndexOf(')') + 2);
         return Integer.parseInt(afterName.split(" ", -1)[FIELD_AFTER_NAME]);
     }

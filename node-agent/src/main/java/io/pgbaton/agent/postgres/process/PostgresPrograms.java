@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 public final class PostgresPrograms implements ServerStarter {
 
     private static final Pattern VERSION = Pattern.compile("\\(PostgreSQL\\) (\\d{1,4})");
-    private static final Duration VERSION_PATIENCE = Duration.ofSeconds(10);
+    private static final Duration VERSION_TIMEOUT = Duration.ofSeconds(10);
 
     private static final Path DEBIAN = Path.of("/usr/lib/postgresql");
 
@@ -57,8 +57,8 @@ public final class PostgresPrograms implements ServerStarter {
     }
 
     /// A program's exit status and the last lines of its output.
-    public record Ended(int status, String output) {
-        public boolean well() {
+    public record Result(int status, String output) {
+        public boolean succeeded() {
             return status == 0;
         }
 
@@ -71,12 +71,12 @@ public final class PostgresPrograms implements ServerStarter {
     }
 
     @Override
-    public Ended run(List<String> command, Duration patience) {
-        return run(command, patience, _ -> {});
+    public Result run(List<String> command, Duration timeout) {
+        return run(command, timeout, _ -> {});
     }
 
     /// Returns `command` with the program's full path.
-    public List<String> found(List<String> command) {
+    public List<String> resolve(List<String> command) {
         List<String> full = new ArrayList<>(command);
         full.set(
                 0,
@@ -89,7 +89,7 @@ public final class PostgresPrograms implements ServerStarter {
     /// Returns the major version of the programs, or 0 if it is unknown.
     public int majorVersion() {
         Matcher version = VERSION.matcher(
-                run(List.of("pg_ctl", "--version"), VERSION_PATIENCE).output());
+                run(List.of("pg_ctl", "--version"), VERSION_TIMEOUT).output());
         return version.find() ? Integer.parseInt(version.group(1)) : 0;
     }
 
@@ -102,29 +102,29 @@ public final class PostgresPrograms implements ServerStarter {
 
     /// Runs a program and passes each output line to `eachLine`. A carriage return also ends a line, for progress
     /// reports.
-    public Ended run(List<String> command, Duration patience, Consumer<String> eachLine) {
-        List<String> full = found(command);
-        ProcessBuilder builder = new ProcessBuilder(Niceness.usual(full)).redirectErrorStream(true);
+    public Result run(List<String> command, Duration timeout, Consumer<String> eachLine) {
+        List<String> full = resolve(command);
+        ProcessBuilder builder = new ProcessBuilder(Niceness.atNormalPriority(full)).redirectErrorStream(true);
         builder.environment().putAll(environment());
         try {
             Process process = builder.start();
             process.getOutputStream().close();
             Tail tail = new Tail(eachLine);
             Thread reader = Thread.ofVirtual().start(() -> tail.read(process.inputReader(StandardCharsets.UTF_8)));
-            boolean ended = process.waitFor(patience.toMillis(), TimeUnit.MILLISECONDS);
-            if (!ended) {
+            boolean exited = process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS);
+            if (!exited) {
                 process.destroyForcibly();
             }
             // A daemon may keep the pipe open, so do not wait for the end of the output.
             reader.join(Duration.ofMillis(500));
-            return ended
-                    ? new Ended(process.exitValue(), tail.text())
-                    : new Ended(-1, tail.text() + "\ntimed out after " + patience.toSeconds() + " s");
+            return exited
+                    ? new Result(process.exitValue(), tail.text())
+                    : new Result(-1, tail.text() + "\ntimed out after " + timeout.toSeconds() + " s");
         } catch (IOException e) {
-            return new Ended(-1, "cannot run " + full.getFirst() + ": " + e.getMessage());
+            return new Result(-1, "cannot run " + full.getFirst() + ": " + e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return new Ended(-1, "interrupted");
+            return new Result(-1, "interrupted");
         }
     }
 
@@ -135,11 +135,11 @@ public final class PostgresPrograms implements ServerStarter {
         if (onPath) {
             return Optional.empty();
         }
-        return among(DEBIAN, major);
+        return selectVersion(DEBIAN, major);
     }
 
     /// Returns the programs of version `major`, or else the newest.
-    static Optional<Path> among(Path installed, Optional<Integer> major) {
+    static Optional<Path> selectVersion(Path installed, Optional<Integer> major) {
         try (Stream<Path> versions = Files.list(installed)) {
             return versions.filter(version -> Files.isExecutable(version.resolve("bin/pg_ctl")))
                     .max(Comparator.comparing((Path version) -> major.filter(wanted -> wanted == numberOf(version))
@@ -157,7 +157,7 @@ public final class PostgresPrograms implements ServerStarter {
     }
 
     private static final class Tail {
-        private static final int KEPT = 4_000;
+        private static final int MAX_LENGTH = 4_000;
 
         private final StringBuilder text = new StringBuilder();
         private final Consumer<String> eachLine;
@@ -173,23 +173,23 @@ public final class PostgresPrograms implements ServerStarter {
                     if (c != '\n' && c != '\r') {
                         line.append((char) c);
                     } else if (!line.isEmpty()) {
-                        take(line.toString());
+                        append(line.toString());
                         line.setLength(0);
                     }
                 }
             } catch (IOException e) {
-                take("failed to read the output: " + e.getMessage());
+                append("failed to read the output: " + e.getMessage());
             }
             if (!line.isEmpty()) {
-                take(line.toString());
+                append(line.toString());
             }
         }
 
-        private void take(String line) {
+        private void append(String line) {
             synchronized (text) {
                 text.append(line).append('\n');
-                if (text.length() > KEPT) {
-                    text.delete(0, text.length() - KEPT);
+                if (text.length() > MAX_LENGTH) {
+                    text.delete(0, text.length() - MAX_LENGTH);
                 }
             }
             eachLine.accept(line);

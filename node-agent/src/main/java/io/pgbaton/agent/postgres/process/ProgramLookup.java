@@ -21,9 +21,9 @@ public final class ProgramLookup {
     }
 
     /// Returns `command` with the program's full path.
-    public static List<String> found(List<String> command) {
+    public static List<String> resolve(List<String> command) {
         List<String> full = new ArrayList<>(command);
-        find(command.getFirst()).ifPresent(place -> full.set(0, place.toString()));
+        find(command.getFirst()).ifPresent(path -> full.set(0, path.toString()));
         return full;
     }
 }

@@ -23,10 +23,10 @@ public final class ServerProcesses {
     private static final Path PROC = Path.of("/proc");
 
     private final DataDirectory directory;
-    private volatile @Nullable Seen seen;
+    private volatile @Nullable KnownPostmaster lastKnown;
 
     /// The process handle includes the start time, which protects against pid reuse.
-    private record Seen(ProcessHandle process, DataDirectory.Postmaster named) {}
+    private record KnownPostmaster(ProcessHandle process, DataDirectory.Postmaster pidFile) {}
 
     public ServerProcesses(DataDirectory directory) {
         this.directory = directory;
@@ -34,45 +34,45 @@ public final class ServerProcesses {
 
     /// Returns the postmaster if the pid file names a live process of this directory.
     public Optional<DataDirectory.Postmaster> postmaster() {
-        Optional<DataDirectory.Postmaster> found = directory.postmaster().filter(named -> isHere(named.pid()));
+        Optional<DataDirectory.Postmaster> found = directory.postmaster().filter(pidFile -> isHere(pidFile.pid()));
         if (found.isPresent()) {
             remember(found.get());
             return found;
         }
-        return takenAway().map(Seen::named);
+        return relocated().map(KnownPostmaster::pidFile);
     }
 
     private void remember(DataDirectory.Postmaster found) {
-        Seen before = seen;
+        KnownPostmaster before = lastKnown;
         boolean known = before != null
-                && before.named().equals(found)
+                && before.pidFile().equals(found)
                 && before.process().isAlive();
-        if (!known && takenAway().isEmpty()) {
-            seen = ProcessHandle.of(found.pid())
-                    .map(process -> new Seen(process, found))
+        if (!known && relocated().isEmpty()) {
+            lastKnown = ProcessHandle.of(found.pid())
+                    .map(process -> new KnownPostmaster(process, found))
                     .orElse(null);
         }
     }
 
     /// Returns the last known postmaster if it is alive but its working directory has moved.
-    private Optional<Seen> takenAway() {
-        Seen last = seen;
-        if (last == null || !last.process().isAlive() || isHere(last.named().pid())) {
+    private Optional<KnownPostmaster> relocated() {
+        KnownPostmaster last = lastKnown;
+        if (last == null || !last.process().isAlive() || isHere(last.pidFile().pid())) {
             return Optional.empty();
         }
-        Path process = PROC.resolve(Long.toString(last.named().pid()));
+        Path process = PROC.resolve(Long.toString(last.pidFile().pid()));
         // An exiting process has no working directory.
-        return isServer(process) && placeOf(process) != null ? Optional.of(last) : Optional.empty();
+        return isServer(process) && workingDirectoryKey(process) != null ? Optional.of(last) : Optional.empty();
     }
 
     /// Returns the device and inode of a relocated postmaster's directory, which may have been renamed or deleted.
-    private @Nullable Object elsewhere() {
-        return takenAway()
-                .map(last -> placeOf(PROC.resolve(Long.toString(last.named().pid()))))
+    private @Nullable Object relocatedDirectory() {
+        return relocated()
+                .map(last -> workingDirectoryKey(PROC.resolve(Long.toString(last.pidFile().pid()))))
                 .orElse(null);
     }
 
-    private static @Nullable Object placeOf(Path process) {
+    private static @Nullable Object workingDirectoryKey(Path process) {
         try {
             return Files.readAttributes(process.resolve("cwd"), BasicFileAttributes.class)
                     .fileKey();
@@ -82,12 +82,12 @@ public final class ServerProcesses {
     }
 
     /// Whether the process belongs to this data directory.
-    public boolean isOne(long pid) {
-        return isHere(pid) || worksAt(elsewhere(), PROC.resolve(Long.toString(pid)));
+    public boolean contains(long pid) {
+        return isHere(pid) || runsIn(relocatedDirectory(), PROC.resolve(Long.toString(pid)));
     }
 
-    private static boolean worksAt(@Nullable Object place, Path process) {
-        return place != null && place.equals(placeOf(process)) && isServer(process);
+    private static boolean runsIn(@Nullable Object directoryKey, Path process) {
+        return directoryKey != null && directoryKey.equals(workingDirectoryKey(process)) && isServer(process);
     }
 
     private boolean isHere(long pid) {
@@ -99,7 +99,7 @@ public final class ServerProcesses {
     }
 
     public boolean anyAlive() {
-        return !pids(elsewhere()).isEmpty();
+        return !pids(relocatedDirectory()).isEmpty();
     }
 
     /// Whether the process is suspended by a signal. A suspended postmaster accepts no connections, although open
@@ -109,44 +109,44 @@ public final class ServerProcesses {
     }
 
     /// Kills all processes and waits for them to exit. Returns false on timeout.
-    public boolean kill(Duration patience) {
-        long deadline = System.nanoTime() + patience.toNanos();
+    public boolean kill(Duration timeout) {
+        long deadline = System.nanoTime() + timeout.toNanos();
         // Look this up first, because it depends on the postmaster, which may exit first.
-        Object elsewhere = elsewhere();
-        List<Long> left = pids(elsewhere);
-        while (!left.isEmpty()) {
-            left.forEach(pid -> ProcessHandle.of(pid).ifPresent(ProcessHandle::destroyForcibly));
+        Object relocatedDirectory = relocatedDirectory();
+        List<Long> remaining = pids(relocatedDirectory);
+        while (!remaining.isEmpty()) {
+            remaining.forEach(pid -> ProcessHandle.of(pid).ifPresent(ProcessHandle::destroyForcibly));
             if (System.nanoTime() > deadline) {
                 return false;
             }
             Pause.millis(2);
-            left = pids(elsewhere);
+            remaining = pids(relocatedDirectory);
         }
         return true;
     }
 
     /// Waits until a killed postmaster has been reaped. While the zombie exists, `postmaster.pid` and the socket
     /// lock file make PostgreSQL refuse to start. Returns false on timeout.
-    public boolean awaitReaped(Duration patience) {
-        return Pause.until(() -> directory.postmaster().filter(this::isZombie).isEmpty(), patience, 20);
+    public boolean awaitReaped(Duration timeout) {
+        return Pause.until(() -> directory.postmaster().filter(this::isZombie).isEmpty(), timeout, 20);
     }
 
-    private boolean isZombie(DataDirectory.Postmaster named) {
-        Path process = PROC.resolve(Long.toString(named.pid()));
+    private boolean isZombie(DataDirectory.Postmaster pidFile) {
+        Path process = PROC.resolve(Long.toString(pidFile.pid()));
         return Files.exists(process) && stateOf(process) == 'Z';
     }
 
-    private List<Long> pids(@Nullable Object elsewhere) {
+    private List<Long> pids(@Nullable Object relocatedDirectory) {
         List<Long> pids = new ArrayList<>();
         // An I/O error does not prove that no process uses the directory.
         boolean exists = !Files.notExists(directory.path());
-        if (!exists && elsewhere == null) {
+        if (!exists && relocatedDirectory == null) {
             return pids;
         }
         try (DirectoryStream<Path> processes = Files.newDirectoryStream(PROC, "[0-9]*")) {
             Path here = exists ? realPath() : directory.path();
             for (Path process : processes) {
-                if (belongsHere(process, here) || worksAt(elsewhere, process)) {
+                if (belongsHere(process, here) || runsIn(relocatedDirectory, process)) {
                     pids.add(Long.parseLong(process.getFileName().toString()));
                 }
             }

@@ -7,5 +7,5 @@ import java.util.List;
 public interface ServerStarter {
 
     /// Runs `command` and waits up to `timeout` for it to exit.
-    PostgresPrograms.Ended run(List<String> command, Duration patience);
+    PostgresPrograms.Result run(List<String> command, Duration timeout);
 }

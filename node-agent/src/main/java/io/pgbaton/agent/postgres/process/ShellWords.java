@@ -35,24 +35,24 @@ public final class ShellWords {
     public static List<String> split(String options) {
         List<String> words = new ArrayList<>();
         StringBuilder word = new StringBuilder();
-        boolean begun = false;
+        boolean inWord = false;
         for (int i = 0; i < options.length(); i++) {
             char c = options.charAt(i);
             int end = c == '\'' || c == '"' ? options.indexOf(c, i + 1) : -1;
             if (end >= 0) {
                 word.append(options, i + 1, end);
                 i = end;
-                begun = true;
+                inWord = true;
             } else if (!Character.isWhitespace(c)) {
                 word.append(c);
-                begun = true;
-            } else if (begun) {
+                inWord = true;
+            } else if (inWord) {
                 words.add(word.toString());
                 word.setLength(0);
-                begun = false;
+                inWord = false;
             }
         }
-        if (begun) {
+        if (inWord) {
             words.add(word.toString());
         }
         return words;

@@ -48,39 +48,39 @@ final class DriverSettings {
             PGProperty.SSL_MODE.set(properties, "verify-full");
             PGProperty.SSL_ROOT_CERT.set(properties, systemRoots());
         }
-        server.get("sslcrl").filter(_ -> isNamed(properties)).ifPresent(lists -> {
-            PGProperty.SSL_HOSTNAME_VERIFIER.set(properties, UnrevokedServer.class.getName());
-            properties.setProperty(UnrevokedServer.LISTS, lists);
+        server.get("sslcrl").filter(_ -> verifiesHostName(properties)).ifPresent(crlFile -> {
+            PGProperty.SSL_HOSTNAME_VERIFIER.set(properties, CrlHostnameVerifier.class.getName());
+            properties.setProperty(CrlHostnameVerifier.CRL_PROPERTY, crlFile);
         });
-        key(server, properties);
+        setClientKey(server, properties);
         return properties;
     }
 
-    private static boolean isNamed(Properties properties) {
+    private static boolean verifiesHostName(Properties properties) {
         return "verify-full".equals(PGProperty.SSL_MODE.getOrDefault(properties));
     }
 
     /// Sets the client key. Unlike libpq, the driver needs the key algorithm and has a different default file name.
-    private static void key(Conninfo server, Properties properties) throws SQLException {
-        Optional<ClientKey> key =
-                server.get("sslkey").map(Path::of).map(ClientKey::new).or(() -> usualKey(server));
-        if (key.isEmpty()) {
+    private static void setClientKey(Conninfo server, Properties properties) throws SQLException {
+        Optional<ClientKey> setClientKey =
+                server.get("sslkey").map(Path::of).map(ClientKey::new).or(() -> defaultKey(server));
+        if (setClientKey.isEmpty()) {
             return;
         }
-        Optional<String> problem = key.get().problem();
+        Optional<String> problem = setClientKey.get().problem();
         if (problem.isPresent()) {
             throw new SQLException("sslkey: " + problem.get(), CANNOT_CONNECT);
         }
-        PGProperty.SSL_KEY.set(properties, key.get().file().toString());
-        key.get().algorithm().ifPresent(algorithm -> PGProperty.PEM_KEY_ALGORITHM.set(properties, algorithm));
+        PGProperty.SSL_KEY.set(properties, setClientKey.get().file().toString());
+        setClientKey.get().algorithm().ifPresent(algorithm -> PGProperty.PEM_KEY_ALGORITHM.set(properties, algorithm));
     }
 
-    private static Optional<ClientKey> usualKey(Conninfo server) {
-        Path folder = Path.of(System.getProperty("user.home", "/"), ".postgresql");
-        boolean certified = server.get("sslcert").isPresent() || Files.exists(folder.resolve("postgresql.crt"));
-        return Optional.of(new ClientKey(folder.resolve("postgresql.key")))
-                .filter(key -> certified && Files.isReadable(key.file()))
-                .filter(key -> key.problem().isEmpty());
+    private static Optional<ClientKey> defaultKey(Conninfo server) {
+        Path directory = Path.of(System.getProperty("user.home", "/"), ".postgresql");
+        boolean hasCertificate = server.get("sslcert").isPresent() || Files.exists(directory.resolve("postgresql.crt"));
+        return Optional.of(new ClientKey(directory.resolve("postgresql.key")))
+                .filter(setClientKey -> hasCertificate && Files.isReadable(setClientKey.file()))
+                .filter(setClientKey -> setClientKey.problem().isEmpty());
     }
 
     private static String systemRoots() throws SQLException {

@@ -29,7 +29,7 @@ public final class LocalSessions {
     private final Conninfo conninfo;
     private final ServerProcesses processes;
     private final Sessions sessions;
-    private volatile @Nullable ServerRoute good;
+    private volatile @Nullable ServerRoute lastWorking;
 
     public LocalSessions(Conninfo conninfo, ServerProcesses processes, Sessions sessions) {
         this.conninfo = conninfo;
@@ -39,34 +39,34 @@ public final class LocalSessions {
 
     /// Tries the last working route first, then the others. If all fail, the exception lists each reason, except
     /// that a timeout of the server itself is thrown immediately.
-    public Connection connect(Duration deadline) throws SQLException {
-        List<Refused> refused = new ArrayList<>();
+    public Connection connect(Duration timeout) throws SQLException {
+        List<Failure> failures = new ArrayList<>();
         for (ServerRoute route : routes()) {
             try {
-                Connection connection = over(route, deadline);
-                good = route;
+                Connection connection = connectVia(route, timeout);
+                lastWorking = route;
                 return connection;
             } catch (SQLException e) {
-                refused.add(new Refused(route, e));
+                failures.add(new Failure(route, e));
                 if (isFinal(route, e)) {
                     throw e;
                 }
             }
         }
-        throw together(refused);
+        throw combine(failures);
     }
 
     /// Opens a read-only session through `conninfo`, as other nodes connect.
-    public Connection connectAsOthers(Duration deadline) throws SQLException {
-        resolve(conninfo.host(), deadline);
-        return proven(sessions.openReader(conninfo, deadline), ServerRoute.of(conninfo));
+    public Connection connectAsClient(Duration timeout) throws SQLException {
+        resolve(conninfo.host(), timeout);
+        return verified(sessions.openReader(conninfo, timeout), ServerRoute.of(conninfo));
     }
 
-    private record Refused(ServerRoute route, SQLException why) {}
+    private record Failure(ServerRoute route, SQLException error) {}
 
     private List<ServerRoute> routes() {
         List<ServerRoute> routes = new ArrayList<>();
-        ServerRoute last = good;
+        ServerRoute last = lastWorking;
         if (last != null && (!last.local() || local().filter(last::equals).isPresent())) {
             routes.add(last);
         }
@@ -79,16 +79,16 @@ public final class LocalSessions {
         return processes.postmaster().flatMap(found -> ServerRoute.to(found, conninfo));
     }
 
-    private Connection over(ServerRoute route, Duration deadline) throws SQLException {
+    private Connection connectVia(ServerRoute route, Duration timeout) throws SQLException {
         if (!route.local()) {
-            resolve(route.server().host(), deadline);
+            resolve(route.server().host(), timeout);
         }
-        return proven(sessions.open(route.server(), deadline), route);
+        return verified(sessions.open(route.server(), timeout), route);
     }
 
-    private Connection proven(Connection connection, ServerRoute route) throws SQLException {
+    private Connection verified(Connection connection, ServerRoute route) throws SQLException {
         try {
-            prove(connection, route);
+            verify(connection, route);
             return connection;
         } catch (SQLException e) {
             connection.close();
@@ -96,16 +96,16 @@ public final class LocalSessions {
         }
     }
 
-    private void prove(Connection connection, ServerRoute route) throws SQLException {
+    private void verify(Connection connection, ServerRoute route) throws SQLException {
         int backend = connection.unwrap(PGConnection.class).getBackendPID();
-        if (processes.isOne(backend)) {
+        if (processes.contains(backend)) {
             return;
         }
-        DataDirectory.Postmaster own = processes
+        DataDirectory.Postmaster postmaster = processes
                 .postmaster()
                 .orElseThrow(() -> new SQLException("the server exited during the connection attempt", "08006"));
-        throw new NotThisServer(route.place() + " is a different server; according to postmaster.pid, the local server listens on port "
-         + own.port());
+        throw new WrongServerException(route.describe() + " is a different server; according to postmaster.pid, the local server listens on port "
+         + postmaster.port());
     }
 
     /// Whether another route cannot help, because the server itself failed or did not respond. Authentication
@@ -116,32 +116,32 @@ public final class LocalSessions {
             case UNREACHED -> false;
             case ANSWERED -> {
                 String state = SessionFailure.sqlState(e);
-                yield !(e instanceof NotThisServer)
+                yield !(e instanceof WrongServerException)
                         && (state.startsWith("53") || state.startsWith("57") || state.startsWith("58"));
             }
         };
     }
 
-    private static SQLException together(List<Refused> refused) {
-        SQLException cause = refused.stream()
-                .map(Refused::why)
-                .filter(why -> SessionFailure.of(why) == SessionFailure.ANSWERED)
+    private static SQLException combine(List<Failure> failures) {
+        SQLException cause = failures.stream()
+                .map(Failure::error)
+                .filter(error -> SessionFailure.of(error) == SessionFailure.ANSWERED)
                 .reduce((_, later) -> later)
-                .orElse(refused.getLast().why());
-        String words = refused.stream()
-                .map(one -> one.route().place() + ": " + SessionFailure.words(one.why()))
+                .orElse(failures.getLast().error());
+        String message = failures.stream()
+                .map(one -> one.route().describe() + ": " + SessionFailure.describe(one.error()))
                 .distinct()
                 .reduce((first, next) -> first + "; " + next)
                 .orElse("no route to the server");
-        return new SQLException(words, SessionFailure.sqlState(cause), cause);
+        return new SQLException(message, SessionFailure.sqlState(cause), cause);
     }
 
     /// Resolves a host name with a timeout, which the resolver itself lacks.
-    private static void resolve(String host, Duration deadline) throws SQLException {
-        FutureTask<InetAddress> asked = new FutureTask<>(() -> InetAddress.getByName(host));
-        Thread.ofPlatform().daemon().name("resolve").start(asked);
+    private static void resolve(String host, Duration timeout) throws SQLException {
+        FutureTask<InetAddress> lookup = new FutureTask<>(() -> InetAddress.getByName(host));
+        Thread.ofPlatform().daemon().name("resolve").start(lookup);
         try {
-            asked.get(deadline.toMillis(), TimeUnit.MILLISECONDS);
+            lookup.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException e) {
             throw new SQLException("connection failed", "08001", new UnknownHostException(host));
         } catch (InterruptedException e) {
@@ -151,23 +151,23 @@ public final class LocalSessions {
     }
 
     /// Pings the postmaster over its Unix socket, or over TCP if there is none.
-    public Ping.Answer ping(Duration patience) {
+    public Ping.Result ping(Duration timeout) {
         Optional<DataDirectory.Postmaster> found = processes.postmaster();
         if (found.isEmpty()) {
-            return Ping.Answer.NOBODY;
+            return Ping.Result.NOBODY;
         }
         List<String> startup = ServerRoute.of(conninfo).startup();
         Path socket =
                 Path.of(found.get().socketDirectory(), ".s.PGSQL." + found.get().port());
         if (!found.get().socketDirectory().isEmpty() && Files.exists(socket)) {
-            Ping.Answer answer = Ping.at(UnixDomainSocketAddress.of(socket), startup, patience);
-            if (answer != Ping.Answer.NOBODY) {
-                return answer;
+            Ping.Result result = Ping.at(UnixDomainSocketAddress.of(socket), startup, timeout);
+            if (result != Ping.Result.NOBODY) {
+                return result;
             }
         }
         return local().map(route -> new InetSocketAddress(
                         route.server().host(), route.server().port()))
-                .map(address -> Ping.at(address, startup, patience))
-                .orElse(Ping.Answer.NOBODY);
+                .map(address -> Ping.at(address, startup, timeout))
+                .orElse(Ping.Result.NOBODY);
     }
 }

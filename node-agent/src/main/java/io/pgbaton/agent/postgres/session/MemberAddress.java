@@ -1,6 +1,6 @@
 package io.pgbaton.agent.postgres.session;
 
-import io.pgbaton.agent.concurrent.EveryMinute;
+import io.pgbaton.agent.concurrent.LogThrottle;
 import io.pgbaton.agent.config.Conninfo;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.report.NodeProfile;
@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 public final class MemberAddress {
 
     private static final Logger LOG = LoggerFactory.getLogger(MemberAddress.class);
-    private static final EveryMinute REFUSAL = new EveryMinute();
+    private static final LogThrottle WARNINGS = new LogThrottle();
 
     private MemberAddress() {}
 
@@ -22,14 +22,14 @@ public final class MemberAddress {
         if (member.profile().kind() == NodeProfile.Kind.WITNESS) {
             return Optional.empty();
         }
-        Optional<Conninfo> place = parsed(member.profile().address().conninfo()).flatMap(Conninfo::place);
-        if (place.isEmpty() && REFUSAL.isDue()) {
+        Optional<Conninfo> address = parsed(member.profile().address().conninfo()).flatMap(Conninfo::address);
+        if (address.isEmpty() && WARNINGS.isDue()) {
             LOG.warn(
                     "Cannot connect to the server of node {}: its address in Kafka has no valid host and port."
                             + " Check conninfo in that node's agent.conf, and which clients can write to Kafka.",
                     member.node());
         }
-        return place;
+        return address;
     }
 
     private static Optional<Conninfo> parsed(String text) {

@@ -1,6 +1,6 @@
 package io.pgbaton.agent.postgres.session;
 
-import io.pgbaton.agent.concurrent.EveryMinute;
+import io.pgbaton.agent.concurrent.LogThrottle;
 import io.pgbaton.agent.config.Conninfo;
 import io.pgbaton.agent.disk.FileModes;
 import java.io.IOException;
@@ -17,17 +17,17 @@ import org.slf4j.LoggerFactory;
 final class Passfile {
 
     private static final Logger LOG = LoggerFactory.getLogger(Passfile.class);
-    private static final EveryMinute OPEN = new EveryMinute();
+    private static final LogThrottle PERMISSION_WARNINGS = new LogThrottle();
 
     private Passfile() {}
 
     /// Returns the password of the first matching line, as libpq does.
     static Optional<String> lookUp(Path file, Conninfo server, String database) {
-        List<String> wanted = List.of(server.nameOfHost(), Integer.toString(server.port()), database, server.user());
+        List<String> wanted = List.of(server.hostName(), Integer.toString(server.port()), database, server.user());
         return linesOf(file).stream()
                 .filter(line -> !line.startsWith("#"))
                 .map(Passfile::fields)
-                .filter(fields -> fields.size() >= 5 && fits(fields, wanted))
+                .filter(fields -> fields.size() >= 5 && matches(fields, wanted))
                 .map(fields -> fields.get(4))
                 .findFirst();
     }
@@ -37,8 +37,8 @@ final class Passfile {
             if (!Files.isRegularFile(file)) {
                 return List.of();
             }
-            if (FileModes.isOpenTo(file, FileModes.GROUP_AND_OTHERS)) {
-                if (OPEN.isDue()) {
+            if (FileModes.hasAnyPermission(file, FileModes.GROUP_AND_OTHERS)) {
+                if (PERMISSION_WARNINGS.isDue()) {
                     LOG.warn(
                             "Ignoring passfile {} because it has group or world access. Run: chmod 0600 {}",
                             file,
@@ -52,7 +52,7 @@ final class Passfile {
         }
     }
 
-    private static boolean fits(List<String> fields, List<String> wanted) {
+    private static boolean matches(List<String> fields, List<String> wanted) {
         for (int i = 0; i < wanted.size(); i++) {
             if (!fields.get(i).equals("*") && !fields.get(i).equals(wanted.get(i))) {
                 return false;

@@ -20,10 +20,10 @@ import java.util.concurrent.TimeoutException;
 public final class Ping {
 
     private static final int PROTOCOL_3_0 = 3 << 16;
-    private static final int ANSWER_BYTES = 9;
+    private static final int RESPONSE_BYTES = 9;
 
     /// The result of a ping.
-    public enum Answer {
+    public enum Result {
         /// The server rejected the connection or requested a password that it verifies itself, so a login is quick.
         LIVES,
         /// The server uses external authentication (LDAP, RADIUS, PAM or Kerberos), which can delay a login.
@@ -36,49 +36,49 @@ public final class Ping {
     private Ping() {}
 
     /// Pings a Unix socket or TCP address.
-    static Answer at(SocketAddress address, List<String> startup, Duration patience) {
-        FutureTask<Answer> asked = new FutureTask<>(() -> ask(address, startup));
-        Thread thread = Thread.ofPlatform().daemon().name("ping").start(asked);
+    static Result at(SocketAddress address, List<String> startup, Duration timeout) {
+        FutureTask<Result> task = new FutureTask<>(() -> send(address, startup));
+        Thread thread = Thread.ofPlatform().daemon().name("ping").start(task);
         try {
-            return asked.get(patience.toMillis(), TimeUnit.MILLISECONDS);
+            return task.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
             // The interrupt closes the channel.
             thread.interrupt();
-            return Answer.SILENT;
+            return Result.SILENT;
         } catch (ExecutionException e) {
             return e.getCause() instanceof ConnectException || e.getCause() instanceof java.net.SocketException
-                    ? Answer.NOBODY
-                    : Answer.SILENT;
+                    ? Result.NOBODY
+                    : Result.SILENT;
         } catch (InterruptedException e) {
             thread.interrupt();
             Thread.currentThread().interrupt();
-            return Answer.SILENT;
+            return Result.SILENT;
         }
     }
 
-    private static Answer ask(SocketAddress address, List<String> startup) throws IOException {
+    private static Result send(SocketAddress address, List<String> startup) throws IOException {
         try (SocketChannel channel = SocketChannel.open(address)) {
             channel.write(ByteBuffer.wrap(packet(startup)));
-            ByteBuffer answer = ByteBuffer.allocate(ANSWER_BYTES);
-            while (answer.hasRemaining() && channel.read(answer) >= 0) {
+            ByteBuffer response = ByteBuffer.allocate(RESPONSE_BYTES);
+            while (response.hasRemaining() && channel.read(response) >= 0) {
                 // Continue after a short read.
             }
-            answer.flip();
-            return meaning(answer);
+            response.flip();
+            return interpret(response);
         }
     }
 
     /// An `R` message contains its length and the authentication method.
-    private static Answer meaning(ByteBuffer answer) {
-        if (!answer.hasRemaining()) {
-            return Answer.SILENT;
+    private static Result interpret(ByteBuffer response) {
+        if (!response.hasRemaining()) {
+            return Result.SILENT;
         }
-        boolean asks = answer.remaining() == ANSWER_BYTES && answer.get() == 'R';
-        return asks && OTHERS.contains(answer.getInt(5)) ? Answer.ASKS_OTHERS : Answer.LIVES;
+        boolean authenticationRequest = response.remaining() == RESPONSE_BYTES && response.get() == 'R';
+        return authenticationRequest && EXTERNAL_METHODS.contains(response.getInt(5)) ? Result.ASKS_OTHERS : Result.LIVES;
     }
 
     /// Cleartext password, GSSAPI and SSPI.
-    private static final List<Integer> OTHERS = List.of(3, 7, 9);
+    private static final List<Integer> EXTERNAL_METHODS = List.of(3, 7, 9);
 
     private static byte[] packet(List<String> startup) throws IOException {
         ByteArrayOutputStream body = new ByteArrayOutputStream();

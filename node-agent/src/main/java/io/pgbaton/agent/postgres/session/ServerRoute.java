@@ -22,12 +22,12 @@ record ServerRoute(Conninfo server, boolean local) {
                 || conninfo.get("sslrootcert")
                         .filter(SystemRoots.KEYWORD::equals)
                         .isPresent();
-        Conninfo there = conninfo.without("hostaddr")
+        Conninfo localConninfo = conninfo.without("hostaddr")
                 .without("sslrootcert")
                 .without("sslcrl")
                 .with("port", Integer.toString(port));
         return new ServerRoute(
-                (mustEncrypt ? there.with("sslmode", "require") : there).with("hostaddr", address), true);
+                (mustEncrypt ? localConninfo.with("sslmode", "require") : localConninfo).with("hostaddr", address), true);
     }
 
     static ServerRoute of(Conninfo conninfo) {
@@ -41,20 +41,20 @@ record ServerRoute(Conninfo server, boolean local) {
                 : address(postmaster.address()).map(address -> to(address, postmaster.port(), conninfo));
     }
 
-    private static Optional<String> address(String listens) {
-        return switch (listens) {
+    private static Optional<String> address(String listenAddress) {
+        return switch (listenAddress) {
             case "*", "0.0.0.0", "localhost" -> Optional.of("127.0.0.1");
             case "::" -> Optional.of("::1");
-            default -> Optional.of(listens).filter(ServerRoute::isOfThisHost);
+            default -> Optional.of(listenAddress).filter(ServerRoute::isLocalAddress);
         };
     }
 
     /// Accepts only numeric addresses, to avoid DNS, and only those assigned to this host, because an address may
     /// have moved.
-    private static boolean isOfThisHost(String address) {
-        boolean digits = !address.isEmpty() && address.chars().allMatch(c -> c == '.' || c == ':' || isHex(c));
+    private static boolean isLocalAddress(String address) {
+        boolean numeric = !address.isEmpty() && address.chars().allMatch(c -> c == '.' || c == ':' || isHex(c));
         try {
-            return digits && NetworkInterface.getByInetAddress(InetAddress.ofLiteral(address)) != null;
+            return numeric && NetworkInterface.getByInetAddress(InetAddress.ofLiteral(address)) != null;
         } catch (IOException | IllegalArgumentException e) {
             return false;
         }
@@ -64,7 +64,7 @@ record ServerRoute(Conninfo server, boolean local) {
         return Character.digit(c, 16) >= 0;
     }
 
-    String place() {
+    String describe() {
         return server.get("hostaddr").or(() -> server.get("host")).orElse("localhost") + " port " + server.port();
     }
 

@@ -21,7 +21,7 @@ public enum SessionFailure {
     TIMED_OUT;
 
     public static SessionFailure of(SQLException failed) {
-        if (causes(failed).anyMatch(SessionFailure::isServersWord)) {
+        if (causes(failed).anyMatch(SessionFailure::isServerError)) {
             return ANSWERED;
         }
         if (causes(failed).anyMatch(SocketTimeoutException.class::isInstance)) {
@@ -30,9 +30,9 @@ public enum SessionFailure {
         return causes(failed).anyMatch(SessionFailure::isTransport) ? UNREACHED : ANSWERED;
     }
 
-    private static boolean isServersWord(Throwable cause) {
+    private static boolean isServerError(Throwable cause) {
         return (cause instanceof PSQLException from && from.getServerErrorMessage() != null)
-                || cause instanceof NotThisServer;
+                || cause instanceof WrongServerException;
     }
 
     private static boolean isTransport(Throwable cause) {
@@ -48,19 +48,19 @@ public enum SessionFailure {
     }
 
     /// Returns a one-line description, including the root cause that the driver hides.
-    public static String words(SQLException failed) {
+    public static String describe(SQLException failed) {
         String first = firstLine(String.valueOf(failed.getMessage()));
         String last = causes(failed)
                 .skip(1)
-                .map(SessionFailure::said)
+                .map(SessionFailure::messageOf)
                 .reduce((_, deeper) -> deeper)
                 .orElse("");
         int advice = first.indexOf(". Check that the hostname");
-        String short_ = advice < 0 ? first : first.substring(0, advice);
-        return last.isEmpty() || short_.contains(last) ? short_ : short_ + ": " + last;
+        String summary = advice < 0 ? first : first.substring(0, advice);
+        return last.isEmpty() || summary.contains(last) ? summary : summary + ": " + last;
     }
 
-    private static String said(Throwable cause) {
+    private static String messageOf(Throwable cause) {
         String line = firstLine(String.valueOf(cause.getMessage()));
         return cause instanceof UnknownHostException ? "the host name " + line + " does not resolve" : line;
     }

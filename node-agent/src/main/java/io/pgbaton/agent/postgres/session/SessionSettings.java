@@ -16,7 +16,7 @@ public enum SessionSettings {
     SINCE_14(List.of("idle_session_timeout=0")),
     SINCE_13(List.of());
 
-    private static final String WRITES = "default_transaction_read_only=off";
+    private static final String READ_WRITE = "default_transaction_read_only=off";
 
     /// `role=none` selects the login role. The agent's writes never wait for a standby.
     private static final List<String> ALWAYS = List.of(
@@ -31,7 +31,7 @@ public enum SessionSettings {
             "role=none",
             "row_security=on",
             "search_path=pg_catalog",
-            WRITES,
+            READ_WRITE,
             "default_transaction_deferrable=off",
             "default_transaction_isolation=read\\ committed",
             "synchronous_commit=local",
@@ -50,29 +50,29 @@ public enum SessionSettings {
     private static final String OPTIONS = "options";
 
     /// Separated by spaces.
-    private final String more;
+    private final String versionSpecific;
 
-    SessionSettings(List<String> more) {
-        this.more = String.join(" ", more);
+    SessionSettings(List<String> versionSpecific) {
+        this.versionSpecific = String.join(" ", versionSpecific);
     }
 
     /// Returns `server` with these settings appended to its `options`.
-    public Conninfo in(Conninfo server) {
-        return in(server, _ -> true);
+    public Conninfo applyTo(Conninfo server) {
+        return applyTo(server, _ -> true);
     }
 
     /// Like [#in], but leaves `default_transaction_read_only` as clients see it.
-    public Conninfo inReader(Conninfo server) {
-        return in(server, setting -> !setting.equals(WRITES));
+    public Conninfo applyToReader(Conninfo server) {
+        return applyTo(server, setting -> !setting.equals(READ_WRITE));
     }
 
-    private Conninfo in(Conninfo server, Predicate<String> wanted) {
-        String own = server.get(OPTIONS).map(options -> options + " ").orElse("");
-        String ours = Stream.concat(ALWAYS.stream(), Stream.of(more.split(" ")).filter(setting -> !setting.isEmpty()))
+    private Conninfo applyTo(Conninfo server, Predicate<String> wanted) {
+        String existing = server.get(OPTIONS).map(options -> options + " ").orElse("");
+        String added = Stream.concat(ALWAYS.stream(), Stream.of(versionSpecific.split(" ")).filter(setting -> !setting.isEmpty()))
                 .filter(wanted)
                 .map(setting -> "-c " + setting)
                 .collect(Collectors.joining(" "));
-        return server.with(OPTIONS, own + ours);
+        return server.with(OPTIONS, existing + added);
     }
 
     /// Returns the settings that a major version supports.
@@ -81,8 +81,8 @@ public enum SessionSettings {
     }
 
     /// Returns the settings to retry with if the server rejected an unknown setting, or empty for any other error.
-    public Optional<SessionSettings> older(SQLException refusal) {
-        boolean unknown = UNKNOWN_SETTING.equals(refusal.getSQLState());
+    public Optional<SessionSettings> older(SQLException error) {
+        boolean unknown = UNKNOWN_SETTING.equals(error.getSQLState());
         return unknown ? older() : Optional.empty();
     }
 

@@ -18,7 +18,7 @@ public final class Sessions {
 
     private static final int NEWEST = Integer.MAX_VALUE;
     private static final String REJECTED = "08004";
-    private static final String NO_LOGIN = "28000";
+    private static final String INVALID_AUTHORIZATION = "28000";
 
     private final Optional<Path> configured;
     private volatile SessionSettings settings;
@@ -51,13 +51,13 @@ public final class Sessions {
 
     /// Opens a connection. `timeout` applies to connecting and to each response, and is rounded up to whole
     /// seconds.
-    public Connection open(Conninfo server, Duration deadline) throws SQLException {
-        return connect(server, properties(server, server.database(), deadline), SessionSettings::in);
+    public Connection open(Conninfo server, Duration timeout) throws SQLException {
+        return connect(server, properties(server, server.database(), timeout), SessionSettings::applyTo);
     }
 
     /// Opens a session for reading that sees `default_transaction_read_only` as a client does.
-    public Connection openReader(Conninfo server, Duration deadline) throws SQLException {
-        return connect(server, properties(server, server.database(), deadline), SessionSettings::inReader);
+    public Connection openReader(Conninfo server, Duration timeout) throws SQLException {
+        return connect(server, properties(server, server.database(), timeout), SessionSettings::applyToReader);
     }
 
     /// Returns the settings that the servers accepted, for passing to PostgreSQL's programs.
@@ -66,22 +66,22 @@ public final class Sessions {
     }
 
     /// Opens a physical replication connection, which accepts replication commands instead of SQL.
-    public Connection openReplication(Conninfo server, Duration deadline) throws SQLException {
-        Properties properties = properties(server, "replication", deadline);
+    public Connection openReplication(Conninfo server, Duration timeout) throws SQLException {
+        Properties properties = properties(server, "replication", timeout);
         properties.setProperty("replication", "true");
         properties.setProperty("assumeMinServerVersion", "13");
         properties.setProperty("preferQueryMode", "simple");
-        return connect(server, properties, SessionSettings::in);
+        return connect(server, properties, SessionSettings::applyTo);
     }
 
     private Connection connect(
-            Conninfo server, Properties properties, BiFunction<SessionSettings, Conninfo, Conninfo> begun)
+            Conninfo server, Properties properties, BiFunction<SessionSettings, Conninfo, Conninfo> applySettings)
             throws SQLException {
         // Not done at startup, where a restarted agent must renew its lease first.
-        SaltedPasswords.keep();
+        SaltedPasswords.install();
         SessionSettings tried = settings;
         while (true) {
-            begun.apply(tried, server).get("options").ifPresent(options -> properties.setProperty("options", options));
+            applySettings.apply(tried, server).get("options").ifPresent(options -> properties.setProperty("options", options));
             try {
                 Connection connection = DriverManager.getConnection(DriverSettings.URL, properties);
                 settings = tried;
@@ -102,38 +102,38 @@ public final class Sessions {
                     REJECTED,
                     e);
         }
-        if (String.valueOf(e.getMessage()).contains(UnrevokedServer.class.getName())) {
+        if (String.valueOf(e.getMessage()).contains(CrlHostnameVerifier.class.getName())) {
             return new SQLException(
                     "the server certificate does not match host " + server.host() + " or is revoked",
                     e.getSQLState(),
                     e);
         }
-        boolean method = REJECTED.equals(e.getSQLState())
+        boolean methodRejected = REJECTED.equals(e.getSQLState())
                 && String.valueOf(e.getMessage()).contains("requireAuth");
-        return method
+        return methodRejected
                 ? new SQLException(
                         "the server requested an authentication method other than scram-sha-256, which would expose the password;"
                                 + " see require_auth in conninfo",
-                        NO_LOGIN)
+                        INVALID_AUTHORIZATION)
                 : e;
     }
 
-    private Properties properties(Conninfo server, String passwordOf, Duration deadline) throws SQLException {
+    private Properties properties(Conninfo server, String passfileDatabase, Duration timeout) throws SQLException {
         Properties properties = DriverSettings.of(server);
-        String seconds = Long.toString(Math.max(1, (deadline.toMillis() + 999) / 1000));
+        String seconds = Long.toString(Math.max(1, (timeout.toMillis() + 999) / 1000));
         properties.setProperty("connectTimeout", seconds);
         properties.setProperty("socketTimeout", seconds);
         properties.setProperty("tcpKeepAlive", "true");
         properties.setProperty("ApplicationName", "pgbaton-agent");
         server.get("password")
                 .or(() -> Optional.ofNullable(System.getenv("PGPASSWORD")))
-                .or(() -> Passfile.lookUp(passfileFor(server), asNamed(server), passwordOf))
+                .or(() -> Passfile.lookUp(passfileFor(server), withoutHostAddress(server), passfileDatabase))
                 .ifPresent(password -> properties.setProperty("password", password));
         return properties;
     }
 
     /// Password files match on the host name, even if the address is known.
-    private static Conninfo asNamed(Conninfo server) {
+    private static Conninfo withoutHostAddress(Conninfo server) {
         return server.get("host").isPresent() ? server.without("hostaddr") : server;
     }
 }

@@ -11,7 +11,7 @@ import org.postgresql.PGStatement;
 public final class PlannedStatement {
 
     /// The first run loads the system catalogs, and the second runs the cached plan.
-    private static final int REHEARSALS = 2;
+    private static final int WARM_UP_RUNS = 2;
 
     private PlannedStatement() {}
 
@@ -23,9 +23,9 @@ public final class PlannedStatement {
     }
 
     /// Prepares the statement and runs it to warm it up.
-    public static PreparedStatement rehearsed(Connection connection, String sql) throws SQLException {
+    public static PreparedStatement prepareAndWarmUp(Connection connection, String sql) throws SQLException {
         PreparedStatement statement = prepare(connection, sql);
-        for (int i = 0; i < REHEARSALS; i++) {
+        for (int i = 0; i < WARM_UP_RUNS; i++) {
             try (ResultSet row = statement.executeQuery()) {
                 row.next();
             }

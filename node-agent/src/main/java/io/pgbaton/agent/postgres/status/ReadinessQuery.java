@@ -31,22 +31,22 @@ public final class ReadinessQuery {
     private ReadinessQuery() {}
 
     /// Facts from the file system, and whether the node's standbys use slots.
-    public record Beside(
+    public record HostFacts(
             @Nullable Long archiveReady, long walBytes, List<ServerVitals.Volume> volumes, boolean slots) {}
 
-    public static Readiness ask(Connection connection, Beside beside) throws SQLException {
+    public static Readiness run(Connection connection, HostFacts host) throws SQLException {
         try (Statement statement = connection.createStatement();
                 ResultSet row = statement.executeQuery(SQL)) {
             row.next();
-            int slots = beside.slots() ? row.getInt(4) : Integer.MAX_VALUE;
+            int slots = host.slots() ? row.getInt(4) : Integer.MAX_VALUE;
             boolean primary = !row.getBoolean(5);
             return new Readiness(
-                    beside.archiveReady(),
+                    host.archiveReady(),
                     row.getInt(1),
                     row.getLong(2),
-                    new Readiness.Spare(row.getInt(3), slots, beside.walBytes()),
+                    new Readiness.Spare(row.getInt(3), slots, host.walBytes()),
                     primary ? SynchronousCommitState.unconfirmed(connection).orElse(null) : null,
-                    VitalsQuery.ask(connection, beside.volumes()).orElse(null));
+                    VitalsQuery.run(connection, host.volumes()).orElse(null));
         }
     }
 }

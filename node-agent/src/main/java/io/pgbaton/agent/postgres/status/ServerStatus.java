@@ -30,7 +30,7 @@ public record ServerStatus(Role role, int version, Heartbeat.Wal wal, Receiver r
     public record Receiver(
             String primaryConninfo,
             @Nullable String state,
-            @Nullable Long heardMillis,
+            @Nullable Long lastMessageMillis,
             @Nullable Long lagBytes,
             @Nullable Long lagMillis,
             boolean delayed,
@@ -41,11 +41,11 @@ public record ServerStatus(Role role, int version, Heartbeat.Wal wal, Receiver r
         public Receiver(
                 String primaryConninfo,
                 @Nullable String state,
-                @Nullable Long heardMillis,
+                @Nullable Long lastMessageMillis,
                 @Nullable Long lagBytes,
                 @Nullable Long lagMillis,
                 boolean delayed) {
-            this(primaryConninfo, state, heardMillis, lagBytes, lagMillis, delayed, null, null, false);
+            this(primaryConninfo, state, lastMessageMillis, lagBytes, lagMillis, delayed, null, null, false);
         }
 
         public boolean streams() {
@@ -54,7 +54,7 @@ public record ServerStatus(Role role, int version, Heartbeat.Wal wal, Receiver r
 
         /// Whether the receiver is connected to `upstream`, or its sender is unknown. After a change of upstream,
         /// the old receiver keeps running briefly.
-        public boolean comesFrom(Conninfo upstream) {
+        public boolean isConnectedTo(Conninfo upstream) {
             return sender == null
                     || (sender.port() == upstream.port()
                             && (sender.host().equals(upstream.host())

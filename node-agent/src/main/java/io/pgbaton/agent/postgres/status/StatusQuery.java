@@ -21,7 +21,7 @@ public final class StatusQuery {
 
     /// Whether the lock `h` blocks the lock `w` that the startup process is waiting for. `pg_blocking_pids` does
     /// not cover that process.
-    public static final String IN_THE_WAY = """
+    public static final String LOCK_CONFLICT = """
             NOT w.granted AND h.granted AND h.pid <> w.pid AND h.locktype = w.locktype
                 AND (h.database, h.relation, h.page, h.tuple, h.virtualxid, h.transactionid, h.classid, h.objid, h.objsubid)
                     IS NOT DISTINCT FROM
@@ -91,41 +91,41 @@ public final class StatusQuery {
                            pg_catalog.pg_last_wal_replay_lsn() AS replayed) AS me
              CROSS JOIN pg_catalog.pg_control_checkpoint() AS p
               LEFT JOIN pg_catalog.pg_stat_wal_receiver AS r ON true
-            """.formatted(IN_THE_WAY);
+            """.formatted(LOCK_CONFLICT);
 
     /// `object_not_in_prerequisite_state`, "recovery is not in progress".
     private static final String RECOVERY_HAS_ENDED = "55000";
 
     private final PreparedStatement statement;
-    private final Function<Map<String, Integer>, Optional<String>> tooLow;
+    private final Function<Map<String, Integer>, Optional<String>> settingsBelowPrimary;
 
     /// `settingsBelowPrimary` describes the settings, if any, that are too low for replay to continue.
-    public StatusQuery(Connection connection, Function<Map<String, Integer>, Optional<String>> tooLow)
+    public StatusQuery(Connection connection, Function<Map<String, Integer>, Optional<String>> settingsBelowPrimary)
             throws SQLException {
         this.statement = PlannedStatement.prepare(connection, SQL);
-        this.tooLow = tooLow;
+        this.settingsBelowPrimary = settingsBelowPrimary;
     }
 
     /// Runs the query. It is retried once if recovery ended while it ran, so that this error does not abort a
     /// promotion.
-    public ServerStatus ask() throws SQLException {
+    public ServerStatus run() throws SQLException {
         try {
-            return askOnce();
+            return runOnce();
         } catch (SQLException e) {
             if (!RECOVERY_HAS_ENDED.equals(e.getSQLState())) {
                 throw e;
             }
-            return askOnce();
+            return runOnce();
         }
     }
 
-    private ServerStatus askOnce() throws SQLException {
+    private ServerStatus runOnce() throws SQLException {
         try (ResultSet row = statement.executeQuery()) {
             row.next();
             boolean recovery = row.getBoolean(1);
             Heartbeat.Wal wal =
                     new Heartbeat.Wal(new Timeline(row.getLong(3)), lsn(row, 4), lsn(row, 5), lsn(row, 6), lsn(row, 7));
-            Optional<String> tooLow = tooLow(row.getArray(18));
+            Optional<String> settingsBelowPrimary = settingsBelowPrimary(row.getArray(18));
             ServerStatus.Receiver receiver = new ServerStatus.Receiver(
                     row.getString(8),
                     row.getString(9),
@@ -134,8 +134,8 @@ public final class StatusQuery {
                     number(row, 12),
                     row.getBoolean(13),
                     sender(row),
-                    tooLow.orElse(row.getString(17)),
-                    tooLow.isPresent());
+                    settingsBelowPrimary.orElse(row.getString(17)),
+                    settingsBelowPrimary.isPresent());
             String[] attached = (String[]) row.getArray(14).getArray();
             return new ServerStatus(
                     recovery ? Role.STANDBY : Role.PRIMARY, row.getInt(2), wal, receiver, List.of(attached));
@@ -143,7 +143,7 @@ public final class StatusQuery {
     }
 
     /// Checks the settings, because a pause caused by a low setting looks like a requested pause.
-    private Optional<String> tooLow(@Nullable Array running) throws SQLException {
+    private Optional<String> settingsBelowPrimary(@Nullable Array running) throws SQLException {
         if (running == null) {
             return Optional.empty();
         }
@@ -152,7 +152,7 @@ public final class StatusQuery {
             int equals = setting.indexOf('=');
             settings.put(setting.substring(0, equals), Integer.valueOf(setting.substring(equals + 1)));
         }
-        return tooLow.apply(settings);
+        return settingsBelowPrimary.apply(settings);
     }
 
     private static ServerStatus.@Nullable Sender sender(ResultSet row) throws SQLException {

@@ -19,7 +19,7 @@ import java.util.TreeSet;
 ///   signaled all processes
 /// @param told whether the checkpointer is at a point where it processes a reload. Commits start waiting only after
 ///   it has.
-public record SynchronousCommitState(String setting, boolean told, Lsn end, List<Sender> senders) {
+public record SynchronousCommitState(String setting, boolean checkpointerReady, Lsn end, List<Sender> senders) {
 
     private static final String SETTING = "SELECT pg_catalog.current_setting('synchronous_standby_names')";
     private static final String SQL = """
@@ -43,7 +43,7 @@ public record SynchronousCommitState(String setting, boolean told, Lsn end, List
     /// A WAL sender. `state` is its `sync_state`, and `flushed` is the position that its standby has flushed.
     public record Sender(String name, String state, Lsn flushed) {
 
-        boolean isOneOf(TreeSet<String> names) {
+        boolean isIn(TreeSet<String> names) {
             return names.contains(name);
         }
     }
@@ -92,7 +92,7 @@ public record SynchronousCommitState(String setting, boolean told, Lsn end, List
     }
 
     /// Whether a standby with this name is connected.
-    public boolean shows(String name) {
+    public boolean hasSender(String name) {
         return senders.stream().anyMatch(sender -> NodeName.same(sender.name(), name));
     }
 
@@ -104,7 +104,7 @@ public record SynchronousCommitState(String setting, boolean told, Lsn end, List
         }
     }
 
-    public static SynchronousCommitState look(Connection connection) throws SQLException {
+    public static SynchronousCommitState query(Connection connection) throws SQLException {
         try (Statement statement = connection.createStatement()) {
             List<Sender> senders = new ArrayList<>();
             try (ResultSet rows = statement.executeQuery(SENDERS)) {
@@ -114,19 +114,19 @@ public record SynchronousCommitState(String setting, boolean told, Lsn end, List
             }
             try (ResultSet row = statement.executeQuery(SQL)) {
                 row.next();
-                String busy = row.getString(3);
-                boolean told = "CheckpointerMain".equals(busy) || "CheckpointWriteDelay".equals(busy);
-                return new SynchronousCommitState(row.getString(1), told, Lsn.parse(row.getString(2)), senders);
+                String waitEvent = row.getString(3);
+                boolean checkpointerReady = "CheckpointerMain".equals(waitEvent) || "CheckpointWriteDelay".equals(waitEvent);
+                return new SynchronousCommitState(row.getString(1), checkpointerReady, Lsn.parse(row.getString(2)), senders);
             }
         }
     }
 
     /// Returns why commits do not wait for `required` of `names` yet, or empty if they do.
-    public Optional<String> lacking(int required, List<String> names) {
+    public Optional<String> pendingReason(int required, List<String> names) {
         if (!setting.equals(setting(required, names))) {
             return Optional.of("the server has not reloaded its configuration yet");
         }
-        if (!told) {
+        if (!checkpointerReady) {
             return Optional.of("the checkpointer is busy");
         }
         TreeSet<String> members = new TreeSet<>(Comparator.comparing(String::toLowerCase));
@@ -134,17 +134,17 @@ public record SynchronousCommitState(String setting, boolean told, Lsn end, List
             members.addAll(names);
         }
         return senders.stream()
-                .filter(sender -> sender.isOneOf(members) == "async".equals(sender.state()))
+                .filter(sender -> sender.isIn(members) == "async".equals(sender.state()))
                 .findFirst()
                 .map(sender -> "the WAL sender for " + sender.name() + " still uses the previous setting");
     }
 
     /// Counts the synchronous standbys among `names` that have flushed up to `position`.
-    public long have(Lsn position, List<String> names) {
+    public long countFlushed(Lsn position, List<String> names) {
         TreeSet<String> members = new TreeSet<>(Comparator.comparing(String::toLowerCase));
         members.addAll(names);
         return senders.stream()
-                .filter(sender -> sender.isOneOf(members))
+                .filter(sender -> sender.isIn(members))
                 .filter(sender -> "quorum".equals(sender.state()) || "sync".equals(sender.state()))
                 .filter(sender -> sender.flushed().compareTo(position) >= 0)
                 .map(Sender::name)

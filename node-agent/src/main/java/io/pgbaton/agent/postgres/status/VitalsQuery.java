@@ -39,15 +39,15 @@ final class VitalsQuery {
     private VitalsQuery() {}
 
     /// Returns empty on any error, so that a role change never depends on these values.
-    static Optional<ServerVitals> ask(Connection connection, List<ServerVitals.Volume> volumes) {
+    static Optional<ServerVitals> run(Connection connection, List<ServerVitals.Volume> volumes) {
         try {
-            return Optional.of(answered(connection, volumes));
+            return Optional.of(query(connection, volumes));
         } catch (SQLException e) {
             return Optional.empty();
         }
     }
 
-    private static ServerVitals answered(Connection connection, List<ServerVitals.Volume> volumes) throws SQLException {
+    private static ServerVitals query(Connection connection, List<ServerVitals.Volume> volumes) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(SERVER)) {
             statement.setArray(1, connection.createArrayOf("text", ServerVitals.SETTINGS.toArray()));
             try (ResultSet row = statement.executeQuery()) {
@@ -73,9 +73,9 @@ final class VitalsQuery {
         return slots;
     }
 
-    private static Map<String, String> settings(Array shown) throws SQLException {
+    private static Map<String, String> settings(Array values) throws SQLException {
         Map<String, String> settings = new TreeMap<>();
-        for (String setting : (String[]) shown.getArray()) {
+        for (String setting : (String[]) values.getArray()) {
             int equals = setting.indexOf('=');
             settings.put(setting.substring(0, equals), setting.substring(equals + 1));
         }

@@ -20,35 +20,35 @@ import java.util.stream.Stream;
 public final class DiscardedWal {
 
     /// More than 1 GB is reported but not copied, to limit the load on the disk.
-    private static final int MOST_SEGMENTS = 64;
+    private static final int MAX_SEGMENTS = 64;
 
     private static final int KEPT_REWINDS = 3;
-    private static final Duration DUMP = Duration.ofSeconds(60);
+    private static final Duration WALDUMP_TIMEOUT = Duration.ofSeconds(60);
 
     private final PostgresPrograms programs;
     private final Path wal;
-    private final Path folder;
+    private final Path archiveDirectory;
 
     /// Each rewind gets its own subdirectory of `archiveDirectory`.
-    public DiscardedWal(PostgresPrograms programs, DataDirectory directory, Path folder) {
+    public DiscardedWal(PostgresPrograms programs, DataDirectory directory, Path archiveDirectory) {
         this.programs = programs;
         this.wal = directory.wal();
-        this.folder = folder;
+        this.archiveDirectory = archiveDirectory;
     }
 
     /// The discarded range. `transactions` is empty if the WAL could not be read, and `kept` if it was not copied.
     public record Discarded(Timeline timeline, Lsn from, Lsn to, Optional<Long> transactions, Optional<Path> kept) {}
 
     /// Preserves the `bytes` of WAL after `fork` on `timeline`. The server must be down.
-    public Discarded keep(Timeline timeline, Lsn fork, long bytes) throws IOException {
+    public Discarded preserve(Timeline timeline, Lsn fork, long bytes) throws IOException {
         Lsn end = new Lsn(fork.bytes() + bytes);
-        return new Discarded(timeline, fork, end, commits(timeline, fork, end), copied(timeline, fork, end));
+        return new Discarded(timeline, fork, end, commits(timeline, fork, end), copySegments(timeline, fork, end));
     }
 
     /// Counts the committed transactions, which may have been acknowledged to clients.
     private Optional<Long> commits(Timeline timeline, Lsn fork, Lsn end) {
         AtomicLong commits = new AtomicLong();
-        PostgresPrograms.Ended ended = programs.run(
+        PostgresPrograms.Result result = programs.run(
                 List.of(
                         "pg_waldump",
                         "--path=" + wal,
@@ -56,28 +56,28 @@ public final class DiscardedWal {
                         "--rmgr=Transaction",
                         "--start=" + fork,
                         "--end=" + end),
-                DUMP,
+                WALDUMP_TIMEOUT,
                 line -> {
                     if (line.contains("desc: COMMIT")) {
                         commits.incrementAndGet();
                     }
                 });
-        return ended.well() || commits.get() > 0 ? Optional.of(commits.get()) : Optional.empty();
+        return result.succeeded() || commits.get() > 0 ? Optional.of(commits.get()) : Optional.empty();
     }
 
-    private Optional<Path> copied(Timeline timeline, Lsn fork, Lsn end) throws IOException {
+    private Optional<Path> copySegments(Timeline timeline, Lsn fork, Lsn end) throws IOException {
         List<Path> segments = segments(timeline, fork, end);
-        if (segments.isEmpty() || segments.size() > MOST_SEGMENTS) {
+        if (segments.isEmpty() || segments.size() > MAX_SEGMENTS) {
             return Optional.empty();
         }
-        Path target = folder.resolve(
+        Path target = archiveDirectory.resolve(
                 String.format(Locale.ROOT, "%s-%016X-%d", timeline, fork.bytes(), System.currentTimeMillis()));
         Files.createDirectories(target);
         for (Path segment : segments) {
             sync(Files.copy(segment, target.resolve(segment.getFileName())));
         }
         sync(target);
-        sync(folder);
+        sync(archiveDirectory);
         dropOldest();
         return Optional.of(target);
     }
@@ -108,9 +108,9 @@ public final class DiscardedWal {
 
     private void dropOldest() throws IOException {
         List<Path> rewinds;
-        try (Stream<Path> all = Files.list(folder)) {
+        try (Stream<Path> all = Files.list(archiveDirectory)) {
             rewinds = all.sorted(
-                            java.util.Comparator.comparing(DiscardedWal::keptAt).reversed())
+                            java.util.Comparator.comparing(DiscardedWal::createdAt).reversed())
                     .toList();
         }
         for (Path old : rewinds.stream().skip(KEPT_REWINDS).toList()) {
@@ -123,7 +123,7 @@ public final class DiscardedWal {
         }
     }
 
-    private static long keptAt(Path rewind) {
+    private static long createdAt(Path rewind) {
         String name = rewind.getFileName().toString();
         return Long.parseLong(name.substring(name.lastIndexOf('-') + 1));
     }

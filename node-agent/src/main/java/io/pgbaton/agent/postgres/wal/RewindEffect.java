@@ -11,8 +11,8 @@ import java.util.List;
 /// before PostgreSQL 16 is whenever both control files show the same timeline.
 public final class RewindEffect {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
-    private static final String LEADS_TO = "Min recovery ending loc's timeline:";
+    private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(10);
+    private static final String MIN_RECOVERY_TIMELINE = "Min recovery ending loc's timeline:";
 
     private final PostgresPrograms programs;
     private final DataDirectory directory;
@@ -23,16 +23,16 @@ public final class RewindEffect {
     }
 
     /// Whether `pg_rewind` wrote a `backup_label`, which a server that has run does not have.
-    public boolean ofRewind() {
+    public boolean wasRewound() {
         return Files.exists(directory.path().resolve("backup_label"));
     }
 
     /// Whether recovery must reach `timeline`.
-    public boolean leadsTo(Timeline timeline) {
-        return programs.run(List.of("pg_controldata", "-D", directory.path().toString()), PATIENCE)
+    public boolean recoversTo(Timeline timeline) {
+        return programs.run(List.of("pg_controldata", "-D", directory.path().toString()), COMMAND_TIMEOUT)
                 .output()
                 .lines()
-                .filter(line -> line.startsWith(LEADS_TO))
-                .anyMatch(line -> line.substring(LEADS_TO.length()).strip().equals(timeline.toString()));
+                .filter(line -> line.startsWith(MIN_RECOVERY_TIMELINE))
+                .anyMatch(line -> line.substring(MIN_RECOVERY_TIMELINE.length()).strip().equals(timeline.toString()));
     }
 }

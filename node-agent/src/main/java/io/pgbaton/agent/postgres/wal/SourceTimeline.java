@@ -13,11 +13,11 @@ import java.time.Duration;
 /// until the first checkpoint completes. That checkpoint is spread over minutes unless another one is requested.
 public final class SourceTimeline {
 
-    private static final Duration DEADLINE = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     /// Since PostgreSQL 16, `pg_rewind` also uses the minimum recovery point, which a promotion updates
     /// immediately.
-    private static final String SHOWN = """
+    private static final String TIMELINE_QUERY = """
             SELECT CASE WHEN pg_catalog.current_setting('server_version_num')::int >= 160000
                         THEN greatest(c.timeline_id, r.min_recovery_end_timeline)
                         ELSE c.timeline_id END
@@ -30,10 +30,10 @@ public final class SourceTimeline {
         this.sessions = sessions;
     }
 
-    public Timeline shown(Conninfo source) throws SQLException {
-        try (Connection connection = sessions.open(source, DEADLINE);
+    public Timeline query(Conninfo source) throws SQLException {
+        try (Connection connection = sessions.open(source, TIMEOUT);
                 Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(SHOWN)) {
+                ResultSet row = statement.executeQuery(TIMELINE_QUERY)) {
             row.next();
             return new Timeline(row.getLong(1));
         }
@@ -41,10 +41,10 @@ public final class SourceTimeline {
 
     /// Runs a checkpoint on the source. The source enforces the timeout, because an abandoned session would wait
     /// for the checkpoint indefinitely.
-    public void checkpoint(Conninfo source, Duration patience) throws SQLException {
-        try (Connection connection = sessions.open(source, patience.plus(DEADLINE));
+    public void checkpoint(Conninfo source, Duration timeout) throws SQLException {
+        try (Connection connection = sessions.open(source, timeout.plus(TIMEOUT));
                 Statement statement = connection.createStatement()) {
-            statement.execute("SET statement_timeout = " + patience.toMillis());
+            statement.execute("SET statement_timeout = " + timeout.toMillis());
             statement.execute("CHECKPOINT");
         }
     }

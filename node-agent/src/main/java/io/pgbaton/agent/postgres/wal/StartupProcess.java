@@ -18,11 +18,11 @@ import java.util.regex.Pattern;
 /// stays at a segment that is not in `pg_wal`, recovery is waiting for it.
 public final class StartupProcess {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(10);
     private static final Pattern TITLE = Pattern.compile("startup +(recovering|waiting for) +([0-9A-F]{24})");
     private static final String SEGMENT_SIZE = "Bytes per WAL segment:";
     private static final int HEX = 16;
-    private static final int EIGHT = 8;
+    private static final int FIELD_WIDTH = 8;
 
     private final DataDirectory directory;
     private final PostgresPrograms programs;
@@ -36,28 +36,28 @@ public final class StartupProcess {
 
     /// Returns how long recovery has waited for a missing segment, or zero if it is progressing or its state is
     /// unknown.
-    public long waitsMillis() {
-        String now = awaited().orElse("");
-        if (!now.equals(last) || now.isEmpty()) {
-            last = now;
+    public long waitingMillis() {
+        String current = awaitedSegment().orElse("");
+        if (!current.equals(last) || current.isEmpty()) {
+            last = current;
             since = System.nanoTime();
         }
         return (System.nanoTime() - since) / 1_000_000;
     }
 
     /// Returns the start of the missing segment.
-    public Optional<WalAvailability.Need> need() {
-        return awaited().flatMap(name -> segmentSize().map(size -> begin(name, size)));
+    public Optional<WalAvailability.Position> neededPosition() {
+        return awaitedSegment().flatMap(name -> segmentSize().map(size -> startOf(name, size)));
     }
 
-    static WalAvailability.Need begin(String segment, long size) {
-        long high = Long.parseLong(segment.substring(EIGHT, 2 * EIGHT), HEX);
-        long low = Long.parseLong(segment.substring(2 * EIGHT), HEX);
-        return new WalAvailability.Need(
-                new Timeline(Long.parseLong(segment.substring(0, EIGHT), HEX)), new Lsn((high << 32) + low * size));
+    static WalAvailability.Position startOf(String segment, long size) {
+        long high = Long.parseLong(segment.substring(FIELD_WIDTH, 2 * FIELD_WIDTH), HEX);
+        long low = Long.parseLong(segment.substring(2 * FIELD_WIDTH), HEX);
+        return new WalAvailability.Position(
+                new Timeline(Long.parseLong(segment.substring(0, FIELD_WIDTH), HEX)), new Lsn((high << 32) + low * size));
     }
 
-    private Optional<String> awaited() {
+    private Optional<String> awaitedSegment() {
         return directory.postmaster().flatMap(postmaster -> ProcessHandle.of(postmaster.pid())).stream()
                 .flatMap(ProcessHandle::children)
                 .map(StartupProcess::title)
@@ -79,7 +79,7 @@ public final class StartupProcess {
     }
 
     private Optional<Long> segmentSize() {
-        return programs.run(List.of("pg_controldata", "-D", directory.path().toString()), PATIENCE)
+        return programs.run(List.of("pg_controldata", "-D", directory.path().toString()), COMMAND_TIMEOUT)
                 .output()
                 .lines()
                 .filter(line -> line.startsWith(SEGMENT_SIZE))

@@ -15,7 +15,7 @@ import java.time.Duration;
 /// Queries an upstream over a replication connection before a standby follows it.
 public final class UpstreamQuery {
 
-    private static final Duration DEADLINE = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private final Sessions sessions;
 
@@ -27,7 +27,7 @@ public final class UpstreamQuery {
     public record Identity(SystemId systemId, TimelineHistory history) {}
 
     public Identity identify(Conninfo upstream) throws SQLException {
-        try (Connection connection = sessions.openReplication(upstream, DEADLINE);
+        try (Connection connection = sessions.openReplication(upstream, TIMEOUT);
                 Statement statement = connection.createStatement()) {
             SystemId systemId;
             Timeline timeline;
@@ -52,7 +52,7 @@ public final class UpstreamQuery {
     /// Ensures that a physical slot with this name exists and returns the name. An invalidated slot (`wal_status`
     /// is `lost`) is replaced.
     public String createSlot(Conninfo upstream, String slot) throws SQLException {
-        try (Connection connection = sessions.open(upstream, DEADLINE);
+        try (Connection connection = sessions.open(upstream, TIMEOUT);
                 var lost = connection.prepareStatement("""
                         SELECT pg_catalog.pg_drop_replication_slot(slot_name) FROM pg_catalog.pg_replication_slots
                          WHERE slot_name = ? AND wal_status = 'lost' AND NOT active

@@ -15,10 +15,10 @@ import org.postgresql.copy.CopyDual;
 /// result, because segments can be retained by a slot, by `wal_keep_size` or by chance.
 public final class WalAvailability {
 
-    private static final Duration DEADLINE = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     /// A missing segment is reported on the first read. An upstream with no newer WAL sends nothing.
-    private static final long SILENCE_NANOS = Duration.ofSeconds(1).toNanos();
+    private static final long RESPONSE_WAIT_NANOS = Duration.ofSeconds(1).toNanos();
 
     private static final String UNDEFINED_FILE = "58P01";
 
@@ -32,7 +32,7 @@ public final class WalAvailability {
     }
 
     /// The timeline and LSN of the first byte that is needed.
-    public record Need(Timeline timeline, Lsn from) {
+    public record Position(Timeline timeline, Lsn from) {
         @Override
         public String toString() {
             return from + " on timeline " + timeline;
@@ -41,13 +41,13 @@ public final class WalAvailability {
 
     /// Returns the upstream's error if it cannot send the WAL, or empty if it can or has nothing to send yet.
     /// Unrelated failures, such as connection or permission errors, are thrown.
-    public Optional<String> lacks(Conninfo upstream, Need need) throws SQLException {
-        try (Connection connection = sessions.openReplication(upstream, DEADLINE)) {
+    public Optional<String> unavailableReason(Conninfo upstream, Position position) throws SQLException {
+        try (Connection connection = sessions.openReplication(upstream, TIMEOUT)) {
             CopyDual stream = connection
                     .unwrap(PGConnection.class)
                     .getCopyAPI()
-                    .copyDual("START_REPLICATION PHYSICAL " + need.from() + " TIMELINE " + need.timeline());
-            long deadline = System.nanoTime() + SILENCE_NANOS;
+                    .copyDual("START_REPLICATION PHYSICAL " + position.from() + " TIMELINE " + position.timeline());
+            long deadline = System.nanoTime() + RESPONSE_WAIT_NANOS;
             while (stream.isActive() && System.nanoTime() < deadline) {
                 byte[] message = stream.readFromCopy(false);
                 if (message != null && message.length > 0 && message[0] == 'w') {
@@ -58,13 +58,13 @@ public final class WalAvailability {
             return Optional.empty();
         } catch (SQLException e) {
             if (UNDEFINED_FILE.equals(e.getSQLState()) || NOT_IN_PREREQUISITE_STATE.equals(e.getSQLState())) {
-                return Optional.of(said(e));
+                return Optional.of(messageOf(e));
             }
             throw e;
         }
     }
 
-    private static String said(SQLException e) {
+    private static String messageOf(SQLException e) {
         String message = String.valueOf(e.getMessage());
         return message.lines().findFirst().orElse(message).replaceFirst("^ERROR: ", "");
     }

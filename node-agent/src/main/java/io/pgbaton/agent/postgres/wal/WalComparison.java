@@ -24,7 +24,7 @@ public final class WalComparison {
     /// The number of bytes to compare.
     private static final long WINDOW = 64 * 1024;
 
-    private static final Duration DEADLINE = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
     /// Reads the file as `pg_rewind` does. The result is null if the file does not exist.
     private static final String READ = "SELECT pg_catalog.pg_read_binary_file('pg_wal/' || ?, ?, ?, true)";
 
@@ -40,7 +40,7 @@ public final class WalComparison {
 
     /// Whether `source`, whose history is `theirs`, has the same WAL on `timeline` as the local server, whose WAL
     /// ends at `end`. Empty if either server has removed that WAL or it cannot be read.
-    public Optional<Boolean> same(Conninfo source, TimelineHistory theirs, Timeline timeline, Lsn end)
+    public Optional<Boolean> matches(Conninfo source, TimelineHistory theirs, Timeline timeline, Lsn end)
             throws SQLException, IOException {
         Lsn until = earlier(end, theirs.ends().getOrDefault(timeline, end));
         Lsn begin = theirs.beginOf(timeline).orElse(new Lsn(0));
@@ -48,7 +48,7 @@ public final class WalComparison {
             return Optional.of(true);
         }
         long from = Math.max(begin.bytes(), until.bytes() - WINDOW);
-        try (Connection connection = sessions.open(source, DEADLINE);
+        try (Connection connection = sessions.open(source, TIMEOUT);
                 PreparedStatement read = connection.prepareStatement(READ)) {
             return compare(read, theirs, WalFiles.of(directory, timeline), new Window(from, until));
         } catch (SQLException e) {
@@ -62,20 +62,20 @@ public final class WalComparison {
     private record Window(long from, Lsn until) {}
 
     private static Optional<Boolean> compare(
-            PreparedStatement read, TimelineHistory theirs, WalFiles own, Window window)
+            PreparedStatement read, TimelineHistory theirs, WalFiles local, Window window)
             throws SQLException, IOException {
         Lsn until = window.until();
         long at = window.from();
         while (at < until.bytes()) {
             Lsn start = new Lsn(at);
-            int length = own.leftInSegment(start, until);
-            Optional<byte[]> here = own.read(start, length);
-            String file = own.on(timelineOfFile(theirs, start, own)).nameAt(start);
-            Optional<byte[]> there = ask(read, file, own.offsetOf(start), length);
-            if (here.isEmpty() || there.isEmpty()) {
+            int length = local.leftInSegment(start, until);
+            Optional<byte[]> localBytes = local.read(start, length);
+            String file = local.forTimeline(timelineOfFile(theirs, start, local)).nameAt(start);
+            Optional<byte[]> remoteBytes = readRemote(read, file, local.offsetOf(start), length);
+            if (localBytes.isEmpty() || remoteBytes.isEmpty()) {
                 return Optional.empty();
             }
-            if (!Arrays.equals(here.get(), there.get())) {
+            if (!Arrays.equals(localBytes.get(), remoteBytes.get())) {
                 return Optional.of(false);
             }
             at += length;
@@ -100,7 +100,7 @@ public final class WalComparison {
                 : timeline;
     }
 
-    private static Optional<byte[]> ask(PreparedStatement read, String file, long offset, int length)
+    private static Optional<byte[]> readRemote(PreparedStatement read, String file, long offset, int length)
             throws SQLException {
         read.setString(1, file);
         read.setLong(2, offset);

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 public final class WalFiles {
 
     private static final int PAGE = 8192;
-    private static final int PAGE_ADDRESS_AT = 8;
+    private static final int PAGE_ADDRESS_OFFSET = 8;
     private static final Pattern SEGMENT_NAME = Pattern.compile("[0-9A-F]{24}");
 
     private final Path directory;
@@ -59,7 +59,7 @@ public final class WalFiles {
     }
 
     /// Returns the files of another timeline in the same directory.
-    WalFiles on(Timeline other) {
+    WalFiles forTimeline(Timeline other) {
         return new WalFiles(directory, other, segmentSize);
     }
 
@@ -119,7 +119,7 @@ public final class WalFiles {
                 }
             }
         }
-        return page.getLong(PAGE_ADDRESS_AT) == address;
+        return page.getLong(PAGE_ADDRESS_OFFSET) == address;
     }
 
     /// Verifies that every page in `tail`, which starts at `from`, has the expected address and the same format as
@@ -127,13 +127,13 @@ public final class WalFiles {
     public void check(Path tail, Lsn from) throws IOException {
         long end = from.bytes() + Files.size(tail);
         Optional<Short> format = formatBefore(from);
-        ByteBuffer header = ByteBuffer.allocate(PAGE_ADDRESS_AT + Long.BYTES).order(ByteOrder.nativeOrder());
+        ByteBuffer header = ByteBuffer.allocate(PAGE_ADDRESS_OFFSET + Long.BYTES).order(ByteOrder.nativeOrder());
         try (FileChannel pages = FileChannel.open(tail, StandardOpenOption.READ)) {
             for (long at = (from.bytes() + PAGE - 1) / PAGE * PAGE; at < end; at += PAGE) {
                 header.clear();
-                boolean whole = at + PAGE <= end && pages.read(header, at - from.bytes()) == header.capacity();
-                if (!whole
-                        || header.getLong(PAGE_ADDRESS_AT) != at
+                boolean complete = at + PAGE <= end && pages.read(header, at - from.bytes()) == header.capacity();
+                if (!complete
+                        || header.getLong(PAGE_ADDRESS_OFFSET) != at
                         || format.filter(here -> here != header.getShort(0)).isPresent()) {
                     throw new IOException("the data received for " + new Lsn(at) + " is not a valid WAL page for this server");
                 }
@@ -157,10 +157,10 @@ public final class WalFiles {
         for (int read = tail.read(buffer); read >= 0; read = tail.read(buffer)) {
             for (int done = 0; done < read; ) {
                 long leftInSegment = segmentSize - at % segmentSize;
-                int part = (int) Math.min(read - done, leftInSegment);
-                writeTo(segmentOf(at), at % segmentSize, ByteBuffer.wrap(buffer, done, part));
-                done += part;
-                at += part;
+                int chunk = (int) Math.min(read - done, leftInSegment);
+                writeTo(segmentOf(at), at % segmentSize, ByteBuffer.wrap(buffer, done, chunk));
+                done += chunk;
+                at += chunk;
             }
         }
         sync(from.bytes(), at);

@@ -29,13 +29,13 @@ class MoveScopeTest {
     @Test
     void electionInterruptsWaitForUnresponsiveServer() throws ExecutionException, InterruptedException {
         MoveScope scope = new MoveScope(decisions);
-        CountDownLatch asked = new CountDownLatch(1);
+        CountDownLatch started = new CountDownLatch(1);
         CountDownLatch never = new CountDownLatch(1);
         CompletableFuture<Optional<String>> waiting = new CompletableFuture<>();
         Thread.ofVirtual().start(() -> {
             try {
-                waiting.complete(scope.ask(() -> {
-                    asked.countDown();
+                waiting.complete(scope.call(() -> {
+                    started.countDown();
                     never.await();
                     return "too late";
                 }));
@@ -43,24 +43,24 @@ class MoveScopeTest {
                 waiting.completeExceptionally(e);
             }
         });
-        asked.await();
+        started.await();
         assertThat(waiting).isNotDone();
 
         openAnElection();
 
         assertThat(waiting.get()).isEmpty();
-        assertThat(scope.isOver()).isTrue();
+        assertThat(scope.isCancelled()).isTrue();
         never.countDown();
     }
 
     @Test
     void returnsTimelyResult() throws SQLException, IOException {
-        assertThat(new MoveScope(decisions).ask(() -> "77")).contains("77");
+        assertThat(new MoveScope(decisions).call(() -> "77")).contains("77");
     }
 
     @Test
     void propagatesExceptionMessage() {
-        assertThatThrownBy(() -> new MoveScope(decisions).ask(() -> {
+        assertThatThrownBy(() -> new MoveScope(decisions).call(() -> {
                     throw new SQLException("Connection refused");
                 }))
                 .isInstanceOf(SQLException.class)

@@ -66,14 +66,14 @@ class FailoverValidationTest {
     void exitStatusZeroAllowsAndIsCachedPerElection() throws IOException {
         Path ran = directory.resolve("ran");
         FailoverValidation validation = validation("echo %n %a >> " + ran, "5s");
-        assertThat(validation.of(election)).isEqualTo(new FailoverValidation.Verdict.Allowed());
-        assertThat(validation.of(election)).isEqualTo(new FailoverValidation.Verdict.Allowed());
+        assertThat(validation.validate(election)).isEqualTo(new FailoverValidation.Verdict.Allowed());
+        assertThat(validation.validate(election)).isEqualTo(new FailoverValidation.Verdict.Allowed());
         assertThat(ran).hasContent("2 n2");
     }
 
     @Test
     void nonZeroExitStatusRejectsWithCommandOutput() throws IOException {
-        assertThat(validation("echo not in this rack; exit 3", "5s").of(election))
+        assertThat(validation("echo not in this rack; exit 3", "5s").validate(election))
                 .isEqualTo(new FailoverValidation.Verdict.Refused(
                         "failover_validation_command exited with status 3: not in this rack"));
     }
@@ -82,7 +82,7 @@ class FailoverValidationTest {
     void killsCommandAndChildrenOnTimeout() throws IOException {
         Path pid = directory.resolve("pid");
         FailoverValidation.Verdict verdict =
-                validation("sleep 600 & echo $! > " + pid + "; wait", "300ms").of(election);
+                validation("sleep 600 & echo $! > " + pid + "; wait", "300ms").validate(election);
         assertThat(verdict)
                 .isEqualTo(new FailoverValidation.Verdict.Refused(
                         "failover_validation_command timed out after 300 ms"));
@@ -97,6 +97,6 @@ class FailoverValidationTest {
     void stopsWaitingWhenElectionEnds() throws IOException {
         FailoverValidation slow = validation("sleep 600", "60s");
         view(6, new Phase.Steady());
-        assertThat(slow.of(election)).isEqualTo(new FailoverValidation.Verdict.Overtaken());
+        assertThat(slow.validate(election)).isEqualTo(new FailoverValidation.Verdict.Superseded());
     }
 }

@@ -23,24 +23,24 @@ class SynchronousStandbyNamesTest {
 
     @Test
     void listsBothNamesUntilRenamedStandbyReconnects() {
-        assertThat(RENAMED.since(ONE, Set.of("n1")::contains)).containsExactly("n1", "alpha");
-        assertThat(RENAMED.since(ONE, Set.of()::contains)).containsExactly("n1", "alpha");
-        assertThat(RENAMED.since(ONE, Set.of("alpha")::contains)).containsExactly("alpha");
+        assertThat(RENAMED.transitionFrom(ONE, Set.of("n1")::contains)).containsExactly("n1", "alpha");
+        assertThat(RENAMED.transitionFrom(ONE, Set.of()::contains)).containsExactly("n1", "alpha");
+        assertThat(RENAMED.transitionFrom(ONE, Set.of("alpha")::contains)).containsExactly("alpha");
     }
 
     @Test
     void neverListsStandbyTwiceWhenTwoAreRequired() {
         SynchronousStandbyNames before = new SynchronousStandbyNames(2, Map.of(N1, "n1", N2, "n2"));
         SynchronousStandbyNames after = new SynchronousStandbyNames(2, Map.of(N1, "alpha", N2, "n2"));
-        assertThat(after.since(before, Set.of("n1", "n2")::contains)).containsExactlyInAnyOrder("n1", "n2");
-        assertThat(after.since(before, Set.of("n1", "alpha", "n2")::contains)).containsExactlyInAnyOrder("alpha", "n2");
+        assertThat(after.transitionFrom(before, Set.of("n1", "n2")::contains)).containsExactlyInAnyOrder("n1", "n2");
+        assertThat(after.transitionFrom(before, Set.of("n1", "alpha", "n2")::contains)).containsExactlyInAnyOrder("alpha", "n2");
     }
 
     @Test
     void handlesSwappedNames() {
         SynchronousStandbyNames swapped = new SynchronousStandbyNames(1, Map.of(N1, "n2", N2, "n1"));
         SynchronousStandbyNames before = new SynchronousStandbyNames(1, Map.of(N1, "n1", N2, "n2"));
-        assertThat(swapped.since(before, Set.of("n1", "n2")::contains)).containsExactlyInAnyOrder("n1", "n2");
+        assertThat(swapped.transitionFrom(before, Set.of("n1", "n2")::contains)).containsExactlyInAnyOrder("n1", "n2");
     }
 
     /// PostgreSQL treats `*` as a wildcard even in quotes.

@@ -9,10 +9,10 @@ import io.pgbaton.agent.peer.PeerHttp;
 import io.pgbaton.agent.peer.WalTailRequest;
 import io.pgbaton.agent.postgres.files.DataDirectory;
 import io.pgbaton.agent.tls.ClusterSecret;
-import io.pgbaton.agent.web.Listener;
-import io.pgbaton.agent.web.WebAnswer;
+import io.pgbaton.agent.web.HttpListener;
+import io.pgbaton.agent.web.WebResponse;
 import io.pgbaton.agent.web.WebRequest;
-import io.pgbaton.agent.web.WebSite;
+import io.pgbaton.agent.web.WebRoutes;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.NodeId;
@@ -49,28 +49,28 @@ class WalTailFetchTest {
     private static final int END = PAGE + 100;
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     @BeforeEach
-    void haveTheBeginningOfTheLog() throws IOException {
-        Files.createDirectories(folder.resolve("state"));
+    void createLocalWal() throws IOException {
+        Files.createDirectories(directory.resolve("state"));
         Files.createDirectories(data().wal());
-        Files.write(segment(), own());
+        Files.write(segment(), localSegment());
     }
 
     @Test
     void appendsValidTailToLocalWal() throws IOException {
-        byte[] tail = tailOf(log());
+        byte[] tail = tailOf(primarySegment());
 
-        WalTailFetch.Rescued rescued = fetch(tail, query -> signed(SECRET, query, tail));
+        WalTailFetch.Result rescued = fetch(tail, query -> signed(SECRET, query, tail));
 
-        assertThat(rescued.whole()).as(rescued.words()).isTrue();
-        assertThat(segment()).hasBinaryContent(log());
+        assertThat(rescued.complete()).as(rescued.message()).isTrue();
+        assertThat(segment()).hasBinaryContent(primarySegment());
     }
 
     @Test
     void writesNothingIfSignatureIsInvalid() throws IOException {
-        byte[] tail = tailOf(log());
+        byte[] tail = tailOf(primarySegment());
         byte[] changed = tail.clone();
         changed[0] = 'y';
 
@@ -84,53 +84,53 @@ class WalTailFetchTest {
     /// Only the last page is invalid, but the earlier pages must not be written either.
     @Test
     void writesNothingIfSignedTailHasInvalidPage() throws IOException {
-        byte[] misplaced = tailOf(log());
+        byte[] misplaced = tailOf(primarySegment());
         misplaced[SEGMENT - PAGE - END + ADDRESS_AT] = 1;
-        byte[] foreign = tailOf(log());
+        byte[] foreign = tailOf(primarySegment());
         foreign[SEGMENT - PAGE - END] = 7;
-        byte[] cut = tailOf(Arrays.copyOf(log(), SEGMENT - 1));
+        byte[] truncated = tailOf(Arrays.copyOf(primarySegment(), SEGMENT - 1));
 
         assertRefused(fetch(misplaced, query -> signed(SECRET, query, misplaced)), NO_PAGE);
         assertRefused(fetch(foreign, query -> signed(SECRET, query, foreign)), NO_PAGE);
-        assertRefused(fetch(cut, query -> signed(SECRET, query, cut)), NO_PAGE);
+        assertRefused(fetch(truncated, query -> signed(SECRET, query, truncated)), NO_PAGE);
     }
 
-    private void assertRefused(WalTailFetch.Rescued rescued, String why) throws IOException {
-        assertThat(Arrays.mismatch(Files.readAllBytes(segment()), own()))
+    private void assertRefused(WalTailFetch.Result rescued, String reason) throws IOException {
+        assertThat(Arrays.mismatch(Files.readAllBytes(segment()), localSegment()))
                 .as("the first byte in pg_wal that was changed")
                 .isEqualTo(-1);
         try (Stream<Path> files = Files.list(data().wal())) {
             assertThat(files.toList()).containsExactly(segment());
         }
-        assertThat(rescued.whole()).isFalse();
-        assertThat(rescued.words()).contains(why);
+        assertThat(rescued.complete()).isFalse();
+        assertThat(rescued.message()).contains(reason);
     }
 
     /// `headers` maps the request's query string to the response headers.
-    private WalTailFetch.Rescued fetch(byte[] tail, Function<String, Map<String, String>> headers) throws IOException {
-        WebSite site = new WebSite() {
+    private WalTailFetch.Result fetch(byte[] tail, Function<String, Map<String, String>> headers) throws IOException {
+        WebRoutes site = new WebRoutes() {
             @Override
-            public boolean waits(WebRequest request) {
+            public boolean mayBlock(WebRequest request) {
                 return true;
             }
 
             @Override
-            public WebAnswer answer(WebRequest request) {
-                return WebAnswer.streamed(tail.length, out -> out.write(tail)).with(headers.apply(request.query()));
+            public WebResponse handle(WebRequest request) {
+                return WebResponse.streamed(tail.length, out -> out.write(tail)).withHeaders(headers.apply(request.query()));
             }
         };
         AgentConfig config = config();
-        InetSocketAddress anywhere = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-        try (Listener other = Listener.start(anywhere, new Listener.Access(Optional.empty(), false), site)) {
-            Decision.Tail order = new Decision.Tail(new NodeId(1), "http://127.0.0.1:" + other.port(), 30_000, true);
+        InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+        try (HttpListener other = HttpListener.start(address, new HttpListener.Access(Optional.empty(), false), site)) {
+            Decision.Tail source = new Decision.Tail(new NodeId(1), "http://127.0.0.1:" + other.port(), 30_000, true);
             return new WalTailFetch(config.local(), new PeerHttp(config, Optional.empty()), data())
-                    .fetch(order, position());
+                    .fetch(source, position());
         }
     }
 
     private AgentConfig config() throws IOException {
         Path file = Files.writeString(
-                folder.resolve("agent.conf"), """
+                directory.resolve("agent.conf"), """
                 node_id=2
                 node_name='n2'
                 conninfo='host=db2 user=repmgr dbname=repmgr'
@@ -139,17 +139,17 @@ class WalTailFetchTest {
                 cluster='orders'
                 bus='127.0.0.1:9092'
                 cluster_secret='%s'
-                """.formatted(data().path(), folder.resolve("state"), SECRET));
+                """.formatted(data().path(), directory.resolve("state"), SECRET));
         return AgentFile.load(file).config();
     }
 
     private static Map<String, String> signed(String secret, String query, byte[] tail) {
         String digest = HexFormat.of().formatHex(WalTailRequest.digest().digest(tail));
-        return Map.of(GrantMessage.SIGNATURE, WalTailRequest.signAnswer(new ClusterSecret(secret), query, digest));
+        return Map.of(GrantMessage.SIGNATURE, WalTailRequest.signResponse(new ClusterSecret(secret), query, digest));
     }
 
     private DataDirectory data() {
-        return new DataDirectory(folder.resolve("data"));
+        return new DataDirectory(directory.resolve("data"));
     }
 
     private Path segment() {
@@ -161,16 +161,16 @@ class WalTailFetchTest {
     }
 
     /// The candidate's segment, padded with zeros after the end of its WAL.
-    private static byte[] own() {
-        return Arrays.copyOf(Arrays.copyOf(log(), END), SEGMENT);
+    private static byte[] localSegment() {
+        return Arrays.copyOf(Arrays.copyOf(primarySegment(), END), SEGMENT);
     }
 
-    private static byte[] tailOf(byte[] log) {
-        return Arrays.copyOfRange(log, END, log.length);
+    private static byte[] tailOf(byte[] primarySegment) {
+        return Arrays.copyOfRange(primarySegment, END, primarySegment.length);
     }
 
     /// The old primary's segment.
-    private static byte[] log() {
+    private static byte[] primarySegment() {
         byte[] rows = new byte[SEGMENT];
         Arrays.fill(rows, (byte) 'x');
         ByteBuffer pages = ByteBuffer.wrap(rows).order(ByteOrder.nativeOrder());

@@ -13,14 +13,14 @@ class CloneMarkerTest {
         CloneOptions options =
                 new CloneOptions(true, null, CloneOptions.ExternalFiles.PGDATA, CloneOptions.Tool.PGBACKREST);
 
-        assertThat(CloneMarker.read(CloneMarker.written(options))).isEqualTo(options);
-        assertThat(CloneMarker.read(CloneMarker.written(CloneOptions.NONE))).isEqualTo(CloneOptions.NONE);
+        assertThat(CloneMarker.parse(CloneMarker.format(options))).isEqualTo(options);
+        assertThat(CloneMarker.parse(CloneMarker.format(CloneOptions.NONE))).isEqualTo(CloneOptions.NONE);
     }
 
     @Test
     void invalidOrNonCloneMarkerHasNoOptions() {
-        assertThat(CloneMarker.read("rewind")).isEqualTo(CloneOptions.NONE);
-        assertThat(CloneMarker.read("")).isEqualTo(CloneOptions.NONE);
-        assertThat(CloneMarker.read("clone {half")).isEqualTo(CloneOptions.NONE);
+        assertThat(CloneMarker.parse("rewind")).isEqualTo(CloneOptions.NONE);
+        assertThat(CloneMarker.parse("")).isEqualTo(CloneOptions.NONE);
+        assertThat(CloneMarker.parse("clone {half")).isEqualTo(CloneOptions.NONE);
     }
 }

@@ -30,17 +30,17 @@ class RejoinReportTest {
 
     private boolean kafkaAvailable = true;
     private final List<EventKind> kinds = new ArrayList<>();
-    private final List<Events.Said> emitted = new ArrayList<>();
+    private final List<Events.Content> emitted = new ArrayList<>();
     private final Events events = new Events() {
         @Override
-        public void announce(EventKind kind, Said said) {
+        public void emit(EventKind kind, Content content) {
             kinds.add(kind);
-            emitted.add(said);
+            emitted.add(content);
         }
 
         @Override
-        public void announce(EventKind kind, String occurrence, Said said) {
-            announce(kind, said);
+        public void emit(EventKind kind, String occurrence, Content content) {
+            emit(kind, content);
         }
 
         @Override
@@ -72,7 +72,7 @@ class RejoinReportTest {
         restarted().started(Rebuild.REWIND);
     }
 
-    private Events.Said onlyEvent() {
+    private Events.Content onlyEvent() {
         assertThat(emitted).hasSize(1);
         return emitted.getFirst();
     }
@@ -81,9 +81,9 @@ class RejoinReportTest {
     void reportsRewindOnceAcrossRestarts() {
         rewind(FIRST);
         RejoinReport report = restarted();
-        report.arrived(STANDBY);
+        report.healthy(STANDBY);
         report.rejoined(STANDBY, "");
-        restarted().arrived(STANDBY);
+        restarted().healthy(STANDBY);
 
         assertThat(onlyEvent().details()).contains("rewound: discarded 100 bytes of timeline 1", "5 committed transactions");
         assertThat(state).isEmptyDirectory();
@@ -93,8 +93,8 @@ class RejoinReportTest {
     void lateRejoinCommandDoesNotContradictReportedRewind() {
         rewind(FIRST);
         RejoinReport report = restarted();
-        report.arrived(STANDBY);
-        report.arrived(STANDBY);
+        report.healthy(STANDBY);
+        report.healthy(STANDBY);
         report.rejoined(STANDBY, "");
 
         assertThat(onlyEvent().details()).contains("rewound: discarded 100 bytes");
@@ -106,7 +106,7 @@ class RejoinReportTest {
         kafkaAvailable = false;
         restarted().rejoined(STANDBY, "");
         kafkaAvailable = true;
-        restarted().arrived(STANDBY);
+        restarted().healthy(STANDBY);
 
         assertThat(emitted).hasSize(2).containsOnly(emitted.getFirst());
         assertThat(state).isEmptyDirectory();
@@ -140,7 +140,7 @@ class RejoinReportTest {
         report.plan(FIRST);
         report.started(Rebuild.REWIND);
         report.changedNothing();
-        restarted().arrived("promoted");
+        restarted().healthy("promoted");
 
         assertThat(emitted).isEmpty();
         assertThat(state).isEmptyDirectory();
@@ -159,7 +159,7 @@ class RejoinReportTest {
     void reportsRequestedCloneAsCloneAfterRestart() {
         restarted().started(Rebuild.NONE);
         restarted().cloned("a base backup from n2");
-        restarted().arrived(STANDBY);
+        restarted().healthy(STANDBY);
 
         assertThat(kinds).containsExactly(EventKind.STANDBY_CLONE);
     }

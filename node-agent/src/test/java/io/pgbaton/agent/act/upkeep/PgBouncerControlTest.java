@@ -37,7 +37,7 @@ class PgBouncerControlTest {
     @TempDir
     private Path directory = Path.of("");
 
-    private final DecisionLogState book = new DecisionLogState(DecisionLog.unread(CLUSTER, PRIMARY));
+    private final DecisionLogState decisions = new DecisionLogState(DecisionLog.unread(CLUSTER, PRIMARY));
 
     @Test
     void resumesClientsWhenConsoleRespondsAgain() throws Exception {
@@ -52,23 +52,23 @@ class PgBouncerControlTest {
                 Conninfo.parse("host=127.0.0.1 port=6432 password=SECRET dbname=pgbouncer"),
                 directory.resolve("databases.ini"),
                 List.of("shop"));
-        PgBouncerControl pooling =
-                new PgBouncerControl(pooler, new PostgresPrograms(Optional.of(directory), Map.of()), book, () -> {});
+        PgBouncerControl control =
+                new PgBouncerControl(pooler, new PostgresPrograms(Optional.of(directory), Map.of()), decisions, () -> {});
         view(1, new Phase.Steady());
-        book.caughtUp();
-        Thread thread = Thread.ofPlatform().daemon().start(pooling);
+        decisions.caughtUp();
+        Thread thread = Thread.ofPlatform().daemon().start(control);
         try {
-            awaitWord("answered", "RESUME shop");
+            awaitCommand("answered", "RESUME shop");
             Files.delete(directory.resolve("answered"));
 
             Files.createFile(directory.resolve("silent"));
             view(2, new Phase.Stopping(new Phase.Switchover(new RequestId("r1"), new NodeId(2))));
-            awaitWord("unanswered", "PAUSE shop");
-            awaitWord("unanswered", "RESUME shop");
+            awaitCommand("unanswered", "PAUSE shop");
+            awaitCommand("unanswered", "RESUME shop");
             view(3, new Phase.Steady());
             Files.delete(directory.resolve("silent"));
 
-            awaitWord("answered", "RESUME shop");
+            awaitCommand("answered", "RESUME shop");
             assertThat(written("answered")).contains(", by SECRET").doesNotContain("password");
         } finally {
             thread.interrupt();
@@ -76,8 +76,8 @@ class PgBouncerControlTest {
         }
     }
 
-    private void awaitWord(String file, String word) {
-        await(word).atMost(Duration.ofSeconds(30)).until(() -> written(file).contains(word));
+    private void awaitCommand(String file, String command) {
+        await(command).atMost(Duration.ofSeconds(30)).until(() -> written(file).contains(command));
     }
 
     private String written(String file) throws IOException {
@@ -99,6 +99,6 @@ class PgBouncerControlTest {
                 new ClusterView.Reign(new Term(3), PRIMARY, null, null),
                 phase,
                 List.of(new ClusterView.Member(PRIMARY, profile, true, null)));
-        book.read(new Decision.ViewChanged(view, version - 1, Reason.NODE_CHANGED, "by the test"));
+        decisions.read(new Decision.ViewChanged(view, version - 1, Reason.NODE_CHANGED, "by the test"));
     }
 }

@@ -24,7 +24,7 @@ class ReplicationSettingsTest {
     @TempDir
     private Path directory = Path.of("");
 
-    private String attachedAs(ClusterView view) throws IOException {
+    private String applicationName(ClusterView view) throws IOException {
         Path file = Files.writeString(directory.resolve("agent.conf"), """
                 node_id=3
                 node_name='n2'
@@ -35,7 +35,7 @@ class ReplicationSettingsTest {
                 """);
         AgentConfig config = AgentFile.load(file).config();
         String written = new ReplicationSettings(config, () -> view)
-                .following(Conninfo.parse("host=db1"))
+                .toFollow(Conninfo.parse("host=db1"))
                 .get("primary_conninfo");
         return Conninfo.parse(String.valueOf(written)).get("application_name").orElse("");
     }
@@ -52,8 +52,8 @@ class ReplicationSettingsTest {
         ClusterView.Member member = new ClusterView.Member(new NodeId(3), profile, true, new NodeId(1));
         ClusterView view = new ClusterView(CLUSTER, 5, ClusterView.Reign.NONE, new Phase.Steady(), List.of(member));
 
-        assertThat(attachedAs(view)).isEqualTo("n3");
-        assertThat(attachedAs(ClusterView.empty(CLUSTER)))
+        assertThat(applicationName(view)).isEqualTo("n3");
+        assertThat(applicationName(ClusterView.empty(CLUSTER)))
                 .as("the configured name is used until the node is a member")
                 .isEqualTo("n2");
     }

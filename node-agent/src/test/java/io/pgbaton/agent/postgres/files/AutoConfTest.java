@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pgbaton.fleet.postgres.PostgresBinaries;
 import io.pgbaton.fleet.process.ExternalCommand;
-import io.pgbaton.fleet.process.Folders;
+import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.process.OsUser;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -30,7 +30,7 @@ class AutoConfTest {
     private AutoConf conf = new AutoConf(file);
 
     @BeforeEach
-    void there() {
+    void setUp() {
         file = directory.resolve("postgresql.auto.conf");
         conf = new AutoConf(file);
     }
@@ -56,7 +56,7 @@ class AutoConfTest {
         Files.write(file, latin);
         conf.set(Map.of("a", "Z\u00fcrich"));
         assertThat(conf.get("a")).contains("Z\u00fcrich");
-        conf.forget("a");
+        conf.remove("a");
         assertThat(Files.readAllBytes(file)).isEqualTo(latin);
     }
 
@@ -90,12 +90,12 @@ class AutoConfTest {
     @Test
     void postgresReadsWrittenValues() throws IOException {
         PostgresBinaries binaries = PostgresBinaries.find();
-        Path data = Folders.temporary("autoconf");
+        Path data = TestDirectories.temporary("autoconf");
         try {
             Files.writeString(data.resolve("postgresql.conf"), "");
             Files.writeString(data.resolve("PG_VERSION"), binaries.majorVersion() + "\n");
             for (int seed = 0; seed < 60; seed++) {
-                String value = anything(new Random(seed));
+                String value = randomValue(new Random(seed));
                 new AutoConf(data.resolve("postgresql.auto.conf")).set(Map.of("restore_command", value, "port", "5"));
                 OsUser.forServers().own(data);
                 String read = ExternalCommand.run(
@@ -106,12 +106,12 @@ class AutoConfTest {
                 assertThat(read).as("seed %d", seed).isEqualTo(value + "\n");
             }
         } finally {
-            Folders.delete(data);
+            TestDirectories.delete(data);
         }
     }
 
     /// Returns mostly characters that are special in this file format, and no line breaks.
-    private static String anything(Random random) {
+    private static String randomValue(Random random) {
         StringBuilder value = new StringBuilder();
         for (int i = random.nextInt(40); i >= 0; i--) {
             int any = random.nextInt(1, 0xd7ff);

@@ -21,7 +21,7 @@ class DataDirectoryTest {
     private DataDirectory directory;
 
     @BeforeEach
-    void aServerWithoutALog() throws IOException {
+    void createServerWithoutWal() throws IOException {
         directory = new DataDirectory(path);
         Files.writeString(path.resolve("PG_VERSION"), "17\n");
         Files.createDirectories(path.resolve("pg_wal/archive_status"));
@@ -31,14 +31,14 @@ class DataDirectoryTest {
     void walIsLostWithoutSegments() throws IOException {
         Files.writeString(path.resolve("pg_wal/00000002.history"), "");
 
-        assertThat(directory.logIsGone()).isTrue();
+        assertThat(directory.hasNoWal()).isTrue();
     }
 
     @Test
     void walIsPresentWithOneSegment() throws IOException {
         Files.writeString(path.resolve("pg_wal/000000010000000000000003"), "");
 
-        assertThat(directory.logIsGone()).isFalse();
+        assertThat(directory.hasNoWal()).isFalse();
     }
 
     @Test
@@ -47,14 +47,14 @@ class DataDirectoryTest {
         Files.delete(path.resolve("pg_wal"));
         Files.createSymbolicLink(path.resolve("pg_wal"), Files.createDirectory(path.resolve("mounted")));
 
-        assertThat(directory.logIsGone()).isFalse();
+        assertThat(directory.hasNoWal()).isFalse();
     }
 
     @Test
     void walIsNotLostWithoutDataDirectory() throws IOException {
         Files.delete(path.resolve("PG_VERSION"));
 
-        assertThat(directory.logIsGone()).isFalse();
+        assertThat(directory.hasNoWal()).isFalse();
     }
 
     /// R4: a base backup contains another server's history files.
@@ -65,10 +65,10 @@ class DataDirectoryTest {
             Files.createFile(path.resolve("pg_wal").resolve(file));
         }
         assertThat(directory.highestTimeline()).contains(new Timeline(10));
-        assertThat(directory.timelineLeftBehind()).contains(new Timeline(10));
+        assertThat(directory.lastLocalTimeline()).contains(new Timeline(10));
 
         Files.createFile(path.resolve("backup_label"));
-        assertThat(directory.timelineLeftBehind()).isEmpty();
+        assertThat(directory.lastLocalTimeline()).isEmpty();
     }
 
     @Test

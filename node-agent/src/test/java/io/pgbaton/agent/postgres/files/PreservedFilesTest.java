@@ -21,13 +21,13 @@ class PreservedFilesTest {
         Path data = server("data", "mine");
         Files.createSymbolicLink(data.resolve("linked.conf"), root.resolve("elsewhere.conf"));
         Files.setPosixFilePermissions(data.resolve("server.key"), PosixFilePermissions.fromString("rw-------"));
-        PreservedFiles own = new PreservedFiles(data, root.resolve("state"));
+        PreservedFiles preserved = new PreservedFiles(data, root.resolve("state"));
         Files.createDirectories(root.resolve("state"));
-        own.keep();
+        preserved.save();
 
         Path other = server("other", "theirs");
         write(other.resolve("conf.d/20-theirs.conf"), "theirs");
-        own.putInto(other);
+        preserved.restoreInto(other);
 
         assertThat(other.resolve("server.key")).hasContent("mine");
         assertThat(Files.getPosixFilePermissions(other.resolve("server.key")))
@@ -48,11 +48,11 @@ class PreservedFilesTest {
         write(data.resolve("pg_hba.d/10-office.conf"), "mine");
         write(data.resolve("pg_memory.conf"), "mine");
         write(data.resolve("pg_upgrade_output.d/log"), "mine");
-        PreservedFiles own = new PreservedFiles(data, root.resolve("state"));
-        own.keep();
+        PreservedFiles preserved = new PreservedFiles(data, root.resolve("state"));
+        preserved.save();
 
         Path other = server("other", "theirs");
-        own.putInto(other);
+        preserved.restoreInto(other);
         assertThat(other.resolve("pg_hba_local.conf")).hasContent("mine");
         assertThat(other.resolve("pg_hba.d/10-office.conf")).hasContent("mine");
         assertThat(other.resolve("pg_memory.conf")).hasContent("mine");
@@ -64,19 +64,19 @@ class PreservedFilesTest {
     void doesNotOverwriteSavedFilesUntilDiscarded() throws IOException {
         Path data = server("data", "mine");
         Files.createDirectories(root.resolve("state"));
-        new PreservedFiles(data, root.resolve("state")).keep();
+        new PreservedFiles(data, root.resolve("state")).save();
         write(data.resolve("postgresql.conf"), "theirs");
 
         PreservedFiles later = new PreservedFiles(data, root.resolve("state"));
-        later.keep();
-        later.putInto(data);
+        later.save();
+        later.restoreInto(data);
         assertThat(data.resolve("postgresql.conf")).hasContent("mine");
 
-        later.forget();
-        assertThat(later.areKept()).isFalse();
+        later.discard();
+        assertThat(later.areSaved()).isFalse();
         write(data.resolve("postgresql.conf"), "changed");
-        later.keep();
-        later.putInto(data);
+        later.save();
+        later.restoreInto(data);
         assertThat(data.resolve("postgresql.conf")).hasContent("changed");
     }
 
@@ -84,16 +84,16 @@ class PreservedFilesTest {
     void reportsOversizedDirectoryBeforeCopying() throws IOException {
         Path data = server("data", "mine");
         Files.createDirectories(root.resolve("state"));
-        PreservedFiles own = new PreservedFiles(data, root.resolve("state"));
+        PreservedFiles preserved = new PreservedFiles(data, root.resolve("state"));
         write(data.resolve("archive/1"), "");
         sparse(data.resolve("archive/2"), 250);
-        assertThat(own.obstacle()).isEmpty();
+        assertThat(preserved.problem()).isEmpty();
 
         sparse(data.resolve("archive/3"), 16);
-        assertThat(own.obstacle().orElseThrow())
+        assertThat(preserved.problem().orElseThrow())
                 .contains("at most 256 MB can be preserved")
                 .endsWith("move " + data.resolve("archive") + " (266 MB) out of the data directory");
-        assertThatThrownBy(own::keep).hasMessageContaining("out of the data directory");
+        assertThatThrownBy(preserved::save).hasMessageContaining("out of the data directory");
         assertThat(root.resolve("state")).isEmptyDirectory();
     }
 
@@ -105,11 +105,11 @@ class PreservedFilesTest {
         sparse(data.resolve("logs/monday.csv"), 300);
         sparse(data.resolve("core.4711"), 300);
         sparse(data.resolve("conf.d/server.log"), 300);
-        PreservedFiles own = new PreservedFiles(data, root.resolve("state"));
-        own.keep();
+        PreservedFiles preserved = new PreservedFiles(data, root.resolve("state"));
+        preserved.save();
 
         Path other = Files.createDirectories(root.resolve("other"));
-        own.putInto(other);
+        preserved.restoreInto(other);
         assertThat(other.resolve("conf.d")).isDirectoryNotContaining("glob:**.log");
         assertThat(other.resolve("logs")).doesNotExist();
         assertThat(other.resolve("core.4711")).doesNotExist();
@@ -122,12 +122,12 @@ class PreservedFilesTest {
         }
     }
 
-    private Path server(String name, String whose) throws IOException {
+    private Path server(String name, String content) throws IOException {
         Path data = Files.createDirectories(root.resolve(name));
         for (String file : new String[] {
             "PG_VERSION", "base/1", "pg_wal/1", "postgresql.conf", "pg_hba.conf", "server.key", "conf.d/10.conf"
         }) {
-            write(data.resolve(file), whose);
+            write(data.resolve(file), content);
         }
         return data;
     }

@@ -12,15 +12,15 @@ class NicenessTest {
 
     @Test
     void parsesNicenessRegardlessOfProcessName() {
-        assertThat(Niceness.in(STAT.replace("NICE", "-5"))).isEqualTo(-5);
-        assertThat(Niceness.in(STAT.replace("NICE", "0"))).isZero();
+        assertThat(Niceness.parse(STAT.replace("NICE", "-5"))).isEqualTo(-5);
+        assertThat(Niceness.parse(STAT.replace("NICE", "0"))).isZero();
     }
 
     @Test
     void runsChildProcessesWithoutAgentsRaisedPriority() {
         List<String> command = List.of("pg_rewind", "-D", "data");
-        assertThat(Niceness.usual(-5, command)).containsExactly("nice", "-n", "5", "pg_rewind", "-D", "data");
-        assertThat(Niceness.usual(0, command)).isEqualTo(command);
-        assertThat(Niceness.usual(10, command)).isEqualTo(command);
+        assertThat(Niceness.atNormalPriority(-5, command)).containsExactly("nice", "-n", "5", "pg_rewind", "-D", "data");
+        assertThat(Niceness.atNormalPriority(0, command)).isEqualTo(command);
+        assertThat(Niceness.atNormalPriority(10, command)).isEqualTo(command);
     }
 }

@@ -19,8 +19,8 @@ class PostgresProgramsTest {
                     .resolve("pg_ctl");
             assertThat(Files.createFile(program).toFile().setExecutable(true)).isTrue();
         }
-        assertThat(PostgresPrograms.among(installed, Optional.of(17))).contains(installed.resolve("17/bin"));
-        assertThat(PostgresPrograms.among(installed, Optional.empty())).contains(installed.resolve("18/bin"));
-        assertThat(PostgresPrograms.among(installed, Optional.of(19))).contains(installed.resolve("18/bin"));
+        assertThat(PostgresPrograms.selectVersion(installed, Optional.of(17))).contains(installed.resolve("17/bin"));
+        assertThat(PostgresPrograms.selectVersion(installed, Optional.empty())).contains(installed.resolve("18/bin"));
+        assertThat(PostgresPrograms.selectVersion(installed, Optional.of(19))).contains(installed.resolve("18/bin"));
     }
 }

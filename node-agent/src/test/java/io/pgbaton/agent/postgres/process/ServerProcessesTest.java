@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.agent.postgres.files.DataDirectory;
 import io.pgbaton.fleet.postgres.PostgresServer;
-import io.pgbaton.fleet.process.Folders;
+import io.pgbaton.fleet.process.TestDirectories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,25 +17,25 @@ class ServerProcessesTest {
     /// next primary.
     @Test
     void findsAndKillsServerWhoseDirectoryWasRenamed() throws IOException {
-        Path folder = Folders.temporary("renamed");
-        try (PostgresServer server = PostgresServer.in(folder)) {
+        Path directory = TestDirectories.temporary("renamed");
+        try (PostgresServer server = PostgresServer.in(directory)) {
             server.initdb();
             server.start();
             Path data = server.dataDirectory();
             ServerProcesses processes = new ServerProcesses(new DataDirectory(data));
             long postmaster = processes.postmaster().orElseThrow().pid();
 
-            Path aside = data.resolveSibling("aside");
-            Files.move(data, aside);
+            Path renamed = data.resolveSibling("aside");
+            Files.move(data, renamed);
             assertThat(processes.postmaster().orElseThrow().pid()).isEqualTo(postmaster);
-            assertThat(processes.isOne(postmaster)).isTrue();
+            assertThat(processes.contains(postmaster)).isTrue();
             // an operator restores a backup to the old path
             Files.createDirectory(data);
             assertThat(processes.anyAlive()).isTrue();
             assertThat(processes.kill(Duration.ofSeconds(60))).isTrue();
 
             Files.delete(data);
-            Files.move(aside, data);
+            Files.move(renamed, data);
             assertThat(server.processes().all()).isEmpty();
             assertThat(processes.postmaster()).isEmpty();
         }

@@ -11,7 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /// Implements the PostgreSQL protocol up to the password request, and records what the client sends after it.
-public final class FalseServer implements AutoCloseable {
+public final class FakePostgresServer implements AutoCloseable {
 
     public static final int CLEAR_TEXT = 3;
     public static final int MD5 = 5;
@@ -20,10 +20,10 @@ public final class FalseServer implements AutoCloseable {
 
     private final ServerSocket socket;
     private final int method;
-    private final ByteArrayOutputStream told = new ByteArrayOutputStream();
-    private final AtomicInteger asked = new AtomicInteger();
+    private final ByteArrayOutputStream received = new ByteArrayOutputStream();
+    private final AtomicInteger passwordRequests = new AtomicInteger();
 
-    public FalseServer(int method) throws IOException {
+    public FakePostgresServer(int method) throws IOException {
         this.socket = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
         this.method = method;
         Thread.ofVirtual().start(this::serve);
@@ -34,31 +34,31 @@ public final class FalseServer implements AutoCloseable {
     }
 
     /// Returns the number of password requests sent.
-    public int asked() {
-        return asked.get();
+    public int passwordRequests() {
+        return passwordRequests.get();
     }
 
     /// Returns everything received after a password request.
-    public synchronized String told() {
-        return told.toString(StandardCharsets.ISO_8859_1);
+    public synchronized String received() {
+        return received.toString(StandardCharsets.ISO_8859_1);
     }
 
     private void serve() {
         while (!socket.isClosed()) {
             try (Socket client = socket.accept()) {
-                answer(new DataInputStream(client.getInputStream()), new DataOutputStream(client.getOutputStream()));
+                respond(new DataInputStream(client.getInputStream()), new DataOutputStream(client.getOutputStream()));
             } catch (IOException e) {
                 // continue with the next client
             }
         }
     }
 
-    private void answer(DataInputStream in, DataOutputStream out) throws IOException {
+    private void respond(DataInputStream in, DataOutputStream out) throws IOException {
         while (startup(in) >= ENCRYPTION_REQUESTS_FROM) {
             out.writeByte('N');
             out.flush();
         }
-        asked.incrementAndGet();
+        passwordRequests.incrementAndGet();
         out.writeByte('R');
         out.writeInt(method == MD5 ? 12 : 8);
         out.writeInt(method);
@@ -66,9 +66,9 @@ public final class FalseServer implements AutoCloseable {
             out.writeInt(0x73616c74);
         }
         out.flush();
-        byte[] answer = in.readNBytes(1000);
+        byte[] respond = in.readNBytes(1000);
         synchronized (this) {
-            told.writeBytes(answer);
+            received.writeBytes(respond);
         }
     }
 

@@ -7,12 +7,12 @@ import io.pgbaton.agent.config.AgentConfig;
 import io.pgbaton.agent.config.AgentFile;
 import io.pgbaton.agent.config.Conninfo;
 import io.pgbaton.agent.tls.FleetCertificates;
-import io.pgbaton.credentials.CredentialsFolder;
+import io.pgbaton.credentials.CredentialsDirectory;
 import io.pgbaton.fleet.postgres.PostgresBinaries;
 import io.pgbaton.fleet.postgres.PostgresServer;
 import io.pgbaton.fleet.postgres.StopMode;
 import io.pgbaton.fleet.process.ExternalCommand;
-import io.pgbaton.fleet.process.Folders;
+import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.process.OsUser;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,18 +33,18 @@ import org.junit.jupiter.api.Test;
 /// fleet.
 class FleetLoginTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
-    private static final Path FILES = Folders.temporary("login");
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
+    private static final Path FILES = TestDirectories.temporary("login");
     private static final FleetCertificates FLEET = FleetCertificates.in(FILES, "prod");
-    private static final CredentialsFolder ITS = FLEET.node("orders", 1);
+    private static final CredentialsDirectory SERVER_CREDENTIALS = FLEET.node("orders", 1);
     private static final PostgresServer SERVER = PostgresServer.running();
 
     @BeforeAll
     static void withCertificate() throws IOException {
         Path data = SERVER.dataDirectory();
-        Files.copy(ITS.certificate(), data.resolve("server.crt"));
-        Files.copy(ITS.key(), data.resolve("server.key"));
-        Files.copy(ITS.authorities(), data.resolve("fleet.crt"));
+        Files.copy(SERVER_CREDENTIALS.certificate(), data.resolve("server.crt"));
+        Files.copy(SERVER_CREDENTIALS.key(), data.resolve("server.key"));
+        Files.copy(SERVER_CREDENTIALS.authorities(), data.resolve("fleet.crt"));
         OsUser.forServers().own(data);
         SERVER.execute("SET password_encryption = 'scram-sha-256'; CREATE ROLE pgbaton LOGIN PASSWORD 'secret'");
         SERVER.stop(StopMode.FAST);
@@ -61,9 +61,9 @@ class FleetLoginTest {
     }
 
     @AfterAll
-    static void end() {
+    static void tearDown() {
         SERVER.close();
-        Folders.delete(FILES);
+        TestDirectories.delete(FILES);
     }
 
     private static AgentConfig config(String... settings) throws IOException {
@@ -90,7 +90,7 @@ class FleetLoginTest {
     }
 
     private static String login(AgentConfig config, String host) throws SQLException {
-        try (Connection connection = Sessions.of(config).open(at(config, host), PATIENCE);
+        try (Connection connection = Sessions.of(config).open(at(config, host), TIMEOUT);
                 Statement statement = connection.createStatement();
                 ResultSet row = statement.executeQuery("SELECT session_user::text || ' ' || ssl"
                         + " FROM pg_catalog.pg_stat_ssl WHERE pid = pg_catalog.pg_backend_pid()")) {
@@ -112,11 +112,11 @@ class FleetLoginTest {
 
     private static String psql(AgentConfig config) {
         PostgresBinaries binaries = PostgresBinaries.find();
-        String written = at(config, "localhost")
+        String conninfo = at(config, "localhost")
                 .with("passfile", FILES.resolve("passfile").toString())
-                .writtenForLibpq(binaries.majorVersion());
+                .formatForLibpq(binaries.majorVersion());
         return ExternalCommand.tryToRun(
-                        PATIENCE, List.of(binaries.program("psql"), "-wAtc", "SELECT session_user", "-d", written))
+                        TIMEOUT, List.of(binaries.program("psql"), "-wAtc", "SELECT session_user", "-d", conninfo))
                 .output()
                 .strip();
     }
@@ -124,15 +124,15 @@ class FleetLoginTest {
     @Test
     void rejectsServerWithRevokedCertificate() throws Exception {
         AgentConfig config = config();
-        Path lists = FLEET.authority().folder().revoked();
-        byte[] before = Files.readAllBytes(lists);
+        Path crlFile = FLEET.authority().directory().revoked();
+        byte[] before = Files.readAllBytes(crlFile);
         try {
-            FLEET.revoke(ITS, new CredentialsFolder(FILES.resolve("agent.orders.2")));
+            FLEET.revoke(SERVER_CREDENTIALS, new CredentialsDirectory(FILES.resolve("agent.orders.2")));
 
             assertThatThrownBy(() -> login(config, "localhost")).hasMessageContaining("or is revoked");
             assertThat(psql(config)).contains("certificate verify failed");
         } finally {
-            Files.write(lists, before);
+            Files.write(crlFile, before);
         }
     }
 
@@ -141,9 +141,9 @@ class FleetLoginTest {
         assertThat(at(config("peer_sslmode = disable"), "db1"))
                 .isEqualTo(Conninfo.parse(
                         "host=db1 port=" + SERVER.port() + " user=pgbaton dbname=postgres sslmode=disable"));
-        Conninfo ofOthers = at(config("peer_sslrootcert = /etc/ca.crt"), "db1");
-        assertThat(ofOthers.get("sslmode")).contains("verify-full");
-        assertThat(ofOthers.get("sslcert")).isEmpty();
+        Conninfo withOtherCa = at(config("peer_sslrootcert = /etc/ca.crt"), "db1");
+        assertThat(withOtherCa.get("sslmode")).contains("verify-full");
+        assertThat(withOtherCa.get("sslcert")).isEmpty();
         // the connection to the local server is not affected
         assertThat(config().node().conninfo().get("sslmode")).isEmpty();
     }
@@ -153,7 +153,7 @@ class FleetLoginTest {
         try (PostgresServer plain = PostgresServer.running()) {
             AgentConfig config = config();
             assertThatThrownBy(() -> Sessions.of(config)
-                            .open(config.node().at(Conninfo.parse("host=localhost port=" + plain.port())), PATIENCE))
+                            .open(config.node().at(Conninfo.parse("host=localhost port=" + plain.port())), TIMEOUT))
                     .isInstanceOf(SQLException.class)
                     .hasMessageContaining("pgbaton node enrol --postgres")
                     .hasMessageContaining("peer_sslmode");

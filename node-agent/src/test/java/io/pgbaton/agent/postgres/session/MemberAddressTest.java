@@ -32,13 +32,13 @@ class MemberAddressTest {
 
     @Test
     void takesOnlyHostAndPortFromView() {
-        Optional<Conninfo> there = MemberAddress.of(member(
+        Optional<Conninfo> remote = MemberAddress.of(member(
                         2,
                         "host=db2 port=5433 user=other dbname=x password=p sslmode=disable sslrootcert=/x passfile=/x"
                                 + " options='-c a=b' require_auth=password nosuch=1"))
                 .map(OWN::at);
 
-        assertThat(there)
+        assertThat(remote)
                 .contains(Conninfo.parse("host=db2 port=5433 user=pgbaton dbname=postgres sslmode=verify-full"
                         + " sslrootcert=/etc/ca.crt passfile=/own"));
     }

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// A server that requests a cleartext or MD5 password receives nothing.
 class PasswordSecrecyTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     @TempDir
     private Path directory = Path.of("");
@@ -32,43 +32,43 @@ class PasswordSecrecyTest {
     private Path passfile = Path.of("");
 
     @BeforeEach
-    void passwordForEverybody() throws IOException {
+    void writePassfile() throws IOException {
         passfile = Files.writeString(directory.resolve("passfile"), "*:*:*:*:secret\n");
         Files.setPosixFilePermissions(passfile, PosixFilePermissions.fromString("rw-------"));
     }
 
-    private Conninfo conninfo(FalseServer server) {
+    private Conninfo conninfo(FakePostgresServer server) {
         return Conninfo.parse("host=127.0.0.1 port=" + server.port() + " user=pgbaton passfile=" + passfile);
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {FalseServer.CLEAR_TEXT, FalseServer.MD5})
+    @ValueSource(ints = {FakePostgresServer.CLEAR_TEXT, FakePostgresServer.MD5})
     void agentRefusesCleartextAndMd5Authentication(int method) throws IOException {
-        try (FalseServer server = new FalseServer(method)) {
+        try (FakePostgresServer server = new FakePostgresServer(method)) {
             Sessions sessions = new Sessions(Optional.of(passfile));
 
-            assertThatThrownBy(() -> sessions.open(conninfo(server), PATIENCE))
+            assertThatThrownBy(() -> sessions.open(conninfo(server), TIMEOUT))
                     .isInstanceOf(SQLException.class)
                     .hasMessageContaining("require_auth");
-            assertThatThrownBy(() -> sessions.openReplication(conninfo(server), PATIENCE))
+            assertThatThrownBy(() -> sessions.openReplication(conninfo(server), TIMEOUT))
                     .isInstanceOf(SQLException.class);
 
-            assertThat(server.asked()).isEqualTo(2);
-            assertThat(server.told()).isEmpty();
+            assertThat(server.passwordRequests()).isEqualTo(2);
+            assertThat(server.received()).isEmpty();
         }
     }
 
     /// For sites whose servers require another authentication method.
     @Test
     void requireAuthAllowsAnotherMethod() throws IOException {
-        try (FalseServer server = new FalseServer(FalseServer.CLEAR_TEXT)) {
+        try (FakePostgresServer server = new FakePostgresServer(FakePostgresServer.CLEAR_TEXT)) {
             assertThatThrownBy(() -> new Sessions(Optional.of(passfile))
                             .open(conninfo(server).with("require_auth", "password"), Duration.ofSeconds(1)))
                     .isInstanceOf(SQLException.class);
 
             org.awaitility.Awaitility.await()
-                    .atMost(PATIENCE)
-                    .untilAsserted(() -> assertThat(server.told()).contains("secret"));
+                    .atMost(TIMEOUT)
+                    .untilAsserted(() -> assertThat(server.received()).contains("secret"));
         }
     }
 
@@ -78,18 +78,18 @@ class PasswordSecrecyTest {
 
     @ParameterizedTest
     @EnabledIf("supportsRequireAuth")
-    @ValueSource(ints = {FalseServer.CLEAR_TEXT, FalseServer.MD5})
+    @ValueSource(ints = {FakePostgresServer.CLEAR_TEXT, FakePostgresServer.MD5})
     void clientProgramsRefuseCleartextAndMd5Authentication(int method) throws IOException {
-        try (FalseServer server = new FalseServer(method)) {
+        try (FakePostgresServer server = new FakePostgresServer(method)) {
             PostgresBinaries binaries = PostgresBinaries.find();
-            String written = conninfo(server).writtenForLibpq(binaries.majorVersion());
+            String connectionString = conninfo(server).formatForLibpq(binaries.majorVersion());
 
-            ExternalCommand.Ended ended = ExternalCommand.tryToRun(
-                    PATIENCE, List.of(binaries.program("psql"), "-w", "-c", "SELECT 1", "-d", written));
+            ExternalCommand.Result result = ExternalCommand.tryToRun(
+                    TIMEOUT, List.of(binaries.program("psql"), "-w", "-c", "SELECT 1", "-d", connectionString));
 
-            assertThat(ended.status()).isNotZero();
-            assertThat(server.asked()).isPositive();
-            assertThat(server.told()).isEmpty();
+            assertThat(result.status()).isNotZero();
+            assertThat(server.passwordRequests()).isPositive();
+            assertThat(server.received()).isEmpty();
         }
     }
 }

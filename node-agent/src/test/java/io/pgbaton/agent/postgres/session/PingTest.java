@@ -13,22 +13,22 @@ import org.junit.jupiter.api.Test;
 
 class PingTest {
 
-    private static final byte[] ASKS_FOR_SCRAM = {'R', 0, 0, 0, 23, 0, 0, 0, 10};
-    private static final byte[] LETS_IN = {'R', 0, 0, 0, 8, 0, 0, 0, 0};
-    private static final byte[] ASKS_FOR_A_PASSWORD = {'R', 0, 0, 0, 8, 0, 0, 0, 3};
-    private static final byte[] REFUSES = {'E', 0, 0, 0, 60, 'S', 'F', 'A', 'T'};
+    private static final byte[] SCRAM_REQUEST = {'R', 0, 0, 0, 23, 0, 0, 0, 10};
+    private static final byte[] AUTHENTICATION_OK = {'R', 0, 0, 0, 8, 0, 0, 0, 0};
+    private static final byte[] CLEARTEXT_REQUEST = {'R', 0, 0, 0, 8, 0, 0, 0, 3};
+    private static final byte[] ERROR_RESPONSE = {'E', 0, 0, 0, 60, 'S', 'F', 'A', 'T'};
 
     @Test
     void anyResponseMeansServerIsAlive() throws IOException {
-        assertThat(answer(REFUSES)).isEqualTo(Ping.Answer.LIVES);
-        assertThat(answer(LETS_IN)).isEqualTo(Ping.Answer.LIVES);
-        assertThat(answer(ASKS_FOR_SCRAM)).isEqualTo(Ping.Answer.LIVES);
-        assertThat(answer(ASKS_FOR_A_PASSWORD)).isEqualTo(Ping.Answer.ASKS_OTHERS);
+        assertThat(answer(ERROR_RESPONSE)).isEqualTo(Ping.Result.LIVES);
+        assertThat(answer(AUTHENTICATION_OK)).isEqualTo(Ping.Result.LIVES);
+        assertThat(answer(SCRAM_REQUEST)).isEqualTo(Ping.Result.LIVES);
+        assertThat(answer(CLEARTEXT_REQUEST)).isEqualTo(Ping.Result.ASKS_OTHERS);
     }
 
     @Test
     void reportsServerThatAcceptsButDoesNotRespond() throws IOException {
-        assertThat(answer(new byte[0])).isEqualTo(Ping.Answer.SILENT);
+        assertThat(answer(new byte[0])).isEqualTo(Ping.Result.SILENT);
     }
 
     @Test
@@ -37,27 +37,27 @@ class PingTest {
         try (ServerSocket free = listening()) {
             closed = address(free);
         }
-        assertThat(Ping.at(closed, List.of("user", "u"), Duration.ofSeconds(5))).isEqualTo(Ping.Answer.NOBODY);
+        assertThat(Ping.at(closed, List.of("user", "u"), Duration.ofSeconds(5))).isEqualTo(Ping.Result.NOBODY);
     }
 
-    private static Ping.Answer answer(byte[] answer) throws IOException {
+    private static Ping.Result answer(byte[] answer) throws IOException {
         try (ServerSocket server = listening()) {
             Thread.ofVirtual().start(() -> {
-                try (Socket asked = server.accept()) {
-                    int length = asked.getInputStream().read(new byte[64]);
+                try (Socket client = server.accept()) {
+                    int length = client.getInputStream().read(new byte[64]);
                     if (length > 0 && answer.length > 0) {
-                        asked.getOutputStream().write(answer);
-                        asked.getOutputStream().flush();
+                        client.getOutputStream().write(answer);
+                        client.getOutputStream().flush();
                     }
-                    while (asked.getInputStream().read() >= 0) {
+                    while (client.getInputStream().read() >= 0) {
                         // wait until the client disconnects
                     }
                 } catch (IOException e) {
                     // the test has finished
                 }
             });
-            Duration patience = answer.length > 0 ? Duration.ofSeconds(10) : Duration.ofMillis(300);
-            return Ping.at(address(server), List.of("user", "u", "database", "d"), patience);
+            Duration timeout = answer.length > 0 ? Duration.ofSeconds(10) : Duration.ofMillis(300);
+            return Ping.at(address(server), List.of("user", "u", "database", "d"), timeout);
         }
     }
 

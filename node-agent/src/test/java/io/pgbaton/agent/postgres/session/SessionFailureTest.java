@@ -21,9 +21,9 @@ class SessionFailureTest {
     @Test
     void classifiesEveryServerErrorAsAnswered() {
         for (String state : new String[] {"57014", "55P03", "25006", "22003", "42883", "XX000", "53300", "28P01"}) {
-            SQLException said = new PSQLException(new ServerErrorMessage("SFATAL\0C" + state + "\0Mno\0"));
-            assertThat(SessionFailure.of(said)).as(state).isEqualTo(SessionFailure.ANSWERED);
-            assertThat(SessionFailure.sqlState(new SQLException("outer", said))).isEqualTo(state);
+            SQLException serverError = new PSQLException(new ServerErrorMessage("SFATAL\0C" + state + "\0Mno\0"));
+            assertThat(SessionFailure.of(serverError)).as(state).isEqualTo(SessionFailure.ANSWERED);
+            assertThat(SessionFailure.sqlState(new SQLException("outer", serverError))).isEqualTo(state);
         }
     }
 
@@ -36,8 +36,8 @@ class SessionFailureTest {
                 .isEqualTo(SessionFailure.ANSWERED);
         assertThat(SessionFailure.of(new SQLException("no password was provided", "08004")))
                 .isEqualTo(SessionFailure.ANSWERED);
-        assertThat(SessionFailure.of(new NotThisServer("another"))).isEqualTo(SessionFailure.ANSWERED);
-        assertThat(SessionFailure.words(connecting(untrusted)))
+        assertThat(SessionFailure.of(new WrongServerException("another"))).isEqualTo(SessionFailure.ANSWERED);
+        assertThat(SessionFailure.describe(connecting(untrusted)))
                 .isEqualTo("The connection attempt failed.: unable to find valid certification path");
     }
 
@@ -50,7 +50,7 @@ class SessionFailureTest {
         assertThat(SessionFailure.of(connecting(new NoRouteToHostException("no"))))
                 .isEqualTo(SessionFailure.UNREACHED);
         assertThat(SessionFailure.of(connecting(new EOFException()))).isEqualTo(SessionFailure.UNREACHED);
-        assertThat(SessionFailure.words(connecting(new UnknownHostException("db1"))))
+        assertThat(SessionFailure.describe(connecting(new UnknownHostException("db1"))))
                 .endsWith("the host name db1 does not resolve");
     }
 

@@ -11,7 +11,7 @@ class SessionSettingsTest {
     @Test
     void keepsConninfoOptionsButOverridesThem() {
         Conninfo server = Conninfo.parse("host=a options='-c geqo=off -c statement_timeout=1'");
-        String options = SessionSettings.SINCE_14.in(server).get("options").orElseThrow();
+        String options = SessionSettings.SINCE_14.applyTo(server).get("options").orElseThrow();
         assertThat(options).startsWith("-c geqo=off -c statement_timeout=1 -c statement_timeout=0 ");
         assertThat(options).contains("idle_session_timeout=0").doesNotContain("transaction_timeout=0 ");
     }

@@ -8,7 +8,7 @@ import io.pgbaton.agent.tls.ClientKey;
 import io.pgbaton.fleet.postgres.PostgresServer;
 import io.pgbaton.fleet.postgres.StopMode;
 import io.pgbaton.fleet.process.ExternalCommand;
-import io.pgbaton.fleet.process.Folders;
+import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.process.OsUser;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,8 +31,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// The agent's connections handle TLS keywords as libpq does. Runs against a real server with TLS.
 class TlsSessionsTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
-    private static final Path FILES = Folders.temporary("tls");
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
+    private static final Path FILES = TestDirectories.temporary("tls");
     private static final PostgresServer SERVER = PostgresServer.running();
 
     @BeforeAll
@@ -65,9 +65,9 @@ class TlsSessionsTest {
     }
 
     @AfterAll
-    static void end() {
+    static void tearDown() {
         SERVER.close();
-        Folders.delete(FILES);
+        TestDirectories.delete(FILES);
     }
 
     private static void certificate(String name, String subject, String kind) {
@@ -76,17 +76,17 @@ class TlsSessionsTest {
                 .formatted(name, name));
     }
 
-    private static void openssl(String words) {
+    private static void openssl(String arguments) {
         List<String> command = new ArrayList<>(List.of("sh", "-c", "cd \"$0\" && exec openssl \"$@\""));
         command.add(FILES.toString());
-        command.addAll(List.of(words.split(" ")));
-        ExternalCommand.run(PATIENCE, command);
+        command.addAll(List.of(arguments.split(" ")));
+        ExternalCommand.run(TIMEOUT, command);
     }
 
-    private static String login(String who, String more) throws SQLException {
-        Conninfo server = Conninfo.parse("host=localhost port=" + SERVER.port() + " dbname=postgres user=" + who
-                + " sslmode=verify-full sslrootcert=" + FILES.resolve("ca.crt") + " " + more);
-        try (Connection connection = new Sessions(Optional.empty()).open(server, PATIENCE);
+    private static String login(String user, String options) throws SQLException {
+        Conninfo server = Conninfo.parse("host=localhost port=" + SERVER.port() + " dbname=postgres user=" + user
+                + " sslmode=verify-full sslrootcert=" + FILES.resolve("ca.crt") + " " + options);
+        try (Connection connection = new Sessions(Optional.empty()).open(server, TIMEOUT);
                 Statement statement = connection.createStatement();
                 ResultSet row = statement.executeQuery("SELECT session_user::text || ' ' || ssl"
                         + " FROM pg_catalog.pg_stat_ssl WHERE pid = pg_catalog.pg_backend_pid()")) {
@@ -140,7 +140,7 @@ class TlsSessionsTest {
         Conninfo injected = Conninfo.parse(
                 "host='127.0.0.1/postgres?PGPORT=" + SERVER.port() + "&sslmode=disable&x=' port=1 user=postgres");
 
-        assertThatThrownBy(() -> new Sessions(Optional.empty()).open(injected, PATIENCE))
+        assertThatThrownBy(() -> new Sessions(Optional.empty()).open(injected, TIMEOUT))
                 .isInstanceOf(SQLException.class)
                 .hasStackTraceContaining("UnknownHostException");
     }

@@ -26,7 +26,7 @@ class ReadinessQueryTest {
         ServerVitals vitals;
         try (Connection connection =
                 DriverManager.getConnection(server.jdbcUrl().replace("=postgres", "=watcher"))) {
-            Readiness readiness = ReadinessQuery.ask(connection, new ReadinessQuery.Beside(0L, 1, DISKS, true));
+            Readiness readiness = ReadinessQuery.run(connection, new ReadinessQuery.HostFacts(0L, 1, DISKS, true));
             vitals = Objects.requireNonNull(readiness.vitals());
         }
 

@@ -28,7 +28,7 @@ class StatusQueryTest {
     void retriesOnceIfRecoveryEndsDuringQuery(PostgresServer server) throws SQLException {
         try (Connection connection = DriverManager.getConnection(server.jdbcUrl())) {
             ServerStatus status =
-                    query(failingFirst(connection, RECOVERY_HAS_ENDED)).ask();
+                    query(failingFirst(connection, RECOVERY_HAS_ENDED)).run();
 
             assertThat(status.role()).isEqualTo(Role.PRIMARY);
         }
@@ -38,9 +38,9 @@ class StatusQueryTest {
     void propagatesOtherErrors(PostgresServer server) throws SQLException {
         try (Connection connection = DriverManager.getConnection(server.jdbcUrl())) {
             StatusQuery twice = query(failingFirst(connection, RECOVERY_HAS_ENDED, RECOVERY_HAS_ENDED));
-            assertThatThrownBy(twice::ask).isInstanceOf(SQLException.class);
+            assertThatThrownBy(twice::run).isInstanceOf(SQLException.class);
             StatusQuery cancelled = query(failingFirst(connection, CANCELLED));
-            assertThatThrownBy(cancelled::ask).isInstanceOf(SQLException.class);
+            assertThatThrownBy(cancelled::run).isInstanceOf(SQLException.class);
         }
     }
 
@@ -60,11 +60,11 @@ class StatusQueryTest {
                 throw new SQLException("simulated failure", failures.remove());
             }
             try {
-                Object answer = method.invoke(real, arguments);
-                return answer instanceof PreparedStatement statement
+                Object result = method.invoke(real, arguments);
+                return result instanceof PreparedStatement statement
                                 && !method.getName().equals("unwrap")
                         ? proxy(PreparedStatement.class, statement, failures)
-                        : answer;
+                        : result;
             } catch (InvocationTargetException e) {
                 throw e.getCause();
             }

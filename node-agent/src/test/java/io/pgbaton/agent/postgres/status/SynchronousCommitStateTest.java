@@ -22,17 +22,17 @@ class SynchronousCommitStateTest {
     @Test
     void isCompleteOnceEveryProcessHasAppliedSetting() {
         SynchronousCommitState found = found(true, sender("n2", "quorum", 10), sender("n3", "potential", 1));
-        assertThat(found.lacking(1, BOTH)).isEmpty();
-        assertThat(found.lacking(2, BOTH))
+        assertThat(found.pendingReason(1, BOTH)).isEmpty();
+        assertThat(found.pendingReason(2, BOTH))
                 .hasValueSatisfying(why -> assertThat(why).contains("configuration"));
     }
 
     @Test
     void waitsForProcessThatHasNotAppliedSetting() {
-        assertThat(found(false, sender("n2", "quorum", 10)).lacking(1, BOTH)).isPresent();
-        assertThat(found(true, sender("n2", "async", 10)).lacking(1, BOTH)).isPresent();
-        assertThat(found(true, sender("n4", "quorum", 10)).lacking(1, BOTH)).isPresent();
-        assertThat(found(true, sender("n4", "async", 10)).lacking(1, BOTH)).isEmpty();
+        assertThat(found(false, sender("n2", "quorum", 10)).pendingReason(1, BOTH)).isPresent();
+        assertThat(found(true, sender("n2", "async", 10)).pendingReason(1, BOTH)).isPresent();
+        assertThat(found(true, sender("n4", "quorum", 10)).pendingReason(1, BOTH)).isPresent();
+        assertThat(found(true, sender("n4", "async", 10)).pendingReason(1, BOTH)).isEmpty();
     }
 
     @Test
@@ -43,12 +43,12 @@ class SynchronousCommitStateTest {
                 sender("n3", "potential", 10),
                 sender("n4", "quorum", 10),
                 sender("n3", "quorum", 9));
-        assertThat(found.have(new Lsn(10), BOTH)).isEqualTo(1);
-        assertThat(found.have(new Lsn(9), BOTH)).isEqualTo(2);
+        assertThat(found.countFlushed(new Lsn(10), BOTH)).isEqualTo(1);
+        assertThat(found.countFlushed(new Lsn(9), BOTH)).isEqualTo(2);
     }
 
-    private static SynchronousCommitState found(boolean told, SynchronousCommitState.Sender... senders) {
-        return new SynchronousCommitState("ANY 1 (\"n2\", \"n3\")", told, new Lsn(10), Arrays.asList(senders));
+    private static SynchronousCommitState found(boolean applied, SynchronousCommitState.Sender... senders) {
+        return new SynchronousCommitState("ANY 1 (\"n2\", \"n3\")", applied, new Lsn(10), Arrays.asList(senders));
     }
 
     private static SynchronousCommitState.Sender sender(String name, String state, long flushed) {

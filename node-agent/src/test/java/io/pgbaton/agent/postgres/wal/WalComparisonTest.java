@@ -9,7 +9,7 @@ import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.Timeline;
 import io.pgbaton.fleet.postgres.PostgresServer;
 import io.pgbaton.fleet.postgres.StopMode;
-import io.pgbaton.fleet.process.Folders;
+import io.pgbaton.fleet.process.TestDirectories;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -47,7 +47,7 @@ class WalComparisonTest {
                 third.execute("CREATE TABLE u AS SELECT generate_series(1, 5000) AS n");
                 // the other server has moved to timeline 3
                 assertThat(new WalComparison(sessions(), files(one))
-                                .same(conninfo(third), files(third).history(new Timeline(3)), SECOND, shared))
+                                .matches(conninfo(third), files(third).history(new Timeline(3)), SECOND, shared))
                         .contains(true);
                 // the segment does not exist
                 assertThat(compare(one, third, new Lsn(shared.bytes() + (1L << 30))))
@@ -60,11 +60,11 @@ class WalComparisonTest {
     private static Optional<Boolean> compare(PostgresServer own, PostgresServer other, Lsn end)
             throws SQLException, IOException {
         return new WalComparison(sessions(), files(own))
-                .same(conninfo(other), files(other).history(SECOND), SECOND, end);
+                .matches(conninfo(other), files(other).history(SECOND), SECOND, end);
     }
 
     private static PostgresServer standbyOf(PostgresServer upstream) {
-        PostgresServer standby = PostgresServer.in(Folders.temporary("standby"));
+        PostgresServer standby = PostgresServer.in(TestDirectories.temporary("standby"));
         standby.cloneFrom(upstream);
         standby.start();
         caughtUp(upstream, standby);

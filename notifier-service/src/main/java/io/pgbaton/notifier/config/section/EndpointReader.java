@@ -1,14 +1,14 @@
 package io.pgbaton.notifier.config.section;
 
-import io.pgbaton.notifier.endpoint.Endpoint;
+import io.pgbaton.notifier.endpoint.NotificationReceiver;
 import java.util.List;
 
 /// Parses the entries of one receiver type under `to`.
-public interface EndpointReader {
+public interface ReceiverReader {
 
     /// Returns the allowed keys. The first key is required and identifies the receiver type.
-    List<KnownKey> keys();
+    List<KeyDefinition> keys();
 
     /// Parses one entry, which may define several receivers.
-    List<Endpoint> read(Section to) throws InvalidSubscriptions;
+    List<NotificationReceiver> read(ConfigNode to) throws InvalidSubscriptionsException;
 }

@@ -2,27 +2,27 @@ package io.pgbaton.notifier.config.section;
 
 /// Thrown when the subscriptions are invalid. The one-line message gives the file, the location, the problem and
 /// the allowed values.
-public final class InvalidSubscriptions extends Exception {
+public final class InvalidSubscriptionsException extends Exception {
 
     private static final long serialVersionUID = 2L;
 
     private final int line;
     private final String field;
-    private final String what;
+    private final String problem;
 
     /// Creates the exception.
     ///
     /// @param file empty for text submitted through the API
     /// @param line 0 if unknown
     /// @param field a path such as `subscriptions[1].to`, or empty for the whole document
-    public InvalidSubscriptions(String file, int line, String field, String what) {
-        super((file.isEmpty() ? "" : file + ": ") + place(line, field) + what);
+    public InvalidSubscriptionsException(String file, int line, String field, String problem) {
+        super((file.isEmpty() ? "" : file + ": ") + location(line, field) + problem);
         this.line = line;
         this.field = field;
-        this.what = what;
+        this.problem = problem;
     }
 
-    private static String place(int line, String field) {
+    private static String location(int line, String field) {
         String number = line == 0 ? "" : "line " + line;
         String both = number + (number.isEmpty() || field.isEmpty() ? "" : ", ") + field;
         return both.isEmpty() ? "" : both + ": ";
@@ -37,7 +37,7 @@ public final class InvalidSubscriptions extends Exception {
     }
 
     /// Returns the message without the location.
-    public String what() {
-        return what;
+    public String problem() {
+        return problem;
     }
 }

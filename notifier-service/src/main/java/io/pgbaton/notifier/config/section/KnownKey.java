@@ -1,9 +1,9 @@
 package io.pgbaton.notifier.config.section;
 
 /// Defines a key of the subscriptions file for validation, the JSON Schema and the documentation.
-public record KnownKey(String name, Form form, String meaning) {
+public record KeyDefinition(String name, ValueType form, String description) {
 
-    public enum Form {
+    public enum ValueType {
         TEXT,
         /// A string or a list of strings.
         TEXTS,
@@ -15,15 +15,15 @@ public record KnownKey(String name, Form form, String meaning) {
         TREE
     }
 
-    public static KnownKey text(String name, String meaning) {
-        return new KnownKey(name, Form.TEXT, meaning);
+    public static KeyDefinition text(String name, String description) {
+        return new KeyDefinition(name, ValueType.TEXT, description);
     }
 
-    public static KnownKey texts(String name, String meaning) {
-        return new KnownKey(name, Form.TEXTS, meaning);
+    public static KeyDefinition texts(String name, String description) {
+        return new KeyDefinition(name, ValueType.TEXTS, description);
     }
 
-    public static KnownKey map(String name, String meaning) {
-        return new KnownKey(name, Form.MAP, meaning);
+    public static KeyDefinition map(String name, String description) {
+        return new KeyDefinition(name, ValueType.MAP, description);
     }
 }

@@ -1,7 +1,7 @@
 package io.pgbaton.notifier.config.section;
 
 import io.pgbaton.contracts.text.ByteOrderMark;
-import io.pgbaton.notifier.endpoint.KnownSecrets;
+import io.pgbaton.notifier.endpoint.SecretMasker;
 import io.pgbaton.notifier.endpoint.Secret;
 import io.pgbaton.notifier.matching.Glob;
 import java.io.IOException;
@@ -25,63 +25,63 @@ public final class SecretReader {
     private static final Pattern REFERENCE = Pattern.compile("\\$\\{(env|file):([^{}]+)}");
 
     /// Far larger than any key or system CA bundle.
-    private static final int MOST_BYTES = 1 << 20;
+    private static final int MAX_FILE_BYTES = 1 << 20;
 
     private final UnaryOperator<@Nullable String> environment;
-    private final Predicate<String> lent;
-    private final KnownSecrets known;
+    private final Predicate<String> allowed;
+    private final SecretMasker known;
     /// The files that the subscriptions file has referenced.
     private final Set<String> ownFiles;
-    private final boolean onlyChecks;
+    private final boolean validateOnly;
 
     public SecretReader(UnaryOperator<@Nullable String> environment) {
-        this(environment, _ -> true, new KnownSecrets(), ConcurrentHashMap.newKeySet(), false);
+        this(environment, _ -> true, new SecretMasker(), ConcurrentHashMap.newKeySet(), false);
     }
 
     private SecretReader(
             UnaryOperator<@Nullable String> environment,
-            Predicate<String> lent,
-            KnownSecrets known,
+            Predicate<String> allowed,
+            SecretMasker known,
             Set<String> ownFiles,
-            boolean onlyChecks) {
+            boolean validateOnly) {
         this.environment = environment;
-        this.lent = lent;
+        this.allowed = allowed;
         this.known = known;
         this.ownFiles = ownFiles;
-        this.onlyChecks = onlyChecks;
+        this.validateOnly = validateOnly;
     }
 
     /// Returns a reader for API-managed subscriptions, limited to the matching variables and to matching files
     /// inside the directory. Otherwise any user who may subscribe could exfiltrate this host's secrets.
-    public SecretReader lending(List<Glob> names) {
+    public SecretReader restrictedTo(List<Glob> names) {
         return new SecretReader(
                 environment,
-                name -> isInFolder(name) && names.stream().anyMatch(glob -> glob.matches(name)),
+                name -> isInDirectory(name) && names.stream().anyMatch(glob -> glob.matches(name)),
                 known,
                 ownFiles,
-                onlyChecks);
+                validateOnly);
     }
 
     /// Returns a reader for validating submitted text. It opens files outside the directory only if the notifier
     /// already uses them, never interpolates a secret (which could be compared with a guess), and does not change
     /// this reader's state.
-    public SecretReader checking() {
-        return new SecretReader(environment, lent, new KnownSecrets(), Set.copyOf(ownFiles), true);
+    public SecretReader forValidation() {
+        return new SecretReader(environment, allowed, new SecretMasker(), Set.copyOf(ownFiles), true);
     }
 
-    private static boolean isInFolder(String name) {
+    private static boolean isInDirectory(String name) {
         return !name.startsWith("/") && !name.contains("..");
     }
 
-    private void demandLent(Section section, String name) throws InvalidSubscriptions {
-        if (!lent.test(name)) {
-            throw section.wrong("API-managed subscriptions may not reference " + name
+    private void requireAllowed(ConfigNode section, String name) throws InvalidSubscriptionsException {
+        if (!allowed.test(name)) {
+            throw section.invalid("API-managed subscriptions may not reference " + name
                     + "; add it to shared-secrets in the subscriptions file");
         }
     }
 
     /// Returns all secrets read so far.
-    public KnownSecrets known() {
+    public SecretMasker known() {
         return known;
     }
 
@@ -90,39 +90,39 @@ public final class SecretReader {
     }
 
     /// Returns the referenced value if the text is a reference, and otherwise the text itself.
-    public String resolved(Section section) throws InvalidSubscriptions {
+    public String resolved(ConfigNode section) throws InvalidSubscriptionsException {
         return isReference(section.text()) ? referenced(section) : section.text();
     }
 
-    public String referenced(Section section) throws InvalidSubscriptions {
+    public String referenced(ConfigNode section) throws InvalidSubscriptionsException {
         Matcher reference = REFERENCE.matcher(section.text());
         if (!reference.matches()) {
-            throw section.wrong(
+            throw section.invalid(
                     "inline secrets are not allowed; use ${env:NAME}, or ${file:PATH} relative to this file");
         }
         return value(section, reference);
     }
 
-    public Secret secret(Section section) throws InvalidSubscriptions {
+    public Secret secret(ConfigNode section) throws InvalidSubscriptionsException {
         return Secret.of(referenced(section));
     }
 
     /// Reads one secret, or several during rotation.
-    public List<Secret> secrets(Section section) throws InvalidSubscriptions {
+    public List<Secret> secrets(ConfigNode section) throws InvalidSubscriptionsException {
         List<Secret> all = new ArrayList<>();
-        for (Section each : section.each()) {
+        for (ConfigNode each : section.elements()) {
             all.add(secret(each));
         }
         return all;
     }
 
     /// Replaces every reference in the text with its value.
-    public String filledIn(Section section, String text) throws InvalidSubscriptions {
+    public String interpolate(ConfigNode section, String text) throws InvalidSubscriptionsException {
         StringBuilder filled = new StringBuilder();
         Matcher reference = REFERENCE.matcher(text);
         while (reference.find()) {
             String value = value(section, reference);
-            reference.appendReplacement(filled, onlyChecks ? "" : Matcher.quoteReplacement(value));
+            reference.appendReplacement(filled, validateOnly ? "" : Matcher.quoteReplacement(value));
         }
         return reference.appendTail(filled).toString();
     }
@@ -132,36 +132,36 @@ public final class SecretReader {
         return REFERENCE.matcher(text).replaceAll("…");
     }
 
-    private String value(Section section, Matcher reference) throws InvalidSubscriptions {
-        String value = looked(section, reference);
+    private String value(ConfigNode section, Matcher reference) throws InvalidSubscriptionsException {
+        String value = lookUp(section, reference);
         remember(section, value);
         return value;
     }
 
-    private void remember(Section section, String secret) throws InvalidSubscriptions {
+    private void remember(ConfigNode section, String secret) throws InvalidSubscriptionsException {
         try {
             known.add(secret);
         } catch (IllegalArgumentException _) {
             // The exception's message contains the secret.
-            throw section.wrong("the referenced value starts like a URL but is not a valid one");
+            throw section.invalid("the referenced value starts like a URL but is not a valid one");
         }
     }
 
-    private String looked(Section section, Matcher reference) throws InvalidSubscriptions {
+    private String lookUp(ConfigNode section, Matcher reference) throws InvalidSubscriptionsException {
         String name = reference.group(2);
         if (reference.group(1).equals("file")) {
             return lines(section, name).getFirst();
         }
-        demandLent(section, name);
+        requireAllowed(section, name);
         String value = environment.apply(name);
         if (value == null || value.isBlank()) {
-            throw section.wrong("the environment variable " + name + " is not set");
+            throw section.invalid("the environment variable " + name + " is not set");
         }
         return value.strip();
     }
 
     /// Returns the lines of a file, skipping blank lines and comments.
-    public List<String> lines(Section section) throws InvalidSubscriptions {
+    public List<String> lines(ConfigNode section) throws InvalidSubscriptionsException {
         List<String> lines = lines(section, section.text());
         for (String line : lines) {
             remember(section, line);
@@ -169,7 +169,7 @@ public final class SecretReader {
         return lines;
     }
 
-    private List<String> lines(Section section, String file) throws InvalidSubscriptions {
+    private List<String> lines(ConfigNode section, String file) throws InvalidSubscriptionsException {
         List<String> lines = new ArrayList<>();
         for (String line : content(section, file).lines().toList()) {
             if (!line.isBlank() && !line.startsWith("#")) {
@@ -177,33 +177,33 @@ public final class SecretReader {
             }
         }
         if (lines.isEmpty()) {
-            throw section.wrong("the file " + file + " is empty");
+            throw section.invalid("the file " + file + " is empty");
         }
         return lines;
     }
 
-    public String content(Section section) throws InvalidSubscriptions {
+    public String content(ConfigNode section) throws InvalidSubscriptionsException {
         return content(section, section.text());
     }
 
-    private String content(Section section, String file) throws InvalidSubscriptions {
-        demandLent(section, file);
-        if (!onlyChecks) {
+    private String content(ConfigNode section, String file) throws InvalidSubscriptionsException {
+        requireAllowed(section, file);
+        if (!validateOnly) {
             ownFiles.add(file);
-        } else if (!isInFolder(file) && !ownFiles.contains(file)) {
-            throw section.wrong("validation cannot open " + file + ": it reads only files in the directory of the subscriptions file"
+        } else if (!isInDirectory(file) && !ownFiles.contains(file)) {
+            throw section.invalid("validation cannot open " + file + ": it reads only files in the directory of the subscriptions file"
                     + " and files that it already references");
         }
-        Path folder = section.file().toAbsolutePath().getParent();
+        Path directory = section.file().toAbsolutePath().getParent();
         try {
-            Path path = folder == null ? Path.of(file) : folder.resolve(file);
+            Path path = directory == null ? Path.of(file) : directory.resolve(file);
             // Reading a device or a pipe might never finish.
-            if (Files.size(path) > MOST_BYTES || !Files.isRegularFile(path)) {
-                throw section.wrong("the file " + file + " must be a regular file of at most 1 MiB");
+            if (Files.size(path) > MAX_FILE_BYTES || !Files.isRegularFile(path)) {
+                throw section.invalid("the file " + file + " must be a regular file of at most 1 MiB");
             }
             return ByteOrderMark.without(Files.readString(path));
         } catch (IOException | InvalidPathException e) {
-            throw section.wrong("the file " + file + " cannot be read");
+            throw section.invalid("the file " + file + " cannot be read");
         }
     }
 }

@@ -13,85 +13,85 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /// A node of the subscriptions file with its path, so that every error can name the file and the location.
-public record Section(Path file, String path, JsonNode node) {
+public record ConfigNode(Path file, String path, JsonNode node) {
 
-    public InvalidSubscriptions wrong(String what) {
-        return new InvalidSubscriptions(file.toString(), 0, path, what);
+    public InvalidSubscriptionsException invalid(String problem) {
+        return new InvalidSubscriptionsException(file.toString(), 0, path, problem);
     }
 
-    public Section at(String key) {
+    public ConfigNode at(String key) {
         JsonNode child = node.get(key);
-        return new Section(
+        return new ConfigNode(
                 file, path.isEmpty() ? key : path + "." + key, child == null ? MissingNode.getInstance() : child);
     }
 
     /// Returns false if the key is missing or has no value.
-    public boolean isThere() {
+    public boolean isPresent() {
         return !node.isMissingNode() && !node.isNull();
     }
 
-    public void allowOnly(Set<String> keys) throws InvalidSubscriptions {
+    public void allowOnly(Set<String> keys) throws InvalidSubscriptionsException {
         if (!node.isObject()) {
-            throw wrong("expected a mapping with the keys " + String.join(", ", new TreeSet<>(keys)));
+            throw invalid("expected a mapping with the keys " + String.join(", ", new TreeSet<>(keys)));
         }
         for (String name : (Iterable<String>) node::fieldNames) {
             if (!keys.contains(name)) {
-                throw wrong("unknown key \"" + name + "\"; allowed keys are " + String.join(", ", new TreeSet<>(keys))
-                        + Spelling.meant(name, keys));
+                throw invalid("unknown key \"" + name + "\"; allowed keys are " + String.join(", ", new TreeSet<>(keys))
+                        + SpellingSuggester.suggest(name, keys));
             }
         }
     }
 
-    public void allowOnly(List<KnownKey> keys) throws InvalidSubscriptions {
-        allowOnly(keys.stream().map(KnownKey::name).collect(Collectors.toSet()));
+    public void allowOnly(List<KeyDefinition> keys) throws InvalidSubscriptionsException {
+        allowOnly(keys.stream().map(KeyDefinition::name).collect(Collectors.toSet()));
     }
 
-    public String text() throws InvalidSubscriptions {
-        if (!isThere()) {
-            throw wrong("a value is required");
+    public String text() throws InvalidSubscriptionsException {
+        if (!isPresent()) {
+            throw invalid("a value is required");
         }
         if (!node.isValueNode() || node.asText().isBlank()) {
-            throw wrong("expected a single value");
+            throw invalid("expected a single value");
         }
         return node.asText().strip();
     }
 
-    public Optional<String> optionalText() throws InvalidSubscriptions {
-        return isThere() ? Optional.of(text()) : Optional.empty();
+    public Optional<String> optionalText() throws InvalidSubscriptionsException {
+        return isPresent() ? Optional.of(text()) : Optional.empty();
     }
 
-    public boolean yesOrNo() throws InvalidSubscriptions {
-        if (!isThere()) {
+    public boolean asBoolean() throws InvalidSubscriptionsException {
+        if (!isPresent()) {
             return false;
         }
         if (!node.isBoolean()) {
-            throw wrong("\"" + node.asText() + "\" must be true or false");
+            throw invalid("\"" + node.asText() + "\" must be true or false");
         }
         return node.asBoolean();
     }
 
-    public int number(int otherwise, int lowest, int highest) throws InvalidSubscriptions {
-        if (!isThere()) {
-            return otherwise;
+    public int number(int defaultValue, int min, int max) throws InvalidSubscriptionsException {
+        if (!isPresent()) {
+            return defaultValue;
         }
-        if (!node.isInt() || node.asInt() < lowest || node.asInt() > highest) {
-            throw wrong("\"" + node.asText() + "\" is not a number from " + lowest + " to " + highest);
+        if (!node.isInt() || node.asInt() < min || node.asInt() > max) {
+            throw invalid("\"" + node.asText() + "\" is not a number from " + min + " to " + max);
         }
         return node.asInt();
     }
 
     /// Returns a mapping of strings whose keys must match `pattern`.
-    public Map<String, String> texts(String pattern) throws InvalidSubscriptions {
+    public Map<String, String> texts(String pattern) throws InvalidSubscriptionsException {
         Map<String, String> texts = new LinkedHashMap<>();
-        if (!isThere()) {
+        if (!isPresent()) {
             return texts;
         }
         if (!node.isObject()) {
-            throw wrong("expected a mapping");
+            throw invalid("expected a mapping");
         }
         for (String name : (Iterable<String>) node::fieldNames) {
             if (!name.matches(pattern)) {
-                throw wrong("\"" + name + "\" is not a valid name: it must match " + pattern);
+                throw invalid("\"" + name + "\" is not a valid name: it must match " + pattern);
             }
             texts.put(name, at(name).text());
         }
@@ -99,16 +99,16 @@ public record Section(Path file, String path, JsonNode node) {
     }
 
     /// Returns the values of a mapping.
-    public List<Section> named() throws InvalidSubscriptions {
-        if (!isThere()) {
+    public List<ConfigNode> children() throws InvalidSubscriptionsException {
+        if (!isPresent()) {
             return List.of();
         }
         if (!node.isObject()) {
-            throw wrong("expected a mapping");
+            throw invalid("expected a mapping");
         }
-        List<Section> named = new ArrayList<>();
-        node.fieldNames().forEachRemaining(name -> named.add(at(name)));
-        return named;
+        List<ConfigNode> children = new ArrayList<>();
+        node.fieldNames().forEachRemaining(name -> children.add(at(name)));
+        return children;
     }
 
     /// Returns this node's key.
@@ -117,16 +117,16 @@ public record Section(Path file, String path, JsonNode node) {
     }
 
     /// Returns the elements of a list. A single value is treated as a list of one.
-    public List<Section> each() throws InvalidSubscriptions {
-        if (!isThere()) {
+    public List<ConfigNode> elements() throws InvalidSubscriptionsException {
+        if (!isPresent()) {
             return List.of();
         }
         if (!node.isArray()) {
             return List.of(this);
         }
-        List<Section> elements = new ArrayList<>();
+        List<ConfigNode> elements = new ArrayList<>();
         for (int i = 0; i < node.size(); i++) {
-            elements.add(new Section(file, path + "[" + i + "]", node.get(i)));
+            elements.add(new ConfigNode(file, path + "[" + i + "]", node.get(i)));
         }
         return elements;
     }

@@ -4,24 +4,24 @@ import java.util.Collection;
 import java.util.Comparator;
 
 /// Suggests the closest known name for a misspelled one.
-public final class Spelling {
+public final class SpellingSuggester {
 
-    private static final int MOST_WRONG = 3;
+    private static final int MAX_DISTANCE = 3;
 
-    private Spelling() {}
+    private SpellingSuggester() {}
 
     /// Returns a message suffix such as `; did you mean "severity"?`, or an empty string if no name is close.
-    public static String meant(String written, Collection<String> known) {
+    public static String suggest(String input, Collection<String> known) {
         return known.stream()
-                .min(Comparator.comparingInt((String name) -> apart(written, name))
+                .min(Comparator.comparingInt((String name) -> editDistance(input, name))
                         .thenComparing(Comparator.naturalOrder()))
-                .filter(name -> apart(written, name) <= Math.min(MOST_WRONG, (name.length() + 1) / 3))
+                .filter(name -> editDistance(input, name) <= Math.min(MAX_DISTANCE, (name.length() + 1) / 3))
                 .map(name -> "; did you mean \"" + name + "\"?")
                 .orElse("");
     }
 
     /// Returns the Levenshtein distance.
-    private static int apart(String one, String other) {
+    private static int editDistance(String one, String other) {
         int[] row = new int[other.length() + 1];
         for (int j = 0; j <= other.length(); j++) {
             row[j] = j;

@@ -20,27 +20,27 @@ public final class YamlText {
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .build());
 
-    private final String wanted;
+    private final String targetPath;
     private final Deque<Level> open = new ArrayDeque<>();
     private int nearest = -1;
     private int line;
 
-    private YamlText(String wanted) {
-        this.wanted = wanted;
+    private YamlText(String targetPath) {
+        this.targetPath = targetPath;
     }
 
     /// Parses the text. `file` is used in error messages and is empty for text submitted through the API.
-    public static JsonNode tree(String file, String yaml) throws InvalidSubscriptions {
+    public static JsonNode tree(String file, String yaml) throws InvalidSubscriptionsException {
         try {
             return YAML.readTree(yaml);
         } catch (JsonProcessingException e) {
-            int where = e.getLocation() == null ? 0 : e.getLocation().getLineNr();
-            throw new InvalidSubscriptions(file, where, "", "invalid YAML: " + inWords(e) + oddSpace(yaml));
+            int lineNumber = e.getLocation() == null ? 0 : e.getLocation().getLineNr();
+            throw new InvalidSubscriptionsException(file, lineNumber, "", "invalid YAML: " + describe(e) + nonBreakingSpaceHint(yaml));
         }
     }
 
     /// Extracts the parser's context and problem, dropping the indented lines with positions and source excerpts.
-    private static String inWords(JsonProcessingException e) {
+    private static String describe(JsonProcessingException e) {
         String words = e.getOriginalMessage()
                 .lines()
                 .filter(line -> !line.isBlank() && !line.startsWith(" "))
@@ -49,11 +49,11 @@ public final class YamlText {
     }
 
     /// Text copied from a web page or chat may contain invisible non-breaking spaces.
-    private static String oddSpace(String yaml) {
-        int odd = yaml.indexOf('\u00A0');
-        return odd < 0
+    private static String nonBreakingSpaceHint(String yaml) {
+        int index = yaml.indexOf('\u00A0');
+        return index < 0
                 ? ""
-                : "; line " + yaml.substring(0, odd + 1).lines().count()
+                : "; line " + yaml.substring(0, index + 1).lines().count()
                         + " contains a non-breaking space (U+00A0), which YAML does not treat as whitespace";
     }
 
@@ -63,7 +63,7 @@ public final class YamlText {
         YamlText search = new YamlText(field);
         try (JsonParser parser = YAML.getFactory().createParser(yaml)) {
             for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
-                search.see(token, parser);
+                search.visit(token, parser);
             }
             return search.line;
         } catch (IOException e) {
@@ -83,7 +83,7 @@ public final class YamlText {
             this.isList = isList;
         }
 
-        private String place() {
+        private String currentPath() {
             if (isList) {
                 return path + "[" + index + "]";
             }
@@ -91,7 +91,7 @@ public final class YamlText {
         }
     }
 
-    private void see(JsonToken token, JsonParser parser) throws IOException {
+    private void visit(JsonToken token, JsonParser parser) throws IOException {
         Level level = open.peek();
         if (token.isStructEnd()) {
             open.pop();
@@ -99,22 +99,22 @@ public final class YamlText {
         }
         if (token == JsonToken.FIELD_NAME && level != null) {
             level.name = String.valueOf(parser.currentName());
-            compare(level.place(), parser);
+            compare(level.currentPath(), parser);
             return;
         }
         if (level != null && level.isList) {
             level.index++;
-            compare(level.place(), parser);
+            compare(level.currentPath(), parser);
         }
         if (token.isStructStart()) {
-            open.push(new Level(level == null ? "" : level.place(), token == JsonToken.START_ARRAY));
+            open.push(new Level(level == null ? "" : level.currentPath(), token == JsonToken.START_ARRAY));
         }
     }
 
-    private void compare(String place, JsonParser parser) {
-        boolean leads = wanted.equals(place) || wanted.startsWith(place + ".") || wanted.startsWith(place + "[");
-        if (leads && place.length() > nearest) {
-            nearest = place.length();
+    private void compare(String currentPath, JsonParser parser) {
+        boolean isPrefix = targetPath.equals(currentPath) || targetPath.startsWith(currentPath + ".") || targetPath.startsWith(currentPath + "[");
+        if (isPrefix && currentPath.length() > nearest) {
+            nearest = currentPath.length();
             line = parser.currentTokenLocation().getLineNr();
         }
     }

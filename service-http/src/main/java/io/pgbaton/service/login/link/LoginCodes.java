@@ -11,17 +11,17 @@ import java.util.Optional;
 /// that issued it. A token has at most one code at a time.
 public final class LoginCodes {
 
-    public static final Duration LIFE = Duration.ofMinutes(10);
+    public static final Duration LIFETIME = Duration.ofMinutes(10);
 
     private static final int RANDOM_BYTES = 16;
 
     private final SecureRandom random = new SecureRandom();
-    private final Map<String, Lent> codes = new HashMap<>();
+    private final Map<String, IssuedCode> codes = new HashMap<>();
 
-    private record Lent(String token, long since) {
+    private record IssuedCode(String token, long since) {
 
-        boolean isOver(long nanos) {
-            return nanos - since >= LIFE.toNanos();
+        boolean isExpired(long nanos) {
+            return nanos - since >= LIFETIME.toNanos();
         }
 
         @Override
@@ -31,19 +31,19 @@ public final class LoginCodes {
     }
 
     /// `nanos` is a monotonic timestamp.
-    public synchronized String lend(String token, long nanos) {
-        codes.values().removeIf(lent -> lent.isOver(nanos) || lent.token().equals(token));
+    public synchronized String issue(String token, long nanos) {
+        codes.values().removeIf(issued -> issued.isExpired(nanos) || issued.token().equals(token));
         byte[] bytes = new byte[RANDOM_BYTES];
         random.nextBytes(bytes);
         String code = Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
-        codes.put(code, new Lent(token, nanos));
+        codes.put(code, new IssuedCode(token, nanos));
         return code;
     }
 
     /// Returns the token for a code. If several callers present the same code, only one succeeds.
-    public synchronized Optional<String> take(String code, long nanos) {
+    public synchronized Optional<String> redeem(String code, long nanos) {
         return Optional.ofNullable(codes.remove(code))
-                .filter(lent -> !lent.isOver(nanos))
-                .map(Lent::token);
+                .filter(issued -> !issued.isExpired(nanos))
+                .map(IssuedCode::token);
     }
 }

@@ -3,7 +3,7 @@ package io.pgbaton.service.login.revoked;
 import io.pgbaton.credentials.Credentials;
 import io.pgbaton.credentials.LiveCredentials;
 import io.pgbaton.service.ServiceCredentials;
-import io.pgbaton.service.login.CallerLogin;
+import io.pgbaton.service.login.CallerAuthenticator;
 import io.quarkus.runtime.StartupEvent;
 import io.quarkus.vertx.http.runtime.filters.Filters;
 import io.vertx.core.Vertx;
@@ -17,54 +17,54 @@ import org.jspecify.annotations.Nullable;
 
 /// Closes open connections whose token or certificate has been revoked. An event stream can stay open for an hour.
 @ApplicationScoped
-class RevokedLogins {
+class RevokedConnectionCloser {
 
     /// Runs after the access filter (priority 150), so it sees only allowed requests.
     private static final int AFTER_ACCESS = 140;
 
-    private static final long LOOK_EVERY_MILLIS = 1_000;
+    private static final long CHECK_INTERVAL_MILLIS = 1_000;
 
-    private final CallerLogin logins;
+    private final CallerAuthenticator logins;
     private final Optional<LiveCredentials> own;
-    private final Set<RoutingContext> open = ConcurrentHashMap.newKeySet();
-    private volatile @Nullable Credentials seen;
-    private volatile boolean wasNew;
+    private final Set<RoutingContext> openRequests = ConcurrentHashMap.newKeySet();
+    private volatile @Nullable Credentials lastCredentials;
+    private volatile boolean changedLastCheck;
 
-    RevokedLogins(CallerLogin logins, ServiceCredentials credentials) {
+    RevokedConnectionCloser(CallerAuthenticator logins, ServiceCredentials credentials) {
         this.logins = logins;
         this.own = credentials.own();
     }
 
     void register(@Observes Filters filters) {
-        filters.register(this::remember, AFTER_ACCESS);
+        filters.register(this::track, AFTER_ACCESS);
     }
 
     void start(@Observes StartupEvent event, Vertx vertx) {
-        own.filter(_ -> logins.isOn())
+        own.filter(_ -> logins.isEnabled())
                 .ifPresent(credentials ->
-                        vertx.setPeriodic(LOOK_EVERY_MILLIS, _ -> vertx.executeBlocking(() -> look(credentials))));
+                        vertx.setPeriodic(CHECK_INTERVAL_MILLIS, _ -> vertx.executeBlocking(() -> check(credentials))));
     }
 
-    private void remember(RoutingContext exchange) {
-        if (own.isPresent() && logins.isOn()) {
-            open.add(exchange);
-            exchange.addEndHandler(_ -> open.remove(exchange));
+    private void track(RoutingContext exchange) {
+        if (own.isPresent() && logins.isEnabled()) {
+            openRequests.add(exchange);
+            exchange.addEndHandler(_ -> openRequests.remove(exchange));
         }
         exchange.next();
     }
 
     /// Authenticates the open requests again when the credentials change. Repeats this on the next check, to cover
     /// requests that arrived during the change.
-    private boolean look(LiveCredentials credentials) {
+    private boolean check(LiveCredentials credentials) {
         Credentials now = credentials.current();
-        boolean isNew = !now.equals(seen);
-        if (isNew || wasNew) {
-            open.stream()
-                    .filter(logins::isOver)
+        boolean changed = !now.equals(lastCredentials);
+        if (changed || changedLastCheck) {
+            openRequests.stream()
+                    .filter(logins::isNoLongerValid)
                     .forEach(exchange -> exchange.request().connection().close());
         }
-        seen = now;
-        wasNew = isNew;
-        return isNew;
+        lastCredentials = now;
+        changedLastCheck = changed;
+        return changed;
     }
 }

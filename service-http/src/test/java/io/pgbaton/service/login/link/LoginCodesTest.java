@@ -6,29 +6,29 @@ import org.junit.jupiter.api.Test;
 
 class LoginCodesTest {
 
-    private static final long LIFE = LoginCodes.LIFE.toNanos();
+    private static final long LIFETIME = LoginCodes.LIFETIME.toNanos();
 
     private final LoginCodes codes = new LoginCodes();
 
     @Test
     void codeIsShortAndSingleUse() {
-        String code = codes.lend("token", 0);
+        String code = codes.issue("token", 0);
 
         assertThat(code).hasSizeLessThanOrEqualTo(40).matches("[\\w-]{22}").doesNotContain("token");
-        assertThat(codes.take(code, LIFE - 1)).hasValue("token");
-        assertThat(codes.take(code, LIFE - 1)).isEmpty();
+        assertThat(codes.redeem(code, LIFETIME - 1)).hasValue("token");
+        assertThat(codes.redeem(code, LIFETIME - 1)).isEmpty();
     }
 
     @Test
     void codeExpiresAndIsReplacedByNextCodeForSameToken() {
-        String late = codes.lend("late", 0);
-        assertThat(codes.take(late, LIFE)).isEmpty();
+        String late = codes.issue("late", 0);
+        assertThat(codes.redeem(late, LIFETIME)).isEmpty();
 
-        String first = codes.lend("token", 0);
-        String other = codes.lend("another", 0);
-        String second = codes.lend("token", 1);
-        assertThat(codes.take(first, 1)).isEmpty();
-        assertThat(codes.take(other, 1)).hasValue("another");
-        assertThat(codes.take(second, 1)).hasValue("token");
+        String first = codes.issue("token", 0);
+        String other = codes.issue("another", 0);
+        String second = codes.issue("token", 1);
+        assertThat(codes.redeem(first, 1)).isEmpty();
+        assertThat(codes.redeem(other, 1)).hasValue("another");
+        assertThat(codes.redeem(second, 1)).hasValue("token");
     }
 }
