@@ -12,7 +12,7 @@
 
   <properties>
     <keycloak.version>26.7.3</keycloak.version>
-    <test.long>**/ProviderLoginTest.java,**/FleetAtScaleTest.java,**/LastingChannelsTest.java</test.long>
+    <test.long>**/OidcLoginTest.java,**/FleetAtScaleTest.java,**/ChannelRecoveryTest.java</test.long>
   </properties>
 
   <dependencies>

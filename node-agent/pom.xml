@@ -12,7 +12,7 @@
 
   <properties>
     <test.processes>2</test.processes>
-    <test.long>**/RecloneTest.java,**/TurnedAwayTest.java,**/WaitingTest.java,**/CloneTest.java,**/HostLossTest.java,**/RestoredCloneTest.java,**/HeldLoginsTest.java,**/KafkaAwayTest.java</test.long>
+    <test.long>**/RecloneTest.java,**/RejectedAgentLoginTest.java,**/WaitingTest.java,**/CloneTest.java,**/HostLossTest.java,**/RestoredCloneTest.java,**/BlockedLoginsTest.java,**/AgentKafkaOutageTest.java</test.long>
   </properties>
 
   <dependencies>

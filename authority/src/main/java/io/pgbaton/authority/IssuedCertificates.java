@@ -19,11 +19,11 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The copies of issued certificates in [AuthorityFolder#issued].
+/// The copies of issued certificates in [CaDirectory#issued].
 public record IssuedCertificates(CaDirectory folder) {
 
     /// How long expired certificates are kept. They can still be used for readmission
-    /// ([io.pgbaton.authority.join.Readmission]) after a fleet was shut down for a year.
+    /// ([io.pgbaton.authority.Readmission]) after a fleet was shut down for a year.
     private static final Duration RETENTION = Duration.ofDays(400);
 
     public List<X509Certificate> all() {

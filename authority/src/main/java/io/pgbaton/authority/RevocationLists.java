@@ -27,7 +27,7 @@ import javax.security.auth.x500.X500Principal;
 import org.bouncycastle.asn1.x509.CRLReason;
 import org.bouncycastle.cert.jcajce.JcaX509v2CRLBuilder;
 
-/// Writes [AuthorityFolder#revoked]. Serial numbers are random, so every CA's list contains all revoked ones.
+/// Writes [CaDirectory#revoked]. Serial numbers are random, so every CA's list contains all revoked ones.
 final class RevocationLists {
 
     /// The lists are replaced only when they change, so they must not expire.

@@ -6,7 +6,7 @@ import io.pgbaton.credentials.CredentialsException;
 import io.pgbaton.credentials.Identity;
 import io.pgbaton.credentials.PemFile;
 import io.pgbaton.credentials.PrivateFile;
-import io.pgbaton.credentials.access.Grant;
+import io.pgbaton.credentials.Grant;
 import io.pgbaton.credentials.renewal.KeyPairs;
 import java.io.IOException;
 import java.math.BigInteger;

@@ -1,6 +1,6 @@
 package io.pgbaton.cli;
 
-import io.pgbaton.cli.man.ManPage;
+import io.pgbaton.cli.help.ManPage;
 import io.pgbaton.cli.output.Terminal;
 import io.pgbaton.cli.output.Times;
 import io.pgbaton.cli.session.GlobalOptions;

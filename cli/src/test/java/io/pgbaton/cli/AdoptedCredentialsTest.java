@@ -3,7 +3,7 @@ package io.pgbaton.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.authority.CaDirectory;
-import io.pgbaton.authority.join.CredentialsIssuer;
+import io.pgbaton.authority.CredentialsIssuer;
 import io.pgbaton.cli.outcome.ExitCode;
 import io.pgbaton.cli.output.Terminal;
 import io.pgbaton.credentials.CredentialsDirectory;

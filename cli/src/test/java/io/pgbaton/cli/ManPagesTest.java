@@ -3,7 +3,7 @@ package io.pgbaton.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.pgbaton.cli.man.ManPage;
+import io.pgbaton.cli.help.ManPage;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.pgbaton.architecture.Route;
 import io.pgbaton.contracts.request.Request;
-import io.pgbaton.credentials.access.AccessRole;
+import io.pgbaton.credentials.AccessRole;
 import io.pgbaton.login.SecuredServices.Caller;
 import io.pgbaton.login.SecuredServices.Proof;
 import java.io.IOException;

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.pgbaton.contracts.id.Lsn;
-import io.pgbaton.fleet.ask.Promtool;
+import io.pgbaton.fleet.access.Promtool;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;

@@ -9,7 +9,7 @@ import io.pgbaton.fleet.kafka.KafkaTopics;
 import io.pgbaton.fleet.postgres.PostgresServer;
 import io.pgbaton.fleet.process.Deadline;
 import io.pgbaton.fleet.process.TestDirectories;
-import io.pgbaton.fleet.programs.Installation;
+import io.pgbaton.fleet.run.Installation;
 import io.pgbaton.fleet.simulated.MonitorProcess;
 import io.pgbaton.fleet.simulated.SimulatedFleet;
 import java.time.Duration;

@@ -3,7 +3,7 @@ package io.pgbaton.realcluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.fleet.process.ExternalCommand;
-import io.pgbaton.fleet.programs.Installation;
+import io.pgbaton.fleet.run.Installation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

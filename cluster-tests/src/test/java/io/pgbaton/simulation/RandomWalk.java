@@ -1,12 +1,11 @@
 package io.pgbaton.simulation;
 
 import io.pgbaton.failover.decide.state.SynchronousRules;
-import io.pgbaton.simulation.checks.Violation;
 import io.pgbaton.simulation.faults.Drill;
 import io.pgbaton.simulation.faults.Fault;
 import io.pgbaton.simulation.faults.Faults;
 import io.pgbaton.simulation.faults.Mutation;
-import io.pgbaton.simulation.time.SeededRandom;
+import io.pgbaton.simulation.runtime.SeededRandom;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.EnumSet;

@@ -7,14 +7,13 @@ import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.RequestId;
 import io.pgbaton.contracts.request.Request;
-import io.pgbaton.simulation.bus.SimulatedKafka;
-import io.pgbaton.simulation.checks.Violation;
+import io.pgbaton.simulation.kafka.SimulatedKafka;
 import io.pgbaton.simulation.faults.Mutation;
 import io.pgbaton.simulation.node.SimulatedWitness;
-import io.pgbaton.simulation.server.SimulatedPostgres;
+import io.pgbaton.simulation.postgres.SimulatedPostgres;
 import io.pgbaton.simulation.service.ConsumerGroup;
 import io.pgbaton.simulation.service.SimulatedService;
-import io.pgbaton.simulation.time.SeededRandom;
+import io.pgbaton.simulation.runtime.SeededRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -159,15 +158,15 @@ public final class SimulatedCluster {
         return world.chance;
     }
 
-    public io.pgbaton.simulation.network.Network network() {
+    public io.pgbaton.simulation.runtime.Network network() {
         return world.network;
     }
 
-    public io.pgbaton.simulation.checks.Invariants invariants() {
+    public io.pgbaton.simulation.Invariants invariants() {
         return world.invariants;
     }
 
-    public io.pgbaton.simulation.time.Scheduler scheduler() {
+    public io.pgbaton.simulation.runtime.Scheduler scheduler() {
         return world.scheduler;
     }
 

@@ -5,8 +5,8 @@ import io.pgbaton.contracts.id.Term;
 import io.pgbaton.simulation.faults.Mutation;
 import io.pgbaton.simulation.faults.Mutations;
 import io.pgbaton.simulation.node.NodeDisk;
-import io.pgbaton.simulation.server.SimulatedPostgres;
-import io.pgbaton.simulation.time.Program;
+import io.pgbaton.simulation.postgres.SimulatedPostgres;
+import io.pgbaton.simulation.runtime.Program;
 
 /// Simulates the guard (rules L3, L5). It kills a server whose lease deadline has passed or that left recovery
 /// without a lease, records the fence, restores `standby.signal` and restarts the agent. Each check and each action

@@ -3,8 +3,8 @@ package io.pgbaton.simulation;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.simulation.node.NodeDisk;
 import io.pgbaton.simulation.node.SimulatedAgent;
-import io.pgbaton.simulation.server.SimulatedPostgres;
-import io.pgbaton.simulation.time.Program;
+import io.pgbaton.simulation.postgres.SimulatedPostgres;
+import io.pgbaton.simulation.runtime.Program;
 import java.util.List;
 
 /// One node's host, with a server, an agent, a guard, a disk and a clock. The service manager restarts the guard

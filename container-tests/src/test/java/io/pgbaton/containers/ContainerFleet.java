@@ -3,7 +3,7 @@ package io.pgbaton.containers;
 import static org.junit.jupiter.api.Assumptions.abort;
 
 import io.pgbaton.fleet.process.ExternalCommand;
-import io.pgbaton.fleet.programs.Installation;
+import io.pgbaton.fleet.run.Installation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

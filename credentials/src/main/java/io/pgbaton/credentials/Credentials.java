@@ -6,7 +6,7 @@ import java.security.cert.X509CRL;
 import java.security.cert.X509Certificate;
 import java.util.List;
 
-/// A snapshot of a [CredentialsFolder].
+/// A snapshot of a [CredentialsDirectory].
 ///
 /// @param tls the key and certificate for TLS connections
 /// @param records the key and certificate that sign Kafka records
@@ -56,7 +56,7 @@ public record Credentials(
         }
     }
 
-    /// Throws a [CredentialsProblem] that names the invalid file.
+    /// Throws a [CredentialsException] that names the invalid file.
     public static Credentials read(CredentialsDirectory directory) {
         directory.problem().ifPresent(problem -> {
             throw new CredentialsException(problem);

@@ -71,7 +71,7 @@ public sealed interface Identity {
         }
     }
 
-    /// A user with `role` on `clusters`, as defined by [io.pgbaton.credentials.access.Grant].
+    /// A user with `role` on `clusters`, as defined by [io.pgbaton.credentials.Grant].
     record Person(String fleet, String name, String role, String clusters) implements Identity {
         public Person {
             requireName(name);

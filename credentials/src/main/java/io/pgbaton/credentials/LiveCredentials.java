@@ -31,7 +31,7 @@ public final class LiveCredentials {
     private String lastFingerprint;
     private volatile long lastCheck = System.nanoTime();
 
-    /// Throws a [CredentialsProblem] if the initial load fails.
+    /// Throws a [CredentialsException] if the initial load fails.
     public LiveCredentials(CredentialsDirectory directory) {
         this.directory = directory;
         directory.complete();

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Reads and writes certificates and keys in PEM format (RFC 7468). Read errors are thrown as [CredentialsProblem].
+/// Reads and writes certificates and keys in PEM format (RFC 7468). Read errors are thrown as [CredentialsException].
 public final class PemFile {
 
     private static final Pattern KEY =

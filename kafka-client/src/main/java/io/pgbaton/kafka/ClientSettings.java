@@ -15,7 +15,7 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 /// the client in broker logs and quotas.
 public final class ClientSettings {
 
-    /// The configuration key under which the interceptors find the [SignedRecords].
+    /// The configuration key under which the interceptors find the [RecordSigning].
     private static final String RECORDS = "pgbaton.records";
 
     /// The timings that an operator may configure. Kafka's client doubles each from its initial value to its maximum,

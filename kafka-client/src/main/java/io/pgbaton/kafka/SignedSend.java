@@ -1,7 +1,7 @@
 package io.pgbaton.kafka;
 
-import io.pgbaton.credentials.record.KafkaClock;
-import io.pgbaton.credentials.record.ReplayDetector;
+import io.pgbaton.credentials.signing.KafkaClock;
+import io.pgbaton.credentials.signing.ReplayDetector;
 import java.util.Optional;
 import org.apache.kafka.clients.producer.Callback;
 import org.apache.kafka.clients.producer.Producer;

@@ -1,7 +1,7 @@
 package io.pgbaton.kafka;
 
-import io.pgbaton.credentials.record.KafkaClock;
-import io.pgbaton.credentials.record.RecordSigner;
+import io.pgbaton.credentials.signing.KafkaClock;
+import io.pgbaton.credentials.signing.RecordSigner;
 import java.util.Map;
 import java.util.Objects;
 import org.apache.kafka.clients.producer.ProducerInterceptor;

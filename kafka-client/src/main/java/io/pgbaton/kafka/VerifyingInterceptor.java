@@ -1,8 +1,8 @@
 package io.pgbaton.kafka;
 
-import io.pgbaton.credentials.record.RecordSigner;
-import io.pgbaton.credentials.record.RecordVerifier;
-import io.pgbaton.credentials.record.SignedRecord;
+import io.pgbaton.credentials.signing.RecordSigner;
+import io.pgbaton.credentials.signing.RecordVerifier;
+import io.pgbaton.credentials.signing.SignedRecord;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;

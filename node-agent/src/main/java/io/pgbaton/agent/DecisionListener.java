@@ -1,6 +1,6 @@
 package io.pgbaton.agent;
 
-import io.pgbaton.agent.act.upkeep.PgBouncerControl;
+import io.pgbaton.agent.action.PgBouncerControl;
 import io.pgbaton.agent.concurrent.WakeUp;
 import io.pgbaton.agent.kafka.DecisionReader;
 import io.pgbaton.agent.state.DecisionLogState;

@@ -1,22 +1,22 @@
 package io.pgbaton.agent;
 
-import io.pgbaton.agent.act.context.ServerContext;
-import io.pgbaton.agent.act.upkeep.CertificateReload;
+import io.pgbaton.agent.action.ServerContext;
+import io.pgbaton.agent.action.CertificateReload;
 import io.pgbaton.agent.concurrent.WakeUp;
 import io.pgbaton.agent.config.AgentConfig;
-import io.pgbaton.agent.disk.StateDirectory;
-import io.pgbaton.agent.observe.ConninfoProbe;
-import io.pgbaton.agent.observe.Observer;
-import io.pgbaton.agent.observe.PostmasterWatch;
-import io.pgbaton.agent.observe.WriteProbe;
+import io.pgbaton.agent.state.StateDirectory;
+import io.pgbaton.agent.health.ConninfoProbe;
+import io.pgbaton.agent.health.Observer;
+import io.pgbaton.agent.health.PostmasterWatch;
+import io.pgbaton.agent.health.WriteProbe;
 import io.pgbaton.agent.postgres.LocalPostgres;
-import io.pgbaton.agent.postgres.files.DataDirectory;
-import io.pgbaton.agent.postgres.process.PostgresPrograms;
-import io.pgbaton.agent.postgres.process.ServerProcesses;
-import io.pgbaton.agent.postgres.process.ServerStarter;
-import io.pgbaton.agent.trouble.StateDirectoryCheck;
-import io.pgbaton.agent.trouble.StorageCheck;
-import io.pgbaton.agent.trouble.ServerProblemDetector;
+import io.pgbaton.agent.postgres.DataDirectory;
+import io.pgbaton.agent.postgres.PostgresPrograms;
+import io.pgbaton.agent.postgres.ServerProcesses;
+import io.pgbaton.agent.postgres.ServerStarter;
+import io.pgbaton.agent.health.StateDirectoryCheck;
+import io.pgbaton.agent.health.StorageCheck;
+import io.pgbaton.agent.health.ServerProblemDetector;
 
 /// The probes of the local server. Each has its own thread, so that a probe blocked on a hung server does not delay
 /// the others.

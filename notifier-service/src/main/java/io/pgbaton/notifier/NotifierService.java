@@ -6,7 +6,6 @@ import io.pgbaton.notifier.config.NotifierConfig;
 import io.pgbaton.notifier.config.SubscriptionsFile;
 import io.pgbaton.notifier.config.SubscriptionsReloader;
 import io.pgbaton.notifier.config.section.InvalidSubscriptionsException;
-import io.pgbaton.notifier.operate.NotifierOperations;
 import io.pgbaton.service.ServiceCredentials;
 import io.quarkus.runtime.Quarkus;
 import io.quarkus.runtime.ShutdownEvent;

@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.pgbaton.contracts.Topic;
 import io.pgbaton.contracts.json.JsonCodec;
-import io.pgbaton.fleet.ask.MetricsReference;
-import io.pgbaton.fleet.ask.Promtool;
+import io.pgbaton.fleet.access.MetricsReference;
+import io.pgbaton.fleet.access.Promtool;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.common.http.TestHTTPResource;
 import io.quarkus.test.junit.QuarkusTest;

@@ -8,7 +8,7 @@ import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Topic;
 import io.pgbaton.contracts.json.JsonCodec;
-import io.pgbaton.fleet.ask.MetricsLinter;
+import io.pgbaton.fleet.access.MetricsLinter;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.common.http.TestHTTPResource;
 import io.quarkus.test.junit.QuarkusTest;

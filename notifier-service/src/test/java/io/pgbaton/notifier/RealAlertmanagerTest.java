@@ -13,7 +13,7 @@ import io.pgbaton.notifier.contract.ContractServer;
 import io.pgbaton.notifier.deliverylog.DeliveryLogException;
 import io.pgbaton.notifier.incident.Notice;
 import io.pgbaton.notifier.incidentlog.SilenceTable;
-import io.pgbaton.notifier.matching.Glob;
+import io.pgbaton.notifier.route.Glob;
 import io.pgbaton.notifier.route.Silence;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -14,7 +14,6 @@ import io.pgbaton.notifier.config.NotifierConfig;
 import io.pgbaton.notifier.config.SubscriptionsFile;
 import io.pgbaton.notifier.config.SubscriptionsReloader;
 import io.pgbaton.notifier.config.section.InvalidSubscriptionsException;
-import io.pgbaton.notifier.operate.NotifierOperations;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import java.io.IOException;
 import java.io.UncheckedIOException;

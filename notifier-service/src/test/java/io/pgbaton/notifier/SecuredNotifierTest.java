@@ -9,7 +9,7 @@ import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Topic;
 import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.notifier.contract.CallbackFixtures;
-import io.pgbaton.notifier.endpoint.Secret;
+import io.pgbaton.notifier.receiver.Secret;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.common.http.TestHTTPResource;
 import io.quarkus.test.junit.QuarkusTest;

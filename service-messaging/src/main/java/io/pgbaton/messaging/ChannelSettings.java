@@ -63,7 +63,7 @@ public class ChannelSettings implements ClientCustomizer<Map<String, Object>> {
         return application + "-" + channel;
     }
 
-    /// Whether the channel uses [BusConnector]. Other channels have no batch counter and no converter to read one.
+    /// Whether the channel uses [ReconnectingKafkaConnector]. Other channels have no batch counter and no converter to read one.
     private static boolean usesReconnectingConnector(Config channel) {
         return StreamSupport.stream(channel.getPropertyNames().spliterator(), false)
                 .anyMatch(BatchingInterceptor.COUNT::equals);

@@ -1,6 +1,6 @@
 package io.pgbaton.cli.adopt;
 
-import io.pgbaton.cli.enrol.PostgresTls;
+import io.pgbaton.cli.security.PostgresTls;
 import io.pgbaton.contracts.adopt.Survey;
 import io.pgbaton.credentials.CredentialsDirectory;
 import java.util.ArrayList;

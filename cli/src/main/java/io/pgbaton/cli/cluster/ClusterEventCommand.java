@@ -2,7 +2,7 @@ package io.pgbaton.cli.cluster;
 
 import io.pgbaton.cli.client.MonitorClient;
 import io.pgbaton.cli.client.PartialList;
-import io.pgbaton.cli.option.NumberRange;
+import io.pgbaton.cli.session.NumberRange;
 import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.cli.outcome.ExitCode;
 import io.pgbaton.cli.output.JsonText;

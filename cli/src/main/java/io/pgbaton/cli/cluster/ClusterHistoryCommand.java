@@ -1,7 +1,7 @@
 package io.pgbaton.cli.cluster;
 
 import io.pgbaton.cli.client.MonitorClient;
-import io.pgbaton.cli.option.TimeSpan;
+import io.pgbaton.cli.session.TimeSpan;
 import io.pgbaton.cli.outcome.ExitCode;
 import io.pgbaton.cli.output.Amounts;
 import io.pgbaton.cli.output.Color;

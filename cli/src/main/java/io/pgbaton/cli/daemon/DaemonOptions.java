@@ -1,7 +1,7 @@
 package io.pgbaton.cli.daemon;
 
-import io.pgbaton.cli.option.NumberRange;
-import io.pgbaton.cli.option.WaitSeconds;
+import io.pgbaton.cli.session.NumberRange;
+import io.pgbaton.cli.session.WaitSeconds;
 import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.cli.output.Amounts;
 import io.pgbaton.cli.output.JsonText;

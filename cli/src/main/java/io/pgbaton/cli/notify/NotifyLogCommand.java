@@ -3,7 +3,7 @@ package io.pgbaton.cli.notify;
 import io.pgbaton.cli.client.NotifierClient.LogFilter;
 import io.pgbaton.cli.client.NotifierClient.LoggedMessage;
 import io.pgbaton.cli.client.PartialList;
-import io.pgbaton.cli.option.NumberRange;
+import io.pgbaton.cli.session.NumberRange;
 import io.pgbaton.cli.outcome.ExitCode;
 import io.pgbaton.cli.output.Color;
 import io.pgbaton.cli.output.JsonText;

@@ -1,8 +1,8 @@
 package io.pgbaton.cli.notify;
 
 import io.pgbaton.cli.client.NotifierClient.Silence;
-import io.pgbaton.cli.option.PointInTime;
-import io.pgbaton.cli.option.TimeSpan;
+import io.pgbaton.cli.session.PointInTime;
+import io.pgbaton.cli.session.TimeSpan;
 import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.cli.outcome.ExitCode;
 import io.pgbaton.cli.output.Color;

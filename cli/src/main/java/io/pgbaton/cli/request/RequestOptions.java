@@ -1,6 +1,6 @@
 package io.pgbaton.cli.request;
 
-import io.pgbaton.cli.option.WaitSeconds;
+import io.pgbaton.cli.session.WaitSeconds;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;

@@ -1,8 +1,8 @@
 package io.pgbaton.cli.security;
 
 import io.pgbaton.authority.CaJournal;
-import io.pgbaton.authority.join.JoinTokens;
-import io.pgbaton.cli.option.TimeSpan;
+import io.pgbaton.authority.JoinTokens;
+import io.pgbaton.cli.session.TimeSpan;
 import io.pgbaton.cli.outcome.ExitCode;
 import io.pgbaton.cli.output.JsonText;
 import io.pgbaton.cli.session.Session;

@@ -10,7 +10,7 @@ import io.pgbaton.cli.session.Verb;
 import io.pgbaton.credentials.CredentialsDirectory;
 import io.pgbaton.credentials.Identity;
 import io.pgbaton.credentials.LiveCredentials;
-import io.pgbaton.credentials.access.AccessRole;
+import io.pgbaton.credentials.AccessRole;
 import io.pgbaton.kafka.KafkaEndpoint;
 import io.pgbaton.kafka.KafkaErrors;
 import io.pgbaton.kafka.KafkaSecurity;
@@ -77,7 +77,7 @@ public final class SecurityKafkaCommand implements Verb {
         this.session = session;
     }
 
-    /// Returns the client properties that let Kafka's command-line tools use the credentials in `folder`.
+    /// Returns the client properties that let Kafka's command-line tools use the credentials in `directory`.
     static String clientSettings(Path directory) {
         return "security.protocol=SSL\n" + files(new CredentialsDirectory(directory.toAbsolutePath()));
     }

@@ -5,7 +5,7 @@ import io.pgbaton.authority.CaJournal;
 import io.pgbaton.authority.IssuedCertificates;
 import io.pgbaton.authority.Revocation;
 import io.pgbaton.authority.TokenIssuer;
-import io.pgbaton.authority.join.JoinTokens;
+import io.pgbaton.authority.JoinTokens;
 import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.cli.outcome.ExitCode;
 import io.pgbaton.cli.session.Session;

@@ -7,7 +7,6 @@ import io.pgbaton.cli.client.MonitorClient;
 import io.pgbaton.cli.client.NotifierClient;
 import io.pgbaton.cli.client.ServiceAddresses;
 import io.pgbaton.cli.client.ServiceLogin;
-import io.pgbaton.cli.option.NumberRange;
 import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;

@@ -1,7 +1,5 @@
 package io.pgbaton.cli.session;
 
-import io.pgbaton.cli.option.NumberRange;
-import io.pgbaton.cli.option.TimeSpan;
 import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.cli.outcome.ExitCode;
 import java.io.PrintWriter;

@@ -1,7 +1,7 @@
 package io.pgbaton.cli.standby;
 
 import io.pgbaton.cli.client.FailoverClient;
-import io.pgbaton.cli.option.PointInTime;
+import io.pgbaton.cli.session.PointInTime;
 import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.cli.outcome.ExitCode;
 import io.pgbaton.cli.request.NodeSelector;

@@ -1,11 +1,11 @@
 package io.pgbaton.agent.report;
 
-import io.pgbaton.agent.observe.Observation;
-import io.pgbaton.agent.observe.StatusProbe;
-import io.pgbaton.agent.observe.WriteProbe;
-import io.pgbaton.agent.postgres.status.ServerStatus;
-import io.pgbaton.agent.trouble.ServerProblem;
-import io.pgbaton.agent.trouble.ServerProblemDetector;
+import io.pgbaton.agent.health.Observation;
+import io.pgbaton.agent.health.StatusProbe;
+import io.pgbaton.agent.health.WriteProbe;
+import io.pgbaton.agent.health.ServerStatus;
+import io.pgbaton.agent.health.ServerProblem;
+import io.pgbaton.agent.health.ServerProblemDetector;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.id.Lsn;
@@ -24,7 +24,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Plays a transcript of one server and its agent. Once per simulated second, the real [ServerEvents] and
-/// [TroubleDetector] receive the probe, disk and server results that the commands specify. The `disk` command
+/// [ServerProblemDetector] receive the probe, disk and server results that the commands specify. The `disk` command
 /// simulates [StorageCheck].
 public final class ServerScript {
 

@@ -3,11 +3,11 @@ package io.pgbaton.simulation.faults;
 import io.pgbaton.simulation.SimulatedCluster;
 import io.pgbaton.simulation.SimulatedHost;
 import io.pgbaton.simulation.SimulationSettings;
-import io.pgbaton.simulation.bus.SimulatedKafka;
-import io.pgbaton.simulation.checks.Violation;
+import io.pgbaton.simulation.kafka.SimulatedKafka;
+import io.pgbaton.simulation.Violation;
 import io.pgbaton.simulation.node.NodeDisk;
 import io.pgbaton.simulation.node.SimulatedWitness;
-import io.pgbaton.simulation.time.SeededRandom;
+import io.pgbaton.simulation.runtime.SeededRandom;
 import java.time.Duration;
 import java.util.List;
 

@@ -4,7 +4,7 @@ import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.simulation.SimulatedCluster;
 import io.pgbaton.simulation.SimulatedHost;
 import io.pgbaton.simulation.service.SimulatedService;
-import io.pgbaton.simulation.time.SeededRandom;
+import io.pgbaton.simulation.runtime.SeededRandom;
 
 /// Faults that hit several components at once. Times are in nanoseconds; `faults` reverts each part.
 record CorrelatedFaults(SimulatedCluster cluster, Faults faults) {

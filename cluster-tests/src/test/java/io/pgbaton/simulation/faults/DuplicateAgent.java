@@ -8,9 +8,9 @@ import io.pgbaton.contracts.id.Timeline;
 import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ServerState;
-import io.pgbaton.simulation.bus.SimulatedKafka;
-import io.pgbaton.simulation.server.DataFiles;
-import io.pgbaton.simulation.time.Scheduler;
+import io.pgbaton.simulation.kafka.SimulatedKafka;
+import io.pgbaton.simulation.postgres.DataFiles;
+import io.pgbaton.simulation.runtime.Scheduler;
 import java.util.List;
 
 /// A second agent with an existing node ID, as when a configuration file is copied to another host. It has its own

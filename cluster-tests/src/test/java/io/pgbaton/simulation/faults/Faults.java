@@ -5,11 +5,11 @@ import io.pgbaton.contracts.report.ServerState;
 import io.pgbaton.contracts.request.Request;
 import io.pgbaton.simulation.SimulatedCluster;
 import io.pgbaton.simulation.SimulatedHost;
-import io.pgbaton.simulation.bus.SimulatedKafka;
+import io.pgbaton.simulation.kafka.SimulatedKafka;
 import io.pgbaton.simulation.node.NodeDisk;
-import io.pgbaton.simulation.server.DataFiles;
+import io.pgbaton.simulation.postgres.DataFiles;
 import io.pgbaton.simulation.service.SimulatedService;
-import io.pgbaton.simulation.time.SeededRandom;
+import io.pgbaton.simulation.runtime.SeededRandom;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
@@ -232,7 +232,7 @@ public final class Faults {
         host.server().diskFull(now);
     }
 
-    private void stop(io.pgbaton.simulation.time.Program program, long time) {
+    private void stop(io.pgbaton.simulation.runtime.Program program, long time) {
         program.stop();
         undo(time, program::resume);
     }

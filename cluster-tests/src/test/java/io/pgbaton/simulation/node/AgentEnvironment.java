@@ -5,12 +5,12 @@ import io.pgbaton.agent.lease.LeaseRules;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.report.PrimaryPosition;
-import io.pgbaton.simulation.bus.KafkaLink;
+import io.pgbaton.simulation.kafka.KafkaLink;
 import io.pgbaton.simulation.faults.Mutations;
-import io.pgbaton.simulation.network.Network;
-import io.pgbaton.simulation.server.SimulatedPostgres;
-import io.pgbaton.simulation.server.Wal;
-import io.pgbaton.simulation.time.SeededRandom;
+import io.pgbaton.simulation.runtime.Network;
+import io.pgbaton.simulation.postgres.SimulatedPostgres;
+import io.pgbaton.simulation.postgres.Wal;
+import io.pgbaton.simulation.runtime.SeededRandom;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 

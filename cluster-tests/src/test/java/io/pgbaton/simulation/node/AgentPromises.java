@@ -1,8 +1,8 @@
 package io.pgbaton.simulation.node;
 
 import io.pgbaton.agent.lease.NodeState;
-import io.pgbaton.simulation.time.SeededRandom;
-import io.pgbaton.simulation.time.Program;
+import io.pgbaton.simulation.runtime.SeededRandom;
+import io.pgbaton.simulation.runtime.Program;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.UnaryOperator;

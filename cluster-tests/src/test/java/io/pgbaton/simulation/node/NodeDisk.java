@@ -2,8 +2,8 @@ package io.pgbaton.simulation.node;
 
 import io.pgbaton.agent.lease.LeaseRecord;
 import io.pgbaton.agent.lease.NodeState;
-import io.pgbaton.agent.moves.Lineage;
-import io.pgbaton.agent.remedy.RepairAttempts;
+import io.pgbaton.agent.decide.Lineage;
+import io.pgbaton.agent.decide.RepairAttempts;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.report.NodeProfile;

@@ -3,7 +3,7 @@ package io.pgbaton.simulation.node;
 import io.pgbaton.agent.lease.Grants;
 import io.pgbaton.agent.lease.LeaseClock;
 import io.pgbaton.agent.lease.NodeState;
-import io.pgbaton.agent.moves.DecisionLog;
+import io.pgbaton.agent.decide.DecisionLog;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.id.Boot;
@@ -14,9 +14,9 @@ import io.pgbaton.contracts.report.NodeDescribed;
 import io.pgbaton.contracts.report.PrimaryPosition;
 import io.pgbaton.contracts.report.Report;
 import io.pgbaton.contracts.report.Role;
-import io.pgbaton.simulation.bus.KafkaLink;
-import io.pgbaton.simulation.bus.TopicReader;
-import io.pgbaton.simulation.time.Program;
+import io.pgbaton.simulation.kafka.KafkaLink;
+import io.pgbaton.simulation.kafka.TopicReader;
+import io.pgbaton.simulation.runtime.Program;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -24,7 +24,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// A simulated agent: a thin shell around the production logic. It reads the decision log, observes the server,
-/// sends reports and executes moves. [io.pgbaton.agent.moves.Reconciler] and the lease classes make all decisions.
+/// sends reports and executes moves. [io.pgbaton.agent.decide.Reconciler] and the lease classes make all decisions.
 public final class SimulatedAgent implements AgentEnvironment.Grantor {
 
     private static final long MILLION = 1_000_000L;

@@ -1,6 +1,6 @@
 package io.pgbaton.simulation.service;
 
-import io.pgbaton.simulation.time.Scheduler;
+import io.pgbaton.simulation.runtime.Scheduler;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

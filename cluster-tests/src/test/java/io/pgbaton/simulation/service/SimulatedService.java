@@ -15,7 +15,7 @@ import io.pgbaton.failover.run.Inbound;
 import io.pgbaton.failover.run.MarkerSender;
 import io.pgbaton.failover.run.Meters;
 import io.pgbaton.failover.run.RequestLedger;
-import io.pgbaton.simulation.bus.KafkaLink;
+import io.pgbaton.simulation.kafka.KafkaLink;
 import io.pgbaton.simulation.faults.Mutation;
 import io.pgbaton.simulation.faults.Mutations;
 import java.time.Duration;

@@ -11,7 +11,7 @@ import io.pgbaton.failover.decide.state.ClusterState;
 import io.pgbaton.failover.decide.state.DecisionTime;
 import io.pgbaton.failover.evidence.MonotonicTime;
 import io.pgbaton.failover.instance.OwnershipStatus;
-import io.pgbaton.failover.topic.KafkaStatus;
+import io.pgbaton.failover.kafka.KafkaStatus;
 import io.pgbaton.service.access.AccessRequest;
 import io.pgbaton.service.listen.ExposureCheck;
 import io.pgbaton.service.login.CurrentCaller;

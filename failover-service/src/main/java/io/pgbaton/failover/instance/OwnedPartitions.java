@@ -1,14 +1,14 @@
 package io.pgbaton.failover.instance;
 
 import io.pgbaton.contracts.Topic;
-import io.pgbaton.credentials.record.ReplayDetector;
+import io.pgbaton.credentials.signing.ReplayDetector;
 import io.pgbaton.failover.evidence.MonotonicTime;
 import io.pgbaton.failover.kafka.HeartbeatOffsets;
 import io.pgbaton.failover.kafka.LogReader;
 import io.pgbaton.failover.kafka.OffsetLookup;
 import io.pgbaton.failover.kafka.TransactionalJournal;
 import io.pgbaton.failover.run.Meters;
-import io.pgbaton.failover.topic.TopicSurvey;
+import io.pgbaton.failover.kafka.TopicSurvey;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package io.pgbaton.failover.instance;
 
 import io.pgbaton.contracts.Topic;
-import io.pgbaton.failover.topic.KafkaSettings;
+import io.pgbaton.failover.kafka.KafkaSettings;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;

@@ -1,8 +1,6 @@
 package io.pgbaton.failover.kafka;
 
 import io.pgbaton.contracts.Topic;
-import io.pgbaton.failover.topic.KafkaSettings;
-import io.pgbaton.failover.topic.TopicWatch;
 import io.pgbaton.kafka.KafkaErrors;
 import io.pgbaton.kafka.Producers;
 import java.time.Duration;

@@ -1,7 +1,6 @@
 package io.pgbaton.failover.kafka;
 
 import io.pgbaton.failover.evidence.MonotonicTime;
-import io.pgbaton.failover.topic.KafkaSettings;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -1,9 +1,6 @@
 package io.pgbaton.failover.kafka;
 
 import io.pgbaton.contracts.Topic;
-import io.pgbaton.failover.topic.KafkaSettings;
-import io.pgbaton.failover.topic.TopicSurvey;
-import io.pgbaton.failover.topic.TopicWatch;
 import io.pgbaton.kafka.StartOffsets;
 import java.time.Duration;
 import java.time.Instant;

@@ -6,8 +6,6 @@ import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.contracts.report.Marker;
 import io.pgbaton.contracts.request.Request;
 import io.pgbaton.failover.run.MarkerSender;
-import io.pgbaton.failover.topic.KafkaSettings;
-import io.pgbaton.failover.topic.VerifiedGroupMembers;
 import io.pgbaton.kafka.KafkaErrors;
 import io.pgbaton.kafka.Producers;
 import io.pgbaton.kafka.SignedSend;

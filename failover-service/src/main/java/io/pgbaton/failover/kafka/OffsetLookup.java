@@ -1,6 +1,5 @@
 package io.pgbaton.failover.kafka;
 
-import io.pgbaton.failover.topic.KafkaSettings;
 import io.pgbaton.kafka.KafkaErrors;
 import io.pgbaton.kafka.StartOffsets;
 import java.time.Duration;

@@ -3,8 +3,6 @@ package io.pgbaton.failover.kafka;
 import io.pgbaton.contracts.Topic;
 import io.pgbaton.failover.evidence.MonotonicTime;
 import io.pgbaton.failover.run.Journal;
-import io.pgbaton.failover.topic.KafkaBackoff;
-import io.pgbaton.failover.topic.KafkaSettings;
 import io.pgbaton.kafka.KafkaErrors;
 import io.pgbaton.kafka.Producers;
 import java.time.Duration;
@@ -216,7 +214,7 @@ final class PartitionWriter implements AutoCloseable {
         return closeProducer;
     }
 
-    /// Returns the topics that have not acknowledged their records within [#NEWS_PATIENCE] after the decisions.
+    /// Returns the topics that have not acknowledged their records within [#SECONDARY_TIMEOUT] after the decisions.
     private static Set<Topic> failedTopics(List<OutgoingRecord> secondary, List<Future<RecordMetadata>> acknowledgments)
             throws ExecutionException, InterruptedException {
         Set<Topic> failedTopics = EnumSet.noneOf(Topic.class);

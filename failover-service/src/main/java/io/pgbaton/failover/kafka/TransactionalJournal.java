@@ -1,8 +1,6 @@
 package io.pgbaton.failover.kafka;
 
 import io.pgbaton.failover.run.Journal;
-import io.pgbaton.failover.topic.KafkaBackoff;
-import io.pgbaton.failover.topic.KafkaSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

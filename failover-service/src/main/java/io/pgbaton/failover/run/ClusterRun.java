@@ -9,7 +9,7 @@ import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.Marker;
 import io.pgbaton.contracts.report.Report;
 import io.pgbaton.contracts.report.ViewOffer;
-import io.pgbaton.failover.decide.result.DecisionResult;
+import io.pgbaton.failover.decide.state.DecisionResult;
 import io.pgbaton.failover.decide.state.ClusterState;
 import io.pgbaton.failover.decide.state.FailoverEvent;
 import io.pgbaton.failover.decide.state.ServiceMemory;

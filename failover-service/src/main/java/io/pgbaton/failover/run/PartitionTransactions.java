@@ -1,6 +1,6 @@
 package io.pgbaton.failover.run;
 
-import io.pgbaton.failover.decide.result.DecisionResult;
+import io.pgbaton.failover.decide.state.DecisionResult;
 import io.pgbaton.failover.evidence.MonotonicTime;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pgbaton.contracts.id.ClusterId;
-import io.pgbaton.credentials.access.AccessRole;
-import io.pgbaton.credentials.access.Grant;
+import io.pgbaton.credentials.AccessRole;
+import io.pgbaton.credentials.Grant;
 import io.pgbaton.service.access.Caller;
 import java.time.Instant;
 import java.util.List;

@@ -7,8 +7,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.pgbaton.contracts.Topic;
 import io.pgbaton.failover.instance.FailoverThread;
-import io.pgbaton.failover.topic.KafkaSettings;
-import io.pgbaton.failover.topic.TopicSetup;
 import io.pgbaton.fleet.kafka.BrokerSettings;
 import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.fleet.process.FreePort;

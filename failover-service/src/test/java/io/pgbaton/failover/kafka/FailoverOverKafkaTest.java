@@ -17,7 +17,6 @@ import io.pgbaton.failover.decide.state.FailoverRules;
 import io.pgbaton.failover.instance.FailoverThread;
 import io.pgbaton.failover.run.Meters;
 import io.pgbaton.failover.script.ScriptedAgent;
-import io.pgbaton.failover.topic.KafkaSettings;
 import io.pgbaton.fleet.junit.RealKafka;
 import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.kafka.KafkaEndpoint;

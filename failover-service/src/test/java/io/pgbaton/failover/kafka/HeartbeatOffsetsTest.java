@@ -3,7 +3,6 @@ package io.pgbaton.failover.kafka;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.failover.evidence.MonotonicTime;
-import io.pgbaton.failover.topic.KafkaSettings;
 import io.pgbaton.kafka.KafkaEndpoint;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;

@@ -3,7 +3,6 @@ package io.pgbaton.failover.kafka;
 import io.pgbaton.failover.decide.state.FailoverRules;
 import io.pgbaton.failover.instance.FailoverThread;
 import io.pgbaton.failover.run.Meters;
-import io.pgbaton.failover.topic.KafkaSettings;
 import io.pgbaton.kafka.KafkaEndpoint;
 import java.io.IOException;
 import java.time.Duration;

@@ -6,9 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.pgbaton.contracts.Topic;
-import io.pgbaton.failover.topic.KafkaSettings;
-import io.pgbaton.failover.topic.TopicSetup;
-import io.pgbaton.failover.topic.TopicWatch;
 import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.kafka.KafkaEndpoint;
 import java.nio.file.Path;

@@ -7,7 +7,6 @@ import io.pgbaton.contracts.Topic;
 import io.pgbaton.failover.instance.FailoverThread;
 import io.pgbaton.failover.run.DecisionLoop;
 import io.pgbaton.failover.script.ScriptedAgent;
-import io.pgbaton.failover.topic.KafkaSettings;
 import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.kafka.KafkaEndpoint;

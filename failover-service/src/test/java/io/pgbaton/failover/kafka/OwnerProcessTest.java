@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.failover.instance.FailoverThread;
 import io.pgbaton.failover.script.ScriptedAgent;
-import io.pgbaton.failover.topic.KafkaSettings;
 import io.pgbaton.fleet.kafka.BrokerSettings;
 import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.fleet.process.FreePort;

@@ -14,7 +14,7 @@ import io.pgbaton.contracts.report.Marker;
 import io.pgbaton.contracts.report.Report;
 import io.pgbaton.contracts.request.Request;
 import io.pgbaton.failover.decide.FailoverPolicy;
-import io.pgbaton.failover.decide.result.DecisionResult;
+import io.pgbaton.failover.decide.state.DecisionResult;
 import io.pgbaton.failover.decide.state.ClusterState;
 import io.pgbaton.failover.decide.state.DecisionTime;
 import io.pgbaton.failover.decide.state.FailoverEvent;

@@ -2,8 +2,8 @@ package io.pgbaton.fleet.access;
 
 import io.pgbaton.credentials.CredentialsDirectory;
 import io.pgbaton.credentials.LiveCredentials;
-import io.pgbaton.fleet.folder.FleetDirectory;
-import io.pgbaton.fleet.folder.Secrets;
+import io.pgbaton.fleet.plan.FleetDirectory;
+import io.pgbaton.fleet.plan.Secrets;
 import io.pgbaton.fleet.kafka.KafkaTls;
 import io.pgbaton.fleet.plan.FleetPlan;
 import java.io.IOException;

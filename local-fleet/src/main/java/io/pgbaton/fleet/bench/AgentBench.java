@@ -1,8 +1,6 @@
 package io.pgbaton.fleet.bench;
 
 import io.pgbaton.fleet.FleetException;
-import io.pgbaton.fleet.bench.measure.BenchSetup;
-import io.pgbaton.fleet.bench.measure.Measurement;
 import io.pgbaton.fleet.plan.NodePlan;
 import io.pgbaton.fleet.process.Deadline;
 import io.pgbaton.fleet.process.ProcessId;

@@ -1,11 +1,9 @@
 package io.pgbaton.fleet.bench;
 
 import io.pgbaton.fleet.FleetException;
-import io.pgbaton.fleet.ask.CliProcess;
-import io.pgbaton.fleet.bench.measure.BenchSetup;
-import io.pgbaton.fleet.bench.measure.Measurement;
+import io.pgbaton.fleet.access.CliProcess;
 import io.pgbaton.fleet.client.Median;
-import io.pgbaton.fleet.folder.Secrets;
+import io.pgbaton.fleet.plan.Secrets;
 import io.pgbaton.fleet.plan.ClusterPlan;
 import io.pgbaton.fleet.plan.NodePlan;
 import io.pgbaton.fleet.postgres.SandboxDataDirectory;

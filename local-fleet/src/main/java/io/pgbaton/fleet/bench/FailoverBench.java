@@ -1,17 +1,6 @@
 package io.pgbaton.fleet.bench;
 
 import io.pgbaton.fleet.FleetException;
-import io.pgbaton.fleet.bench.cold.ColdFault;
-import io.pgbaton.fleet.bench.cold.ColdTableRow;
-import io.pgbaton.fleet.bench.cold.ColdRounds;
-import io.pgbaton.fleet.bench.cold.ColdRow;
-import io.pgbaton.fleet.bench.measure.BenchSetup;
-import io.pgbaton.fleet.bench.measure.FailoverFault;
-import io.pgbaton.fleet.bench.measure.FailoverRounds;
-import io.pgbaton.fleet.bench.measure.FailoverRow;
-import io.pgbaton.fleet.bench.measure.Measurement;
-import io.pgbaton.fleet.bench.measure.SecurityCost;
-import io.pgbaton.fleet.bench.measure.SecurityModeOptions;
 import io.pgbaton.fleet.client.Median;
 import io.pgbaton.fleet.client.WriteClient;
 import io.pgbaton.fleet.demo.DemoFailures;

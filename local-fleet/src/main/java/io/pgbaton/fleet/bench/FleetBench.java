@@ -2,9 +2,6 @@ package io.pgbaton.fleet.bench;
 
 import io.pgbaton.contracts.Topic;
 import io.pgbaton.fleet.FleetException;
-import io.pgbaton.fleet.bench.measure.BenchSetup;
-import io.pgbaton.fleet.bench.measure.Measurement;
-import io.pgbaton.fleet.bench.measure.HistoryProgress;
 import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.fleet.kafka.KafkaTopics;
 import io.pgbaton.fleet.postgres.PostgresServer;
@@ -12,7 +9,7 @@ import io.pgbaton.fleet.postgres.StopMode;
 import io.pgbaton.fleet.process.Deadline;
 import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.process.Teardown;
-import io.pgbaton.fleet.programs.Installation;
+import io.pgbaton.fleet.run.Installation;
 import io.pgbaton.fleet.simulated.MonitorProcess;
 import io.pgbaton.fleet.simulated.SimulatedDay;
 import io.pgbaton.fleet.simulated.SimulatedFleet;

@@ -1,7 +1,5 @@
 package io.pgbaton.fleet.bench;
 
-import io.pgbaton.fleet.bench.measure.BenchSetup;
-import io.pgbaton.fleet.bench.measure.Measurement;
 import io.pgbaton.fleet.demo.HistoryAudit;
 import io.pgbaton.fleet.plan.ClusterPlan;
 import io.pgbaton.fleet.process.Deadline;

@@ -1,7 +1,6 @@
 package io.pgbaton.fleet.bench;
 
-import io.pgbaton.credentials.scram.SaltedPasswords;
-import io.pgbaton.fleet.bench.notify.NotifyBench;
+import io.pgbaton.credentials.SaltedPasswords;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import picocli.CommandLine;

@@ -1,12 +1,7 @@
 package io.pgbaton.fleet.bench;
 
 import io.pgbaton.fleet.FleetException;
-import io.pgbaton.fleet.ask.FailoverApi;
-import io.pgbaton.fleet.bench.measure.BenchSetup;
-import io.pgbaton.fleet.bench.measure.SecurityCost;
-import io.pgbaton.fleet.bench.measure.SecurityModeOptions;
-import io.pgbaton.fleet.bench.measure.SwitchoverFaults;
-import io.pgbaton.fleet.bench.measure.SwitchoverRow;
+import io.pgbaton.fleet.access.FailoverApi;
 import io.pgbaton.fleet.chaos.ScenarioResult;
 import io.pgbaton.fleet.client.AcknowledgedRow;
 import io.pgbaton.fleet.client.PgBouncer;

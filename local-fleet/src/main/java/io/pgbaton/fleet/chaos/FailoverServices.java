@@ -2,7 +2,7 @@ package io.pgbaton.fleet.chaos;
 
 import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.access.OperatorLogin;
-import io.pgbaton.fleet.ask.FailoverApi;
+import io.pgbaton.fleet.access.FailoverApi;
 import io.pgbaton.fleet.plan.ServiceInstance;
 import java.util.Comparator;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.pgbaton.fleet.chaos;
 
 import io.pgbaton.fleet.FleetException;
-import io.pgbaton.fleet.ask.FailoverApi;
+import io.pgbaton.fleet.access.FailoverApi;
 import io.pgbaton.fleet.plan.ClusterPlan;
 import io.pgbaton.fleet.plan.NodePlan;
 import io.pgbaton.fleet.process.Deadline;

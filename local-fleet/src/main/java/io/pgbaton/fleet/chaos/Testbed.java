@@ -2,7 +2,7 @@ package io.pgbaton.fleet.chaos;
 
 import io.pgbaton.contracts.Topic;
 import io.pgbaton.fleet.FleetException;
-import io.pgbaton.fleet.ask.ServerSnapshot;
+import io.pgbaton.fleet.access.ServerSnapshot;
 import io.pgbaton.fleet.client.AcknowledgedRow;
 import io.pgbaton.fleet.client.WriteClient;
 import io.pgbaton.fleet.hosts.Disk;

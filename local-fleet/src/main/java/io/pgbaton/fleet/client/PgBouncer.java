@@ -2,14 +2,14 @@ package io.pgbaton.fleet.client;
 
 import io.pgbaton.credentials.CredentialsDirectory;
 import io.pgbaton.fleet.FleetException;
-import io.pgbaton.fleet.folder.FleetDirectory;
-import io.pgbaton.fleet.folder.Secrets;
+import io.pgbaton.fleet.plan.FleetDirectory;
+import io.pgbaton.fleet.plan.Secrets;
 import io.pgbaton.fleet.plan.NodePlan;
 import io.pgbaton.fleet.process.DaemonCommand;
 import io.pgbaton.fleet.process.Deadline;
 import io.pgbaton.fleet.process.ProcessId;
 import io.pgbaton.fleet.process.Signal;
-import io.pgbaton.fleet.programs.AgentConfTemplate;
+import io.pgbaton.fleet.run.AgentConfTemplate;
 import io.pgbaton.fleet.run.FaultTarget;
 import io.pgbaton.fleet.run.Fleet;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.pgbaton.fleet.client;
 
-import io.pgbaton.fleet.ask.ServerClient;
+import io.pgbaton.fleet.access.ServerClient;
 import io.pgbaton.fleet.plan.ClusterPlan;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -1,7 +1,7 @@
 package io.pgbaton.fleet.client;
 
-import io.pgbaton.fleet.ask.ServerClient;
-import io.pgbaton.fleet.folder.Secrets;
+import io.pgbaton.fleet.access.ServerClient;
+import io.pgbaton.fleet.plan.Secrets;
 import io.pgbaton.fleet.plan.NodePlan;
 import java.sql.Connection;
 import java.sql.PreparedStatement;

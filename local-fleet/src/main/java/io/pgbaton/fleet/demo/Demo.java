@@ -1,7 +1,7 @@
 package io.pgbaton.fleet.demo;
 
 import io.pgbaton.fleet.FleetException;
-import io.pgbaton.fleet.ask.FailoverApi;
+import io.pgbaton.fleet.access.FailoverApi;
 import io.pgbaton.fleet.client.Median;
 import io.pgbaton.fleet.client.ServerProbe;
 import io.pgbaton.fleet.client.WritablePeriods;

@@ -1,10 +1,10 @@
 package io.pgbaton.fleet.demo;
 
 import io.pgbaton.fleet.FleetException;
-import io.pgbaton.fleet.ask.FailoverApi;
-import io.pgbaton.fleet.ask.ServerSnapshot;
+import io.pgbaton.fleet.access.FailoverApi;
+import io.pgbaton.fleet.access.ServerSnapshot;
 import io.pgbaton.fleet.client.WriteClient;
-import io.pgbaton.fleet.folder.Secrets;
+import io.pgbaton.fleet.plan.Secrets;
 import io.pgbaton.fleet.plan.ClusterPlan;
 import io.pgbaton.fleet.plan.NodePlan;
 import io.pgbaton.fleet.run.FaultTarget;

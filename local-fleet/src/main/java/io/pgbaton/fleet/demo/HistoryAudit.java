@@ -4,7 +4,7 @@ import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.Topic;
 import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.fleet.FleetException;
-import io.pgbaton.fleet.folder.Secrets;
+import io.pgbaton.fleet.plan.Secrets;
 import io.pgbaton.fleet.kafka.CommittedReader;
 import io.pgbaton.fleet.postgres.StopMode;
 import io.pgbaton.fleet.run.Fleet;

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 
-/// Builds Kafka TLS settings from the files of a [CredentialsFolder].
+/// Builds Kafka TLS settings from the files of a [CredentialsDirectory].
 public record KafkaTls(CredentialsDirectory credentials) {
 
     /// All TLS 1.3 suites, with ChaCha20 first. Brokers and agents here use only the C1 compiler, which has no AES

@@ -6,7 +6,6 @@ import io.pgbaton.fleet.postgres.PostgresProcesses;
 import io.pgbaton.fleet.process.Deadline;
 import io.pgbaton.fleet.process.ProcessId;
 import io.pgbaton.fleet.process.Signal;
-import io.pgbaton.fleet.programs.FleetPrograms;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,9 +1,9 @@
 package io.pgbaton.fleet.run;
 
 import io.pgbaton.fleet.FleetException;
-import io.pgbaton.fleet.folder.FleetDirectory;
-import io.pgbaton.fleet.folder.FleetState;
-import io.pgbaton.fleet.folder.StateFile;
+import io.pgbaton.fleet.plan.FleetDirectory;
+import io.pgbaton.fleet.plan.FleetState;
+import io.pgbaton.fleet.plan.StateFile;
 import io.pgbaton.fleet.plan.FleetPlan;
 import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.process.FreePort;

@@ -1,7 +1,7 @@
 package io.pgbaton.fleet.sandbox;
 
 import io.pgbaton.fleet.ConsoleOutput;
-import io.pgbaton.fleet.folder.FleetDirectory;
+import io.pgbaton.fleet.plan.FleetDirectory;
 import io.pgbaton.fleet.run.FleetDirectoryOption;
 import io.pgbaton.fleet.run.FleetShutdown;
 import picocli.CommandLine.Command;

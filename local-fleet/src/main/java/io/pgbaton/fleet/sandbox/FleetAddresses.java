@@ -1,8 +1,8 @@
 package io.pgbaton.fleet.sandbox;
 
 import io.pgbaton.fleet.ConsoleOutput;
-import io.pgbaton.fleet.ask.MonitorApi;
-import io.pgbaton.fleet.folder.Secrets;
+import io.pgbaton.fleet.access.MonitorApi;
+import io.pgbaton.fleet.plan.Secrets;
 import io.pgbaton.fleet.plan.FleetPlan;
 import io.pgbaton.fleet.plan.NodePlan;
 import io.pgbaton.fleet.plan.ServiceKind;

@@ -1,10 +1,5 @@
 package io.pgbaton.fleet.sandbox;
 
-import io.pgbaton.fleet.sandbox.control.HangCommand;
-import io.pgbaton.fleet.sandbox.control.KillCommand;
-import io.pgbaton.fleet.sandbox.control.ResumeCommand;
-import io.pgbaton.fleet.sandbox.control.StartCommand;
-import io.pgbaton.fleet.sandbox.control.SwitchoverCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 

@@ -7,7 +7,7 @@ import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.process.FreePort;
 import io.pgbaton.fleet.process.ProcessId;
 import io.pgbaton.fleet.process.ProcessUsage;
-import io.pgbaton.fleet.programs.Installation;
+import io.pgbaton.fleet.run.Installation;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;

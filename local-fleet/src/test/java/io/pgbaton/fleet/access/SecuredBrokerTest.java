@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pgbaton.authority.kafka.KafkaAcls;
 import io.pgbaton.contracts.Topic;
-import io.pgbaton.fleet.folder.FleetDirectory;
+import io.pgbaton.fleet.plan.FleetDirectory;
 import io.pgbaton.fleet.kafka.BrokerSettings;
 import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.fleet.kafka.KafkaTls;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pgbaton.fleet.FleetException;
-import io.pgbaton.fleet.folder.FleetDirectory;
-import io.pgbaton.fleet.folder.FleetState;
-import io.pgbaton.fleet.folder.StateFile;
+import io.pgbaton.fleet.plan.FleetDirectory;
+import io.pgbaton.fleet.plan.FleetState;
+import io.pgbaton.fleet.plan.StateFile;
 import io.pgbaton.fleet.plan.FleetPlan;
 import io.pgbaton.fleet.process.FreePort;
 import io.pgbaton.fleet.process.ProcessId;

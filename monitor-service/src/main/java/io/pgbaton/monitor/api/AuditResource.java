@@ -1,9 +1,6 @@
 package io.pgbaton.monitor.api;
 
 import io.pgbaton.contracts.fleet.AuditEntry;
-import io.pgbaton.monitor.api.http.JsonResponse;
-import io.pgbaton.monitor.api.http.QueryParameters;
-import io.pgbaton.monitor.api.http.ApiErrors;
 import io.pgbaton.monitor.history.History;
 import io.smallrye.common.annotation.Blocking;
 import jakarta.ws.rs.GET;

@@ -3,8 +3,6 @@ package io.pgbaton.monitor.api;
 import io.pgbaton.contracts.fleet.ClusterStatus;
 import io.pgbaton.contracts.fleet.HistoryCleanup;
 import io.pgbaton.contracts.json.JsonCodec;
-import io.pgbaton.monitor.api.http.ClusterLookup;
-import io.pgbaton.monitor.api.http.ApiErrors;
 import io.pgbaton.monitor.history.History;
 import io.pgbaton.monitor.live.VisibleFleet;
 import io.pgbaton.service.access.AccessRequest;

@@ -2,12 +2,8 @@ package io.pgbaton.monitor.api;
 
 import io.pgbaton.contracts.fleet.ClusterStatus;
 import io.pgbaton.contracts.fleet.ClusterStatus.Health;
-import io.pgbaton.monitor.api.http.JsonResponse;
-import io.pgbaton.monitor.api.http.ClusterLookup;
-import io.pgbaton.monitor.api.http.Pagination;
-import io.pgbaton.monitor.api.http.QueryParameters;
-import io.pgbaton.monitor.diagnose.readiness.ClusterReadiness;
-import io.pgbaton.monitor.diagnose.readiness.FailoverParameters;
+import io.pgbaton.monitor.diagnose.ClusterReadiness;
+import io.pgbaton.monitor.diagnose.FailoverParameters;
 import io.pgbaton.monitor.live.ClusterSummary;
 import io.pgbaton.monitor.live.FleetSummaries;
 import io.pgbaton.monitor.live.VisibleFleet;

@@ -2,11 +2,6 @@ package io.pgbaton.monitor.api;
 
 import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.id.ClusterId;
-import io.pgbaton.monitor.api.http.JsonResponse;
-import io.pgbaton.monitor.api.http.ClusterLookup;
-import io.pgbaton.monitor.api.http.Pagination;
-import io.pgbaton.monitor.api.http.QueryParameters;
-import io.pgbaton.monitor.api.http.ApiErrors;
 import io.pgbaton.monitor.fleet.EventFilter;
 import io.pgbaton.monitor.history.History;
 import io.pgbaton.monitor.live.VisibleFleet;

@@ -1,8 +1,6 @@
 package io.pgbaton.monitor.api;
 
 import io.pgbaton.contracts.id.ClusterId;
-import io.pgbaton.monitor.api.http.JsonResponse;
-import io.pgbaton.monitor.api.http.QueryParameters;
 import io.pgbaton.monitor.live.ClusterSummary;
 import io.pgbaton.monitor.live.FleetSummaries;
 import io.pgbaton.monitor.live.VisibleFleet;

@@ -2,10 +2,6 @@ package io.pgbaton.monitor.api;
 
 import io.pgbaton.contracts.fleet.HistorySample;
 import io.pgbaton.contracts.id.ClusterId;
-import io.pgbaton.monitor.api.http.JsonResponse;
-import io.pgbaton.monitor.api.http.ClusterLookup;
-import io.pgbaton.monitor.api.http.QueryParameters;
-import io.pgbaton.monitor.api.http.ApiErrors;
 import io.pgbaton.monitor.history.History;
 import io.pgbaton.monitor.live.VisibleFleet;
 import io.smallrye.common.annotation.Blocking;

@@ -1,10 +1,6 @@
 package io.pgbaton.monitor.api;
 
 import io.pgbaton.contracts.id.ClusterId;
-import io.pgbaton.monitor.api.http.JsonResponse;
-import io.pgbaton.monitor.api.http.ClusterLookup;
-import io.pgbaton.monitor.api.http.QueryParameters;
-import io.pgbaton.monitor.api.http.ApiErrors;
 import io.pgbaton.monitor.fleet.ClusterSnapshot;
 import io.pgbaton.monitor.history.History;
 import io.pgbaton.monitor.history.series.ClusterSeries;

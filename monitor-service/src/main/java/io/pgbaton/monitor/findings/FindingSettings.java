@@ -1,8 +1,8 @@
 package io.pgbaton.monitor.findings;
 
 import io.pgbaton.monitor.diagnose.Diagnosis;
-import io.pgbaton.monitor.diagnose.finding.FindingKind;
-import io.pgbaton.monitor.limit.FindingThresholds;
+import io.pgbaton.monitor.diagnose.check.FindingKind;
+import io.pgbaton.monitor.fleet.FindingThresholds;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import io.smallrye.config.SmallRyeConfig;
 import jakarta.enterprise.inject.Produces;

@@ -9,7 +9,6 @@ import io.pgbaton.contracts.report.Marker;
 import io.pgbaton.contracts.report.NodeDescribed;
 import io.pgbaton.contracts.report.Report;
 import io.pgbaton.contracts.report.ViewOffer;
-import io.pgbaton.monitor.limit.FindingThresholds;
 import java.time.Instant;
 import java.util.AbstractList;
 import java.util.List;

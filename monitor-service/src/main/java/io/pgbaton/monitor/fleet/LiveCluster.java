@@ -6,16 +6,15 @@ import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.NodeDescribed;
-import io.pgbaton.monitor.limit.FindingThresholds;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/// The mutable holder of one cluster's [ClusterPicture].
+/// The mutable holder of one cluster's [MonitoredCluster].
 ///
 /// Building a new state for every heartbeat of a large fleet would create hundreds of thousands of objects and
-/// lengthen GC pauses. A heartbeat that changes only numeric values therefore updates [BeatFigures] in place, and
+/// lengthen GC pauses. A heartbeat that changes only numeric values therefore updates [HeartbeatCounters] in place, and
 /// the state is built on demand.
 public final class LiveCluster {
 

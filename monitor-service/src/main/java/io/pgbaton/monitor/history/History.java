@@ -9,8 +9,8 @@ import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.monitor.fleet.EventFilter;
-import io.pgbaton.monitor.history.keep.Partitions;
-import io.pgbaton.monitor.history.keep.PartitionedTable;
+import io.pgbaton.monitor.history.table.Partitions;
+import io.pgbaton.monitor.history.table.PartitionedTable;
 import io.pgbaton.monitor.history.table.AuditTable;
 import io.pgbaton.monitor.history.table.EventTable;
 import io.pgbaton.monitor.history.table.HistoryDatabase;
@@ -91,7 +91,7 @@ public class History {
     }
 
     /// Returns the key under which the offsets of this topic ID are stored, for [#storedUpTo] and
-    /// [StoredUpTo.Span]. `reaches` checks whether the topic is long enough for offsets that were stored without a
+    /// [StoredOffsets.Span]. `reaches` checks whether the topic is long enough for offsets that were stored without a
     /// topic ID.
     public String positionKey(String topic, String topicId, Predicate<Map<Integer, Long>> reaches) throws Unavailable {
         Optional<String> known = read(connection -> TopicLogTable.find(connection, topic, topicId));

@@ -1,6 +1,6 @@
 package io.pgbaton.monitor.history;
 
-import io.pgbaton.monitor.history.keep.Partitions;
+import io.pgbaton.monitor.history.table.Partitions;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 

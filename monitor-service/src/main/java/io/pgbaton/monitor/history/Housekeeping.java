@@ -1,7 +1,7 @@
 package io.pgbaton.monitor.history;
 
-import io.pgbaton.monitor.history.keep.Partitions;
-import io.pgbaton.monitor.history.keep.RollUps;
+import io.pgbaton.monitor.history.table.Partitions;
+import io.pgbaton.monitor.history.table.RollUps;
 import io.pgbaton.monitor.history.table.HistoryDatabase;
 import io.pgbaton.monitor.live.LiveFleet;
 import io.quarkus.runtime.ShutdownEvent;

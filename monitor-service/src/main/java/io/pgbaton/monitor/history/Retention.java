@@ -2,8 +2,8 @@ package io.pgbaton.monitor.history;
 
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.monitor.fleet.ClusterSnapshot;
-import io.pgbaton.monitor.history.keep.Partitions;
-import io.pgbaton.monitor.history.keep.PartitionedTable;
+import io.pgbaton.monitor.history.table.Partitions;
+import io.pgbaton.monitor.history.table.PartitionedTable;
 import io.pgbaton.monitor.history.table.HistoryDatabase;
 import java.sql.Connection;
 import java.sql.ResultSet;

@@ -1,7 +1,7 @@
 package io.pgbaton.monitor.live;
 
-import io.pgbaton.monitor.diagnose.readiness.FailoverParameters;
-import io.pgbaton.monitor.limit.Quantity;
+import io.pgbaton.monitor.diagnose.FailoverParameters;
+import io.pgbaton.monitor.fleet.Quantity;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;

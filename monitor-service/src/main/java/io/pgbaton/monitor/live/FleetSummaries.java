@@ -1,7 +1,7 @@
 package io.pgbaton.monitor.live;
 
 import io.pgbaton.contracts.id.ClusterId;
-import io.pgbaton.monitor.diagnose.readiness.FailoverParameters;
+import io.pgbaton.monitor.diagnose.FailoverParameters;
 import io.pgbaton.monitor.fleet.LiveCluster;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
@@ -21,7 +21,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Maintains a summary of every cluster on a dedicated thread. A cluster is refreshed immediately after a view or
-/// event, and within half a second if its [LiveCluster.Signs] changes. The others are refreshed in rotation, within
+/// event, and within half a second if its [LiveCluster.ChangeMarker] changes. The others are refreshed in rotation, within
 /// ten seconds for a large fleet. Each summary records the edition in which it last changed, so that clients can
 /// fetch only the changes.
 @ApplicationScoped

@@ -12,7 +12,7 @@ import io.pgbaton.monitor.fleet.ClusterSnapshot;
 import io.pgbaton.monitor.fleet.EventFilter;
 import io.pgbaton.monitor.fleet.FleetPicture;
 import io.pgbaton.monitor.fleet.LiveCluster;
-import io.pgbaton.monitor.limit.FindingThresholds;
+import io.pgbaton.monitor.fleet.FindingThresholds;
 import io.pgbaton.service.SteadyClock;
 import io.pgbaton.service.access.CommandLabels;
 import jakarta.enterprise.context.ApplicationScoped;

@@ -1,7 +1,7 @@
 package io.pgbaton.monitor.web;
 
 import io.pgbaton.contracts.id.ClusterId;
-import io.pgbaton.monitor.diagnose.readiness.FailoverParameters;
+import io.pgbaton.monitor.diagnose.FailoverParameters;
 import io.pgbaton.monitor.fleet.ClusterSnapshot;
 import io.pgbaton.monitor.live.FleetTick;
 import io.pgbaton.monitor.live.StreamUpdates;

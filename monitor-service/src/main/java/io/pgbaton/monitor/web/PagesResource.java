@@ -2,12 +2,9 @@ package io.pgbaton.monitor.web;
 
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.monitor.diagnose.Diagnosis;
-import io.pgbaton.monitor.diagnose.readiness.FailoverParameters;
+import io.pgbaton.monitor.diagnose.FailoverParameters;
 import io.pgbaton.monitor.fleet.ClusterSnapshot;
 import io.pgbaton.monitor.live.VisibleFleet;
-import io.pgbaton.monitor.web.view.EventTypeOption;
-import io.pgbaton.monitor.web.view.HealthBadge;
-import io.pgbaton.monitor.web.view.PageUser;
 import io.pgbaton.service.login.CallerAuthenticator;
 import io.quarkus.qute.TemplateInstance;
 import io.smallrye.common.annotation.Blocking;

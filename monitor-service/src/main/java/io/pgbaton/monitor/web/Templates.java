@@ -1,10 +1,6 @@
 package io.pgbaton.monitor.web;
 
-import io.pgbaton.monitor.diagnose.finding.FindingKind;
-import io.pgbaton.monitor.web.view.EventTypeOption;
-import io.pgbaton.monitor.web.view.HealthBadge;
-import io.pgbaton.monitor.web.view.TopologyNode;
-import io.pgbaton.monitor.web.view.PageUser;
+import io.pgbaton.monitor.diagnose.check.FindingKind;
 import io.quarkus.qute.CheckedTemplate;
 import io.quarkus.qute.TemplateInstance;
 import java.util.List;

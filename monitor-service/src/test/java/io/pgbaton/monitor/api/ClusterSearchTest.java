@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.contracts.fleet.ClusterStatus.Health;
 import io.pgbaton.contracts.id.ClusterId;
-import io.pgbaton.monitor.api.http.JsonResponse;
 import io.pgbaton.monitor.live.ClusterSummary;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;

@@ -10,7 +10,7 @@ import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.fleet.ClusterStatus;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.json.JsonCodec;
-import io.pgbaton.fleet.ask.MetricsLinter;
+import io.pgbaton.fleet.access.MetricsLinter;
 import io.pgbaton.fleet.kafka.KafkaTopics;
 import io.pgbaton.fleet.postgres.PostgresServer;
 import io.pgbaton.fleet.postgres.StopMode;

@@ -6,9 +6,9 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.pgbaton.contracts.json.JsonCodec;
-import io.pgbaton.fleet.ask.MetricsReference;
-import io.pgbaton.fleet.ask.PrometheusServer;
-import io.pgbaton.fleet.ask.Promtool;
+import io.pgbaton.fleet.access.MetricsReference;
+import io.pgbaton.fleet.access.PrometheusServer;
+import io.pgbaton.fleet.access.Promtool;
 import io.pgbaton.monitor.fixture.TestPublisher;
 import io.pgbaton.monitor.fixture.Node;
 import io.pgbaton.monitor.fixture.Views;

@@ -11,7 +11,6 @@ import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.ServerState;
 import io.pgbaton.monitor.fixture.Node;
 import io.pgbaton.monitor.fixture.Views;
-import io.pgbaton.monitor.limit.FindingThresholds;
 import java.time.Instant;
 import java.util.List;
 import java.util.Random;

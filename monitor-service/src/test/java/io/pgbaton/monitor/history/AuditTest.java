@@ -12,7 +12,7 @@ import io.pgbaton.fleet.junit.RealPostgres;
 import io.pgbaton.fleet.postgres.PostgresServer;
 import io.pgbaton.monitor.fixture.Views;
 import io.pgbaton.monitor.fleet.EventFilter;
-import io.pgbaton.monitor.history.keep.Partitions;
+import io.pgbaton.monitor.history.table.Partitions;
 import io.pgbaton.monitor.history.table.HistoryDatabase;
 import io.pgbaton.monitor.history.table.StoredOffsets.Span;
 import java.time.Instant;

@@ -19,7 +19,7 @@ import io.pgbaton.monitor.fixture.Node;
 import io.pgbaton.monitor.fixture.Views;
 import io.pgbaton.monitor.fleet.MonitoredCluster;
 import io.pgbaton.monitor.fleet.EventFilter;
-import io.pgbaton.monitor.history.keep.Partitions;
+import io.pgbaton.monitor.history.table.Partitions;
 import io.pgbaton.monitor.history.table.HistoryDatabase;
 import io.pgbaton.monitor.history.table.Sample;
 import io.pgbaton.monitor.history.table.StoredOffsets.Span;

@@ -10,7 +10,7 @@ import io.pgbaton.fleet.postgres.PostgresServer;
 import io.pgbaton.kafka.KafkaEndpoint;
 import io.pgbaton.messaging.TopicInspector;
 import io.pgbaton.monitor.history.History;
-import io.pgbaton.monitor.history.keep.Partitions;
+import io.pgbaton.monitor.history.table.Partitions;
 import io.pgbaton.monitor.history.table.HistoryDatabase;
 import java.util.List;
 import java.util.Map;

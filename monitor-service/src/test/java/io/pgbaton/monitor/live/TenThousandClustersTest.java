@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.contracts.fleet.ClusterStatus;
 import io.pgbaton.contracts.id.ClusterId;
-import io.pgbaton.monitor.api.http.JsonResponse;
-import io.pgbaton.monitor.diagnose.readiness.FailoverParameters;
+import io.pgbaton.monitor.api.JsonResponse;
+import io.pgbaton.monitor.diagnose.FailoverParameters;
 import io.pgbaton.monitor.fixture.Node;
 import io.pgbaton.monitor.fixture.Views;
-import io.pgbaton.monitor.limit.FindingThresholds;
+import io.pgbaton.monitor.fleet.FindingThresholds;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.time.Instant;

@@ -3,8 +3,8 @@ package io.pgbaton.monitor.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
-import io.pgbaton.fleet.ask.MetricsReference;
-import io.pgbaton.fleet.ask.Promtool;
+import io.pgbaton.fleet.access.MetricsReference;
+import io.pgbaton.fleet.access.Promtool;
 import io.pgbaton.fleet.process.ExternalCommand;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -8,7 +8,7 @@ import io.pgbaton.monitor.fixture.Node;
 import io.pgbaton.monitor.fixture.Views;
 import io.pgbaton.monitor.fleet.ClusterSnapshot;
 import io.pgbaton.monitor.fleet.FleetPicture;
-import io.pgbaton.monitor.limit.FindingThresholds;
+import io.pgbaton.monitor.fleet.FindingThresholds;
 import io.prometheus.client.Collector.MetricFamilySamples;
 import java.time.Instant;
 import java.util.EnumSet;

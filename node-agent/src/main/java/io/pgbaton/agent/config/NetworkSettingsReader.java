@@ -6,7 +6,7 @@ import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.credentials.CredentialsDirectory;
 import io.pgbaton.credentials.Identity;
 import io.pgbaton.credentials.LiveCredentials;
-import io.pgbaton.credentials.record.SignatureRules;
+import io.pgbaton.credentials.signing.SignatureRules;
 import io.pgbaton.kafka.KafkaEndpoint;
 import io.pgbaton.kafka.RecordSigning;
 import java.net.URI;

@@ -1,6 +1,6 @@
 package io.pgbaton.agent.config;
 
-import io.pgbaton.agent.disk.FileModes;
+import io.pgbaton.agent.state.FileModes;
 import io.pgbaton.contracts.conf.ConfLine;
 import io.pgbaton.credentials.CredentialsDirectory;
 import io.pgbaton.credentials.CredentialsException;

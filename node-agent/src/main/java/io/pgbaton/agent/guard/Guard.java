@@ -1,9 +1,9 @@
 package io.pgbaton.agent.guard;
 
 import io.pgbaton.agent.config.AgentConfigException;
-import io.pgbaton.agent.disk.DurableFiles;
-import io.pgbaton.agent.postgres.process.PostgresPrograms;
-import io.pgbaton.agent.postgres.process.ServerStarter;
+import io.pgbaton.agent.state.DurableFiles;
+import io.pgbaton.agent.postgres.PostgresPrograms;
+import io.pgbaton.agent.postgres.ServerStarter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

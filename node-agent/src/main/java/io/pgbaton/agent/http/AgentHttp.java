@@ -4,11 +4,9 @@ import io.pgbaton.agent.config.AgentConfig;
 import io.pgbaton.agent.config.AgentConfigException;
 import io.pgbaton.agent.kafka.AgentKafka;
 import io.pgbaton.agent.peer.Reachability;
-import io.pgbaton.agent.postgres.files.DataDirectory;
+import io.pgbaton.agent.postgres.DataDirectory;
 import io.pgbaton.agent.state.LeaseState;
 import io.pgbaton.agent.tls.FleetTls;
-import io.pgbaton.agent.web.HttpListener;
-import io.pgbaton.agent.web.WebRoutes;
 import io.pgbaton.contracts.id.Term;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -46,7 +44,7 @@ public final class AgentHttp implements AutoCloseable {
         this.peerRoutes = new PeerRoutes(config, sources);
     }
 
-    /// Starts both listeners. Throws a [ConfigProblem] if a port is in use.
+    /// Starts both listeners. Throws a [AgentConfigException] if a port is in use.
     public synchronized void start() {
         listeners.add(listener("peer_listen", local.peers(), true, peerRoutes));
         listeners.add(listener("http_listen", local.http(), false, publicRoutes));

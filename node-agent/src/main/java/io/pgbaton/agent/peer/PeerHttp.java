@@ -98,7 +98,7 @@ public final class PeerHttp {
         return readResponse(open(endpoint, timeout, timeout));
     }
 
-    /// Sends a POST like [#ask], without retries.
+    /// Sends a POST like [#getPooled], without retries.
     Response post(Endpoint endpoint, Duration timeout, String body, Optional<String> signature) throws IOException {
         byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
         HttpURLConnection http = open(endpoint, timeout, timeout);

@@ -2,8 +2,8 @@ package io.pgbaton.agent.peer;
 
 import io.pgbaton.agent.config.AgentConfig;
 import io.pgbaton.agent.config.Conninfo;
-import io.pgbaton.agent.postgres.session.MemberAddress;
-import io.pgbaton.agent.postgres.session.Sessions;
+import io.pgbaton.agent.postgres.MemberAddress;
+import io.pgbaton.agent.postgres.Sessions;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.fleet.Reach;
 import io.pgbaton.contracts.json.JsonCodec;

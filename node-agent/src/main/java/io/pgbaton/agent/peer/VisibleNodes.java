@@ -1,6 +1,6 @@
 package io.pgbaton.agent.peer;
 
-import io.pgbaton.agent.moves.ValidationCommand;
+import io.pgbaton.agent.decide.ValidationCommand;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.NodeId;
 import java.io.IOException;

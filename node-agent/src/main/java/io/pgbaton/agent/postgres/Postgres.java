@@ -1,7 +1,6 @@
 package io.pgbaton.agent.postgres;
 
 import io.pgbaton.agent.config.Conninfo;
-import io.pgbaton.agent.postgres.session.Ping;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;

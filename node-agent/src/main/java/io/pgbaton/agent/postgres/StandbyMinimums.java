@@ -1,6 +1,5 @@
 package io.pgbaton.agent.postgres;
 
-import io.pgbaton.agent.postgres.process.PostgresPrograms;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

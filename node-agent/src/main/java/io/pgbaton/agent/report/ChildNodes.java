@@ -1,6 +1,6 @@
 package io.pgbaton.agent.report;
 
-import io.pgbaton.agent.observe.Observation;
+import io.pgbaton.agent.health.Observation;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.NodeId;

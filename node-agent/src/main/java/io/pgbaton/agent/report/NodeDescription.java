@@ -1,7 +1,7 @@
 package io.pgbaton.agent.report;
 
 import io.pgbaton.agent.config.AgentConfig;
-import io.pgbaton.agent.observe.Observation;
+import io.pgbaton.agent.health.Observation;
 import io.pgbaton.contracts.id.Boot;
 import io.pgbaton.contracts.report.NodeDescribed;
 import io.pgbaton.contracts.report.NodeProfile;

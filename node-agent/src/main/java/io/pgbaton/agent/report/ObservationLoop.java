@@ -1,8 +1,8 @@
 package io.pgbaton.agent.report;
 
 import io.pgbaton.agent.concurrent.Pause;
-import io.pgbaton.agent.observe.Observation;
-import io.pgbaton.agent.observe.Observer;
+import io.pgbaton.agent.health.Observation;
+import io.pgbaton.agent.health.Observer;
 import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

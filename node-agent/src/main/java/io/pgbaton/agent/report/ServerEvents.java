@@ -1,9 +1,9 @@
 package io.pgbaton.agent.report;
 
-import io.pgbaton.agent.observe.Observation;
-import io.pgbaton.agent.trouble.StateDirectoryCheck;
-import io.pgbaton.agent.trouble.ServerProblem;
-import io.pgbaton.agent.trouble.ServerProblemDetector;
+import io.pgbaton.agent.health.Observation;
+import io.pgbaton.agent.health.StateDirectoryCheck;
+import io.pgbaton.agent.health.ServerProblem;
+import io.pgbaton.agent.health.ServerProblemDetector;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.id.NodeId;
@@ -41,11 +41,11 @@ public final class ServerEvents {
 
     /// The collaborators.
     ///
-    /// @param heeded whether events may be emitted
-    /// @param memory stores what was reported
+    /// @param enabled whether events may be emitted
+    /// @param store stores what was reported
     /// @param members the cluster's nodes by name
     /// @param unusedSlots the WAL retained by each unused slot
-    /// @param changed runs when the condition changes
+    /// @param onChange runs when the condition changes
     public record Sources(
             BooleanSupplier enabled,
             ReportedState.Store store,

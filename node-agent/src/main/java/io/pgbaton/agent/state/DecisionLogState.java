@@ -1,6 +1,6 @@
 package io.pgbaton.agent.state;
 
-import io.pgbaton.agent.moves.DecisionLog;
+import io.pgbaton.agent.decide.DecisionLog;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.id.Term;
 import java.time.Duration;

@@ -3,7 +3,7 @@ package io.pgbaton.agent.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.pgbaton.agent.postgres.process.ShellWords;
+import io.pgbaton.agent.postgres.ShellWords;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.metric.MetricDialect;
 import io.pgbaton.contracts.request.CloneOptions;

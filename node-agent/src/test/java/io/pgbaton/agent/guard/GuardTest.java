@@ -3,7 +3,7 @@ package io.pgbaton.agent.guard;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.pgbaton.agent.disk.GuardFence;
+import io.pgbaton.agent.state.GuardFence;
 import io.pgbaton.fleet.process.ExternalCommand;
 import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.process.OsUser;

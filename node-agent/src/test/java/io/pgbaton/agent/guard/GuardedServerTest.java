@@ -3,8 +3,8 @@ package io.pgbaton.agent.guard;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.pgbaton.agent.disk.GuardFence;
-import io.pgbaton.agent.postgres.process.PostgresPrograms;
+import io.pgbaton.agent.state.GuardFence;
+import io.pgbaton.agent.postgres.PostgresPrograms;
 import io.pgbaton.fleet.postgres.PostgresServer;
 import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.process.ProcessId;

@@ -2,7 +2,7 @@ package io.pgbaton.agent.guard;
 
 import static org.awaitility.Awaitility.await;
 
-import io.pgbaton.agent.disk.GuardFence;
+import io.pgbaton.agent.state.GuardFence;
 import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.process.OsUser;
 import io.pgbaton.fleet.process.ProcessId;

@@ -2,12 +2,8 @@ package io.pgbaton.agent.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.agent.postgres.files.DataDirectory;
+import io.pgbaton.agent.postgres.DataDirectory;
 import io.pgbaton.agent.postgres.wal.WalFiles;
-import io.pgbaton.agent.web.HttpListener;
-import io.pgbaton.agent.web.WebResponse;
-import io.pgbaton.agent.web.WebRequest;
-import io.pgbaton.agent.web.WebRoutes;
 import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.Timeline;
 import java.net.InetAddress;

@@ -2,8 +2,6 @@ package io.pgbaton.agent.postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.agent.postgres.process.PostgresPrograms;
-import io.pgbaton.agent.postgres.process.ShellWords;
 import io.pgbaton.fleet.postgres.PostgresServer;
 import io.pgbaton.fleet.process.TestDirectories;
 import java.io.IOException;

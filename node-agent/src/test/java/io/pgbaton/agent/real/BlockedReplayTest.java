@@ -3,7 +3,7 @@ package io.pgbaton.agent.real;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.pgbaton.agent.adopt.RequiredPrivilege;
+import io.pgbaton.agent.migration.assess.RequiredPrivilege;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.report.FreezeAnswer;

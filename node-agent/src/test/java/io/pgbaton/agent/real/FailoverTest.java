@@ -9,7 +9,7 @@ import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.report.FreezeAnswer;
 import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.Role;
-import io.pgbaton.fleet.ask.MetricsLinter;
+import io.pgbaton.fleet.access.MetricsLinter;
 import io.pgbaton.fleet.junit.RealKafka;
 import io.pgbaton.fleet.kafka.KafkaBroker;
 import java.nio.file.Files;

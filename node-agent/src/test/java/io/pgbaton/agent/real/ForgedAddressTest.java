@@ -3,7 +3,7 @@ package io.pgbaton.agent.real;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.pgbaton.agent.postgres.session.FakePostgresServer;
+import io.pgbaton.agent.postgres.FakePostgresServer;
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Decision;

@@ -11,7 +11,7 @@ import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.credentials.Identity;
 import io.pgbaton.credentials.LiveCredentials;
-import io.pgbaton.credentials.record.SignatureRules;
+import io.pgbaton.credentials.signing.SignatureRules;
 import io.pgbaton.fleet.junit.RealKafka;
 import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.fleet.kafka.KafkaTopics;

@@ -2,7 +2,7 @@ package io.pgbaton.agent.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.agent.trouble.StateDirectoryCheck;
+import io.pgbaton.agent.health.StateDirectoryCheck;
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.report.ServerState;
 import java.io.IOException;

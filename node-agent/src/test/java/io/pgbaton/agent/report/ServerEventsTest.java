@@ -2,10 +2,10 @@ package io.pgbaton.agent.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.agent.observe.Observation;
-import io.pgbaton.agent.observe.WriteProbe;
-import io.pgbaton.agent.postgres.status.ServerStatus;
-import io.pgbaton.agent.trouble.ServerProblemDetector;
+import io.pgbaton.agent.health.Observation;
+import io.pgbaton.agent.health.WriteProbe;
+import io.pgbaton.agent.health.ServerStatus;
+import io.pgbaton.agent.health.ServerProblemDetector;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.id.Lsn;

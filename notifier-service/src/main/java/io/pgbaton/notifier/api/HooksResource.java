@@ -1,8 +1,8 @@
 package io.pgbaton.notifier.api;
 
 import io.pgbaton.notifier.NotifierService;
-import io.pgbaton.notifier.answering.AcknowledgementWebhook;
-import io.pgbaton.notifier.operate.IncidentAcknowledger;
+import io.pgbaton.notifier.receiver.AcknowledgementWebhook;
+import io.pgbaton.notifier.IncidentAcknowledger;
 import io.smallrye.common.annotation.Blocking;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;

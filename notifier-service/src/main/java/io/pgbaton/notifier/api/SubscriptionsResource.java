@@ -10,7 +10,7 @@ import io.pgbaton.notifier.config.SubmittedSubscriptions;
 import io.pgbaton.notifier.config.Subscriptions;
 import io.pgbaton.notifier.config.SubscriptionsSchema;
 import io.pgbaton.notifier.delivery.ReceiverId;
-import io.pgbaton.notifier.operate.NotifierOperations;
+import io.pgbaton.notifier.NotifierOperations;
 import io.smallrye.common.annotation.Blocking;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;

@@ -6,7 +6,7 @@ import io.pgbaton.notifier.config.section.InvalidSubscriptionsException;
 import io.pgbaton.notifier.config.section.KeyDefinition;
 import io.pgbaton.notifier.config.section.ConfigNode;
 import io.pgbaton.notifier.config.section.SpellingSuggester;
-import io.pgbaton.notifier.matching.Glob;
+import io.pgbaton.notifier.route.Glob;
 import io.pgbaton.notifier.route.ClusterLabels;
 import io.pgbaton.notifier.route.EventMatcher;
 import java.util.ArrayList;

@@ -4,7 +4,7 @@ import io.pgbaton.notifier.config.section.InvalidSubscriptionsException;
 import io.pgbaton.notifier.config.section.KeyDefinition;
 import io.pgbaton.notifier.config.section.ConfigNode;
 import io.pgbaton.notifier.delivery.ReceiverId;
-import io.pgbaton.notifier.endpoint.NotificationReceiver;
+import io.pgbaton.notifier.receiver.NotificationReceiver;
 import io.pgbaton.notifier.route.ClusterLabels;
 import io.pgbaton.notifier.route.Escalation;
 import io.pgbaton.notifier.route.Subscription;

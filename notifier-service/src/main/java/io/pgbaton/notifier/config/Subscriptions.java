@@ -2,10 +2,10 @@ package io.pgbaton.notifier.config;
 
 import io.pgbaton.notifier.delivery.AttemptOutcome;
 import io.pgbaton.notifier.delivery.Delivery;
-import io.pgbaton.notifier.endpoint.ReceiverRegistry;
-import io.pgbaton.notifier.endpoint.SecretMasker;
-import io.pgbaton.notifier.endpoint.DeliveryTransport;
-import io.pgbaton.notifier.matching.Glob;
+import io.pgbaton.notifier.receiver.ReceiverRegistry;
+import io.pgbaton.notifier.receiver.SecretMasker;
+import io.pgbaton.notifier.receiver.DeliveryTransport;
+import io.pgbaton.notifier.route.Glob;
 import io.pgbaton.notifier.route.Routing;
 import java.util.List;
 import java.util.Optional;

@@ -5,7 +5,7 @@ import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.notifier.config.section.ReceiverReader;
 import io.pgbaton.notifier.config.section.KeyDefinition;
 import io.pgbaton.notifier.config.section.SecretReader;
-import io.pgbaton.notifier.email.SmtpReader;
+import io.pgbaton.notifier.receiver.email.SmtpReader;
 import java.io.UncheckedIOException;
 import java.util.LinkedHashMap;
 import java.util.List;

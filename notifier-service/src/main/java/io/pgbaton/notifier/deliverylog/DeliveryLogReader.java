@@ -1,7 +1,5 @@
 package io.pgbaton.notifier.deliverylog;
 
-import io.pgbaton.notifier.listing.ListPage;
-import io.pgbaton.notifier.listing.PageQuery;
 import java.sql.Array;
 import java.sql.Connection;
 import java.sql.PreparedStatement;

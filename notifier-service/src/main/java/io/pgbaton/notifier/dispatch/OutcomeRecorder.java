@@ -8,8 +8,8 @@ import io.pgbaton.notifier.delivery.ReceiverId;
 import io.pgbaton.notifier.deliverylog.BufferedDeliveryLog;
 import io.pgbaton.notifier.deliverylog.DisabledReceivers;
 import io.pgbaton.notifier.deliverylog.OutcomeWriter;
-import io.pgbaton.notifier.endpoint.NotificationReceiver;
-import io.pgbaton.notifier.endpoint.ReceiverRegistry;
+import io.pgbaton.notifier.receiver.NotificationReceiver;
+import io.pgbaton.notifier.receiver.ReceiverRegistry;
 import io.pgbaton.notifier.route.Routing;
 import java.time.Clock;
 import java.time.Duration;
@@ -67,7 +67,7 @@ public final class OutcomeRecorder {
         complete(queued, DeliveryStatus.DELIVERED);
     }
 
-    /// Reserves space for one outcome without blocking. On success the caller must call [#deliveredInReserved].
+    /// Reserves space for one outcome without blocking. On success the caller must call [#deliveredReserved].
     boolean reserve() {
         return stores.writer.reserve();
     }

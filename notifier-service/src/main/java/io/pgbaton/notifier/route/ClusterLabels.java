@@ -2,7 +2,6 @@ package io.pgbaton.notifier.route;
 
 import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.id.ClusterId;
-import io.pgbaton.notifier.matching.Glob;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -13,7 +13,6 @@ import io.pgbaton.notifier.delivery.DeliveryProgress;
 import io.pgbaton.notifier.delivery.QueuedDelivery;
 import io.pgbaton.notifier.delivery.ReceiverId;
 import io.pgbaton.notifier.incident.EventPosition;
-import io.pgbaton.notifier.listing.PageQuery;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;

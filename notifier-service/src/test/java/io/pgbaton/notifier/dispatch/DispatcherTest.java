@@ -17,7 +17,7 @@ import io.pgbaton.notifier.deliverylog.Database;
 import io.pgbaton.notifier.deliverylog.DeliveryLog;
 import io.pgbaton.notifier.deliverylog.DisabledReceivers;
 import io.pgbaton.notifier.deliverylog.OutcomeWriter;
-import io.pgbaton.notifier.endpoint.ReceiverRegistry;
+import io.pgbaton.notifier.receiver.ReceiverRegistry;
 import io.pgbaton.notifier.incident.EventPosition;
 import io.pgbaton.notifier.route.Routing;
 import java.time.Clock;

@@ -13,7 +13,6 @@ import io.pgbaton.notifier.delivery.Delivery;
 import io.pgbaton.notifier.delivery.ReceiverId;
 import io.pgbaton.notifier.incident.Notice;
 import io.pgbaton.notifier.incident.IncidentTransition;
-import io.pgbaton.notifier.matching.Glob;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -1,13 +1,13 @@
 package io.pgbaton.service.access;
 
-import static io.pgbaton.credentials.access.AccessRole.ADMIN;
-import static io.pgbaton.credentials.access.AccessRole.OPERATOR;
-import static io.pgbaton.credentials.access.AccessRole.VIEWER;
+import static io.pgbaton.credentials.AccessRole.ADMIN;
+import static io.pgbaton.credentials.AccessRole.OPERATOR;
+import static io.pgbaton.credentials.AccessRole.VIEWER;
 
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.request.Request;
 import io.pgbaton.contracts.request.ServiceAction;
-import io.pgbaton.credentials.access.AccessRole;
+import io.pgbaton.credentials.AccessRole;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;

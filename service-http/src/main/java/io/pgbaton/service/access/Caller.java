@@ -1,8 +1,8 @@
 package io.pgbaton.service.access;
 
 import io.pgbaton.contracts.id.ClusterId;
-import io.pgbaton.credentials.access.AccessRole;
-import io.pgbaton.credentials.access.Grant;
+import io.pgbaton.credentials.AccessRole;
+import io.pgbaton.credentials.Grant;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

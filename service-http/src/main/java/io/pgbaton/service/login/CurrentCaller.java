@@ -38,7 +38,7 @@ public class CurrentCaller {
         return new CurrentCaller();
     }
 
-    /// Returns [Caller#ANYBODY] if authentication is disabled.
+    /// Returns [Caller#ANONYMOUS] if authentication is disabled.
     public Caller get() {
         RoutingContext exchange = exchange();
         Caller known = exchange == null ? null : exchange.get(LoginMechanism.CALLER);

@@ -1,7 +1,7 @@
 package io.pgbaton.service.login;
 
-import io.pgbaton.credentials.access.AccessRole;
-import io.pgbaton.credentials.access.Grant;
+import io.pgbaton.credentials.AccessRole;
+import io.pgbaton.credentials.Grant;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;

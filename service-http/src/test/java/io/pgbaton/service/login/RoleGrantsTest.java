@@ -3,8 +3,8 @@ package io.pgbaton.service.login;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.pgbaton.credentials.access.AccessRole;
-import io.pgbaton.credentials.access.Grant;
+import io.pgbaton.credentials.AccessRole;
+import io.pgbaton.credentials.Grant;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -5,7 +5,7 @@ import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.report.FreezeAnswer;
-import io.pgbaton.failover.decide.lease.LeaseExtension;
+import io.pgbaton.failover.decide.state.LeaseExtension;
 import io.pgbaton.failover.decide.state.Situation;
 import io.pgbaton.failover.evidence.NodeCondition;
 import io.pgbaton.failover.evidence.NodeEvidence;

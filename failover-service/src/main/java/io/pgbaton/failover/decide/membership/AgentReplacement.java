@@ -3,7 +3,7 @@ package io.pgbaton.failover.decide.membership;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.report.NodeProfile;
-import io.pgbaton.failover.decide.lease.LeaseExtension;
+import io.pgbaton.failover.decide.state.LeaseExtension;
 import io.pgbaton.failover.decide.state.Situation;
 import io.pgbaton.failover.evidence.NodeEvidence;
 import io.pgbaton.failover.evidence.SecondAgent;

@@ -3,7 +3,7 @@ package io.pgbaton.failover.decide.membership;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.RequestId;
-import io.pgbaton.failover.decide.result.DecisionBuilder;
+import io.pgbaton.failover.decide.state.DecisionBuilder;
 import io.pgbaton.failover.decide.state.Milestone;
 import io.pgbaton.failover.decide.state.Situation;
 import io.pgbaton.failover.evidence.NodeCondition;

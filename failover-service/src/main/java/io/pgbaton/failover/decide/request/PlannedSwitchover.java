@@ -5,8 +5,8 @@ import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.decision.StandingOrders;
 import io.pgbaton.contracts.request.Request;
-import io.pgbaton.failover.decide.result.DecisionBuilder;
-import io.pgbaton.failover.decide.result.EventDraft;
+import io.pgbaton.failover.decide.state.DecisionBuilder;
+import io.pgbaton.failover.decide.state.EventDraft;
 import io.pgbaton.failover.decide.state.Situation;
 import java.time.Duration;
 import java.time.Instant;
@@ -58,7 +58,7 @@ public final class PlannedSwitchover {
         });
     }
 
-    /// Starts the switchover when it is due. Temporary obstacles are retried for up to [#TOO_LATE].
+    /// Starts the switchover when it is due. Temporary obstacles are retried for up to [#MAX_START_DELAY].
     public static void startIfDue(Situation situation, DecisionBuilder draft) {
         Optional<StandingOrders.Planned> due = situation
                 .orders()

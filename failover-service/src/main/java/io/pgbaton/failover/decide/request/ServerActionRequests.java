@@ -9,7 +9,7 @@ import io.pgbaton.contracts.report.NodeProfile;
 import io.pgbaton.contracts.request.Request;
 import io.pgbaton.contracts.request.ServiceAction;
 import io.pgbaton.failover.decide.membership.SynchronousSet;
-import io.pgbaton.failover.decide.result.DecisionBuilder;
+import io.pgbaton.failover.decide.state.DecisionBuilder;
 import io.pgbaton.failover.decide.state.Situation;
 import io.pgbaton.failover.evidence.NodeCondition;
 import java.util.Optional;

@@ -3,7 +3,7 @@ package io.pgbaton.failover.decide.request;
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.decision.Phase;
-import io.pgbaton.failover.decide.result.DecisionBuilder;
+import io.pgbaton.failover.decide.state.DecisionBuilder;
 import io.pgbaton.failover.decide.state.Milestone;
 import io.pgbaton.failover.decide.state.Situation;
 

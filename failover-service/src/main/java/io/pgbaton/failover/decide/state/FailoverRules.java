@@ -97,7 +97,7 @@ public record FailoverRules(
         return Duration.ofNanos((long) (lease.toNanos() * (1 + drift)));
     }
 
-    /// The silence after which an election opens: shortly before [#silence], so that the standbys have read the
+    /// The silence after which an election opens: shortly before [#silenceTimeout], so that the standbys have read the
     /// freeze when their grants expire (rule F1).
     public Duration suspicionTimeout() {
         return silenceTimeout().minusMillis(Math.min(ELECTION_LEAD_MILLIS, lease.toMillis() / 15));

@@ -3,7 +3,7 @@ package io.pgbaton.monitor.api.stream;
 import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.json.JsonCodec;
-import io.pgbaton.monitor.api.http.StableStatus;
+import io.pgbaton.monitor.api.StableStatus;
 import io.pgbaton.monitor.live.FleetTick;
 import io.pgbaton.monitor.live.FleetSummaries;
 import io.pgbaton.monitor.live.RecentEvents;

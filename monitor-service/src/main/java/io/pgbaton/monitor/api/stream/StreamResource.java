@@ -1,8 +1,8 @@
 package io.pgbaton.monitor.api.stream;
 
 import io.pgbaton.contracts.id.ClusterId;
-import io.pgbaton.monitor.api.http.ClusterLookup;
-import io.pgbaton.monitor.api.http.QueryParameters;
+import io.pgbaton.monitor.api.ClusterLookup;
+import io.pgbaton.monitor.api.QueryParameters;
 import io.pgbaton.monitor.history.History;
 import io.pgbaton.monitor.live.EventStream;
 import io.pgbaton.monitor.live.FleetSummaries;

@@ -12,7 +12,6 @@ import io.pgbaton.contracts.id.RequestId;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.monitor.fleet.EventFilter;
-import io.pgbaton.monitor.history.query.EventQuery;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;

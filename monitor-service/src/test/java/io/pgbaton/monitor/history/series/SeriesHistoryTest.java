@@ -10,7 +10,7 @@ import io.pgbaton.fleet.junit.RealPostgres;
 import io.pgbaton.fleet.postgres.PostgresServer;
 import io.pgbaton.monitor.fixture.RollupFixture;
 import io.pgbaton.monitor.history.History;
-import io.pgbaton.monitor.history.keep.Partitions;
+import io.pgbaton.monitor.history.table.Partitions;
 import io.pgbaton.monitor.history.table.HistoryDatabase;
 import io.pgbaton.monitor.history.table.Sample;
 import io.pgbaton.monitor.history.table.StoredOffsets.Span;

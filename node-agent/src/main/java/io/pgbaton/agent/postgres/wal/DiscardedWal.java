@@ -1,7 +1,7 @@
 package io.pgbaton.agent.postgres.wal;
 
-import io.pgbaton.agent.postgres.files.DataDirectory;
-import io.pgbaton.agent.postgres.process.PostgresPrograms;
+import io.pgbaton.agent.postgres.DataDirectory;
+import io.pgbaton.agent.postgres.PostgresPrograms;
 import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.Timeline;
 import java.io.IOException;

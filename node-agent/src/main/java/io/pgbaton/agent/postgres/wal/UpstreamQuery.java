@@ -1,8 +1,8 @@
 package io.pgbaton.agent.postgres.wal;
 
 import io.pgbaton.agent.config.Conninfo;
-import io.pgbaton.agent.moves.TimelineHistory;
-import io.pgbaton.agent.postgres.session.Sessions;
+import io.pgbaton.agent.decide.TimelineHistory;
+import io.pgbaton.agent.postgres.Sessions;
 import io.pgbaton.contracts.id.SystemId;
 import io.pgbaton.contracts.id.Timeline;
 import java.nio.charset.StandardCharsets;

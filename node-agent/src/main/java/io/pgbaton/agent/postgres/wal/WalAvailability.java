@@ -1,7 +1,7 @@
 package io.pgbaton.agent.postgres.wal;
 
 import io.pgbaton.agent.config.Conninfo;
-import io.pgbaton.agent.postgres.session.Sessions;
+import io.pgbaton.agent.postgres.Sessions;
 import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.Timeline;
 import java.sql.Connection;

@@ -1,9 +1,9 @@
 package io.pgbaton.agent.postgres.wal;
 
 import io.pgbaton.agent.config.Conninfo;
-import io.pgbaton.agent.moves.TimelineHistory;
-import io.pgbaton.agent.postgres.files.DataDirectory;
-import io.pgbaton.agent.postgres.session.Sessions;
+import io.pgbaton.agent.decide.TimelineHistory;
+import io.pgbaton.agent.postgres.DataDirectory;
+import io.pgbaton.agent.postgres.Sessions;
 import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.Timeline;
 import java.io.IOException;

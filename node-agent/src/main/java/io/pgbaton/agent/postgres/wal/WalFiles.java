@@ -1,6 +1,6 @@
 package io.pgbaton.agent.postgres.wal;
 
-import io.pgbaton.agent.postgres.files.DataDirectory;
+import io.pgbaton.agent.postgres.DataDirectory;
 import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.Timeline;
 import java.io.IOException;

@@ -3,8 +3,8 @@ package io.pgbaton.agent.postgres.wal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.agent.config.Conninfo;
-import io.pgbaton.agent.postgres.files.DataDirectory;
-import io.pgbaton.agent.postgres.session.Sessions;
+import io.pgbaton.agent.postgres.DataDirectory;
+import io.pgbaton.agent.postgres.Sessions;
 import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.Timeline;
 import io.pgbaton.fleet.postgres.PostgresServer;

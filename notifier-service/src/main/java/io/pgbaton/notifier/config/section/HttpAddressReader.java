@@ -1,8 +1,8 @@
 package io.pgbaton.notifier.config.section;
 
-import io.pgbaton.notifier.endpoint.PemTrustStore;
-import io.pgbaton.notifier.post.HttpAddress;
-import io.pgbaton.notifier.post.HttpTls;
+import io.pgbaton.notifier.receiver.PemTrustStore;
+import io.pgbaton.notifier.httpclient.HttpAddress;
+import io.pgbaton.notifier.httpclient.HttpTls;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.security.GeneralSecurityException;

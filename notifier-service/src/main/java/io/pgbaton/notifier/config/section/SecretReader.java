@@ -1,9 +1,9 @@
 package io.pgbaton.notifier.config.section;
 
 import io.pgbaton.contracts.text.ByteOrderMark;
-import io.pgbaton.notifier.endpoint.SecretMasker;
-import io.pgbaton.notifier.endpoint.Secret;
-import io.pgbaton.notifier.matching.Glob;
+import io.pgbaton.notifier.receiver.SecretMasker;
+import io.pgbaton.notifier.receiver.Secret;
+import io.pgbaton.notifier.route.Glob;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;

@@ -1,0 +1,216 @@
+package io.pgbaton.authority;
+
+import io.pgbaton.contracts.id.ClusterId;
+import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.contracts.json.JsonCodec;
+import io.pgbaton.credentials.CredentialsException;
+import io.pgbaton.credentials.PemFile;
+import io.pgbaton.credentials.PrivateFile;
+import io.pgbaton.credentials.renewal.JoinToken;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// The fleet's join tokens. A token is valid until it is used, is withdrawn or expires.
+public record JoinTokens(CaDirectory directory, InstantSource clock) {
+
+    public static final Duration DEFAULT_VALIDITY = Duration.ofHours(1);
+
+    private static final SecureRandom RANDOM = new SecureRandom();
+    private static final Pattern ID = Pattern.compile("[0-9a-f]{16}");
+    private static final String USED = ".used";
+    private static final Duration RETENTION = Duration.ofDays(7);
+    private static final String REFUSED = ".refused";
+    private static final int MAX_REPORTED_REFUSALS = 10;
+
+    /// What a token permits. `hosts` are patterns for the names and addresses allowed in the certificate; if empty,
+    /// any host that belongs to no other identity is allowed. `secret` is a hash.
+    public record Offer(ClusterId cluster, NodeId node, List<String> hosts, Instant until, String secret) {
+
+        @Override
+        public String toString() {
+            return "Offer[node " + node + " of " + cluster + " until " + until + "]";
+        }
+    }
+
+    /// The result of looking up a token.
+    public sealed interface Lookup {}
+
+    public record Valid(Offer offer) implements Lookup {}
+
+    /// `offer` is present only if the caller supplied the correct secret.
+    public record Invalid(String reason, Optional<Offer> offer) implements Lookup {}
+
+    public JoinToken create(ClusterId cluster, NodeId node, List<String> hosts, Duration validity) {
+        if (!Files.exists(directory.issuer())) {
+            throw new CredentialsException(
+                    directory.issuer() + " is missing: it must contain the URL at which nodes reach the failover service,"
+                            + " such as https://services:8741");
+        }
+        String id = random(8);
+        String secret = random(32);
+        Offer offer = new Offer(cluster, node, hosts, clock.instant().plus(validity), hash(secret));
+        try {
+            PrivateFile.createDirectory(directory.joins());
+            deleteExpired();
+            PrivateFile.write(directory.joins().resolve(id), JsonCodec.write(offer));
+            String authority = JoinToken.fingerprint(
+                    PemFile.certificates(directory.certificates()).getFirst());
+            return new JoinToken(Files.readString(directory.issuer()).strip(), authority, id, secret);
+        } catch (IOException e) {
+            throw new CredentialsException("failed to create a join token: " + e.getMessage());
+        }
+    }
+
+    /// Looks up a token. A wrong secret gives the same result as an unknown ID.
+    public Lookup find(String id, String secret) {
+        Invalid unknown = new Invalid(
+                "unknown join token: run `pgbaton security join CLUSTER NODE` to create one", Optional.empty());
+        if (!ID.matcher(id).matches()) {
+            return unknown;
+        }
+        Path file = directory.joins().resolve(id);
+        Optional<Offer> open = read(file);
+        Optional<Offer> known = open.or(() -> read(used(file)));
+        if (known.isEmpty() || !constantTimeEquals(known.get().secret(), hash(secret))) {
+            return unknown;
+        }
+        String description = "the join token of node " + known.get().node() + " of cluster "
+                + known.get().cluster();
+        if (open.isEmpty()) {
+            return new Invalid(
+                    description + " has already been used: create a new one. If you did not use it, run"
+                            + " `pgbaton security revoke node/" + known.get().cluster() + "/"
+                            + known.get().node() + "`",
+                    known);
+        }
+        return clock.instant().isAfter(open.get().until())
+                ? new Invalid(description + " expired at " + open.get().until() + ": create a new one", known)
+                : new Valid(open.get());
+    }
+
+    /// Marks a token as used. Of several concurrent callers, exactly one gets true.
+    boolean consume(String id) throws IOException {
+        Path file = directory.joins().resolve(id);
+        try {
+            Files.move(file, used(file), StandardCopyOption.ATOMIC_MOVE);
+            return true;
+        } catch (NoSuchFileException _) {
+            return false;
+        }
+    }
+
+    /// Whether to record a refusal. Only the first few per token are recorded, so that retries cannot fill the
+    /// disk.
+    boolean shouldReportRefusal(String id) {
+        Path counterFile = directory.joins().resolve(id + REFUSED);
+        try {
+            boolean report = !Files.exists(counterFile) || Files.size(counterFile) < MAX_REPORTED_REFUSALS;
+            if (report) {
+                PrivateFile.append(counterFile, ".");
+            }
+            return report;
+        } catch (IOException e) {
+            return true;
+        }
+    }
+
+    /// Returns the tokens that can still be used.
+    public List<Offer> open() {
+        return files().filter(file -> !file.toString().endsWith(USED))
+                .flatMap(file -> read(file).stream())
+                .filter(offer -> clock.instant().isBefore(offer.until()))
+                .toList();
+    }
+
+    /// Whether a usable token exists for this node.
+    public boolean isOpen(ClusterId cluster, NodeId node) {
+        return open().stream()
+                .anyMatch(
+                        offer -> offer.cluster().equals(cluster) && offer.node().equals(node));
+    }
+
+    /// Invalidates all existing tokens for this node.
+    public void withdraw(ClusterId cluster, NodeId node) {
+        remove(offer -> offer.cluster().equals(cluster) && offer.node().equals(node));
+    }
+
+    private void deleteExpired() {
+        Instant old = clock.instant().minus(RETENTION);
+        remove(offer -> offer.until().isBefore(old));
+    }
+
+    private void remove(Predicate<Offer> filter) {
+        for (Path file : files().toList()) {
+            if (read(file).filter(filter).isPresent()) {
+                try {
+                    Files.deleteIfExists(file);
+                    Files.deleteIfExists(
+                            file.resolveSibling(file.getFileName().toString().replace(USED, "") + REFUSED));
+                } catch (IOException e) {
+                    throw new CredentialsException("failed to delete a join token: " + e.getMessage());
+                }
+            }
+        }
+    }
+
+    private Stream<Path> files() {
+        if (!Files.isDirectory(directory.joins())) {
+            return Stream.empty();
+        }
+        try (Stream<Path> files = Files.list(directory.joins())) {
+            return files.toList().stream();
+        } catch (IOException e) {
+            throw new CredentialsException("failed to read " + directory.joins() + ": " + e.getMessage());
+        }
+    }
+
+    private static Path used(Path file) {
+        return file.resolveSibling(file.getFileName() + USED);
+    }
+
+    private static Optional<Offer> read(Path file) {
+        try {
+            return JsonCodec.read(Files.readAllBytes(file), Offer.class) instanceof JsonCodec.Known<Offer>(Offer offer)
+                    ? Optional.of(offer)
+                    : Optional.empty();
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static String random(int length) {
+        byte[] bytes = new byte[length];
+        RANDOM.nextBytes(bytes);
+        return HexFormat.of().formatHex(bytes);
+    }
+
+    private static String hash(String secret) {
+        try {
+            return HexFormat.of()
+                    .formatHex(MessageDigest.getInstance("SHA-256").digest(secret.getBytes(StandardCharsets.UTF_8)));
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("SHA-256 is not available in this JVM", e);
+        }
+    }
+
+    private static boolean constantTimeEquals(String one, String other) {
+        return MessageDigest.isEqual(
+                one.getBytes(StandardCharsets.US_ASCII), other.getBytes(StandardCharsets.US_ASCII));
+    }
+}

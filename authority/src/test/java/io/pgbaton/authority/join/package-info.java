@@ -1,4 +1,0 @@
-@NullMarked
-package io.pgbaton.authority.join;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,50 @@
+package io.pgbaton.cli.cluster;
+
+import io.pgbaton.cli.outcome.ExitCode;
+import io.pgbaton.cli.request.NodeRequest;
+import io.pgbaton.cli.request.OperatorRequest;
+import io.pgbaton.cli.request.RequestOptions;
+import io.pgbaton.cli.request.RequestRunner;
+import io.pgbaton.cli.session.ClusterSelector;
+import io.pgbaton.cli.session.Session;
+import io.pgbaton.cli.session.Verb;
+import io.pgbaton.contracts.id.ClusterId;
+import io.pgbaton.contracts.request.Request;
+import java.time.Duration;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/// `pgbaton cluster acknowledge`: allows the next automatic failover without waiting for the minimum interval.
+@Command(
+        name = "acknowledge",
+        description = {
+            "Acknowledges the last failover. To prevent flapping, another automatic failover is blocked until you "
+                    + "acknowledge the last one or minimum-failover-interval (default: 10 minutes) has passed."
+        },
+        footer = {"", "Examples:", "  pgbaton cluster acknowledge orders"})
+public final class ClusterAcknowledgeCommand implements Verb {
+
+    private final Session session;
+
+    @Mixin
+    private ClusterSelector cluster = new ClusterSelector();
+
+    @Mixin
+    private RequestOptions options = new RequestOptions();
+
+    public ClusterAcknowledgeCommand(Session session) {
+        this.session = session;
+    }
+
+    @Override
+    public ExitCode call() {
+        ClusterId clusterId = cluster.required(session);
+        OperatorRequest request = new OperatorRequest(
+                "acknowledgement of the last failover of " + clusterId,
+                clusterId,
+                new Request.Acknowledge(),
+                Duration.ofSeconds(15));
+        return new NodeRequest(request, ExitCode.BAD_CONFIG, "the next failover of " + clusterId + " will not be delayed")
+                .run(new RequestRunner(session, session.failover(), options));
+    }
+}

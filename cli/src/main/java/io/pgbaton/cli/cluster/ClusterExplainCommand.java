@@ -1,0 +1,145 @@
+package io.pgbaton.cli.cluster;
+
+import io.pgbaton.cli.session.NumberRange;
+import io.pgbaton.cli.outcome.ExitCode;
+import io.pgbaton.cli.output.Amounts;
+import io.pgbaton.cli.output.Color;
+import io.pgbaton.cli.output.JsonText;
+import io.pgbaton.cli.output.Table;
+import io.pgbaton.cli.session.ClusterSelector;
+import io.pgbaton.cli.session.Session;
+import io.pgbaton.cli.session.Verb;
+import io.pgbaton.contracts.decision.Explanation;
+import io.pgbaton.contracts.id.ClusterId;
+import java.io.PrintWriter;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/// `pgbaton cluster explain`: shows the reasons for the latest decisions about a cluster.
+@Command(
+        name = "explain",
+        description = {
+            "Explains the last failover, switchover, refusal or halt of a cluster: the evidence and its age, "
+                    + "the candidates and why they were rejected, any missing WAL, and the duration of each phase."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  pgbaton cluster explain orders",
+            "  pgbaton cluster explain orders --limit 5 --json"
+        })
+public final class ClusterExplainCommand implements Verb {
+
+    private static final int MAX_LIMIT = 100;
+
+    private final Session session;
+
+    @Mixin
+    private ClusterSelector cluster = new ClusterSelector();
+
+    @Option(names = "--limit", paramLabel = "N", description = "Number of decisions to show, newest first (default: ${DEFAULT-VALUE})")
+    private int limit = 1;
+
+    @Option(names = "--json", description = "Print the explanations as JSON")
+    private boolean json;
+
+    public ClusterExplainCommand(Session session) {
+        this.session = session;
+    }
+
+    @Override
+    public ExitCode call() {
+        NumberRange.within("--limit", limit, 1, MAX_LIMIT);
+        ClusterId clusterId = cluster.required(session);
+        List<Explanation> found = session.failover().explanations(clusterId).stream()
+                .sorted(Comparator.comparing(Explanation::at).reversed())
+                .limit(limit)
+                .toList();
+        PrintWriter out = session.screen().out();
+        if (json) {
+            out.println(JsonText.of(found));
+        } else if (found.isEmpty()) {
+            out.println("Nothing to explain: " + clusterId + " has had no recent failover, switchover, refusal or halt");
+        } else {
+            found.forEach(one -> print(one, out));
+        }
+        return ExitCode.SUCCESS;
+    }
+
+    private void print(Explanation explanation, PrintWriter out) {
+        Explanation.Decided decided = explanation.decided();
+        out.println(session.screen().times().second(explanation.at()) + "  "
+                + decided.kind().name().toLowerCase(Locale.ROOT) + ": " + decided.summary());
+        out.println("  cause        " + decided.cause() + ": " + decided.cause().meaning());
+        out.println(
+                "  reason       " + decided.reason() + ": " + decided.reason().meaning());
+        out.println("  term         " + decided.change().term());
+        Long gap = decided.change().gapBytes();
+        out.println("  missing      "
+                + (gap == null ? "unknown" : Amounts.bytes(gap) + " of the WAL that the old primary is known to have written"));
+        if (!explanation.phases().isEmpty()) {
+            out.println("  took         " + phases(explanation.phases()));
+        } else if (decided.change().chosen() != null) {
+            out.println("  took         unknown: the failover service did not observe the start of the outage");
+        }
+        if (explanation.waitedFor() != null) {
+            out.println("  waited for   " + explanation.waitedFor());
+        }
+        if (!explanation.evidence().isEmpty()) {
+            out.println();
+            evidence(explanation.evidence()).print(out, session.screen().terminal());
+        }
+        if (!explanation.candidates().isEmpty()) {
+            out.println();
+            CandidateTable.table(explanation.candidates())
+                    .print(out, session.screen().terminal());
+        }
+        if (!explanation.answers().isEmpty()) {
+            out.println();
+            answers(explanation.answers()).print(out, session.screen().terminal());
+        }
+        out.println();
+    }
+
+    /// Formats the phases in chronological order.
+    private static String phases(Map<String, Long> phases) {
+        return phases.entrySet().stream()
+                .sorted(Map.Entry.comparingByValue())
+                .map(phase -> phase.getKey() + " after " + Amounts.millis(phase.getValue()))
+                .collect(Collectors.joining(", "));
+    }
+
+    private static Table answers(List<Explanation.Answer> answers) {
+        Table table = new Table("Promised", "After", "Step durations (ms)");
+        for (Explanation.Answer one : answers) {
+            String steps = one.steps().entrySet().stream()
+                    .sorted(Map.Entry.<String, Long>comparingByValue()
+                            .reversed()
+                            .thenComparing(Map.Entry.comparingByKey()))
+                    .map(step -> step.getKey() + " " + step.getValue())
+                    .collect(Collectors.joining(", "));
+            table.row(
+                    Color.NONE, List.of(one.name(), Amounts.millis(one.readMillis()), steps.isEmpty() ? "?" : steps));
+        }
+        return table;
+    }
+
+    private static Table evidence(List<Explanation.Observation> evidence) {
+        Table table = new Table("Observer", "Report", "Age");
+        for (Explanation.Observation one : evidence) {
+            table.row(
+                    Color.NONE,
+                    List.of(
+                            one.name(),
+                            one.says(),
+                            one.ageMillis() == null ? "no report" : Amounts.millis(one.ageMillis())));
+        }
+        return table;
+    }
+}

@@ -1,0 +1,127 @@
+package io.pgbaton.cli.cluster;
+
+import io.pgbaton.cli.client.PartialList;
+import io.pgbaton.cli.output.Amounts;
+import io.pgbaton.cli.output.Color;
+import io.pgbaton.cli.output.Csv;
+import io.pgbaton.cli.output.Table;
+import io.pgbaton.contracts.fleet.ClusterStatus;
+import io.pgbaton.contracts.fleet.NodeStatus;
+import io.pgbaton.contracts.report.Role;
+import io.pgbaton.contracts.report.ServerState;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+
+/// Formats `fleet show`, one row per cluster.
+final class FleetRows {
+
+    /// The sort order of the rows. The worst cluster comes first, and ties are sorted by name.
+    @SuppressWarnings("ImmutableEnumChecker") // The comparators are stateless.
+    enum Order {
+        HEALTH(Comparator.comparing(ClusterStatus::health).reversed()),
+        LAG(Comparator.comparing(FleetRows::worstLag).reversed()),
+        TERM(Comparator.comparing((ClusterStatus cluster) -> cluster.standing().term())
+                .reversed()),
+        NAME(Comparator.comparing(cluster -> cluster.cluster().name()));
+
+        private final Comparator<ClusterStatus> comparator;
+
+        Order(Comparator<ClusterStatus> comparator) {
+            this.comparator =
+                    comparator.thenComparing(cluster -> cluster.cluster().name());
+        }
+
+        List<ClusterStatus> sorted(List<ClusterStatus> clusters) {
+            return clusters.stream().sorted(comparator).toList();
+        }
+    }
+
+    private FleetRows() {}
+
+    static Table table(PartialList<ClusterStatus> clusters) {
+        Table table = new Table("Cluster", "Health", "Primary", "Standbys", "Term", "Max lag", "Issue");
+        clusters.unreadable()
+                .forEach(unreadable -> table.row(Color.BAD, List.of(unreadable.cluster(), "?", "?", "?", "?", "?", unreadable.reason())));
+        clusters.all().forEach(cluster -> table.row(color(cluster.health()), cells(cluster)));
+        return table;
+    }
+
+    /// Returns `cluster,health,primary node_id,running standbys,standbys,term,max lag in bytes`. Unknown values are
+    /// -1.
+    static String csv(ClusterStatus cluster) {
+        return Csv.line(
+                cluster.cluster().name(),
+                healthText(cluster.health()),
+                Objects.toString(cluster.primary(), "-1"),
+                Long.toString(running(cluster)),
+                Long.toString(standbys(cluster)),
+                cluster.standing().term().toString(),
+                Long.toString(worstLag(cluster)));
+    }
+
+    static String csv(PartialList.Unreadable unreadable) {
+        return Csv.line(unreadable.cluster(), "unreadable", "-1", "-1", "-1", "-1", "-1");
+    }
+
+    private static List<String> cells(ClusterStatus cluster) {
+        long lag = worstLag(cluster);
+        List<String> issues = ClusterIssues.of(cluster);
+        String more = issues.size() > 1 ? " (and " + (issues.size() - 1) + " more)" : "";
+        return List.of(
+                cluster.cluster().name(),
+                healthText(cluster.health()),
+                primary(cluster).orElse("none"),
+                running(cluster) + " of " + standbys(cluster),
+                cluster.standing().term().toString(),
+                lag < 0 ? "?" : Amounts.bytes(lag),
+                issues.isEmpty() ? "" : issues.getFirst() + more);
+    }
+
+    private static String healthText(ClusterStatus.Health health) {
+        return health.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    }
+
+    private static Optional<String> primary(ClusterStatus cluster) {
+        return cluster.nodes().stream()
+                .filter(node -> node.node().equals(cluster.primary()))
+                .findFirst()
+                .map(node -> node.profile().name());
+    }
+
+    private static long standbys(ClusterStatus cluster) {
+        return cluster.nodes().stream().filter(FleetRows::isStandby).count();
+    }
+
+    private static long running(ClusterStatus cluster) {
+        return cluster.nodes().stream()
+                .filter(FleetRows::isStandby)
+                .filter(node -> node.reported().state() == ServerState.RUNNING
+                        && node.status().startsWith(" "))
+                .count();
+    }
+
+    private static boolean isStandby(NodeStatus node) {
+        return node.role() == Role.STANDBY;
+    }
+
+    /// Returns the largest lag in bytes, or -1 if no standby has reported its lag.
+    private static long worstLag(ClusterStatus cluster) {
+        return cluster.nodes().stream()
+                .filter(FleetRows::isStandby)
+                .flatMap(node -> Optional.ofNullable(node.reported().position()).stream())
+                .flatMap(position -> Optional.ofNullable(position.lagBytes()).stream())
+                .max(Comparator.naturalOrder())
+                .orElse(-1L);
+    }
+
+    private static Color color(ClusterStatus.Health health) {
+        return switch (health) {
+            case OK -> Color.GOOD;
+            case DEGRADED, FAILING_OVER -> Color.WARNING;
+            case DOWN, HALTED -> Color.BAD;
+        };
+    }
+}

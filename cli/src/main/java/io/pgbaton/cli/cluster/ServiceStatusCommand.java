@@ -1,0 +1,143 @@
+package io.pgbaton.cli.cluster;
+
+import io.pgbaton.cli.client.FailoverClient;
+import io.pgbaton.cli.client.MonitorClient;
+import io.pgbaton.cli.client.PartialList;
+import io.pgbaton.cli.outcome.ExitCode;
+import io.pgbaton.cli.output.Color;
+import io.pgbaton.cli.output.JsonText;
+import io.pgbaton.cli.output.Table;
+import io.pgbaton.cli.session.ClusterSelector;
+import io.pgbaton.cli.session.Session;
+import io.pgbaton.cli.session.Verb;
+import io.pgbaton.contracts.decision.ClusterView;
+import io.pgbaton.contracts.fleet.ClusterStatus;
+import io.pgbaton.contracts.id.ClusterId;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/// `pgbaton service status`: shows whether automatic failover is enabled for each cluster.
+@Command(
+        name = "status",
+        description = {
+            "Shows whether automatic failover is on or paused, who paused it and until when, the time of the last "
+                    + "failover, and the synchronous standbys. Shows all clusters if none is specified.",
+            "Also reports missing or unsafe Kafka topics, and clusters that no failover service manages."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  pgbaton service status",
+            "  pgbaton service status orders --csv    One line per node, in repmgr's format"
+        })
+public final class ServiceStatusCommand implements Verb {
+
+    private final Session session;
+
+    @Mixin
+    private ClusterSelector cluster = new ClusterSelector();
+
+    @Option(names = "--compact", description = "Omit the reason, the last failover and the synchronous standbys")
+    private boolean compact;
+
+    @Option(names = "--detail", hidden = true, description = "Accepted for repmgr compatibility; cluster show lists location and priority")
+    private boolean detail;
+
+    @ArgGroup
+    private Format format = new Format();
+
+    static final class Format {
+        @Option(names = "--csv", description = "Print one line per node in repmgr's CSV format, prefixed with the cluster name if all clusters are shown")
+        boolean csv;
+
+        @Option(names = "--json", description = "Print the current cluster views as JSON")
+        boolean json;
+    }
+
+    public ServiceStatusCommand(Session session) {
+        this.session = session;
+    }
+
+    @Override
+    public List<ExitCode> exitCodes() {
+        return List.of(ExitCode.ISSUES_FOUND);
+    }
+
+    @Override
+    public ExitCode call() {
+        Optional<ClusterId> clusterId = cluster.optional(session);
+        FailoverClient failover = session.failover();
+        FailoverClient.KafkaReport bus = failover.kafkaReport();
+        try {
+            return printViews(failover, clusterId) && bus.problems().isEmpty() ? ExitCode.SUCCESS : ExitCode.ISSUES_FOUND;
+        } finally {
+            // Print these after a failure too: data loss in Kafka explains why a cluster is unknown.
+            bus.problems().forEach(session::progress);
+            bus.warnings().forEach(warning -> session.progress("warning: " + warning));
+        }
+    }
+
+    /// Returns whether every requested view was printed.
+    private boolean printViews(FailoverClient failover, Optional<ClusterId> clusterId) {
+        PartialList<ClusterView> response = clusterId.map(one -> new PartialList<>(List.of(failover.view(one)), List.of()))
+                .orElseGet(() -> failover.views(session.monitor().names()));
+        List<ClusterView> views = response.all();
+        response.unreadable().forEach(unreadable -> session.progress(unreadable.line()));
+        boolean complete = response.unreadable().isEmpty();
+        if (detail) {
+            session.progress("--detail is ignored: pgbaton cluster show lists location and priority");
+        }
+        if (format.csv) {
+            complete &= csv(views, clusterId.isEmpty());
+        } else if (format.json) {
+            session.screen().out().println(JsonText.of(views));
+        } else {
+            table(response).print(session.screen().out(), session.screen().terminal());
+        }
+        return complete;
+    }
+
+    /// Returns whether every cluster's status was readable.
+    private boolean csv(List<ClusterView> views, boolean namesClusters) {
+        MonitorClient monitor = session.monitor();
+        boolean complete = true;
+        for (ClusterView view : views) {
+            String first = namesClusters ? view.cluster() + "," : "";
+            PartialList<ClusterStatus> status = monitor.only(view.cluster());
+            status.unreadable().forEach(unreadable -> session.progress(unreadable.line()));
+            complete &= status.unreadable().isEmpty();
+            status.all().stream()
+                    .flatMap(cluster -> ServiceRows.csv(cluster, view).stream())
+                    .forEach(line -> session.screen().out().println(first + line));
+        }
+        return complete;
+    }
+
+    private Table table(PartialList<ClusterView> views) {
+        List<String> names = ServiceRows.COLUMNS.stream().filter(this::isShown).toList();
+        Table table = new Table(names.toArray(String[]::new));
+        for (PartialList.Unreadable unreadable : views.unreadable()) {
+            table.row(
+                    Color.BAD,
+                    names.stream()
+                            .map(name -> name.equals("Cluster") ? unreadable.cluster() : "?")
+                            .toList());
+        }
+        for (ClusterView view : views.all()) {
+            Map<String, String> cells = ServiceRows.cells(view, session.screen().times());
+            table.row(
+                    view.policy().paused().isPresent() ? Color.WARNING : Color.NONE,
+                    names.stream().map(name -> cells.getOrDefault(name, "")).toList());
+        }
+        return table;
+    }
+
+    private boolean isShown(String name) {
+        return !compact || !ServiceRows.DETAIL_COLUMNS.contains(name);
+    }
+}

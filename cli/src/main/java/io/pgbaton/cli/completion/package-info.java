@@ -1,5 +1,0 @@
-/// Generates man pages and shell completion scripts from the command definitions.
-@NullMarked
-package io.pgbaton.cli.completion;
-
-import org.jspecify.annotations.NullMarked;

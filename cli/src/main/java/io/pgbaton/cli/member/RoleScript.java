@@ -1,0 +1,67 @@
+package io.pgbaton.cli.member;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// Generates the idempotent SQL that creates the agent's roles with minimal privileges. Function privileges are
+/// granted in the current database, which is the one in `conninfo`.
+record RoleScript(AgentRoles roles) {
+
+    /// Returns the grants. `docs/installation/agents.md` has the same list and explains each one.
+    static List<String> grants(String role) {
+        return List.of(
+                "GRANT pg_monitor, pg_checkpoint, pg_signal_backend TO " + role + ";",
+                "GRANT EXECUTE ON FUNCTION pg_promote(boolean, integer), pg_reload_conf() TO " + role + ";",
+                "GRANT ALTER SYSTEM ON PARAMETER hot_standby, primary_conninfo, primary_slot_name,"
+                        + " recovery_min_apply_delay, recovery_target, recovery_target_lsn, recovery_target_name,"
+                        + " recovery_target_time, recovery_target_timeline, recovery_target_xid, restart_after_crash,"
+                        + " restore_command, synchronous_standby_names, wal_receiver_timeout,"
+                        + " wal_retrieve_retry_interval TO " + role + ";",
+                "GRANT EXECUTE ON FUNCTION pg_ls_dir(text, boolean, boolean), pg_stat_file(text, boolean),"
+                        + " pg_read_binary_file(text), pg_read_binary_file(text, bigint, bigint, boolean) TO " + role
+                        + ";");
+    }
+
+    String sql() {
+        List<String> lines = new ArrayList<>();
+        lines.add("-- Run with psql as a superuser, in the database that conninfo specifies.");
+        lines.addAll(preconditions());
+        lines.addAll(createRole(roles.login()));
+        lines.addAll(grants(identifier(roles.login())));
+        if (!roles.replication().equals(roles.login())) {
+            lines.addAll(createRole(roles.replication()));
+        }
+        return String.join("\n", lines) + "\n";
+    }
+
+    /// Rejects a standby, and versions before PostgreSQL 15, where ALTER SYSTEM and CHECKPOINT cannot be granted.
+    private static List<String> preconditions() {
+        return List.of(
+                "DO $check$ BEGIN",
+                "    IF pg_catalog.pg_is_in_recovery() THEN",
+                "        RAISE 'this server is a standby: create the roles on the primary, which replicates them to the standbys';",
+                "    END IF;",
+                "    IF pg_catalog.current_setting('server_version_num')::integer < 150000 THEN",
+                "        RAISE 'PostgreSQL % requires the agent to be a superuser: use createuser --superuser --replication',",
+                "            pg_catalog.current_setting('server_version');",
+                "    END IF;",
+                "END $check$;");
+    }
+
+    private static List<String> createRole(String role) {
+        return List.of(
+                "SELECT " + literal("CREATE ROLE " + identifier(role) + " LOGIN REPLICATION")
+                        + " WHERE NOT EXISTS (SELECT FROM pg_catalog.pg_roles WHERE rolname = " + literal(role)
+                        + ") \\gexec",
+                "ALTER ROLE " + identifier(role) + " LOGIN REPLICATION;");
+    }
+
+    static String identifier(String name) {
+        return '"' + name.replace("\"", "\"\"") + '"';
+    }
+
+    private static String literal(String text) {
+        String doubled = text.replace("'", "''");
+        return text.contains("\\") ? " E'" + doubled.replace("\\", "\\\\") + "'" : "'" + doubled + "'";
+    }
+}

@@ -1,0 +1,38 @@
+package io.pgbaton.cli.security;
+
+import io.pgbaton.cli.outcome.ExitCode;
+import io.pgbaton.cli.session.Session;
+import io.pgbaton.cli.session.Verb;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/// `pgbaton token link`: creates a single-use login link for the web UI.
+@Command(
+        name = "link",
+        description = {
+            "Prints a link that logs you in to the web UI with your token. The link can be used once and expires after ten minutes. Creating a new link invalidates the previous one.",
+            "Anyone who opens the link gets your permissions."
+        },
+        footer = {"", "Examples:", "  pgbaton token link", "  pgbaton token link --page https://monitor.example.org"})
+public final class TokenLinkCommand implements Verb {
+
+    private final Session session;
+
+    @Option(
+            names = "--page",
+            paramLabel = "URL",
+            description = "URL of the web UI, if browsers use a different address than --monitor-url")
+    private @Nullable String page;
+
+    public TokenLinkCommand(Session session) {
+        this.session = session;
+    }
+
+    @Override
+    public ExitCode call() {
+        session.screen().out().println(session.monitor().loginLink(Optional.ofNullable(page)));
+        return ExitCode.SUCCESS;
+    }
+}

@@ -1,0 +1,244 @@
+package io.pgbaton.simulation;
+
+import io.pgbaton.agent.lease.NodeState;
+import io.pgbaton.contracts.Reason;
+import io.pgbaton.contracts.decision.ClusterView;
+import io.pgbaton.contracts.decision.Phase;
+import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.contracts.id.Term;
+import io.pgbaton.simulation.node.AgentEnvironment;
+import io.pgbaton.simulation.postgres.SimulatedPostgres;
+import io.pgbaton.simulation.postgres.Wal;
+import io.pgbaton.simulation.runtime.Scheduler;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+
+/// Checks the safety invariants at every instant: at most one writable server, one primary per term, no promotion
+/// below a promise, and no loss of acknowledged commits beyond the documented limits.
+public final class Invariants implements SimulatedPostgres.Listener, AgentEnvironment.Observer {
+
+    private static final int MAX_TRACE_LINES = 20_000;
+
+    private static final Set<Reason> BY_OPERATOR =
+            Set.of(Reason.PRIMARY_REGISTERED, Reason.SWITCHOVER_REQUESTED, Reason.CHOSEN_BY_OPERATOR);
+
+    private final Scheduler scheduler;
+    private final List<SimulatedHost> hosts = new ArrayList<>();
+    private final Map<Term, NodeId> promotedUnder = new HashMap<>();
+    private final Map<NodeId, Long> excusedUntil = new HashMap<>();
+    private final Map<NodeId, Integer> manualPromotions = new HashMap<>();
+    private final Map<NodeId, Tail> rescue = new HashMap<>();
+    private final Map<NodeId, PromoteCall> promoteCalls = new HashMap<>();
+    private final LostCommits losses = new LostCommits(SimulationSettings.MAXIMUM_LAG);
+    private final Supplier<ClusterView> view;
+    private final Deque<String> traceLines = new ArrayDeque<>();
+    private final long guardMargin;
+    private final boolean tracing;
+    private BiConsumer<NodeId, Object> stepHook = (_, _) -> {};
+    private long commits;
+    private long confirmations;
+    private long promotions;
+
+    /// `guardMargin` is the guard's maximum reaction time in nanoseconds. `tracing` records the latest events as
+    /// text, which halves the speed.
+    public Invariants(Scheduler scheduler, Supplier<ClusterView> view, long guardMargin, boolean tracing) {
+        this.scheduler = scheduler;
+        this.view = view;
+        this.guardMargin = guardMargin;
+        this.tracing = tracing;
+    }
+
+    /// An agent's call of `pg_promote`, with the server incarnation that received it.
+    private record PromoteCall(Term term, int incarnation, LostCommits.Cause cause) {}
+
+    /// The WAL tail that a candidate fetched for its promotion under `term`, with its server's incarnation.
+    private record Tail(Term term, Wal log, int incarnation) {}
+
+    public void watch(SimulatedHost host) {
+        hosts.add(host);
+    }
+
+    public long commits() {
+        return commits;
+    }
+
+    /// Returns the number of commits that waited for standbys.
+    public long confirmations() {
+        return confirmations;
+    }
+
+    public long promotions() {
+        return promotions;
+    }
+
+    /// Acknowledged commits that a new primary did not have.
+    public long lostCommits() {
+        return losses.commits();
+    }
+
+    /// Returns the number of promotions that lost commits.
+    public long lossyPromotions() {
+        return losses.lossy();
+    }
+
+    public List<String> traceLines() {
+        return List.copyOf(traceLines);
+    }
+
+    /// Exempts a server from S1 until `until`, for cases that the rule does not cover.
+    public void excuse(NodeId node, long until) {
+        excusedUntil.merge(node, until, Math::max);
+    }
+
+    /// Records a manual `pg_promote` in this server incarnation. Once it is writable, the guard must stop it within
+    /// its margin.
+    public void promotedManually(NodeId node, int incarnation) {
+        manualPromotions.put(node, incarnation);
+        losses.tampered();
+    }
+
+    /// Records that a standby's data directory was replaced with an old backup.
+    public void backupRestored() {
+        losses.tampered();
+    }
+
+    /// Runs after every event.
+    public void check() {
+        SimulatedHost writer = null;
+        for (SimulatedHost host : hosts) {
+            if (!host.server().isWritable() || isExcused(host.node())) {
+                continue;
+            }
+            if (writer != null) {
+                throw new Violation("S1: " + writer.node() + " and " + host.node() + " accept writes at once");
+            }
+            writer = host;
+        }
+    }
+
+    private boolean isExcused(NodeId node) {
+        return !excusedUntil.isEmpty() && excusedUntil.getOrDefault(node, 0L) > scheduler.now();
+    }
+
+    public void trace(String source, String detail) {
+        if (tracing) {
+            traceLines.add(String.format("%10.4f %s %s", scheduler.now() / 1e9, source, detail));
+            if (traceLines.size() > MAX_TRACE_LINES) {
+                traceLines.remove();
+            }
+        }
+    }
+
+    /// Sets a hook that runs after an agent has chosen a step and before it executes the step.
+    public void stepHook(BiConsumer<NodeId, Object> detail) {
+        stepHook = detail;
+    }
+
+    @Override
+    public void step(NodeId node, Object detail) {
+        if (tracing) {
+            trace("agent " + node, detail.toString());
+        }
+        stepHook.accept(node, detail);
+    }
+
+    @Override
+    public void promoting(NodeId node, Term term, long basedOn) {
+        promotions++;
+        promoteCalls.put(node, new PromoteCall(term, hostOf(node).server().program().incarnation(), causeOf(node, term)));
+        NodeId other = promotedUnder.putIfAbsent(term, node);
+        if (other != null && !other.equals(node)) {
+            throw new Violation("two nodes are promoted under term " + term + ": " + other + " and " + node);
+        }
+        NodeState standing = hostOf(node).disk().standing;
+        if (!standing.mayPromote(term)) {
+            throw new Violation("S2: " + node + " calls pg_promote under term " + term + ", having promised "
+                    + standing.promised() + " and fenced " + standing.fenced());
+        }
+        trace("agent " + node, "calls pg_promote under term " + term);
+    }
+
+    /// Classifies a promotion by the current view. One that the view does not describe is exempt from the lag
+    /// limit.
+    private LostCommits.Cause causeOf(NodeId node, Term term) {
+        ClusterView now = view.get();
+        if (!now.term().equals(term) || !now.isPrimary(node) || !(now.phase() instanceof Phase.Promoting promoting)) {
+            return LostCommits.Cause.REQUESTED;
+        }
+        if (promoting.cause() == Reason.LOSS_ACCEPTED) {
+            return LostCommits.Cause.LOSS_ACCEPTED;
+        }
+        return BY_OPERATOR.contains(promoting.cause()) ? LostCommits.Cause.REQUESTED : LostCommits.Cause.AUTOMATIC;
+    }
+
+    @Override
+    public void positionReported(NodeId node, long position) {
+        losses.reported(node, position);
+    }
+
+    @Override
+    public void rescued(NodeId node, Term term, Wal tail) {
+        rescue.put(node, new Tail(term, tail, hostOf(node).server().program().incarnation()));
+    }
+
+    @Override
+    public void writable(NodeId node, boolean promoted) {
+        SimulatedPostgres server = hostOf(node).server();
+        Tail saved = rescue.remove(node);
+        boolean byHandNow = Integer.valueOf(server.program().incarnation()).equals(manualPromotions.get(node));
+        PromoteCall call = promoteCalls.remove(node);
+        // a host that was suspended during the next election may complete an outdated promotion, which no node
+        // follows
+        if (promoted
+                && call != null
+                && call.incarnation() == server.program().incarnation()
+                && !view.get().term().isAbove(call.term())) {
+            boolean withTail = saved != null
+                    && saved.incarnation() == server.program().incarnation()
+                    && saved.term().equals(call.term())
+                    && call.cause() == LostCommits.Cause.AUTOMATIC;
+            losses.promoted(node, server.files().wal, withTail ? LostCommits.Cause.AUTOMATIC_WITH_TAIL : call.cause());
+        }
+        if (byHandNow) {
+            excuse(node, scheduler.now() + guardMargin);
+        }
+        if (promoted
+                && saved != null
+                && saved.incarnation() == server.program().incarnation()
+                && !server.files().wal.contains(saved.log())) {
+            throw new Violation("F5a: " + node + " fetched the old primary's tail up to "
+                    + saved.log().end()
+                    + " and was promoted without it, at " + server.files().wal.end());
+        }
+        trace("server " + node, promoted ? "is promoted, timeline " + server.files().timeline : "STARTS WRITABLE");
+    }
+
+    @Override
+    public void committed(NodeId node, Wal record, boolean confirmed) {
+        commits++;
+        confirmations += confirmed ? 1 : 0;
+        losses.committed(node, record, confirmed);
+    }
+
+    @Override
+    public void connectionLost(NodeId node) {
+        trace("server " + node, "is down");
+        hosts.stream()
+                .filter(host -> host.node().equals(node))
+                .forEach(host -> host.agent().onWatchConnectionLost());
+    }
+
+    private SimulatedHost hostOf(NodeId node) {
+        return hosts.stream()
+                .filter(host -> host.node().equals(node))
+                .findFirst()
+                .orElseThrow();
+    }
+}

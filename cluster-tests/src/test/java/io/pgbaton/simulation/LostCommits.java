@@ -1,0 +1,97 @@
+package io.pgbaton.simulation;
+
+import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.simulation.postgres.Wal;
+import org.jspecify.annotations.Nullable;
+
+/// Checks which acknowledged commits a promotion loses. None may be lost if the old primary's WAL tail was fetched.
+/// An automatic promotion may lose at most the lag limit, measured from the position reported to Kafka. No commit
+/// that standbys confirmed may be lost unless an operator accepted the loss (rule S3).
+final class LostCommits {
+
+    private final long maximumLag;
+    private @Nullable NodeId primary;
+    private @Nullable Wal acknowledged;
+    private @Nullable Wal confirmed;
+    private boolean tampered;
+    private long reported;
+    private long commits;
+    private long lossy;
+
+    LostCommits(long maximumLag) {
+        this.maximumLag = maximumLag;
+    }
+
+    /// Why a node became the primary.
+    enum Cause {
+        AUTOMATIC,
+        AUTOMATIC_WITH_TAIL,
+        REQUESTED,
+        LOSS_ACCEPTED
+    }
+
+    long commits() {
+        return commits;
+    }
+
+    /// Returns the number of promotions that lost at least one commit.
+    long lossy() {
+        return lossy;
+    }
+
+    void committed(NodeId node, Wal record, boolean byStandbys) {
+        if (node.equals(primary)) {
+            acknowledged = record;
+        }
+        if (byStandbys) {
+            confirmed = record;
+        }
+    }
+
+    /// Records that a standby was promoted manually or restored from a backup, so its confirmations and WAL
+    /// position prove nothing.
+    void tampered() {
+        tampered = true;
+    }
+
+    /// A heartbeat with this position has been stored.
+    void reported(NodeId node, long position) {
+        if (node.equals(primary)) {
+            reported = Math.max(reported, position);
+        }
+    }
+
+    void promoted(NodeId node, Wal log, Cause cause) {
+        Wal safe = confirmed;
+        if (safe != null && !log.contains(safe)) {
+            if (cause != Cause.LOSS_ACCEPTED && !tampered) {
+                throw new Violation("S3: n" + node + " became primary without the commit at " + safe.end()
+                        + ", which standbys had confirmed: its WAL diverges at "
+                        + log.fork(safe).end());
+            }
+            confirmed = null;
+        }
+        Wal last = acknowledged;
+        if (last != null && !log.contains(last)) {
+            count(node, log.fork(last), last, cause);
+        }
+        primary = node;
+        acknowledged = log;
+        reported = 0;
+    }
+
+    private void count(NodeId node, Wal kept, Wal last, Cause cause) {
+        if (cause == Cause.AUTOMATIC_WITH_TAIL && !tampered) {
+            throw new Violation("F5a: n" + node + " fetched the old primary's tail and lacks acknowledged commits from "
+                    + kept.end() + " to " + last.end());
+        }
+        if (cause == Cause.AUTOMATIC && reported - kept.end() > maximumLag) {
+            throw new Violation("F6: n" + node + " was promoted automatically and lacks " + (reported - kept.end())
+                    + " bytes of the WAL that the old primary had reported; the limit is " + maximumLag);
+        }
+        lossy++;
+        for (Wal at = last; at != null && at != kept; at = at.previous()) {
+            commits++;
+        }
+    }
+}

@@ -1,6 +1,0 @@
-/// Simulates the Kafka features that the protocol depends on: ordered partitions, transactions that block readers,
-/// and producer fencing.
-@NullMarked
-package io.pgbaton.simulation.bus;
-
-import org.jspecify.annotations.NullMarked;

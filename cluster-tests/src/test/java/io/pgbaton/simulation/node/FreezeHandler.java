@@ -1,0 +1,152 @@
+package io.pgbaton.simulation.node;
+
+import io.pgbaton.agent.lease.FreezeReply;
+import io.pgbaton.agent.lease.Grants;
+import io.pgbaton.agent.decide.Move;
+import io.pgbaton.contracts.decision.Decision;
+import io.pgbaton.contracts.id.ClusterId;
+import io.pgbaton.contracts.id.Lsn;
+import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.contracts.id.Timeline;
+import io.pgbaton.contracts.report.FreezeAnswer;
+import io.pgbaton.contracts.report.ServerState;
+import io.pgbaton.simulation.faults.Mutation;
+import io.pgbaton.simulation.postgres.DataFiles;
+import io.pgbaton.simulation.postgres.SimulatedPostgres;
+import io.pgbaton.simulation.runtime.Program;
+import org.jspecify.annotations.Nullable;
+
+/// Responds to an election as [FreezeReply] decides (rules F3, F4).
+final class FreezeHandler {
+
+    private static final long MILLION = 1_000_000L;
+    private static final long RETRY_NANOS = 200 * MILLION;
+
+    private final AgentEnvironment env;
+    private final SimulatedAgent agent;
+    private final MoveExecutor executor;
+    private final Program program;
+    private final SimulatedPostgres server;
+    private long answered;
+    private int session = -1;
+
+    FreezeHandler(AgentEnvironment env, SimulatedAgent agent, MoveExecutor executor, Program program) {
+        this.env = env;
+        this.agent = agent;
+        this.executor = executor;
+        this.program = program;
+        this.server = env.host().server();
+    }
+
+    long answered() {
+        return answered;
+    }
+
+    /// Opens a connection in advance. It is valid only for the current server incarnation.
+    void keepSession() {
+        if (server.isUp() && server.program().isRunning()) {
+            session = server.program().incarnation();
+        }
+    }
+
+    /// Returns the server incarnation that the open connection belongs to.
+    int session() {
+        if (env.world().mutations().has(Mutation.ANY_CONNECTION)
+                || session != server.program().incarnation()) {
+            keepSession();
+        }
+        return session;
+    }
+
+    void freeze(Move.Freeze move) {
+        boolean seenUp = agent.observed().state() == ServerState.RUNNING;
+        if (seenUp && (!server.isUp() || !server.program().isRunning())) {
+            executor.finish(100 * MILLION);
+            return;
+        }
+        Decision.Freeze election = move.election();
+        Grants grants = env.world().mutations().has(Mutation.IGNORE_GRANT)
+                ? Grants.NONE
+                : agent.lease().grants();
+        FreezeReply reply = FreezeReply.to(
+                election,
+                agent.standing(),
+                new FreezeReply.LeaseContext(grants, agent.lease().clock()),
+                receivedMillisAgo(),
+                agent.lease().now());
+        env.world().observer().step(env.self().node(), reply);
+        switch (reply) {
+            case FreezeReply.Ignore _ -> {
+                answered = move.asked();
+                executor.done();
+            }
+            case FreezeReply.Alive(long heard) -> {
+                agent.answer(FreezeAnswer.alive(
+                        env.self().cluster(), env.self().node(), election.term(), heard));
+                executor.finish(RETRY_NANOS);
+            }
+            case FreezeReply.Promise _ -> {
+                agent.lease().promising(true);
+                agent.change(standing -> standing.promise(election.term()), () -> {
+                    agent.lease().abandonUnstartedLease();
+                    agent.lease().promising(false);
+                    if (seenUp) {
+                        endReceiver(move);
+                    } else {
+                        agent.beat();
+                        executor.done();
+                    }
+                });
+            }
+        }
+    }
+
+    private @Nullable Long receivedMillisAgo() {
+        NodeId from = server.receiver().from();
+        boolean fromPrimary = from != null && agent.log().view().isPrimary(from);
+        long nanos = server.receiver().nanosSinceLastMessage();
+        boolean valid =
+                fromPrimary && nanos >= 0 && !env.world().mutations().has(Mutation.IGNORE_GRANT);
+        return valid ? Long.valueOf(nanos / MILLION) : null;
+    }
+
+    private void endReceiver(Move.Freeze move) {
+        if (server.isUp()) {
+            server.follow(null);
+        }
+        program.after(env.world().chance().millis(1, 30), () -> answer(move));
+    }
+
+    private void answer(Move.Freeze move) {
+        if (!server.isUp() || !server.program().isRunning()) {
+            executor.failed();
+            return;
+        }
+        agent.answer(promised(move.election()));
+        answered = move.asked();
+        agent.beat();
+        executor.done();
+    }
+
+    private FreezeAnswer promised(Decision.Freeze election) {
+        ClusterId cluster = env.self().cluster();
+        NodeId node = env.self().node();
+        String refusal = env.host().disk().refusal;
+        return refusal == null
+                ? FreezeAnswer.promised(cluster, node, election.term(), position())
+                : FreezeAnswer.refused(cluster, node, election.term(), position(), refusal);
+    }
+
+    /// Reports a blocked replay, which ranks the node last among those with equal WAL.
+    private FreezeAnswer.Position position() {
+        FreezeAnswer.Position end = position(server.files());
+        return server.isReplayBlocked()
+                ? new FreezeAnswer.Position(end.timeline(), end.flushed(), new Lsn(0), "a query conflicts with recovery")
+                : end;
+    }
+
+    static FreezeAnswer.Position position(DataFiles files) {
+        Lsn end = new Lsn(files.wal.end());
+        return new FreezeAnswer.Position(new Timeline(files.timeline), end, end);
+    }
+}

@@ -1,0 +1,300 @@
+package io.pgbaton.simulation.node;
+
+import io.pgbaton.agent.lease.NodeState;
+import io.pgbaton.agent.decide.Move;
+import io.pgbaton.agent.decide.MoveSituation;
+import io.pgbaton.agent.decide.Reconciler;
+import io.pgbaton.contracts.decision.ClusterView;
+import io.pgbaton.contracts.id.Term;
+import io.pgbaton.simulation.faults.Mutation;
+import io.pgbaton.simulation.postgres.SimulatedPostgres;
+import io.pgbaton.simulation.runtime.Program;
+
+/// The single thread that changes the server's state. It evaluates the situation, executes the next move, and
+/// repeats. The agent can be suspended or killed between any two steps of a move.
+final class MoveExecutor {
+
+    private static final long MILLION = 1_000_000L;
+    private static final long CHECK_INTERVAL = 250 * MILLION;
+    private static final long RETRY_DELAY = 500 * MILLION;
+
+    private final AgentEnvironment env;
+    private final SimulatedAgent agent;
+    private final Program program;
+    private final SimulatedPostgres server;
+    private final FreezeHandler freezeHandler;
+    private final SimulatedPromoter promoter;
+    private final SimulatedRejoiner rejoiner;
+    private final SynchronousSetUpdater commits;
+    private final SimulatedLineage lineage;
+    private boolean busy = true;
+    private boolean wakeRequested;
+    private boolean resumed;
+    private boolean lapsing;
+    private int rounds;
+    private long fencedAt = Long.MIN_VALUE;
+    private Term early = Term.NONE;
+
+    MoveExecutor(AgentEnvironment env, SimulatedAgent agent, Program program) {
+        this.env = env;
+        this.agent = agent;
+        this.program = program;
+        this.server = env.host().server();
+        this.freezeHandler = new FreezeHandler(env, agent, this, program);
+        this.lineage = new SimulatedLineage(env, agent);
+        this.promoter = new SimulatedPromoter(env, agent, this, program);
+        this.rejoiner = new SimulatedRejoiner(env, agent, this, program);
+        this.commits = new SynchronousSetUpdater(server, env.world().mutations());
+    }
+
+    /// Rule L7, at startup: resumes a valid lease, or fences an expired one and stops its server.
+    void resumeLease(Runnable done) {
+        Term expired = agent.lease().resume(agent.standing());
+        if (expired.isAbove(Term.NONE)) {
+            end(expired, () -> {
+                resumed = true;
+                done.run();
+            });
+        } else {
+            resumed = true;
+            done.run();
+        }
+    }
+
+    boolean isRebuilding() {
+        return rejoiner.isRebuilding();
+    }
+
+    boolean hasResumed() {
+        return resumed;
+    }
+
+    void start() {
+        busy = false;
+        round();
+    }
+
+    void wake() {
+        if (busy) {
+            wakeRequested = true;
+        } else {
+            busy = true;
+            program.then(this::round);
+        }
+    }
+
+    /// Finishes the move and evaluates the situation again immediately.
+    void done() {
+        finish(0);
+    }
+
+    void failed() {
+        finish(RETRY_DELAY);
+    }
+
+    void finish(long nanos) {
+        busy = false;
+        agent.observe();
+        if (wakeRequested || nanos == 0) {
+            wake();
+        } else {
+            waitFor(nanos);
+        }
+    }
+
+    private void waitFor(long nanos) {
+        int number = ++rounds;
+        program.after(nanos, () -> {
+            if (number == rounds && !busy) {
+                wake();
+            }
+        });
+    }
+
+    private void round() {
+        rounds++;
+        agent.applyGuardFence();
+        busy = true;
+        wakeRequested = false;
+        if (agent.isCaughtUp() && !server.files().halfRebuilt && server.hasPostmaster()) {
+            server.files().signal = !env.world().mutations().has(Mutation.NO_SIGNAL_AT_REST) || server.inRecovery();
+        }
+        Move move = Reconciler.next(situation());
+        if (move instanceof Move.Stay || move instanceof Move.Refuse) {
+            freezeHandler.keepSession();
+            lineage.update();
+            if (agent.observed().streams()) {
+                rejoiner.onStreaming();
+            }
+            busy = false;
+            if (wakeRequested) {
+                wake();
+            } else {
+                waitFor(CHECK_INTERVAL);
+            }
+            return;
+        }
+        if (move instanceof Move.Fence || move instanceof Move.Start || move instanceof Move.Rejoin) {
+            lineage.recordWritable();
+        }
+        env.world().observer().step(env.self().node(), move);
+        // the agent may be suspended between choosing and executing
+        program.then(() -> execute(move));
+    }
+
+    /// Returns the server incarnation of the connection that was opened in advance.
+    int session() {
+        return freezeHandler.session();
+    }
+
+    /// Returns the connection to use for a promotion.
+    int sessionFor(int kept) {
+        return env.world().mutations().has(Mutation.ANY_CONNECTION) ? freezeHandler.session() : kept;
+    }
+
+    private MoveSituation situation() {
+        ObservedServer seen = agent.observed();
+        long since =
+                fencedAt == Long.MIN_VALUE ? Long.MAX_VALUE : (program.clock().nanos() - fencedAt) / MILLION;
+        return new MoveSituation(
+                agent.log(),
+                agent.standing(),
+                new MoveSituation.Lease(
+                        agent.lease().clock(),
+                        agent.lease().now(),
+                        agent.lease().grants().isActive(agent.lease().now())),
+                new MoveSituation.Server(
+                        seen.state(),
+                        seen.role(),
+                        server.files().system,
+                        new MoveSituation.Upstream(seen.upstream(), seen.streams(), seen.detachedMillis())),
+                new MoveSituation.AgentHistory(
+                        agent.isCaughtUp(),
+                        server.files().halfRebuilt,
+                        freezeHandler.answered(),
+                        true,
+                        since,
+                        null,
+                        agent.installation()));
+    }
+
+    private void execute(Move move) {
+        switch (move) {
+            case Move.Stay _, Move.Refuse _ -> done();
+            case Move.Fence fence -> fence(fence);
+            case Move.Start start -> rejoiner.start(start.source(), this::done, this::failed);
+            case Move.Stop _ -> {
+                server.stopCleanly();
+                agent.change(standing -> standing.withStopped(true), this::reportAndFinish);
+            }
+            // irrelevant to the rules, because the server stays up
+            case Move.Serve serve -> {
+                agent.served(serve.order());
+                done();
+            }
+            case Move.Resume _ -> agent.change(standing -> standing.withStopped(false), this::reportAndFinish);
+            case Move.Freeze freeze -> freezeHandler.freeze(freeze);
+            case Move.Promote promote -> promoter.promote(promote.command());
+            case Move.Adopt adopt -> adopt(adopt);
+            case Move.Follow follow -> rejoiner.follow(follow.upstream());
+            case Move.Rejoin rejoin -> rejoiner.rejoin(rejoin.upstream());
+            case Move.Clone clone -> rejoiner.copy(clone.upstream());
+        }
+    }
+
+    private void adopt(Move.Adopt adopt) {
+        ClusterView view = agent.log().view();
+        boolean leads = agent.log().isSelfPrimary() && view.term().equals(adopt.term());
+        if (leads) {
+            agent.lease().storeView(view);
+        } else {
+            // the setting has no effect on a standby
+            commits.prepare(view);
+        }
+        if (leads && agent.lease().clock().isValid(agent.lease().now())) {
+            agent.lease().lead(view);
+            agent.lease().refreshFile();
+        }
+        boolean reportsView = !leads || commits.isActive(view);
+        if (reportsView || adopt.term().isAbove(agent.standing().term())) {
+            agent.change(
+                    standing -> standing.adopt(adopt.term(), reportsView ? adopt.view() : standing.view()), this::reportAndFinish);
+        } else {
+            finish(CHECK_INTERVAL);
+        }
+    }
+
+    SynchronousSetUpdater commits() {
+        return commits;
+    }
+
+    SimulatedLineage lineage() {
+        return lineage;
+    }
+
+    private void reportAndFinish() {
+        agent.beat();
+        done();
+    }
+
+    private void fence(Move.Fence fence) {
+        if (env.world().mutations().has(Mutation.RELEASE_EARLY)) {
+            early = fence.term();
+            agent.beat();
+        }
+        switch (fence.how()) {
+            case CLEAN, FAST -> {
+                boolean stopped =
+                        server.program().isRunning() && env.world().chance().percent(90);
+                long duration = fence.how() == Move.ShutdownMode.CLEAN
+                        ? env.world().chance().millis(20, 1_200)
+                        : env.world()
+                                .chance()
+                                .millis(5, env.self().rules().fastShutdownTimeout());
+                program.after(duration, () -> {
+                    if (stopped) {
+                        server.stopCleanly();
+                    }
+                    end(fence.term(), this::reportAndFinish);
+                });
+            }
+            case AT_ONCE -> end(fence.term(), this::reportAndFinish);
+        }
+    }
+
+    /// Rule L3: runs on a separate thread, so that a move in progress cannot delay it.
+    void lapsed(Term term) {
+        if (!lapsing) {
+            env.world().observer().step(env.self().node(), new Move.Fence(term, Move.ShutdownMode.FAST, "lapsed"));
+            lapsing = true;
+            long duration = env.world().chance().millis(0, env.self().rules().fastShutdownTimeout());
+            program.after(
+                    duration,
+                    () -> end(term, () -> {
+                        lapsing = false;
+                        agent.beat();
+                        agent.wake();
+                    }));
+        }
+    }
+
+    /// Fences in this order: kill the processes, prevent a writable restart, persist the fence, and report it.
+    void end(Term term, Runnable done) {
+        program.then(() -> {
+            server.kill();
+            program.then(() -> {
+                server.files().signal = !env.world().mutations().has(Mutation.NO_SIGNAL_AT_REST);
+                agent.change(standing -> standing.fence(term), () -> {
+                    fencedAt = program.clock().nanos();
+                    agent.lease().ended();
+                    agent.observe();
+                    done.run();
+                });
+            });
+        });
+    }
+
+    Term releasedEarly(NodeState standing) {
+        return Term.highest(standing.fenced(), early);
+    }
+}

@@ -1,0 +1,70 @@
+package io.pgbaton.simulation.node;
+
+import io.pgbaton.contracts.id.Lsn;
+import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.contracts.id.Timeline;
+import io.pgbaton.contracts.report.Heartbeat;
+import io.pgbaton.contracts.report.Role;
+import io.pgbaton.contracts.report.ServerState;
+import io.pgbaton.simulation.postgres.DataFiles;
+import io.pgbaton.simulation.postgres.SimulatedPostgres;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// The agent's latest observation of its server.
+record ObservedServer(ServerState state, Role role, @Nullable NodeId upstream, boolean streams, long detachedMillis, long lsn) {
+
+    private static final long MILLION = 1_000_000;
+    /// A simulated primary lists every name. Each standby reports for itself whether it streams.
+    private static final List<String> ALL_STANDBYS =
+            List.of("n1:streaming", "n2:streaming", "n3:streaming", "n4:streaming", "n5:streaming");
+
+    static ObservedServer of(SimulatedPostgres server, boolean hung, boolean rebuilding) {
+        DataFiles files = server.files();
+        if (rebuilding) {
+            return new ObservedServer(ServerState.REBUILDING, files.role, null, false, 0, 0);
+        }
+        if (!server.hasPostmaster()) {
+            boolean clean = files.clean && !server.hasProcesses();
+            return new ObservedServer(clean ? ServerState.STOPPED : ServerState.CRASHED, files.role, null, false, 0, 0);
+        }
+        if (hung) {
+            return new ObservedServer(ServerState.HUNG, files.role, null, false, 0, 0);
+        }
+        if (server.isStarting()) {
+            return new ObservedServer(ServerState.STARTING, files.role, null, false, 0, 0);
+        }
+        return new ObservedServer(
+                ServerState.RUNNING,
+                server.role(),
+                server.inRecovery() ? files.upstream : null,
+                server.receiver().streams(),
+                server.receiver().detachedNanos() / MILLION,
+                files.wal.end());
+    }
+
+    boolean runsAs(Role expected) {
+        return state == ServerState.RUNNING && role == expected;
+    }
+
+    boolean differsFrom(ObservedServer other) {
+        return state != other.state || role != other.role || streams != other.streams;
+    }
+
+    /// `last` is the last WAL position that this run of the agent read from the server.
+    Heartbeat.Server toHeartbeat(DataFiles files, Heartbeat.@Nullable Wal last) {
+        if (state != ServerState.RUNNING) {
+            return new Heartbeat.Server(state, null, files.system, last, null);
+        }
+        Lsn at = new Lsn(lsn);
+        Timeline timeline = new Timeline(files.timeline);
+        boolean primary = role == Role.PRIMARY;
+        Heartbeat.Wal wal = primary
+                ? new Heartbeat.Wal(timeline, at, at, null, null)
+                : new Heartbeat.Wal(timeline, null, at, at, at);
+        Heartbeat.Replication replication = primary
+                ? new Heartbeat.Replication(null, null, null, null, ALL_STANDBYS)
+                : new Heartbeat.Replication(upstream, streams ? "streaming" : null, 0L, 0L, List.of());
+        return new Heartbeat.Server(state, role, files.system, wal, replication);
+    }
+}

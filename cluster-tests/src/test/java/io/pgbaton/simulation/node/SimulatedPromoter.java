@@ -1,0 +1,189 @@
+package io.pgbaton.simulation.node;
+
+import io.pgbaton.agent.decide.PromotionStep;
+import io.pgbaton.contracts.decision.Decision;
+import io.pgbaton.simulation.postgres.SimulatedPostgres;
+import io.pgbaton.simulation.postgres.Wal;
+import io.pgbaton.simulation.runtime.Program;
+
+/// Executes one promotion, step by step, as [PromotionStep] decides. The agent can be suspended between any two
+/// steps.
+final class SimulatedPromoter {
+
+    private static final long MILLION = 1_000_000L;
+    private static final long POLL_INTERVAL = 10 * MILLION;
+    private static final long CLAIM_TIMEOUT = 6_000 * MILLION;
+    private static final long PROMOTE_TIMEOUT = 8_000 * MILLION;
+
+    private final AgentEnvironment env;
+    private final SimulatedAgent agent;
+    private final MoveExecutor executor;
+    private final Program program;
+    private final SimulatedPostgres server;
+
+    SimulatedPromoter(AgentEnvironment env, SimulatedAgent agent, MoveExecutor executor, Program program) {
+        this.env = env;
+        this.agent = agent;
+        this.executor = executor;
+        this.program = program;
+        this.server = env.host().server();
+    }
+
+    void promote(Decision.Promote command) {
+        // rule L6: the connection is opened before the first step
+        if (!server.isUp() || !server.program().isRunning()) {
+            executor.failed();
+            return;
+        }
+        new Attempt(command, executor.session(), program.clock().nanos() + CLAIM_TIMEOUT).step();
+    }
+
+    private final class Attempt {
+        private final Decision.Promote command;
+        private final int session;
+        private long deadline;
+        private boolean fetched;
+        private PromotionStep.Progress progress = PromotionStep.Progress.NONE;
+
+        Attempt(Decision.Promote command, int session, long deadline) {
+            this.command = command;
+            this.session = session;
+            this.deadline = deadline;
+        }
+
+        void step() {
+            boolean connected = server.isUp() && server.program().incarnation() == session;
+            boolean writable = connected && server.program().isRunning() && !server.inRecovery();
+            if (!connected && !progress.called()) {
+                executor.failed();
+                return;
+            }
+            progress = progress.withObservation(writable, !connected || program.clock().nanos() > deadline);
+            PromotionStep next = PromotionStep.next(command, snapshot(), progress);
+            // the agent may also be suspended between choosing and executing
+            if (!(next instanceof PromotionStep.Await)) {
+                env.world().observer().step(env.self().node(), next);
+            }
+            program.then(() -> execute(next));
+        }
+
+        private PromotionStep.Snapshot snapshot() {
+            return new PromotionStep.Snapshot(
+                    agent.log(),
+                    agent.standing(),
+                    agent.lease().clock(),
+                    agent.lease().now());
+        }
+
+        private void execute(PromotionStep step) {
+            switch (step) {
+                case PromotionStep.Refuse _, PromotionStep.Fail _ -> executor.failed();
+                case PromotionStep.Yield _ -> {
+                    agent.lease().abandonUnstartedLease();
+                    executor.done();
+                }
+                case PromotionStep.FetchTail(Decision.Tail tail) -> fetch(tail);
+                case PromotionStep.Accept _ -> accept();
+                // a separate thread sends the claim when it is due
+                case PromotionStep.Claim _, PromotionStep.Await _ -> program.after(POLL_INTERVAL, this::step);
+                case PromotionStep.Arm _ -> arm();
+                case PromotionStep.Call _ -> call();
+                case PromotionStep.Done _ -> done();
+                case PromotionStep.Abandon _ ->
+                    executor.end(command.term(), () -> {
+                        agent.beat();
+                        executor.failed();
+                    });
+            }
+        }
+
+        /// Rule F5: the first commit already waits for the view's synchronous set.
+        private void accept() {
+            if (!progress.writable()) {
+                executor.commits().prepare(agent.log().view());
+            }
+            if (progress.writable() || executor.commits().isPrepared(agent.log().view())) {
+                agent.change(standing -> standing.promise(command.term()), this::lead);
+            } else {
+                program.after(POLL_INTERVAL, this::step);
+            }
+        }
+
+        private void lead() {
+            agent.lease().lead(agent.log().view());
+            step();
+        }
+
+        private void arm() {
+            boolean alreadyWritable = progress.writable();
+            if (!alreadyWritable) {
+                executor.lineage().recordAttempt(command.term());
+            }
+            // rule F10: commits may still wait for the set of the older view
+            agent.change(
+                    standing -> standing.adopt(command.term(), alreadyWritable ? standing.view() : command.basedOn()),
+                    () -> agent.lease().writeFile(this::armed));
+        }
+
+        private void armed() {
+            progress = progress.armedFor(command.term());
+            step();
+        }
+
+        private void call() {
+            env.world().observer().promoting(env.self().node(), command.term(), command.basedOn());
+            program.then(() -> {
+                server.promote(executor.sessionFor(session));
+                progress = progress.withCall();
+                deadline = program.clock().nanos() + PROMOTE_TIMEOUT;
+                step();
+            });
+        }
+
+        private void done() {
+            server.files().signal = true;
+            agent.observe();
+            agent.beat();
+            executor.lineage().settle();
+            executor.done();
+        }
+
+        /// Rule F5a: the old primary's agent serves the WAL from disk, whether or not its server runs.
+        private void fetch(Decision.Tail tail) {
+            program.after(tail.timeoutMillis() * MILLION, () -> finishFetch(false));
+            String peerAddress = env.world().peers().address(tail.from());
+            env.world().network().stream(env.host().address(), peerAddress, () -> {
+                SimulatedAgent old = env.world().peers().agent(tail.from());
+                SimulatedPostgres lost = env.world().peers().server(tail.from());
+                if (old == null || lost == null || !old.program().isRunning() || lost.files().halfRebuilt) {
+                    return;
+                }
+                Wal log = lost.files().wal;
+                env.world().network().stream(peerAddress, env.host().address(), program.callback(() -> append(log)));
+            });
+        }
+
+        private void append(Wal log) {
+            if (fetched) {
+                return;
+            }
+            boolean complete = false;
+            Wal own = server.files().wal;
+            if (server.inRecovery() && log.contains(own) && log.timeline() == own.timeline()) {
+                server.files().wal = log;
+                env.world().observer().rescued(env.self().node(), command.term(), log);
+                complete = true;
+            }
+            finishFetch(complete);
+        }
+
+        /// Continues when the tail has arrived or the fetch has timed out.
+        private void finishFetch(boolean complete) {
+            if (!fetched) {
+                fetched = true;
+                progress = progress.withTail(complete);
+                step();
+            }
+        }
+    }
+}

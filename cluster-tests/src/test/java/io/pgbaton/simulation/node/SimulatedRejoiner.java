@@ -1,0 +1,268 @@
+package io.pgbaton.simulation.node;
+
+import io.pgbaton.agent.decide.Move;
+import io.pgbaton.agent.decide.TimelineHistory;
+import io.pgbaton.agent.decide.RepairPolicy;
+import io.pgbaton.agent.decide.Repair;
+import io.pgbaton.agent.decide.StandbyDiagnosis;
+import io.pgbaton.agent.decide.RepairAttempts;
+import io.pgbaton.contracts.decision.ClusterView;
+import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.contracts.id.Term;
+import io.pgbaton.contracts.report.FreezeAnswer;
+import io.pgbaton.simulation.faults.Mutation;
+import io.pgbaton.simulation.postgres.SimulatedPostgres;
+import io.pgbaton.simulation.runtime.Program;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// Makes the server a standby of another node: with a reload if its WAL is part of that node's history, otherwise
+/// with a rewind or a new base backup (rules F8, R2).
+final class SimulatedRejoiner {
+
+    private static final long MILLION = 1_000_000L;
+    private static final long POLL = 20 * MILLION;
+    private static final long START_TIMEOUT = 10_000 * MILLION;
+    private static final long ATTACH_TIMEOUT = 8_000 * MILLION;
+    private static final long QUERY_TIMEOUT = 2_000 * MILLION;
+
+    private final AgentEnvironment env;
+    private final SimulatedAgent agent;
+    private final MoveExecutor executor;
+    private final Program program;
+    private final SimulatedPostgres server;
+    private final SimulatedLineage lineage;
+    private boolean rebuilding;
+    private @Nullable Term clonedUnder;
+    private long clonedAt;
+
+    SimulatedRejoiner(AgentEnvironment env, SimulatedAgent agent, MoveExecutor executor, Program program) {
+        this.env = env;
+        this.agent = agent;
+        this.executor = executor;
+        this.program = program;
+        this.server = env.host().server();
+        this.lineage = executor.lineage();
+    }
+
+    /// The data directory is not inspected while it is being replaced.
+    boolean isRebuilding() {
+        return rebuilding;
+    }
+
+    void start(Move.Source source, Runnable done, Runnable failed) {
+        boolean inDoubt = source instanceof Move.From && lineage.isInDoubt();
+        startAs(inDoubt ? new Move.NoUpstream() : source, done, failed);
+    }
+
+    private void startAs(Move.Source source, Runnable done, Runnable failed) {
+        switch (source) {
+            case Move.AsConfigured _ -> {}
+            case Move.NoUpstream _ -> server.files().upstream = null;
+            case Move.From(NodeId upstream) -> server.files().upstream = upstream;
+        }
+        program.then(() -> {
+            if (!server.start()) {
+                failed.run();
+                return;
+            }
+            awaitUp(
+                    program.clock().nanos() + START_TIMEOUT,
+                    () -> {
+                        agent.observe();
+                        agent.beat();
+                        done.run();
+                    },
+                    failed);
+        });
+    }
+
+    private void awaitUp(long deadline, Runnable up, Runnable failed) {
+        if (server.isUp()) {
+            up.run();
+        } else if (!server.hasProcesses() || program.clock().nanos() > deadline) {
+            failed.run();
+        } else {
+            program.after(POLL, () -> awaitUp(deadline, up, failed));
+        }
+    }
+
+    void follow(NodeId upstream) {
+        reattach(upstream, agent.interruptions(), true);
+    }
+
+    void rejoin(NodeId upstream) {
+        long interruptions = agent.interruptions();
+        if (server.files().halfRebuilt) {
+            source(upstream, interruptions, source -> rebuild(upstream, source, interruptions));
+        } else if (server.isUp()) {
+            reattach(upstream, interruptions, false);
+        } else {
+            start(new Move.NoUpstream(), () -> reattach(upstream, interruptions, false), executor::failed);
+        }
+    }
+
+    void copy(NodeId upstream) {
+        long interruptions = agent.interruptions();
+        source(upstream, interruptions, source -> rebuild(upstream, source, interruptions));
+    }
+
+    private void reattach(NodeId upstream, long interruptions, boolean trusting) {
+        source(upstream, interruptions, source -> {
+            lineage.settle();
+            Optional<ClusterView.Opened> taken = lineage.conflictingTimeline(source.files(), trusting);
+            taken.ifPresent(own -> env.world().observer().step(env.self().node(), own));
+            StandbyDiagnosis finding = taken.<StandbyDiagnosis>map(
+                            own -> new StandbyDiagnosis.Lost("taken", "timeline taken"))
+                    .orElseGet(() -> diagnose(upstream, source));
+            applyRemedy(finding, new Target(upstream, source, interruptions));
+        });
+    }
+
+    private record Target(NodeId upstream, SimulatedPostgres source, long interruptions) {}
+
+    private StandbyDiagnosis diagnose(NodeId upstream, SimulatedPostgres source) {
+        FreezeAnswer.Position own = FreezeHandler.position(server.files());
+        Optional<TimelineHistory.Divergence> divergence =
+                SimulatedLineage.history(source.files()).divergence(own.timeline(), own.furthest());
+        if (divergence.isPresent()) {
+            return new StandbyDiagnosis.Diverged(divergence.get(), own.timeline());
+        }
+        SimulatedPostgres sender = env.world().peers().server(upstream);
+        return sender == null || sender.serves(server.files().wal)
+                ? new StandbyDiagnosis.Compatible()
+                : new StandbyDiagnosis.Lost("WAL recycled", "WAL recycled");
+    }
+
+    private void applyRemedy(StandbyDiagnosis finding, Target target) {
+        boolean recently = agent.log().view().term().equals(clonedUnder);
+        long since = recently ? (program.clock().nanos() - clonedAt) / MILLION : Long.MAX_VALUE;
+        switch (RepairPolicy.next(finding, env.host().disk().tried, new RepairPolicy.Options(true, "data", since))) {
+            case Repair.Follow _ -> attach(target.upstream(), target.interruptions());
+            case Repair.FollowPrimaryFirst(NodeId primary, String _) -> attach(primary, target.interruptions());
+            case Repair.Rewind _ -> {
+                if (!env.world().mutations().has(Mutation.REWIND_BELIEVED)) {
+                    env.host().disk().tried = env.host().disk().tried.withRewind(finding);
+                }
+                stopped(() -> rewind(target));
+            }
+            case Repair.Reclone _ -> stopped(() -> rebuild(target.upstream(), target.source(), target.interruptions()));
+            case Repair.Wait _, Repair.NeedsOperator _ -> executor.failed();
+        }
+    }
+
+    /// A rewind that found nothing to do has changed nothing, so the result is checked.
+    private void rewind(Target target) {
+        if (!env.host().disk().noOpRewind) {
+            rebuild(target.upstream(), target.source(), target.interruptions());
+        } else if (env.world().mutations().has(Mutation.REWIND_BELIEVED)) {
+            startAs(new Move.From(target.upstream()), () -> attach(target.upstream(), target.interruptions()), executor::failed);
+        } else {
+            applyRemedy(new StandbyDiagnosis.Lost("no rewind", "pg_rewind changed nothing"), target);
+        }
+    }
+
+    /// Clears the attempted remedies, because the server is streaming.
+    void onStreaming() {
+        env.host().disk().tried = RepairAttempts.NOTHING;
+    }
+
+    /// Queries the primary's timeline history. The wait is interrupted when an election opens.
+    private void source(NodeId upstream, long interruptions, Consumer<SimulatedPostgres> then) {
+        ClusterView view = agent.log().view();
+        NodeId primary = view.primary().orElse(upstream);
+        boolean[] answered = {false};
+        String peerAddress = env.world().peers().address(primary);
+        env.world().network().stream(env.host().address(), peerAddress, () -> {
+            SimulatedPostgres source = env.world().peers().server(primary);
+            if (source != null && source.isUp() && source.program().isRunning()) {
+                env.world().network().stream(peerAddress, env.host().address(), program.callback(() -> {
+                    if (!answered[0]) {
+                        answered[0] = true;
+                        then.accept(source);
+                    }
+                }));
+            }
+        });
+        awaitResponse(interruptions, program.clock().nanos() + QUERY_TIMEOUT, answered);
+    }
+
+    private void awaitResponse(long interruptions, long deadline, boolean[] answered) {
+        program.after(POLL, () -> {
+            if (answered[0]) {
+                return;
+            }
+            if (agent.interruptions() != interruptions) {
+                answered[0] = true;
+                executor.done();
+            } else if (program.clock().nanos() > deadline) {
+                answered[0] = true;
+                executor.failed();
+            } else {
+                awaitResponse(interruptions, deadline, answered);
+            }
+        });
+    }
+
+    private void stopped(Runnable then) {
+        server.stopCleanly();
+        program.after(env.world().chance().millis(20, 200), () -> {
+            if (server.hasProcesses()) {
+                executor.failed();
+            } else {
+                then.run();
+            }
+        });
+    }
+
+    /// Runs `pg_rewind`, or a base backup where a rewind would find nothing to do (rule R4). The data directory is
+    /// incomplete in the meantime.
+    private void rebuild(NodeId upstream, SimulatedPostgres source, long interruptions) {
+        if (server.hasProcesses()) {
+            executor.failed();
+            return;
+        }
+        server.files().halfRebuilt = true;
+        lineage.forget();
+        rebuilding = true;
+        program.after(env.world().chance().millis(100, 1500), () -> {
+            rebuilding = false;
+            if (!source.isUp() || !source.program().isRunning()) {
+                executor.failed();
+                return;
+            }
+            server.files().replaceWith(source.files());
+            env.host().disk().tried = env.host().disk().tried.withClone();
+            clonedUnder = agent.log().view().term();
+            clonedAt = program.clock().nanos();
+            startAs(new Move.From(upstream), () -> attach(upstream, interruptions), executor::failed);
+        });
+    }
+
+    private void attach(NodeId upstream, long interruptions) {
+        if (!server.isUp()) {
+            executor.failed();
+            return;
+        }
+        server.follow(upstream);
+        awaitAttached(interruptions, program.clock().nanos() + ATTACH_TIMEOUT);
+    }
+
+    private void awaitAttached(long interruptions, long deadline) {
+        if (agent.interruptions() != interruptions) {
+            executor.done();
+        } else if (agent.observe().streams()) {
+            onStreaming();
+            ClusterView view = agent.log().view();
+            agent.change(standing -> standing.adopt(view.term(), view.version()), () -> {
+                agent.beat();
+                executor.done();
+            });
+        } else if (program.clock().nanos() > deadline) {
+            executor.failed();
+        } else {
+            program.after(POLL, () -> awaitAttached(interruptions, deadline));
+        }
+    }
+}

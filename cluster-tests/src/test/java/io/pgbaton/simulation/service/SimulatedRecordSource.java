@@ -1,0 +1,189 @@
+package io.pgbaton.simulation.service;
+
+import io.pgbaton.contracts.ClusterEvent;
+import io.pgbaton.contracts.decision.Decision;
+import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.contracts.report.Heartbeat;
+import io.pgbaton.contracts.report.NodeDescribed;
+import io.pgbaton.contracts.report.Report;
+import io.pgbaton.contracts.request.Request;
+import io.pgbaton.failover.evidence.MonotonicTime;
+import io.pgbaton.failover.run.RecordSource;
+import io.pgbaton.failover.run.Inbound;
+import io.pgbaton.simulation.kafka.KafkaLink;
+import io.pgbaton.simulation.kafka.SimulatedKafka;
+import io.pgbaton.simulation.kafka.SimulatedTopic;
+import io.pgbaton.simulation.kafka.TopicReader;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// Reads for one owner of the partition in the order of rule O1: decisions, requests and events to their end, and
+/// then heartbeats from an end offset fetched after that.
+final class SimulatedRecordSource implements RecordSource {
+
+    private static final int PARTITION = 0;
+    private static final Duration LOOK_BACK = Duration.ofSeconds(20);
+    private static final long RETRY_NANOS = 200_000_000L;
+
+    private final KafkaLink link;
+    private final Runnable arrived;
+    private final TopicReader<Decision> decisions;
+    private final TopicReader<Request> requests;
+    private final TopicReader<ClusterEvent> events;
+    private final Deque<Delayed> delayed = new ArrayDeque<>();
+    private final LongSupplier lag;
+    private final Supplier<Instant> wallClock;
+    private final List<Inbound> injected = new ArrayList<>();
+    private final int decisionsEnd;
+    private @Nullable TopicReader<Report> heartbeats;
+    private int heartbeatsEnd = Integer.MAX_VALUE;
+    private boolean requested;
+    private final Start start;
+    private final Set<Decision> readEarlier;
+    private Optional<MonotonicTime> readSince = Optional.empty();
+
+    /// A fetched heartbeat that the service has not processed yet.
+    private record Delayed(long due, Report report) {}
+
+    /// `decisionsEnd` was fetched after the takeover. `overtaken` lets freeze responses bypass the topic. `sampled`
+    /// is the age of the sampled heartbeat offset, or zero without one. `skips` omits reading from that offset.
+    record Start(int decisionsEnd, boolean overtaken, Duration sampled, boolean skips) {}
+
+    /// Heartbeats are read `lag` nanoseconds late.
+    SimulatedRecordSource(KafkaLink link, Start start, LongSupplier lag, Supplier<Instant> wallClock, Runnable arrived) {
+        this.lag = lag;
+        this.start = start;
+        int sampledEnd = start.sampled().isPositive() ? link.kafka().decisions().offsetWithin(start.sampled()) : 0;
+        this.readEarlier =
+                new HashSet<>(link.kafka().decisions().from(0, Integer.MAX_VALUE).records());
+        readEarlier.removeAll(new HashSet<>(
+                link.kafka().decisions().from(sampledEnd, Integer.MAX_VALUE).records()));
+        this.wallClock = wallClock;
+        SimulatedKafka kafka = link.kafka();
+        this.link = link;
+        this.arrived = arrived;
+        this.decisionsEnd = start.decisionsEnd();
+        this.decisions = new TopicReader<>(link, kafka.decisions(), 0, arrived);
+        this.requests = new TopicReader<>(link, kafka.requests(), 0, arrived);
+        this.events = new TopicReader<>(link, kafka.events(), 0, arrived);
+        decisions.start();
+        requests.start();
+        events.start();
+        if (start.overtaken()) {
+            kafka.onAnswer(answer -> link.program().callback(() -> inject(answer)).run());
+        }
+    }
+
+    @Override
+    public List<Inbound> poll(Duration timeout) {
+        List<Inbound> inbound = new ArrayList<>(injected);
+        injected.clear();
+        decisions.poll().forEach(each -> inbound.add(new Inbound.DecisionIn(PARTITION, each, wallClock.get())));
+        requests.poll().forEach(each -> inbound.add(new Inbound.RequestIn(PARTITION, each)));
+        events.poll().forEach(each -> inbound.add(new Inbound.EventIn(each)));
+        if (heartbeats != null) {
+            long due = link.program().clock().nanos() + lag.getAsLong();
+            heartbeats.poll().forEach(each -> delayed.add(new Delayed(due, each)));
+            while (!delayed.isEmpty()
+                    && delayed.getFirst().due() <= link.program().clock().nanos()) {
+                inbound.add(new Inbound.ReportIn(PARTITION, delayed.removeFirst().report()));
+            }
+        } else if (decisions.position() >= decisionsEnd && !requested) {
+            requested = true;
+            requestHeartbeatsEnd();
+        }
+        return inbound;
+    }
+
+    private void requestHeartbeatsEnd() {
+        if (heartbeats != null) {
+            return;
+        }
+        link.request(() -> link.kafka().heartbeats().end(), this::readHeartbeatsFrom);
+        link.program().after(RETRY_NANOS, this::requestHeartbeatsEnd);
+    }
+
+    /// Starts reading at the end or at the sampled offset. From earlier records, only recent node descriptions and
+    /// WAL positions are used, not states.
+    private void readHeartbeatsFrom(int fetched) {
+        if (heartbeats == null) {
+            heartbeatsEnd = fetched;
+            int end = fetched;
+            if (start.sampled().isPositive()) {
+                // 1% less, to allow for this host's clock drift
+                readSince = Optional.of(new MonotonicTime(
+                        link.program().clock().nanos() - start.sampled().toNanos() * 99 / 100));
+                end = start.skips()
+                        ? fetched
+                        : Math.min(fetched, link.kafka().heartbeats().offsetWithin(start.sampled()));
+            }
+            TopicReader<Report> reader = new TopicReader<>(link, link.kafka().heartbeats(), end, arrived);
+            heartbeats = reader;
+            reader.start();
+            SimulatedTopic<Report> all = link.kafka().heartbeats();
+            Map<NodeId, Inbound> positions = new TreeMap<>();
+            link.kafka()
+                    .signatureFilter(all)
+                    .of(all.from(Math.min(all.offsetWithin(LOOK_BACK), end), end))
+                    .forEach(each -> {
+                        if (each instanceof NodeDescribed) {
+                            injected.add(new Inbound.ReportIn(PARTITION, each));
+                        } else if (each instanceof Heartbeat heartbeat
+                                && heartbeat.server().wal() != null) {
+                            positions.put(heartbeat.node(), new Inbound.PositionIn(PARTITION, heartbeat));
+                        }
+                    });
+            injected.addAll(positions.values());
+            arrived.run();
+        }
+    }
+
+    /// An instance that sampled offsets was standing by, and had read the older claims at that time.
+    MonotonicTime readAt(Inbound inbound, MonotonicTime now) {
+        boolean earlier = inbound instanceof Inbound.DecisionIn(int _, Decision.Claim claim, var _)
+                && readEarlier.contains(claim);
+        return earlier
+                ? now.plus(start.sampled().multipliedBy(99).dividedBy(100).negated())
+                : now;
+    }
+
+    /// Delivers a report that bypasses the topic, for a mutation.
+    void inject(Report report) {
+        injected.add(new Inbound.ReportIn(PARTITION, report));
+        arrived.run();
+    }
+
+    @Override
+    public boolean isCaughtUp() {
+        TopicReader<Report> reader = heartbeats;
+        return reader != null && reader.position() >= heartbeatsEnd;
+    }
+
+    @Override
+    public Optional<MonotonicTime> heartbeatsReadSince(int partition) {
+        return readSince;
+    }
+
+    @Override
+    public long decisionsReadTo(int partition) {
+        return decisions.position();
+    }
+
+    @Override
+    public OptionalLong decisionsEnd(int partition) {
+        return OptionalLong.of(link.kafka().decisions().end());
+    }
+}

@@ -1,4 +1,0 @@
-@NullMarked
-package io.pgbaton.credentials.record;
-
-import org.jspecify.annotations.NullMarked;

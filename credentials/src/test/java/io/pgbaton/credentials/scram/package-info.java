@@ -1,4 +1,0 @@
-@NullMarked
-package io.pgbaton.credentials.scram;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.pgbaton.credentials.signing;
+
+import org.jspecify.annotations.NullMarked;

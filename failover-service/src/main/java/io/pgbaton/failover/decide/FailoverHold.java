@@ -1,0 +1,127 @@
+package io.pgbaton.failover.decide;
+
+import io.pgbaton.contracts.EventKind;
+import io.pgbaton.contracts.Reason;
+import io.pgbaton.contracts.decision.ClusterPolicy;
+import io.pgbaton.contracts.decision.Explanation;
+import io.pgbaton.contracts.id.Term;
+import io.pgbaton.failover.decide.election.MemberReports;
+import io.pgbaton.failover.decide.state.DecisionBuilder;
+import io.pgbaton.failover.decide.state.EventDraft;
+import io.pgbaton.failover.decide.state.FailoverRules;
+import io.pgbaton.failover.decide.state.LeaseStatus;
+import io.pgbaton.failover.decide.state.Milestone;
+import io.pgbaton.failover.decide.state.Situation;
+import io.pgbaton.failover.evidence.NodeCondition;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// A condition that prevents an automatic failover from starting, with advice on how to lift it. It does not stop a
+/// failover in progress, which would leave the cluster worse off, and it does not block operator requests.
+public record FailoverHold(Reason reason, String details, String advice) {
+
+    public static Optional<FailoverHold> of(Situation situation) {
+        return paused(situation).or(() -> recentFailover(situation));
+    }
+
+    static boolean limitsFlapping(Situation situation) {
+        return recentFailover(situation).isPresent();
+    }
+
+    private static Optional<FailoverHold> paused(Situation situation) {
+        return situation
+                .view()
+                .policy()
+                .paused()
+                .map(
+                        pause -> new FailoverHold(
+                                Reason.PAUSED,
+                                "paused by " + pause.by() + ": " + pause.reason() + end(pause),
+                                "run `pgbaton service unpause` to resume automatic failover, or `pgbaton cluster accept-loss` to promote an available standby"));
+    }
+
+    private static String end(ClusterPolicy.Pause pause) {
+        return pause.until() == null ? "" : ", until " + pause.until();
+    }
+
+    /// Limits flapping: whatever made one primary fail may make the next one fail too.
+    private static Optional<FailoverHold> recentFailover(Situation situation) {
+        FailoverRules.Options options = situation.rules().options();
+        boolean gone = situation.lease() instanceof LeaseStatus.Lapsed;
+        if (gone && options.whenPrimaryGone()) {
+            return Optional.empty();
+        }
+        return situation
+                .view()
+                .policy()
+                .failedOver()
+                .filter(last -> !last.acknowledged())
+                .filter(last -> age(situation, last).compareTo(options.minimumInterval()) < 0)
+                .map(last -> new FailoverHold(
+                        Reason.FAILED_OVER_LATELY,
+                        "the last failover was " + age(situation, last).toSeconds()
+                                + " s ago, minimum-failover-interval is "
+                                + options.minimumInterval().toSeconds() + " s",
+                        "run `pgbaton cluster acknowledge` to acknowledge the last failover and allow this one"));
+    }
+
+    /// Uses the absolute value, so that a wall clock that was set back cannot extend the hold beyond the interval.
+    private static Duration age(Situation situation, ClusterPolicy.LastFailover last) {
+        return Duration.between(last.at(), situation.now().instant()).abs();
+    }
+
+    /// Emits one event per loss of the primary.
+    void emitOnce(Situation situation, DecisionBuilder draft) {
+        Milestone emitted = Milestone.of(Milestone.Kind.REFUSAL_REPORTED);
+        if (situation.isMarked(emitted)) {
+            return;
+        }
+        draft.mark(emitted);
+        draft.emit(EventDraft.of(
+                        EventKind.FAILOVER_REFUSED,
+                        "Primary " + situation.primaryName() + " is down, but no failover was started: " + reason.meaning()
+                                + " (" + details + ")")
+                .failed()
+                .about(situation.primary())
+                .withOccurrence(reason.name() + situation.now().instant())
+                .because(reason)
+                .with("advice", advice));
+        draft.explainNow(explanation(situation), reason.name() + situation.now().instant());
+    }
+
+    /// Reports that a primary whose loss was reported is writable again without an election. A heartbeat from its
+    /// agent is not enough.
+    static void emitPrimaryReturned(Situation situation, DecisionBuilder draft) {
+        Milestone emitted = Milestone.of(Milestone.Kind.REFUSAL_REPORTED);
+        if (!situation.isMarked(emitted) || !situation.of(situation.primary()).is(NodeCondition.WRITABLE)) {
+            return;
+        }
+        draft.clear(emitted);
+        draft.emit(EventDraft.of(
+                        EventKind.FAILOVER_ABORTED,
+                        situation.primaryName() + " recovered and stays primary under term "
+                                + situation.view().term())
+                .about(situation.primary())
+                .withOccurrence(situation.now().instant().toString())
+                .because(Reason.PRIMARY_CAME_BACK));
+    }
+
+    /// Explains a hold, for which there is no election to explain.
+    private Explanation explanation(Situation situation) {
+        boolean released = situation.lease() instanceof LeaseStatus.Released;
+        Term term = situation.view().term();
+        return new Explanation(
+                situation.now().instant(),
+                new Explanation.Decided(
+                        Explanation.Kind.REFUSED,
+                        released ? Reason.PRIMARY_RELEASED : Reason.PRIMARY_SILENT,
+                        reason,
+                        new Explanation.Change(term, situation.primary(), null, null),
+                        "No failover was started: " + details),
+                new MemberReports(situation, situation.nextTerm()).all(),
+                List.of(),
+                Map.of());
+    }
+}

@@ -1,0 +1,175 @@
+package io.pgbaton.failover.decide;
+
+import io.pgbaton.contracts.Reason;
+import io.pgbaton.contracts.decision.ClusterView;
+import io.pgbaton.contracts.decision.Phase;
+import io.pgbaton.contracts.id.Lsn;
+import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.contracts.id.Timeline;
+import io.pgbaton.contracts.report.Heartbeat;
+import io.pgbaton.contracts.report.Role;
+import io.pgbaton.failover.decide.candidate.CommitProof;
+import io.pgbaton.failover.decide.election.ElectionCommands;
+import io.pgbaton.failover.decide.membership.AgentReplacement;
+import io.pgbaton.failover.decide.membership.Membership;
+import io.pgbaton.failover.decide.request.RequestDispatcher;
+import io.pgbaton.failover.decide.state.DecisionBuilder;
+import io.pgbaton.failover.decide.state.LeaseStatus;
+import io.pgbaton.failover.decide.state.Situation;
+import io.pgbaton.failover.evidence.NodeCondition;
+import io.pgbaton.failover.evidence.LastHeartbeat;
+import io.pgbaton.failover.evidence.ReceivedAnswer;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/// Decides while the cluster is halted because no standby could be promoted without too much data loss. It opens a
+/// new election when the old primary or a missing standby returns.
+public final class WhileHalted {
+
+    /// How long a server must have been up before it is considered.
+    private static final Duration SETTLE_TIME = Duration.ofSeconds(1);
+
+    private final Situation situation;
+    private final Phase.Halted halted;
+    private final DecisionBuilder draft;
+
+    public WhileHalted(Situation situation, Phase.Halted halted, DecisionBuilder draft) {
+        this.situation = situation;
+        this.halted = halted;
+        this.draft = draft;
+    }
+
+    public void decide() {
+        LeaseStatus lease = situation.lease();
+        boolean released = lease instanceof LeaseStatus.Released;
+        boolean paused = situation.view().policy().paused().isPresent();
+        boolean quorum = halted.reason() == Reason.SYNCHRONOUS_QUORUM_MISSING;
+        boolean recoverable = quorum || halted.reason() == Reason.LAG_ABOVE_LIMIT || halted.reason() == Reason.LAG_UNKNOWN;
+        boolean electable = recoverable
+                && (isPrimaryBack(released)
+                        || AgentReplacement.isPrimaryReplaced(situation)
+                        || (quorum ? areCommitsProvable() : isEligibleStandbyUp()));
+        if (paused || !electable) {
+            SilenceProof.prove(situation, draft, lease);
+            RequestDispatcher.process(situation, draft);
+            Membership.replaceAgents(situation, draft);
+            return;
+        }
+        Reason cause = released ? Reason.PRIMARY_RELEASED : Reason.PRIMARY_SILENT;
+        ElectionCommands.open(
+                situation,
+                draft,
+                new Phase.Freezing(situation.nextTerm(), cause, released, null),
+                "A missing node is back; opening a new election");
+    }
+
+    /// Whether enough synchronous standbys are up for their promises to cover every commit (rule F5).
+    private boolean areCommitsProvable() {
+        Set<NodeId> up = situation.view().members().stream()
+                .filter(situation::mayVote)
+                .map(ClusterView.Member::node)
+                .filter(this::isStandbyUp)
+                .collect(Collectors.toSet());
+        return CommitProof.areCoveredBy(situation.synchronousSets(), up);
+    }
+
+    /// Whether a standby that had not responded is up and within the lag limit. This requires a known position of
+    /// the primary.
+    private boolean isEligibleStandbyUp() {
+        return situation.knownEnd(situation.primary()).isPresent()
+                && situation.view().members().stream()
+                        .filter(ClusterView.Member::electable)
+                        .filter(member -> member.profile().election().priority() > 0
+                                && member.profile().election().automatic())
+                        .map(ClusterView.Member::node)
+                        .filter(this::isStandbyUp)
+                        .filter(node -> !wasEvaluated(node))
+                        .anyMatch(this::isFarEnough);
+    }
+
+    /// Whether the node had promised before the halt and was disqualified. Another election would have the same
+    /// result.
+    private boolean wasEvaluated(NodeId node) {
+        ReceivedAnswer answer = situation.of(node).lastAnswer();
+        return answer != null
+                && answer.last().position() != null
+                && answer.last().term().isAbove(situation.view().term())
+                && answer.at().compareTo(situation.state().memory().phaseSince()) <= 0;
+    }
+
+    private boolean isFarEnough(NodeId node) {
+        Optional<Timeline> timeline = timelineOf(node);
+        Optional<Lsn> own = situation.knownEnd(node);
+        return timeline.isPresent()
+                && own.isPresent()
+                && situation.view().members().stream()
+                        .map(ClusterView.Member::node)
+                        .allMatch(other -> timelineOf(other)
+                                        .filter(newer -> newer.compareTo(timeline.get()) > 0)
+                                        .isEmpty()
+                                && situation
+                                        .knownEnd(other)
+                                        .filter(end -> end.bytesAheadOf(own.get())
+                                                > situation.rules().maximumLag())
+                                        .isEmpty());
+    }
+
+    private Optional<Timeline> timelineOf(NodeId node) {
+        return situation.of(node).lastHeartbeat().map(LastHeartbeat::wal).map(Heartbeat.Wal::timeline);
+    }
+
+    private boolean isStandbyUp(NodeId node) {
+        return situation.isReporting(node)
+                && !situation.view().isPrimary(node)
+                && !situation.of(node).isDuplicate(situation.moment())
+                && situation
+                        .of(node)
+                        .lastHeartbeat()
+                        .filter(last -> last.lasted(situation.moment()).compareTo(SETTLE_TIME) >= 0)
+                        .filter(last -> last.heartbeat().servesAs(Role.STANDBY))
+                        .isPresent();
+    }
+
+    /// Whether the primary has reported since the halt, and is either still writable or fenced and running as a
+    /// standby.
+    private boolean isPrimaryBack(boolean released) {
+        return situation
+                .of(situation.primary())
+                .lastHeartbeat()
+                .filter(last -> last.at().compareTo(situation.state().memory().phaseSince()) > 0)
+                .filter(last -> last.lasted(situation.moment()).compareTo(SETTLE_TIME) >= 0)
+                .filter(_ -> situation.isReporting(situation.primary()))
+                .filter(_ -> !situation.of(situation.primary()).isDuplicate(situation.moment()))
+                .filter(_ -> !isPrimaryBehindStandbys())
+                .map(last -> last.condition())
+                .filter(condition -> condition == NodeCondition.WRITABLE
+                        ? !released
+                        : released && (condition == NodeCondition.DETACHED || condition == NodeCondition.STREAMING))
+                .isPresent();
+    }
+
+    /// Detects a primary whose host was restored from a backup, so that it lacks the missing WAL.
+    private boolean isPrimaryBehindStandbys() {
+        Heartbeat.Wal own = situation
+                .of(situation.primary())
+                .lastHeartbeat()
+                .map(LastHeartbeat::wal)
+                .orElse(null);
+        Optional<Lsn> end = situation.reportedEnd(situation.primary());
+        return own != null
+                && end.isPresent()
+                && situation.view().members().stream()
+                        .map(ClusterView.Member::node)
+                        .filter(node -> situation
+                                .of(node)
+                                .lastHeartbeat()
+                                .map(LastHeartbeat::wal)
+                                .filter(wal -> own.timeline().equals(wal.timeline()))
+                                .isPresent())
+                        .flatMap(node -> situation.knownEnd(node).stream())
+                        .anyMatch(other -> other.bytesAheadOf(end.get())
+                                > situation.rules().maximumLag());
+    }
+}

@@ -1,0 +1,179 @@
+package io.pgbaton.failover.decide;
+
+import io.pgbaton.contracts.EventKind;
+import io.pgbaton.contracts.Reason;
+import io.pgbaton.contracts.decision.ClusterView;
+import io.pgbaton.contracts.decision.Phase;
+import io.pgbaton.contracts.id.Lsn;
+import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.contracts.id.Timeline;
+import io.pgbaton.contracts.report.Heartbeat;
+import io.pgbaton.contracts.report.NodeProfile;
+import io.pgbaton.contracts.report.Role;
+import io.pgbaton.contracts.report.ServerState;
+import io.pgbaton.failover.decide.election.ElectionCommands;
+import io.pgbaton.failover.decide.election.PromotionEvents;
+import io.pgbaton.failover.decide.membership.FollowCommands;
+import io.pgbaton.failover.decide.membership.Membership;
+import io.pgbaton.failover.decide.state.DecisionBuilder;
+import io.pgbaton.failover.decide.state.EventDraft;
+import io.pgbaton.failover.decide.state.LeaseStatus;
+import io.pgbaton.failover.decide.state.Milestone;
+import io.pgbaton.failover.decide.state.Situation;
+import io.pgbaton.failover.evidence.LastHeartbeat;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// Decides while a candidate is being promoted. Either it becomes primary (rule F8), or a new election opens (rule
+/// F9).
+public final class WhilePromoting {
+
+    private static final Duration PROMOTE_RESEND_INTERVAL = Duration.ofSeconds(5);
+    /// A candidate that is still replaying received WAL gets more time.
+    private static final int REPLAY_TIMEOUT_FACTOR = 10;
+
+    private final Situation situation;
+    private final Phase.Promoting promoting;
+    private final DecisionBuilder draft;
+
+    public WhilePromoting(Situation situation, Phase.Promoting promoting, DecisionBuilder draft) {
+        this.situation = situation;
+        this.promoting = promoting;
+        this.draft = draft;
+    }
+
+    public void decide() {
+        LeaseStatus lease = situation.lease();
+        Optional<Heartbeat> promoted = promoted();
+        if (promoted.isPresent()) {
+            becomeSteady(promoted.get());
+            return;
+        }
+        switch (lease) {
+            case LeaseStatus.Released _ -> reopenElection(Reason.PRIMARY_RELEASED);
+            case LeaseStatus.Lapsed _, LeaseStatus.NeverBegan _ -> reopenElection(Reason.PRIMARY_SILENT);
+            case LeaseStatus.Unproven _ -> SilenceProof.prove(situation, draft, lease);
+            case LeaseStatus.Running _ -> waitForPromotion();
+        }
+    }
+
+    private Optional<Heartbeat> promoted() {
+        return situation
+                .of(situation.primary())
+                .heartbeat()
+                .filter(_ -> !situation.of(situation.primary()).isDuplicate(situation.moment()))
+                .filter(heartbeat -> heartbeat.servesAs(Role.PRIMARY))
+                .filter(heartbeat ->
+                        heartbeat.standing().term().isAtLeast(situation.view().term()))
+                .filter(heartbeat -> !heartbeat.releases(situation.view().term()));
+    }
+
+    private void waitForPromotion() {
+        if (situation.phaseLasted(timeout())) {
+            reopenElection(Reason.PROMOTION_TIMED_OUT);
+        } else if (situation.isDue(Milestone.of(Milestone.Kind.PROMOTE_SENT), PROMOTE_RESEND_INTERVAL)) {
+            ElectionCommands.sendPromote(
+                    situation, draft, situation.view().term(), new ElectionCommands.Target(situation.primary(), null));
+        } else {
+            Membership.updateDuringPromotion(situation, draft);
+        }
+    }
+
+    private Duration timeout() {
+        Duration base = situation.rules().timeouts().promotion();
+        return isReplaying() ? base.multipliedBy(REPLAY_TIMEOUT_FACTOR) : base;
+    }
+
+    private boolean isReplaying() {
+        return situation
+                .of(situation.primary())
+                .heartbeat()
+                .map(Heartbeat::server)
+                .filter(server -> server.state() == ServerState.RUNNING)
+                .map(Heartbeat.Server::wal)
+                .filter(WhilePromoting::hasUnreplayedWal)
+                .isPresent();
+    }
+
+    private static boolean hasUnreplayedWal(Heartbeat.Wal wal) {
+        Lsn received = wal.received();
+        Lsn replayed = wal.replayed();
+        return received != null && replayed != null && received.bytesAheadOf(replayed) > 0;
+    }
+
+    /// The failed candidate is treated as the primary. It may have become writable unnoticed, so its lease must end
+    /// too.
+    private void reopenElection(Reason cause) {
+        boolean released = cause == Reason.PRIMARY_RELEASED;
+        Reason recordedCause = promoting.cause() == Reason.PRIMARY_CAME_BACK ? cause : Reason.PROMOTION_TIMED_OUT;
+        String failure = situation.primaryName() + " did not become primary under term "
+                + situation.view().term() + ": " + cause.meaning();
+        ElectionCommands.open(
+                situation,
+                draft,
+                new Phase.Freezing(situation.nextTerm(), recordedCause, released, promoting.switchover()),
+                failure);
+        draft.emit(EventDraft.of(EventKind.PROMOTE_ERROR, failure)
+                .failed()
+                .about(situation.primary())
+                .because(cause));
+    }
+
+    private void becomeSteady(Heartbeat heartbeat) {
+        ClusterView.Reign reign = ConfirmedReign.of(situation.view().reign(), heartbeat);
+        String explanation = situation.primaryName() + " is primary under term " + reign.term();
+        draft.change(
+                reign, new Phase.Steady(), following(reign), new DecisionBuilder.Justification(Reason.PROMOTED, explanation));
+        new PromotionEvents(situation, promoting, draft).emit(reign.timeline());
+        situation.view().members().stream()
+                .filter(member -> !situation.view().isPrimary(member.node()))
+                .filter(member -> member.profile().kind() == NodeProfile.Kind.SERVER)
+                .forEach(member -> FollowCommands.send(situation, draft, member.node(), followMethodOf(member.node())));
+    }
+
+    private List<ClusterView.Member> following(ClusterView.Reign reign) {
+        NodeId primary = situation.primary();
+        return situation.view().members().stream()
+                .map(member -> new ClusterView.Member(
+                        member.node(),
+                        member.profile(),
+                        member.node().equals(primary) || (member.electable() && !mayHaveOwnTimeline(member.node(), reign)),
+                        upstreamOf(member)))
+                .toList();
+    }
+
+    /// A failed candidate may still have opened a timeline that diverges from this primary's. Until it streams, it
+    /// must not be chosen for being on the newest timeline (rules F5, R4).
+    private boolean mayHaveOwnTimeline(NodeId node, ClusterView.Reign reign) {
+        Timeline opened = reign.timeline();
+        return opened != null
+                && !opened.equals(situation.view().reign().timeline())
+                && situation
+                        .of(node)
+                        .lastHeartbeat()
+                        .map(LastHeartbeat::wal)
+                        .map(Heartbeat.Wal::timeline)
+                        .filter(timeline -> timeline.compareTo(opened) >= 0)
+                        .isPresent();
+    }
+
+    private @Nullable NodeId upstreamOf(ClusterView.Member member) {
+        boolean streams = member.profile().kind() == NodeProfile.Kind.SERVER
+                && !situation.view().isPrimary(member.node());
+        // a failover clears every upstream; reaffirming the primary keeps them (rule F10)
+        return streams ? situation.upstreamOf(member.node()) : null;
+    }
+
+    private FollowCommands.Method followMethodOf(NodeId node) {
+        boolean wasPrimary = node.equals(promoting.former())
+                || situation
+                        .of(node)
+                        .lastHeartbeat()
+                        .map(LastHeartbeat::condition)
+                        .filter(FollowCommands::needsRejoin)
+                        .isPresent();
+        return wasPrimary ? FollowCommands.Method.REJOIN : FollowCommands.Method.FOLLOW;
+    }
+}

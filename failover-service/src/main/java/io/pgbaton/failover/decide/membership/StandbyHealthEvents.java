@@ -1,0 +1,103 @@
+package io.pgbaton.failover.decide.membership;
+
+import io.pgbaton.contracts.EventKind;
+import io.pgbaton.contracts.decision.ClusterView;
+import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.contracts.report.NodeProfile;
+import io.pgbaton.failover.decide.state.DecisionBuilder;
+import io.pgbaton.failover.decide.state.EventDraft;
+import io.pgbaton.failover.decide.state.Milestone;
+import io.pgbaton.failover.decide.state.Situation;
+import io.pgbaton.failover.evidence.NodeCondition;
+import io.pgbaton.failover.evidence.LastHeartbeat;
+import java.time.Duration;
+
+/// Emits one event when a standby goes down and one when it recovers.
+public final class StandbyHealthEvents {
+
+    private static final Duration MIN_DOWN_TIME = Duration.ofSeconds(3);
+    private static final Duration MIN_UP_TIME = Duration.ofSeconds(1);
+
+    private final Situation situation;
+    private final DecisionBuilder draft;
+
+    public StandbyHealthEvents(Situation situation, DecisionBuilder draft) {
+        this.situation = situation;
+        this.draft = draft;
+    }
+
+    public void check() {
+        situation.view().members().stream()
+                .filter(member -> member.profile().kind() == NodeProfile.Kind.SERVER)
+                .filter(member -> !situation.view().isPrimary(member.node()))
+                .map(ClusterView.Member::node)
+                .forEach(this::check);
+    }
+
+    private void check(NodeId node) {
+        Milestone down = Milestone.of(Milestone.Kind.DOWN, node);
+        boolean stoppedByOperator = situation.orders().resting().contains(node);
+        if (!situation.isMarked(down) && isDown(node) && (!stoppedByOperator || isSilent(node))) {
+            draft.mark(down);
+            draft.emit(EventDraft.of(EventKind.STANDBY_FAILURE, situation.name(node) + " is down: " + describeFailure(node))
+                    .failed()
+                    .about(node)
+                    .withOccurrence(occurrence(node)));
+        } else if (situation.isMarked(down) && isUp(node)) {
+            draft.clear(down);
+            draft.emit(EventDraft.of(EventKind.STANDBY_RECOVERY, situation.name(node) + " is running as a standby again")
+                    .about(node)
+                    .withOccurrence(occurrence(node)));
+        }
+        FollowCommands.correct(situation, draft, node);
+    }
+
+    private boolean isDown(NodeId node) {
+        return isSilent(node) || hasBeenIn(node, NodeCondition.DOWN, MIN_DOWN_TIME);
+    }
+
+    private boolean isUp(NodeId node) {
+        boolean runs = hasBeenIn(node, NodeCondition.STREAMING, MIN_UP_TIME) || hasBeenIn(node, NodeCondition.DETACHED, MIN_UP_TIME);
+        return runs && situation.isReporting(node);
+    }
+
+    private boolean isSilent(NodeId node) {
+        return situation
+                        .evidence()
+                        .silence(node, situation.moment())
+                        .compareTo(situation.rules().standbySilenceTimeout())
+                >= 0;
+    }
+
+    private boolean hasBeenIn(NodeId node, NodeCondition condition, Duration atLeast) {
+        return situation
+                .of(node)
+                .lastHeartbeat()
+                .filter(last -> last.condition() == condition)
+                .filter(last -> last.lasted(situation.moment()).compareTo(atLeast) >= 0)
+                .isPresent();
+    }
+
+    private String describeFailure(NodeId node) {
+        if (isSilent(node)) {
+            return "no heartbeat from its agent for more than "
+                    + situation.rules().standbySilenceTimeout().toMillis() + " ms";
+        }
+        return situation
+                .of(node)
+                .heartbeat()
+                .map(heartbeat -> "its server is " + heartbeat.server().state())
+                .orElse("its server state is unknown");
+    }
+
+    /// Gives two outages of a node under the same view version different event IDs.
+    private String occurrence(NodeId node) {
+        return situation
+                .of(node)
+                .lastHeartbeat()
+                .map(LastHeartbeat::heartbeat)
+                .map(heartbeat ->
+                        heartbeat.beat().boot() + "/" + heartbeat.beat().sequence())
+                .orElse("never heard");
+    }
+}

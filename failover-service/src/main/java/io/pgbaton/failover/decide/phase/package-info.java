@@ -1,5 +1,0 @@
-/// The decisions of each cluster phase, one `While...` class per phase.
-@NullMarked
-package io.pgbaton.failover.decide.phase;
-
-import org.jspecify.annotations.NullMarked;

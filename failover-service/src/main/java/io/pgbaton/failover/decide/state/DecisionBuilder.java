@@ -1,0 +1,150 @@
+package io.pgbaton.failover.decide.state;
+
+import io.pgbaton.contracts.ClusterEvent;
+import io.pgbaton.contracts.Reason;
+import io.pgbaton.contracts.decision.ClusterPolicy;
+import io.pgbaton.contracts.decision.ClusterView;
+import io.pgbaton.contracts.decision.Decision;
+import io.pgbaton.contracts.decision.Explanation;
+import io.pgbaton.contracts.decision.Phase;
+import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.contracts.id.RequestId;
+import io.pgbaton.contracts.text.Traceparent;
+import io.pgbaton.failover.evidence.MonotonicTime;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
+
+/// Collects the parts of one decision. Commands are based on the view of the same decision, so they get their
+/// version last.
+public final class DecisionBuilder {
+
+    private final Situation situation;
+    private final List<LongFunction<Decision>> commands = new ArrayList<>();
+    private final List<EventDraft> eventDrafts = new ArrayList<>();
+    private final Map<Milestone, MonotonicTime> marked = new HashMap<>();
+    private final Set<Milestone> cleared = new HashSet<>();
+    private final Map<String, String> facts = new HashMap<>();
+    private final Set<RequestId> settled = new HashSet<>();
+    private ClusterPolicy policy;
+    private Decision.@Nullable ViewChanged change;
+    private @Nullable NodeId barrier;
+    private @Nullable Explanation explained;
+
+    public DecisionBuilder(Situation situation) {
+        this.situation = situation;
+        this.policy = situation.view().policy();
+    }
+
+    /// Sets the policy of the next view. Call it before the method that changes the view.
+    public void setPolicy(ClusterPolicy next) {
+        policy = next;
+    }
+
+    public boolean hasChange() {
+        return change != null;
+    }
+
+    public void change(ClusterView.Reign reign, Phase phase, List<ClusterView.Member> members, Justification why) {
+        ClusterView view = situation.view();
+        String trace = new ChangeTrace(view).forPhase(phase);
+        ClusterView next = new ClusterView(view.cluster(), view.version() + 1, reign, phase, members, policy, trace);
+        change = new Decision.ViewChanged(next, view.version(), why.reason(), why.explanation());
+    }
+
+    /// Writes the current view again, unchanged.
+    public void rewriteView(Justification why) {
+        write(situation.view(), why);
+    }
+
+    /// Writes `view` under its own version. Only a reader that has no view accepts it (rules O5, O6).
+    public void write(ClusterView view, Justification why) {
+        change = new Decision.ViewChanged(view, view.version() - 1, why.reason(), why.explanation());
+    }
+
+    public void phase(Phase phase, Justification why) {
+        change(situation.view().reign(), phase, situation.view().members(), why);
+    }
+
+    public void members(List<ClusterView.Member> members, Justification why) {
+        change(situation.view().reign(), situation.view().phase(), members, why);
+    }
+
+    public void command(LongFunction<Decision> basedOn) {
+        commands.add(basedOn);
+    }
+
+    public void emit(EventDraft eventDraft) {
+        eventDrafts.add(eventDraft);
+    }
+
+    public void mark(Milestone mark) {
+        marked.put(mark, situation.moment());
+    }
+
+    public void mark(Milestone mark, MonotonicTime at) {
+        marked.put(mark, at);
+    }
+
+    public void clear(Milestone mark) {
+        cleared.add(mark);
+    }
+
+    public void fact(String name, String value) {
+        facts.put(name, value);
+    }
+
+    /// Stores an explanation, to be emitted when the promotion completes.
+    public void explain(Explanation choice) {
+        explained = choice;
+    }
+
+    /// Emits the explanation of a refusal immediately. See [EventDraft] for `occurrence`.
+    public void explainNow(Explanation refusal, String occurrence) {
+        explained = refusal;
+        emit(EventDraft.explained(refusal).withOccurrence(occurrence));
+    }
+
+    @Nullable
+    public Explanation explained() {
+        return explained;
+    }
+
+    public void settle(RequestId request) {
+        settled.add(request);
+    }
+
+    public void proveSilenceOf(NodeId node) {
+        barrier = node;
+    }
+
+    public DecisionResult result() {
+        List<Decision> decisions = new ArrayList<>();
+        if (change != null) {
+            decisions.add(change);
+        }
+        long version =
+                change == null ? situation.view().version() : change.view().version();
+        commands.forEach(command -> decisions.add(command.apply(version)));
+        Optional<String> trace = new ChangeTrace(situation.view()).ofEvents(change);
+        List<ClusterEvent> events = eventDrafts.stream()
+                .map(eventDraft ->
+                        trace.map(one -> eventDraft.with(Traceparent.NAME, one)).orElse(eventDraft))
+                .map(eventDraft -> eventDraft.toEvent(situation))
+                .toList();
+        return new DecisionResult(
+                decisions,
+                events,
+                new MemoryUpdate(marked, cleared, facts, settled, explained),
+                Optional.ofNullable(barrier));
+    }
+
+    /// The reason code and the text that explain a view change.
+    public record Justification(Reason reason, String explanation) {}
+}

@@ -1,0 +1,96 @@
+package io.pgbaton.failover.decide.state;
+
+import io.pgbaton.contracts.Reason;
+import io.pgbaton.contracts.decision.ClusterPolicy;
+import io.pgbaton.contracts.decision.ClusterView;
+import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.contracts.report.NodeProfile;
+import io.pgbaton.failover.evidence.NodeEvidence;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/// Keeps the lease terms in the view up to date while the primary is healthy (rules L8, L9, M1).
+public record LeaseTermsUpdate(Situation situation) {
+
+    public void apply(DecisionBuilder draft) {
+        ClusterView view = situation.view();
+        ClusterPolicy.Lease current = view.policy().leaseTerms();
+        ClusterPolicy.Lease next = new ClusterPolicy.Lease(
+                situation.rules().leaseGrace().toMillis(), witnesses(), standalone(current), acknowledged(current));
+        if (!next.equals(current)) {
+            draft.setPolicy(view.policy().with(next));
+            draft.phase(view.phase(), new DecisionBuilder.Justification(Reason.LEASE_TERMS_CHANGED, describe(next)));
+        }
+    }
+
+    /// Stays set until the primary has adopted a view in which it cannot run standalone.
+    private boolean standalone(ClusterPolicy.Lease current) {
+        boolean alone = situation.view().members().stream()
+                .noneMatch(member -> member.electable() && !situation.view().isPrimary(member.node()));
+        boolean usable = alone && current.graceMillis() > 0;
+        return (alone && situation.rules().leaseGrace().isPositive())
+                || (current.standalone() && (usable || !isAdopted()));
+    }
+
+    /// Heartbeats do not survive a restart of this service. Without this record, a restarted service would have to
+    /// assume that a lost primary still used any membership since its promotion.
+    private long acknowledged(ClusterPolicy.Lease current) {
+        boolean changed = situation.state().leaseHistory().versions().stream()
+                .anyMatch(version -> version.version() > current.acknowledged());
+        return changed && isAdopted() ? situation.view().version() : current.acknowledged();
+    }
+
+    private boolean isAdopted() {
+        NodeEvidence primary = situation.of(situation.primary());
+        return !primary.isDuplicate(situation.moment())
+                && primary.heartbeat()
+                        .filter(heartbeat ->
+                                heartbeat.standing().view() == situation.view().version())
+                        .isPresent();
+    }
+
+    private List<NodeId> witnesses() {
+        return situation.view().members().stream()
+                .filter(member -> member.profile().kind() == NodeProfile.Kind.WITNESS)
+                .map(ClusterView.Member::node)
+                .filter(this::votes)
+                .toList();
+    }
+
+    /// A witness starts to vote when it has adopted the term; an agent that cannot vote never adopts one. It stops
+    /// when it is silent while the primary is not (rule M2).
+    private boolean votes(NodeId witness) {
+        if (situation.view().policy().leaseTerms().witnesses().contains(witness)) {
+            return situation
+                    .of(situation.primary())
+                    .lastHeartbeat()
+                    .filter(heard -> situation
+                                    .evidence()
+                                    .silence(witness, heard.at())
+                                    .compareTo(situation.rules().standbySilenceTimeout())
+                            >= 0)
+                    .isEmpty();
+        }
+        return situation.isReporting(witness)
+                && situation
+                        .of(witness)
+                        .heartbeat()
+                        .filter(heartbeat -> heartbeat
+                                .standing()
+                                .term()
+                                .isAtLeast(situation.view().term()))
+                        .isPresent();
+    }
+
+    private String describe(ClusterPolicy.Lease terms) {
+        if (terms.standalone()) {
+            return situation.primaryName() + " may run standalone until it has acknowledged an electable standby";
+        }
+        return "lease voters: "
+                + situation.view().members().stream()
+                        .filter(member ->
+                                member.electable() || terms.witnesses().contains(member.node()))
+                        .map(member -> member.profile().name())
+                        .collect(Collectors.joining(", "));
+    }
+}

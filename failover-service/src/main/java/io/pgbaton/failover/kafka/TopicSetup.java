@@ -1,0 +1,207 @@
+package io.pgbaton.failover.kafka;
+
+import io.pgbaton.contracts.Topic;
+import io.pgbaton.kafka.KafkaErrors;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.NewPartitions;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.InvalidPartitionsException;
+import org.apache.kafka.common.errors.InvalidReplicationFactorException;
+import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.errors.TopicExistsException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Creates missing topics and adds missing partitions.
+public final class TopicSetup {
+
+    private static final Logger LOG = LoggerFactory.getLogger(TopicSetup.class);
+    /// The checks are 50 ms apart.
+    private static final int MAX_VISIBILITY_CHECKS = 60;
+
+    private final Admin admin;
+    private final KafkaSettings settings;
+
+    public TopicSetup(Admin admin, KafkaSettings settings) {
+        this.admin = admin;
+        this.settings = settings;
+    }
+
+    /// The partition count that all topics share. Existing topics determine it, except for auto-created ones, whose
+    /// count is only a broker default. Otherwise it is `preferred`.
+    public int count(int preferred) throws ExecutionException, InterruptedException {
+        TopicSurvey found = survey(preferred);
+        Topic source = found.has(Topic.DECISIONS) ? Topic.DECISIONS : Topic.HEARTBEATS;
+        int shared = found.has(source) ? found.countOf(source) : preferred;
+        // adding partitions moves clusters, which is safe only while the decision log is empty
+        if (shared < preferred
+                && isAutoCreated(source)
+                && (source == Topic.HEARTBEATS || isEmpty(source, shared))
+                && enlarge(source, found).isEmpty()) {
+            shared = preferred;
+        }
+        if (shared != settings.partitions()) {
+            LOG.warn(
+                    "Using the topics' partition count of {}, although pgbaton.topics.partitions is {}",
+                    shared,
+                    settings.partitions());
+        }
+        return shared;
+    }
+
+    private boolean isAutoCreated(Topic topic) throws ExecutionException, InterruptedException {
+        return configs(List.of(topic)).values().stream().allMatch(TopicRepair::isAutoCreated);
+    }
+
+    private boolean isEmpty(Topic topic, int partitions) throws ExecutionException, InterruptedException {
+        Map<TopicPartition, OffsetSpec> ends = new HashMap<>();
+        for (int partition = 0; partition < partitions; partition++) {
+            ends.put(new TopicPartition(topic.topicName(), partition), OffsetSpec.latest());
+        }
+        return admin.listOffsets(ends).all().get().values().stream().allMatch(end -> end.offset() == 0);
+    }
+
+    /// Creates missing topics, adds missing partitions and returns the result. Throws `IllegalStateException` if the
+    /// heartbeats topic or the decision log is unusable.
+    public TopicSurvey ensure(int shared) throws ExecutionException, InterruptedException {
+        Map<Topic, String> failures = createMissing(survey(shared));
+        TopicSurvey found = survey(shared);
+        for (int attempt = 0; attempt < MAX_VISIBILITY_CHECKS && isIncomplete(found, failures.keySet()); attempt++) {
+            // a broker may not yet know a topic that the controller has created
+            Thread.sleep(50);
+            found = survey(shared);
+        }
+        for (Topic topic : TopicSurvey.REQUIRED) {
+            if (found.countOf(topic) != shared) {
+                throw new IllegalStateException(failures.getOrDefault(
+                        topic,
+                        "topic " + topic.topicName() + " has " + found.countOf(topic) + " partitions instead of "
+                                + shared + ": delete it, and the failover service recreates it"));
+            }
+        }
+        return found;
+    }
+
+    private static boolean isIncomplete(TopicSurvey found, Set<Topic> failed) {
+        return Arrays.stream(Topic.values())
+                .anyMatch(topic -> !failed.contains(topic) && found.countOf(topic) < found.shared());
+    }
+
+    TopicSurvey survey(int shared) throws ExecutionException, InterruptedException {
+        Map<Topic, TopicDescription> existing = new EnumMap<>(Topic.class);
+        Map<String, KafkaFuture<TopicDescription>> descriptions =
+                admin.describeTopics(names()).topicNameValues();
+        for (Topic topic : Topic.values()) {
+            try {
+                existing.put(
+                        topic,
+                        Objects.requireNonNull(descriptions.get(topic.topicName())).get());
+            } catch (ExecutionException e) {
+                if (!(e.getCause() instanceof UnknownTopicOrPartitionException)) {
+                    throw e;
+                }
+            }
+        }
+        return new TopicSurvey(shared, existing);
+    }
+
+    Map<Topic, Config> configs(Collection<Topic> topics) throws ExecutionException, InterruptedException {
+        Map<ConfigResource, Topic> resources = new HashMap<>();
+        topics.forEach(topic -> resources.put(new ConfigResource(ConfigResource.Type.TOPIC, topic.topicName()), topic));
+        Map<Topic, Config> configs = new EnumMap<>(Topic.class);
+        admin.describeConfigs(resources.keySet())
+                .all()
+                .get()
+                .forEach((resource, config) -> configs.put(Objects.requireNonNull(resources.get(resource)), config));
+        return configs;
+    }
+
+    /// Creates missing topics and adds missing partitions. Returns an error message for each topic where that failed.
+    Map<Topic, String> createMissing(TopicSurvey found) throws ExecutionException, InterruptedException {
+        Map<Topic, String> failures = new EnumMap<>(Topic.class);
+        if (!found.missing().isEmpty()) {
+            failures.putAll(create(found, ReplicationFactor.of(admin, settings.replicationFactor())));
+        }
+        for (Topic topic : found.differing()) {
+            if (found.countOf(topic) < found.shared()) {
+                enlarge(topic, found).ifPresent(failure -> failures.put(topic, failure));
+            }
+        }
+        return failures;
+    }
+
+    private static List<String> names() {
+        return Arrays.stream(Topic.values()).map(Topic::topicName).toList();
+    }
+
+    /// Uses one request, because a broker creates a hundred partitions as fast as twenty.
+    private Map<Topic, String> create(TopicSurvey found, ReplicationFactor factor) throws InterruptedException {
+        Map<String, KafkaFuture<Void>> results = admin.createTopics(found.missing().stream()
+                        .map(topic -> new NewTopic(topic.topicName(), found.shared(), (short) factor.replicas())
+                                .configs(factor.settingsOf(topic)))
+                        .toList())
+                .values();
+        Map<Topic, String> failures = new EnumMap<>(Topic.class);
+        for (Topic topic : found.missing()) {
+            try {
+                Objects.requireNonNull(results.get(topic.topicName())).get();
+                LOG.info(
+                        "Created topic {} with {} partitions, replication factor {} and min.insync.replicas={}",
+                        topic.topicName(),
+                        found.shared(),
+                        factor.replicas(),
+                        factor.minInSync());
+            } catch (ExecutionException e) {
+                if (!(e.getCause() instanceof TopicExistsException)) {
+                    String advice = e.getCause() instanceof InvalidReplicationFactorException
+                            ? " Start the missing brokers or set pgbaton.topics.replication-factor."
+                            : "";
+                    failures.put(
+                            topic, "Failed to create topic " + topic.topicName() + ": " + KafkaErrors.describe(e) + advice);
+                }
+            }
+        }
+        return failures;
+    }
+
+    /// Returns the error message if Kafka rejects the change.
+    private Optional<String> enlarge(Topic topic, TopicSurvey found) throws ExecutionException, InterruptedException {
+        try {
+            admin.createPartitions(Map.of(topic.topicName(), NewPartitions.increaseTo(found.shared())))
+                    .all()
+                    .get();
+            LOG.warn(
+                    "Raised the partition count of topic {} from {} to {}",
+                    topic.topicName(),
+                    found.countOf(topic),
+                    found.shared());
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof RetriableException) {
+                throw e;
+            }
+            // InvalidPartitionsException: the partitions were added in the meantime
+            if (!(e.getCause() instanceof InvalidPartitionsException)) {
+                return Optional.of("Failed to raise the partition count of topic " + topic.topicName() + " from "
+                        + found.countOf(topic) + " to " + found.shared() + ": " + KafkaErrors.describe(e));
+            }
+        }
+        return Optional.empty();
+    }
+}

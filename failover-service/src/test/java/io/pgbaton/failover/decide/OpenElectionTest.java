@@ -1,0 +1,81 @@
+package io.pgbaton.failover.decide;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pgbaton.contracts.decision.Phase;
+import io.pgbaton.contracts.id.Term;
+import io.pgbaton.failover.script.World;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+/// A node that returns during an election or a halt may be the candidate that was missing.
+class OpenElectionTest {
+
+    private static final Duration SOON = Duration.ofSeconds(10);
+
+    private final World world = World.ofNodes(3);
+
+    private void loseThePrimary() {
+        world.get(1).crash();
+        world.read(world.get(1).beat());
+        world.get(1).silent = true;
+    }
+
+    @Test
+    void raisesTermAboveEarlierPromise() {
+        world.get(2).silent = true;
+        world.get(3).silent = true;
+        loseThePrimary();
+        world.run(Duration.ofSeconds(2));
+        assertThat(world.phase()).isInstanceOf(Phase.Freezing.class);
+
+        world.get(3).promised = new Term(9);
+        world.get(3).silent = false;
+        assertThat(world.runUntil(() -> world.isSteady(3), SOON)).isTrue();
+        assertThat(world.view().term()).isEqualTo(new Term(10));
+    }
+
+    @Test
+    void haltEndsWhenCaughtUpStandbyReturns() {
+        world.get(1).lsn += 5000;
+        world.get(3).lsn = world.get(1).lsn;
+        world.run(Duration.ofSeconds(1));
+        world.get(3).silent = true;
+        loseThePrimary();
+        assertThat(world.runUntil(() -> world.phase() instanceof Phase.Halted, SOON))
+                .isTrue();
+
+        world.get(3).silent = false;
+        assertThat(world.runUntil(() -> world.isSteady(3), SOON)).isTrue();
+    }
+
+    @Test
+    void staysHaltedWhenLaggingStandbyReturns() {
+        world.get(1).lsn += 5000;
+        world.run(Duration.ofSeconds(1));
+        world.get(3).silent = true;
+        loseThePrimary();
+        assertThat(world.runUntil(() -> world.phase() instanceof Phase.Halted, SOON))
+                .isTrue();
+
+        world.get(3).silent = false;
+        long version = world.view().version();
+        world.run(Duration.ofSeconds(60));
+        assertThat(world.view().version()).isEqualTo(version);
+    }
+
+    @Test
+    void staysHaltedWhenValidationRejectsStandby() {
+        world.get(1).lsn += 5000;
+        world.get(3).lsn = world.get(1).lsn;
+        world.get(3).validationError = "the backup disk is full";
+        world.run(Duration.ofSeconds(1));
+        loseThePrimary();
+        assertThat(world.runUntil(() -> world.phase() instanceof Phase.Halted, SOON))
+                .isTrue();
+
+        long version = world.view().version();
+        world.run(Duration.ofSeconds(60));
+        assertThat(world.view().version()).isEqualTo(version);
+    }
+}

@@ -1,4 +1,0 @@
-@NullMarked
-package io.pgbaton.failover.decide.phase;
-
-import org.jspecify.annotations.NullMarked;

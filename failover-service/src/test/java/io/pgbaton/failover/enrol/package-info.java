@@ -1,4 +1,0 @@
-@NullMarked
-package io.pgbaton.failover.enrol;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,174 @@
+package io.pgbaton.failover.kafka;
+
+import static io.pgbaton.failover.kafka.KafkaProbe.until;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pgbaton.contracts.decision.Decision;
+import io.pgbaton.contracts.decision.Phase;
+import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.contracts.request.Request;
+import io.pgbaton.contracts.request.RequestStatus;
+import io.pgbaton.failover.instance.FailoverThread;
+import io.pgbaton.failover.run.Journal;
+import io.pgbaton.failover.script.ScriptedAgent;
+import io.pgbaton.fleet.junit.RealKafka;
+import io.pgbaton.fleet.kafka.KafkaBroker;
+import io.pgbaton.kafka.KafkaEndpoint;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/// Two instances that share one Kafka cluster (rules O1 to O4).
+@RealKafka
+class MultipleInstancesTest {
+
+    private final KafkaSettings settings;
+    private final List<FailoverThread> services = new ArrayList<>();
+    private final KafkaProbe probe;
+
+    MultipleInstancesTest(KafkaBroker broker) {
+        this.settings = new KafkaSettings(KafkaEndpoint.plain(broker.bootstrapServers()), 4);
+        this.probe = new KafkaProbe(settings);
+    }
+
+    private FailoverThread newService() {
+        FailoverThread service = InstanceMain.service(settings, FailoverOverKafkaTest.RULES, new InstanceMain.NoOpMeters());
+        services.add(service);
+        service.start();
+        return service;
+    }
+
+    @BeforeEach
+    void start() {
+        newService();
+        newService();
+        until(() -> services.stream().allMatch(FailoverThread::isReady)
+                && services.stream()
+                        .noneMatch(service -> service.ownership().deciding().isEmpty()));
+        probe.start();
+    }
+
+    @AfterEach
+    void stop() {
+        probe.close();
+        services.forEach(FailoverThread::close);
+    }
+
+    private FailoverThread owner() {
+        return services.stream()
+                .filter(service -> service.owns(probe.cluster))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /// Stops the cluster's owner, so that the other instance must take over all partitions.
+    private void stopOwner() {
+        FailoverThread lost = owner();
+        services.remove(lost);
+        lost.close();
+    }
+
+    @Test
+    void everyPartitionHasOneOwner() {
+        assertThat(services.stream().flatMap(service -> service.ownership().deciding().stream()))
+                .containsExactlyInAnyOrder(0, 1, 2, 3);
+        FailoverThread third = newService();
+        until(() -> services.stream().allMatch(FailoverThread::isReady)
+                && third.ownership().deciding().size() == 1);
+        assertThat(services.stream().flatMap(service -> service.ownership().deciding().stream()))
+                .containsExactlyInAnyOrder(0, 1, 2, 3);
+    }
+
+    @Test
+    void anotherInstanceCompletesElection() {
+        List<ScriptedAgent> agents = probe.nodes(3);
+        agents.get(1).silent = true;
+        agents.get(2).silent = true;
+        agents.get(0).crash();
+        until(() -> probe.isIn(Phase.Freezing.class));
+        stopOwner();
+        agents.get(1).silent = false;
+        agents.get(2).silent = false;
+        until(() -> probe.isSteady(2) || probe.isSteady(3));
+    }
+
+    @Test
+    void anotherInstanceCompletesPromotion() {
+        List<ScriptedAgent> agents = probe.nodes(3);
+        agents.get(1).lsn += 4096;
+        agents.get(1).promotes = false;
+        agents.get(0).crash();
+        until(() -> probe.isIn(Phase.Promoting.class));
+        stopOwner();
+        agents.get(1).promotes = true;
+        until(() -> probe.isSteady(2));
+    }
+
+    @Test
+    void anotherInstanceCompletesSwitchoverAndItsRequest() {
+        List<ScriptedAgent> agents = probe.nodes(3);
+        agents.get(0).ignoresCommands = true;
+        Request request = probe.wish(new Request.Switchover(new NodeId(3)));
+        probe.submit(request);
+        until(() -> probe.isIn(Phase.Stopping.class));
+        stopOwner();
+        agents.get(0).ignoresCommands = false;
+        until(() -> probe.isSteady(3));
+        until(() -> services.getFirst()
+                .ledger()
+                .status(request.id())
+                .filter(status -> status.state() == RequestStatus.State.DONE)
+                .isPresent());
+    }
+
+    @Test
+    void everyInstanceReportsRequestStatus() {
+        probe.nodes(3);
+        Request request = probe.wish(new Request.Switchover(new NodeId(2)));
+        probe.submit(request);
+        until(() -> probe.isSteady(2));
+        until(() -> services.stream()
+                .allMatch(service -> service.ledger()
+                        .status(request.id())
+                        .filter(status -> status.state() == RequestStatus.State.DONE)
+                        .isPresent()));
+    }
+
+    private DeferredRecords backlog() {
+        return new DeferredRecords(settings, new TopicWatch(settings, FailoverOverKafkaTest.RULES.lease()));
+    }
+
+    @Test
+    void formerOwnerCannotWrite() throws InterruptedException {
+        probe.nodes(3);
+        int partition = owner().ownership().deciding().getFirst();
+        DeferredRecords backlog = backlog();
+        PartitionWriter zombie = new PartitionWriter(settings, partition, backlog);
+        PartitionWriter owner = new PartitionWriter(settings, partition, backlog);
+        zombie.open(new KafkaBackoff(settings.bootstrapServers()));
+        owner.open(new KafkaBackoff(settings.bootstrapServers()));
+        Decision late =
+                new Decision.Freeze(probe.cluster, 1, probe.lastView().orElseThrow().term(), true);
+        List<Journal.Entry> batch = List.of(new Journal.Entry(List.of(late), List.of()));
+        assertThat(zombie.write(batch, new KafkaBackoff(settings.bootstrapServers())))
+                .isEmpty();
+        assertThat(zombie.isFenced()).isTrue();
+        assertThat(probe.decisions).doesNotContain(late);
+        owner.close();
+        zombie.close();
+    }
+
+    @Test
+    void accidentallyFencedOwnerTakesOverAgain() throws InterruptedException {
+        List<ScriptedAgent> agents = probe.nodes(3);
+        for (int partition : owner().ownership().deciding()) {
+            PartitionWriter late = new PartitionWriter(settings, partition, backlog());
+            late.open(new KafkaBackoff(settings.bootstrapServers()));
+            late.close();
+        }
+        agents.get(0).crash();
+        until(() -> probe.isSteady(2) || probe.isSteady(3));
+    }
+}

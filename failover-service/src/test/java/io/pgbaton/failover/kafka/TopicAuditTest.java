@@ -1,0 +1,52 @@
+package io.pgbaton.failover.kafka;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pgbaton.contracts.Topic;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class TopicAuditTest {
+
+    private static List<String> audit(Topic topic, int replicas, Map<String, String> changed) {
+        Map<String, String> settings = new ReplicationFactor(replicas).settingsOf(topic);
+        settings.putAll(changed);
+        return TopicAudit.of(
+                topic,
+                replicas,
+                new Config(settings.entrySet().stream()
+                        .map(setting -> new ConfigEntry(setting.getKey(), setting.getValue()))
+                        .toList()));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void newTopicsWithThreeReplicasAreSafeEvenWithUnlimitedRetention(Topic topic) {
+        assertThat(audit(topic, 3, Map.of())).isEmpty();
+        assertThat(audit(topic, 3, Map.of("retention.ms", "-1"))).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "DECISIONS, 1, min.insync.replicas, 2, the replication factor is 1",
+        "DECISIONS, 2, min.insync.replicas, 1, the replication factor is 2",
+        "DECISIONS, 3, min.insync.replicas, 1, min.insync.replicas is 1",
+        "HEARTBEATS, 3, min.insync.replicas, 3, min.insync.replicas is 3 with 3 replicas",
+        "EVENTS, 3, unclean.leader.election.enable, true, unclean.leader.election.enable is true",
+        "DECISIONS, 3, retention.bytes, 1000000, retention.bytes limits the decision log",
+        "DECISIONS, 3, retention.ms, 3600000, retention.ms is too short",
+        "DECISIONS, 3, cleanup.policy, compact, cleanup.policy is compact",
+        "VIEWS, 3, cleanup.policy, delete, cleanup.policy is delete"
+    })
+    void reportsUnsafeSetting(Topic topic, int replicas, String name, String value, String finding) {
+        assertThat(audit(topic, replicas, Map.of(name, value)))
+                .singleElement()
+                .asString()
+                .startsWith(finding);
+    }
+}

@@ -1,4 +1,0 @@
-@NullMarked
-package io.pgbaton.failover.topic;
-
-import org.jspecify.annotations.NullMarked;

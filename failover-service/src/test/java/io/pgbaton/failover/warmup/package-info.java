@@ -1,4 +1,0 @@
-@NullMarked
-package io.pgbaton.failover.warmup;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.pgbaton.kafka.check;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// Clients for the fleet's services (HTTP) and servers (SQL), with the certificates and credentials that they need.
-@NullMarked
-package io.pgbaton.fleet.ask;
-
-import org.jspecify.annotations.NullMarked;

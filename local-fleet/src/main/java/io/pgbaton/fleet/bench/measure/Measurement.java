@@ -1,4 +1,0 @@
-package io.pgbaton.fleet.bench.measure;
-
-/// One benchmark result. `aim` describes the target value, and is empty if there is none.
-public record Measurement(String what, double value, String unit, String aim) {}

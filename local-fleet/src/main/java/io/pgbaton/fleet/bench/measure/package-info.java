@@ -1,5 +1,0 @@
-/// The `./bench` commands, with their fleet setup, rounds of faults and result tables.
-@NullMarked
-package io.pgbaton.fleet.bench.measure;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,0 @@
-/// The security scenarios of `./bench chaos`: forged and replayed Kafka records, a compromised node, and key
-/// rotation.
-@NullMarked
-package io.pgbaton.fleet.chaos.hostile;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,71 @@
+package io.pgbaton.fleet.chaos.scenario;
+
+import io.pgbaton.fleet.chaos.Expectation;
+import java.time.Duration;
+import java.util.List;
+
+/// Mistakes that lock agents out of their servers. Each agent is restarted during the lockout, because an open
+/// session would hide it. The fleet's tools use the same role, so the checks run after access is restored.
+final class LoginMistakes {
+
+    private static final String ROLE = "ALTER ROLE pgbaton ";
+
+    private LoginMistakes() {}
+
+    static List<Mistake> all() {
+        return List.of(
+                lockedOut("role-locked", "the agents' role is set to NOLOGIN", "NOLOGIN", "LOGIN"),
+                lockedOut(
+                        "role-limited",
+                        "the connection limit of the agents' role is set to 0",
+                        "NOSUPERUSER CONNECTION LIMIT 0",
+                        "SUPERUSER CONNECTION LIMIT -1"),
+                new Mistake(
+                        "password-changed",
+                        "the password of the agents' role is changed without updating the agents",
+                        Expectation.noFailover(Duration.ZERO),
+                        operator -> restartAgentsWhileLocked(operator, ROLE + "PASSWORD 'another'", password(operator)),
+                        operator -> operator.logins().rescue(password(operator))),
+                new Mistake(
+                        "database-closed",
+                        "the agents' database is closed to connections",
+                        Expectation.noFailover(Duration.ZERO),
+                        operator -> {
+                            operator.logins().closeDatabase();
+                            operator.killEveryAgentOnce();
+                            operator.logins().reopenDatabase();
+                        },
+                        operator -> operator.logins().reopenDatabase()),
+                new Mistake(
+                        "connections-used-up",
+                        "an application exhausts the primary's connections, and its agent crashes",
+                        Expectation.noFailover(Duration.ZERO),
+                        operator -> {
+                            operator.logins().exhaustConnections(operator.primary());
+                            operator.killAgent(operator.primary());
+                            operator.testbed().hold(Duration.ofSeconds(20), Duration.ofSeconds(12));
+                            operator.logins().freeConnections();
+                        },
+                        operator -> operator.logins().freeConnections()));
+    }
+
+    private static Mistake lockedOut(String name, String title, String lock, String unlock) {
+        return new Mistake(
+                name,
+                title,
+                Expectation.noFailover(Duration.ZERO),
+                operator -> restartAgentsWhileLocked(operator, ROLE + lock, ROLE + unlock),
+                operator -> operator.logins().rescue(ROLE + unlock));
+    }
+
+    private static void restartAgentsWhileLocked(OperatorTools operator, String lock, String unlock) {
+        operator.logins().createRescueRole();
+        operator.psql(operator.primary(), lock);
+        operator.killEveryAgentOnce();
+        operator.logins().rescue(unlock);
+    }
+
+    private static String password(OperatorTools operator) {
+        return ROLE + "PASSWORD '" + operator.logins().password() + "'";
+    }
+}

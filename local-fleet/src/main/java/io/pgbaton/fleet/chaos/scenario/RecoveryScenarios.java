@@ -1,0 +1,216 @@
+package io.pgbaton.fleet.chaos.scenario;
+
+import io.pgbaton.contracts.decision.Phase;
+import io.pgbaton.contracts.request.Request;
+import io.pgbaton.fleet.FleetException;
+import io.pgbaton.fleet.access.ServerClient;
+import io.pgbaton.fleet.chaos.Expectation;
+import io.pgbaton.fleet.chaos.Testbed;
+import io.pgbaton.fleet.plan.Secrets;
+import io.pgbaton.fleet.hosts.NetworkHost;
+import io.pgbaton.fleet.plan.NodePlan;
+import io.pgbaton.fleet.postgres.PostgresProcesses;
+import io.pgbaton.fleet.process.Deadline;
+import io.pgbaton.fleet.process.Signal;
+import io.pgbaton.fleet.run.FleetComponent;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Failures after which pgbaton must either recover safely or halt and ask for an operator.
+final class RecoveryScenarios {
+
+    private static final Expectation ANY_PRIMARY =
+            new Expectation(Expectation.Handovers.ANY, Expectation.Loss.UNRECEIVED, Duration.ZERO, Duration.ZERO);
+
+    /// More than the default `maximum-lag` of 16 MiB.
+    private static final int LAG_MIB = 24;
+
+    /// Long enough for a heartbeat to report the primary's position.
+    private static final Duration HEARTBEATS = Duration.ofSeconds(2);
+
+    /// Long enough that a restarted service finds no recent heartbeat of the primary.
+    private static final Duration SERVICE_DOWNTIME = Duration.ofSeconds(25);
+
+    /// A halt ends automatically when the old primary returns. An operator intervenes only after this time.
+    private static final Duration OPERATOR_DELAY = Duration.ofSeconds(30);
+
+    private static final int MAX_BOOT_STAGGER_MILLIS = 2_000;
+
+    private RecoveryScenarios() {}
+
+    static List<OutageScenario> all() {
+        return List.of(
+                new OutageScenario(
+                        "backend-killed-twice",
+                        "a backend of the primary is killed, then one of its successor",
+                        RecoveryScenarios::killBackendTwice),
+                new OutageScenario(
+                        "lag-limit-forgotten",
+                        "the primary's host and the failover services fail while the standbys exceed maximum-lag",
+                        RecoveryScenarios::forgetLag),
+                new OutageScenario(
+                        "power-loss",
+                        "all brokers, failover services and nodes lose power and start in a random order",
+                        RecoveryScenarios::losePower));
+    }
+
+    /// No operator acknowledges the first failover, so the second primary must resume.
+    private static void killBackendTwice(OutageRun run) {
+        WatchedCluster cluster = run.threeNodes();
+        Testbed testbed = cluster.testbed();
+        cluster.expect(Expectation.failover(Expectation.Loss.NONE, Duration.ofSeconds(60)));
+        killBackend(run, cluster.primary());
+        NodePlan successor = testbed.awaitSuccessorOf(cluster.primary());
+        run.poll(
+                "the old primary to become an electable standby",
+                () -> run.failover().isArmed(testbed.cluster())
+                        && run.fleet().servers().isFullyStreaming(testbed.cluster()));
+        killBackend(run, successor);
+        testbed.awaitWrites();
+    }
+
+    private static void killBackend(OutageRun run, NodePlan node) {
+        PostgresProcesses server = run.fleet().data(node).processes();
+        Optional<Long> postmaster = server.postmaster();
+        Signal.KILL.sendTo(server.withTitle("postgres: " + Secrets.APP).stream()
+                .findFirst()
+                .orElseThrow(() -> new FleetException(node.label() + " has no client backend")));
+        run.testbed()
+                .await(node.label() + " to crash", () -> !server.postmaster().equals(postmaster));
+    }
+
+    private static void forgetLag(OutageRun run) {
+        WatchedCluster cluster = run.threeNodes();
+        Testbed testbed = cluster.testbed();
+        List<FleetComponent> services = testbed.failovers();
+        List<NetworkHost> victims = new ArrayList<>(testbed.serviceHosts());
+        victims.add(testbed.netHost(cluster.primary()));
+        cluster.expect(Expectation.noFailover(Duration.ZERO));
+        writeBeyondMaximumLag(run);
+        run.kill(victims);
+        testbed.partitions().heal();
+        run.hold(SERVICE_DOWNTIME);
+        services.forEach(FleetComponent::start);
+        run.poll("the cluster to halt or fail over", () -> halt(run, cluster).isPresent() || isWritable(cluster));
+        Phase.Halted halted = halt(run, cluster)
+                .orElseThrow(() -> new FleetException("A standby beyond maximum-lag was promoted without an operator"));
+        checkInstructions(cluster, halted);
+        testbed.powerOn(cluster.primary());
+        testbed.awaitWrites();
+        checkMarker(run);
+    }
+
+    /// With an even seed, the standbys of the three-node cluster exceed `maximum-lag` when the power fails.
+    private static void losePower(OutageRun run) {
+        Testbed testbed = run.testbed();
+        boolean lagging = run.seed() % 2 == 0;
+        Map<NetworkHost, Runnable> boot = new LinkedHashMap<>();
+        Stream.concat(testbed.brokerHosts().stream(), testbed.serviceHosts().stream())
+                .forEach(host -> boot.put(host, testbed.component(host.name())::start));
+        run.fleet()
+                .plan()
+                .members()
+                .forEach(node -> boot.put(testbed.netHost(node), run.fleet().host(node)::start));
+        List<NetworkHost> order = new ArrayList<>(boot.keySet());
+        run.clusters().forEach(cluster -> cluster.expect(ANY_PRIMARY));
+        if (lagging) {
+            writeBeyondMaximumLag(run);
+        }
+        run.kill(order);
+        testbed.partitions().heal();
+
+        SplittableRandom random = new SplittableRandom(run.seed());
+        Collections.shuffle(order, random);
+        testbed.note("seed " + run.seed() + (lagging ? ", lagging standbys" : "") + ", start order "
+                + order.stream().map(NetworkHost::name).collect(Collectors.joining(" ")));
+        for (NetworkHost host : order) {
+            Objects.requireNonNull(boot.get(host)).run();
+            run.hold(Duration.ofMillis(random.nextInt(MAX_BOOT_STAGGER_MILLIS)));
+        }
+        run.poll("the brokers to start", run.kafka()::haveBrokersStarted);
+        for (WatchedCluster cluster : run.clusters()) {
+            if (recoversAutomatically(run, cluster) && lagging && cluster.equals(run.threeNodes())) {
+                checkMarker(run);
+            }
+        }
+    }
+
+    /// Waits until `cluster` accepts writes. If it stays halted, accepts the loss as an operator would and returns
+    /// false.
+    private static boolean recoversAutomatically(OutageRun run, WatchedCluster cluster) {
+        run.poll(
+                cluster.name() + " to accept writes or halt",
+                () -> isWritable(cluster) || halt(run, cluster).isPresent());
+        if (Deadline.in(OPERATOR_DELAY).await(() -> isWritable(cluster))) {
+            return true;
+        }
+        Optional<Phase.Halted> halted = halt(run, cluster);
+        if (halted.isPresent()) {
+            checkInstructions(cluster, halted.get());
+            run.failover().submit(cluster.name(), new Request.AcceptLoss(null));
+            cluster.testbed().note("an operator ran accept-loss");
+        }
+        cluster.testbed().awaitWrites();
+        return halted.isEmpty();
+    }
+
+    /// Cuts the standbys off from the primary, writes more WAL than `maximum-lag`, and commits a marker table.
+    private static void writeBeyondMaximumLag(OutageRun run) {
+        Testbed testbed = run.testbed();
+        ServerClient servers = run.fleet().servers();
+        servers.execute(testbed.primary(), Secrets.APP, List.of("DROP TABLE IF EXISTS lag_marker"));
+        run.hold(Duration.ofMillis(500));
+        testbed.partitions()
+                .between(
+                        testbed.netHost(testbed.primary()),
+                        testbed.standbys().stream().map(testbed::netHost).toList());
+        servers.execute(
+                testbed.primary(),
+                Secrets.APP,
+                List.of(
+                        "SELECT pg_logical_emit_message(true, 'lag', repeat('x', 1048576)) FROM generate_series(1, "
+                                + LAG_MIB + ")",
+                        "CREATE TABLE lag_marker ()"));
+        run.hold(HEARTBEATS);
+    }
+
+    private static void checkMarker(OutageRun run) {
+        NodePlan primary = run.testbed().currentPrimary();
+        try {
+            run.fleet().servers().execute(primary, Secrets.APP, List.of("TABLE lag_marker"));
+        } catch (FleetException e) {
+            run.threeNodes().fail("more than maximum-lag was lost without an operator: " + e.getMessage());
+        }
+    }
+
+    private static void checkInstructions(WatchedCluster cluster, Phase.Halted halted) {
+        cluster.testbed().note("halted with " + halted.reason() + ": " + halted.advice());
+        if (!halted.advice().contains("pgbaton ")) {
+            cluster.fail("the halt names no command for the operator: " + halted.advice());
+        }
+    }
+
+    private static boolean isWritable(WatchedCluster cluster) {
+        return cluster.testbed().cluster().nodes().stream().anyMatch(cluster.testbed()::hasRecentWrites);
+    }
+
+    private static Optional<Phase.Halted> halt(OutageRun run, WatchedCluster cluster) {
+        try {
+            return run.failover().view(cluster.name()).phase() instanceof Phase.Halted halted
+                    ? Optional.of(halted)
+                    : Optional.empty();
+        } catch (FleetException _) {
+            // the service is still starting
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,107 @@
+package io.pgbaton.fleet.chaos.scenario;
+
+import io.pgbaton.fleet.access.ReadinessProbe;
+import io.pgbaton.fleet.chaos.Expectation;
+import io.pgbaton.fleet.chaos.Testbed;
+import io.pgbaton.fleet.plan.ClusterPlan;
+import io.pgbaton.fleet.plan.NodePlan;
+import io.pgbaton.fleet.plan.ServiceInstance;
+import io.pgbaton.fleet.process.ProcessId;
+import io.pgbaton.fleet.process.Signal;
+import io.pgbaton.fleet.run.FleetComponent;
+import io.pgbaton.fleet.run.Host;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+
+/// A rolling upgrade as described in docs/operations/upgrades.md: the services first, then the agents in a seeded
+/// random order. Each cluster with a standby fails over once while it has both old and new agents.
+final class RollingUpgrade {
+
+    static final OutageScenario SCENARIO = new OutageScenario(
+            "rolling-upgrade",
+            "a rolling upgrade from --upgrade-from, with the primary cut off while versions are mixed",
+            OutageScenario.Needs.OLDER_VERSION,
+            RollingUpgrade::upgrade);
+
+    /// Long enough for a primary to stop if the previous step broke its lease.
+    private static final Duration OBSERVATION = Duration.ofSeconds(4);
+
+    private RollingUpgrade() {}
+
+    private static void upgrade(OutageRun run) {
+        run.fleet().installCurrentVersion();
+        for (ServiceInstance instance : run.fleet().plan().failovers()) {
+            FleetComponent service = run.testbed().component(instance.name());
+            service.stop();
+            service.start();
+            run.poll(
+                    instance.name() + " to become ready",
+                    new ReadinessProbe(instance, run.fleet().login())::isReady);
+        }
+        run.hold(OBSERVATION);
+        SplittableRandom random = new SplittableRandom(run.seed());
+        for (WatchedCluster cluster : run.clusters()) {
+            upgradeAgents(run, cluster, random);
+        }
+    }
+
+    private static void upgradeAgents(OutageRun run, WatchedCluster cluster, SplittableRandom random) {
+        List<NodePlan> order = new ArrayList<>(cluster.testbed().cluster().members());
+        Collections.shuffle(order, random);
+        int upgradedBeforeFailover = order.size() == 1 ? 0 : random.nextInt(1, order.size());
+        List<String> steps = new ArrayList<>();
+        for (NodePlan node : order) {
+            replaceAgent(run, cluster, node);
+            steps.add(node.name());
+            if (steps.size() == upgradedBeforeFailover) {
+                failOver(run, cluster);
+                steps.add("failover");
+            }
+        }
+        cluster.testbed().note("seed " + run.seed() + ", order " + String.join(" ", steps));
+    }
+
+    private static void replaceAgent(OutageRun run, WatchedCluster cluster, NodePlan node) {
+        Host host = run.fleet().host(node);
+        Optional<ProcessId> old = host.agent();
+        if (cluster.testbed().cluster().witnesses().contains(node)) {
+            // a witness has no guard that could reload it
+            host.guard().ifPresent(agent -> agent.send(Signal.TERM));
+            run.poll("the old agent of " + node.label() + " to exit", () -> !host.isGuardRunning());
+            host.start();
+        } else {
+            host.reload();
+            run.poll(
+                    "a new agent on " + node.label(),
+                    () -> host.isAgentRunning() && !host.agent().equals(old));
+        }
+        run.hold(OBSERVATION);
+    }
+
+    /// The old primary keeps running behind the cut, so the probes detect two writers if the versions disagree about
+    /// its lease.
+    private static void failOver(OutageRun run, WatchedCluster cluster) {
+        Testbed testbed = cluster.testbed();
+        awaitArmed(run, cluster);
+        cluster.expect(Expectation.failover(Expectation.Loss.UNRECEIVED, Duration.ZERO));
+        testbed.partitions().isolate(testbed.netHost(cluster.primary()));
+        testbed.awaitSuccessorOf(cluster.primary());
+        run.hold(OBSERVATION);
+        testbed.partitions().heal();
+        awaitArmed(run, cluster);
+    }
+
+    /// A witness is not required to vote yet, because its agent may still be the old version.
+    private static void awaitArmed(OutageRun run, WatchedCluster cluster) {
+        ClusterPlan servers =
+                new ClusterPlan(cluster.name(), cluster.testbed().cluster().nodes(), List.of());
+        run.poll(
+                "every standby of " + cluster.name() + " to stream",
+                () -> run.fleet().servers().isFullyStreaming(servers));
+        run.failover().rearm(servers);
+    }
+}

@@ -1,4 +1,0 @@
-@NullMarked
-package io.pgbaton.fleet.ask;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.pgbaton.fleet.bench.cold;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.pgbaton.fleet.bench.measure;
-
-import org.jspecify.annotations.NullMarked;

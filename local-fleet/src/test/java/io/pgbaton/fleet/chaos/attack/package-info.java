@@ -1,4 +1,0 @@
-@NullMarked
-package io.pgbaton.fleet.chaos.attack;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.pgbaton.fleet.chaos.security;
+
+import org.jspecify.annotations.NullMarked;

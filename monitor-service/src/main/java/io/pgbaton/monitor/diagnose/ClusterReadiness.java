@@ -1,0 +1,137 @@
+package io.pgbaton.monitor.diagnose;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.pgbaton.contracts.Severity;
+import io.pgbaton.contracts.decision.ClusterPolicy;
+import io.pgbaton.contracts.decision.Phase;
+import io.pgbaton.monitor.diagnose.check.ClusterFinding;
+import io.pgbaton.monitor.fleet.ClusterSnapshot;
+import io.pgbaton.monitor.fleet.SizeText;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// Estimates how well a cluster would survive the loss of its primary's host. Recovery from a crash of PostgreSQL
+/// alone is faster and loses no data.
+///
+/// @param score 100 if the cluster is fully ready, 0 if it cannot fail over
+/// @param reasons the deductions from the score, largest first
+/// @param expectedMillis the expected write downtime; null if no automatic failover would happen
+/// @param expectedLossBytes the expected WAL loss, 0 with synchronous replication; null without a successor, or
+///   while the primary's WAL position is unknown
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record ClusterReadiness(
+        int score,
+        List<Reason> reasons,
+        @Nullable Long expectedMillis,
+        @Nullable Long expectedLossBytes) {
+
+    private static final int MAX_SCORE = 100;
+    /// The penalty for a condition that an operator must clear before a failover.
+    private static final int BLOCKED_PENALTY = 50;
+    /// The time from lease expiry to the first commit: reading up to the marker, the election and the promotion.
+    /// Measured with `./bench failover`.
+    private static final long AFTER_LEASE_MILLIS = 600;
+    /// A conservative WAL replay rate with cached data: 64 MiB per second.
+    private static final long REPLAY_BYTES_PER_MILLISECOND = (64L << 20) / 1_000;
+
+    /// A deduction from the score.
+    ///
+    /// @param points the size of the deduction, 1 to 100
+    /// @param finding a name from docs/reference/findings.md, or `paused`, `acknowledgement_needed` or
+    ///   `successor_too_far_behind`
+    public record Reason(int points, String finding, String sentence) {
+
+        private static Reason of(ClusterFinding found) {
+            return new Reason(
+                    penalty(found.kind().name(), found.kind().severity()),
+                    found.kind().name(),
+                    found.sentence());
+        }
+    }
+
+    public static ClusterReadiness of(ClusterSnapshot now, FailoverParameters settings) {
+        return of(now, Diagnosis.allFindings(now), settings);
+    }
+
+    /// Computes readiness from findings that the caller has already evaluated.
+    public static ClusterReadiness of(ClusterSnapshot now, List<ClusterFinding> findings, FailoverParameters settings) {
+        Optional<Successor> successor = Successor.of(now);
+        List<Reason> blockers = blockers(now, successor, settings);
+        List<Reason> reasons = new ArrayList<>(blockers);
+        findings.stream()
+                .filter(ClusterFinding::isFound)
+                .map(Reason::of)
+                .filter(reason -> reason.points() > 0)
+                .forEach(reasons::add);
+        reasons.sort(Comparator.comparingInt(Reason::points).reversed());
+        int totalPenalty = reasons.stream().mapToInt(Reason::points).sum();
+        boolean automatic = blockers.isEmpty() && !now.isViewMissing() && now.view().phase() instanceof Phase.Steady;
+        return new ClusterReadiness(
+                Math.max(0, MAX_SCORE - totalPenalty),
+                List.copyOf(reasons),
+                automatic ? successor.map(next -> millis(next, settings)).orElse(null) : null,
+                successor.flatMap(next -> loss(now, next)).orElse(null));
+    }
+
+    /// Returns the conditions other than findings that block an automatic failover.
+    private static List<Reason> blockers(ClusterSnapshot now, Optional<Successor> successor, FailoverParameters settings) {
+        List<Reason> blockers = new ArrayList<>();
+        ClusterPolicy policy = now.view().policy();
+        policy.paused()
+                .filter(pause -> !pause.isOver(now.asOf()))
+                .ifPresent(pause -> blockers.add(new Reason(
+                        BLOCKED_PENALTY,
+                        "paused",
+                        "%s paused automatic failover (%s). Run `pgbaton service unpause` to resume it."
+                                .formatted(pause.by(), pause.reason()))));
+        policy.failedOver()
+                .filter(last -> !last.acknowledged() && isRecent(last, now, settings))
+                .ifPresent(last -> blockers.add(new Reason(
+                        BLOCKED_PENALTY,
+                        "acknowledgement_needed",
+                        "The last failover was less than %d min ago and must be acknowledged before the next one."
+                                .formatted(settings.minimumInterval().toMinutes()))));
+        successor
+                .filter(next -> next.missingBytes() > settings.maximumLagBytes() && !Successor.hasAllCommits(now))
+                .ifPresent(next -> blockers.add(new Reason(
+                        MAX_SCORE,
+                        "successor_too_far_behind",
+                        "The best standby, %s, is missing %s of WAL, which exceeds the maximum lag for automatic failover."
+                                .formatted(now.name(next.node()), SizeText.of(next.missingBytes())))));
+        return blockers;
+    }
+
+    private static boolean isRecent(ClusterPolicy.LastFailover last, ClusterSnapshot now, FailoverParameters settings) {
+        return Duration.between(last.at(), now.asOf()).compareTo(settings.minimumInterval()) < 0;
+    }
+
+    private static long millis(Successor next, FailoverParameters settings) {
+        return settings.detectionMillis() + AFTER_LEASE_MILLIS + next.unreplayedBytes() / REPLAY_BYTES_PER_MILLISECOND;
+    }
+
+    private static Optional<Long> loss(ClusterSnapshot now, Successor next) {
+        return Successor.hasAllCommits(now)
+                ? Optional.of(0L)
+                : now.primaryWritten().map(_ -> next.missingBytes());
+    }
+
+    private static int penalty(String finding, Severity severity) {
+        if (Diagnosis.isAdvice(finding)) {
+            return 0;
+        }
+        if (finding.equals("no_electable_standby") || finding.equals("view_missing")) {
+            return MAX_SCORE;
+        }
+        return switch (severity) {
+            case CRITICAL -> MAX_SCORE;
+            case ERROR -> 40;
+            case WARNING -> 15;
+            case NOTICE -> 5;
+            case INFO -> 0;
+        };
+    }
+}

@@ -1,0 +1,58 @@
+package io.pgbaton.monitor.diagnose.check;
+
+import io.pgbaton.contracts.EventKind;
+import io.pgbaton.contracts.Severity;
+import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.monitor.fleet.ClusterSnapshot;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Finds a cluster that is configured for synchronous replication but has no synchronous standby left.
+public final class SynchronousDegraded implements ClusterCheck {
+
+    private static final Set<Optional<EventKind>> SYNCHRONOUS_EVENTS =
+            Set.of(Optional.of(EventKind.SYNCHRONOUS_DEGRADED), Optional.of(EventKind.SYNCHRONOUS_CHANGED));
+
+    private static final FindingKind KIND = FindingKind.of(
+            "synchronous_degraded",
+            Severity.ERROR,
+            "synchronous replication is degraded to asynchronous because no synchronous standby is available",
+            "Restore an electable standby that streams from the primary. See `docs/troubleshooting/replication-problems.md`.");
+
+    @Override
+    public FindingKind kind() {
+        return KIND;
+    }
+
+    @Override
+    public Stream<ClusterFinding> evaluate(ClusterSnapshot now) {
+        return hasNoSynchronousStandby(now) && lastSynchronousEvent(now).equals(Optional.of(EventKind.SYNCHRONOUS_DEGRADED))
+                ? Stream.of(KIND.found("No synchronous standby is available. A failover could lose committed transactions."))
+                : Stream.empty();
+    }
+
+    private static boolean hasNoSynchronousStandby(ClusterSnapshot now) {
+        return now.view()
+                .policy()
+                .commitsWaitFor()
+                .filter(set -> set.required() == 0)
+                .isPresent();
+    }
+
+    /// The view alone does not distinguish an empty synchronous set from disabled synchronous replication.
+    private static Optional<EventKind> lastSynchronousEvent(ClusterSnapshot now) {
+        return now.state().recent().stream()
+                .map(event -> event.knownKind())
+                .filter(SYNCHRONOUS_EVENTS::contains)
+                .findFirst()
+                .flatMap(kind -> kind);
+    }
+
+    @Override
+    public boolean canEvaluate(ClusterSnapshot now, @Nullable NodeId node) {
+        return ClusterCheck.super.canEvaluate(now, node)
+                && (!hasNoSynchronousStandby(now) || lastSynchronousEvent(now).isPresent());
+    }
+}

@@ -1,6 +1,0 @@
-/// The checks that produce findings, one per class, and the types that describe a finding. Pure: no clock and no
-/// I/O.
-@NullMarked
-package io.pgbaton.monitor.diagnose.cluster;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// Proxies the failover service and the notifier, because the web UI may send requests only to its own origin.
-@NullMarked
-package io.pgbaton.monitor.forward;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,67 @@
+package io.pgbaton.monitor.web;
+
+import io.pgbaton.contracts.fleet.ClusterStatus;
+import io.pgbaton.contracts.fleet.NodeStatus;
+import io.pgbaton.contracts.fleet.Topology;
+import io.pgbaton.contracts.report.Role;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/// A node in the replication tree.
+public record TopologyNode(String cluster, NodeBadge node, Facts facts, String link, List<TopologyNode> children) {
+
+    /// A node's details. `silent` describes missing heartbeats and is otherwise empty. `lag` is empty for the
+    /// primary.
+    public record Facts(String lsn, String timeline, String lag, String lease, String silent, String location) {}
+
+    private static final long HEARTBEAT_TIMEOUT_MILLIS = 3_000;
+
+    public static List<TopologyNode> tree(ClusterStatus status) {
+        return Topology.of(status).roots().stream()
+                .map(branch -> of(status, branch))
+                .toList();
+    }
+
+    private static TopologyNode of(ClusterStatus status, Topology.Branch branch) {
+        NodeStatus node = branch.node();
+        List<TopologyNode> children =
+                branch.standbys().stream().map(below -> of(status, below)).toList();
+        return new TopologyNode(status.cluster().name(), NodeBadge.of(node), facts(node), link(status, node), children);
+    }
+
+    private static String link(ClusterStatus status, NodeStatus node) {
+        boolean isWitness = node.role() == Role.WITNESS;
+        if (node.node().equals(status.primary()) || isWitness) {
+            return isWitness ? "monitoring" : "";
+        }
+        boolean detached = status.standing().issues().stream()
+                .anyMatch(issue -> issue.contains(" " + node.profile().name() + " is not attached"));
+        boolean healthy = NodeBadge.of(node).tone().equals("good");
+        return healthy && !detached && Topology.upstream(node).isPresent() ? "streaming" : "not streaming";
+    }
+
+    private static Facts facts(NodeStatus node) {
+        Optional<NodeStatus.Position> position =
+                Optional.ofNullable(node.reported().position());
+        long age = node.reported().ageMillis();
+        return new Facts(
+                position.map(NodeStatus.Position::lsn).map(Object::toString).orElse("–"),
+                position.map(NodeStatus.Position::timeline)
+                        .map(Object::toString)
+                        .orElse("–"),
+                node.role() == Role.STANDBY ? NodeBadge.lagBytesAndTime(node) : "",
+                node.role() == Role.PRIMARY || "released".equals(node.reported().lease())
+                        ? Optional.ofNullable(node.reported().lease()).orElse("none")
+                        : "",
+                silence(age),
+                node.profile().election().location().toLowerCase(Locale.ROOT));
+    }
+
+    private static String silence(long age) {
+        if (age < 0) {
+            return "no heartbeat received";
+        }
+        return age < HEARTBEAT_TIMEOUT_MILLIS ? "" : "no heartbeat for " + DurationText.span(age);
+    }
+}

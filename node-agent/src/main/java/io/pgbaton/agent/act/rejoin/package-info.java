@@ -1,5 +1,0 @@
-/// Attaches the server to an upstream as a standby: by following, rewinding or cloning.
-@NullMarked
-package io.pgbaton.agent.act.rejoin;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,194 @@
+package io.pgbaton.agent.action;
+
+import io.pgbaton.agent.concurrent.Pause;
+import io.pgbaton.agent.decide.SlotPlan;
+import io.pgbaton.agent.health.ReadinessQuery;
+import io.pgbaton.agent.state.DecisionLogState;
+import io.pgbaton.contracts.report.Readiness;
+import io.pgbaton.contracts.report.ServerState;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Creates and drops replication slots to match the view, and tracks how much WAL the slots and the archiver retain
+/// (rule R3). It has a dedicated thread, so that no move waits for it.
+public final class ReplicationSlots implements Runnable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ReplicationSlots.class);
+    private static final Duration INTERVAL = Duration.ofSeconds(5);
+    private static final String CREATE = "SELECT pg_catalog.pg_create_physical_replication_slot(?, true)";
+    private static final String DROP = "SELECT pg_catalog.pg_drop_replication_slot(?)";
+    private static final String SHOW = """
+            SELECT slot_name, active,
+                   coalesce(pg_catalog.pg_wal_lsn_diff(
+                                CASE WHEN pg_catalog.pg_is_in_recovery() THEN pg_catalog.pg_last_wal_replay_lsn()
+                                     ELSE pg_catalog.pg_current_wal_lsn() END, restart_lsn), 0)::bigint,
+                   slot_type = 'physical',
+                   pg_catalog.pg_is_in_recovery() AND NOT active AND NOT temporary AND restart_lsn IS NOT NULL
+                       AND coalesce(pg_catalog.to_jsonb(s) ->> 'synced', 'false') = 'false'
+              FROM pg_catalog.pg_replication_slots AS s ORDER BY 1
+            """;
+
+    private final ServerContext server;
+    private final DecisionLogState decisions;
+    private volatile Map<String, Long> retained = Map.of();
+    private volatile List<String> idle = List.of();
+    private volatile Map<String, Long> unused = Map.of();
+    private Set<String> previouslyUnused = Set.of();
+    /// Reused between checks, because a login costs more than the queries.
+    private @Nullable Connection session;
+    private volatile @Nullable Long archiveReady;
+    private volatile @Nullable Readiness readiness;
+    private String lastFailure = "";
+
+    public ReplicationSlots(ServerContext server, DecisionLogState decisions) {
+        this.server = server;
+        this.decisions = decisions;
+    }
+
+    /// Returns the bytes of WAL that each physical slot retained at the last check.
+    public Map<String, Long> retained() {
+        return retained;
+    }
+
+    /// Returns the physical slots that are inactive.
+    public List<String> idle() {
+        return idle;
+    }
+
+    /// On a standby, returns the bytes of WAL retained by each slot that pgbaton does not manage and that was
+    /// inactive in two consecutive checks. This includes logical slots. Most are left over from when the node was
+    /// primary.
+    public Map<String, Long> unused() {
+        return unused;
+    }
+
+    /// Returns how many segments were waiting to be archived at the last check, or null if unknown.
+    public @Nullable Long archiveReady() {
+        return archiveReady;
+    }
+
+    /// Returns how ready the server is to change roles, or null while it does not respond.
+    public @Nullable Readiness readiness() {
+        return readiness;
+    }
+
+    @Override
+    public void run() {
+        while (!Thread.currentThread().isInterrupted()) {
+            archiveReady = server.directory().archiveReady().orElse(null);
+            boolean responding = server.observer().last().state() == ServerState.RUNNING
+                    && server.observer().last().status() != null;
+            if (responding && decisions.isCaughtUp()) {
+                reconcile();
+            } else {
+                readiness = null;
+                closeSession();
+            }
+            Pause.millis(INTERVAL.toMillis());
+        }
+    }
+
+    private void reconcile() {
+        try {
+            Connection connection = session();
+            readiness = ReadinessQuery.run(connection, hostFacts());
+            List<SlotPlan.Slot> existing = listSlots(connection);
+            if (server.config().server().replication().slots()) {
+                SlotPlan plan =
+                        SlotPlan.of(decisions.log().view(), decisions.log().self(), existing);
+                executeForEach(connection, plan.create(), CREATE, "Created");
+                executeForEach(connection, plan.drop(), DROP, "Dropped");
+            }
+            lastFailure = "";
+        } catch (SQLException e) {
+            closeSession();
+            readiness = null;
+            String message = ServerContext.oneLine(e);
+            if (!message.equals(lastFailure)) {
+                lastFailure = message;
+                LOG.warn("Failed to update the replication slots to match the view: {}", message);
+            }
+        }
+    }
+
+    private Connection session() throws SQLException {
+        Connection current = session;
+        if (current == null) {
+            current = server.postgres().connect(server.config().timing().hang());
+            session = current;
+        }
+        return current;
+    }
+
+    private void closeSession() {
+        Connection current = session;
+        session = null;
+        if (current != null) {
+            try {
+                current.close();
+            } catch (SQLException _) {
+                // The connection is unusable either way.
+            }
+        }
+    }
+
+    private ReadinessQuery.HostFacts hostFacts() {
+        return new ReadinessQuery.HostFacts(
+                archiveReady,
+                server.directory().walBytesFree(),
+                server.directory().volumes(),
+                server.config().server().replication().slots());
+    }
+
+    private List<SlotPlan.Slot> listSlots(Connection connection) throws SQLException {
+        List<SlotPlan.Slot> existing = new ArrayList<>();
+        Map<String, Long> bytes = new LinkedHashMap<>();
+        Map<String, Long> unusedNow = new LinkedHashMap<>();
+        try (Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery(SHOW)) {
+            while (row.next()) {
+                String slot = row.getString(1);
+                long retainedBytes = Math.max(0, row.getLong(3));
+                if (row.getBoolean(4)) {
+                    existing.add(new SlotPlan.Slot(slot, row.getBoolean(2)));
+                    bytes.put(slot, retainedBytes);
+                }
+                if (row.getBoolean(5) && !SlotPlan.isManaged(slot)) {
+                    unusedNow.put(slot, retainedBytes);
+                }
+            }
+        }
+        retained = Map.copyOf(bytes);
+        Set<String> before = previouslyUnused;
+        previouslyUnused = Set.copyOf(unusedNow.keySet());
+        unusedNow.keySet().retainAll(before);
+        unused = Map.copyOf(unusedNow);
+        idle = existing.stream()
+                .filter(slot -> !slot.active())
+                .map(SlotPlan.Slot::name)
+                .toList();
+        return existing;
+    }
+
+    private static void executeForEach(Connection connection, List<String> slots, String sql, String verb) throws SQLException {
+        for (String slot : slots) {
+            try (PreparedStatement statement = connection.prepareStatement(sql)) {
+                statement.setString(1, slot);
+                statement.execute();
+                LOG.info("{} replication slot {}", verb, slot);
+            }
+        }
+    }
+}

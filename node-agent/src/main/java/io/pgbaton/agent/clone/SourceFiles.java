@@ -1,0 +1,89 @@
+package io.pgbaton.agent.clone;
+
+import io.pgbaton.agent.config.Conninfo;
+import io.pgbaton.agent.postgres.SessionSettings;
+import io.pgbaton.agent.postgres.Sessions;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/// Queries the source server for files outside its data directory.
+final class SourceFiles {
+
+    private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(10);
+
+    private final Sessions sessions;
+
+    SourceFiles(Sessions sessions) {
+        this.sessions = sessions;
+    }
+
+    /// Returns the session settings that the queried servers support.
+    SessionSettings settings() {
+        return sessions.settings();
+    }
+
+    /// Tablespace locations and sizes by OID. `bytes` is empty if the agent's role may not read the sizes.
+    record Tablespaces(Map<String, Path> locations, Map<String, Long> bytes) {
+
+        /// The key for all tablespaces that are stored in the data directory.
+        static final String IN_DATA_DIRECTORY = "";
+    }
+
+    Tablespaces tablespaces(Conninfo source) throws SQLException {
+        try (Connection connection = sessions.open(source, QUERY_TIMEOUT);
+                Statement statement = connection.createStatement();
+                ResultSet rows = statement.executeQuery("""
+                        SELECT oid, pg_catalog.pg_tablespace_location(oid),
+                               CASE WHEN pg_catalog.pg_has_role('pg_read_all_stats', 'USAGE')
+                                    THEN pg_catalog.pg_tablespace_size(oid) END
+                          FROM pg_catalog.pg_tablespace ORDER BY oid
+                        """)) {
+            Map<String, Path> locations = new LinkedHashMap<>();
+            Map<String, Long> bytes = new LinkedHashMap<>();
+            while (rows.next()) {
+                String location = rows.getString(2);
+                String key = location.startsWith("/") ? rows.getString(1) : Tablespaces.IN_DATA_DIRECTORY;
+                if (location.startsWith("/")) {
+                    locations.put(key, Path.of(location));
+                }
+                long size = rows.getLong(3);
+                if (!rows.wasNull()) {
+                    bytes.merge(key, size, Long::sum);
+                }
+            }
+            return new Tablespaces(locations, bytes);
+        }
+    }
+
+    /// The paths of the files by setting name, and their contents.
+    record ExternalConfigFiles(Map<String, Path> locations, Map<Path, byte[]> contents) {}
+
+    /// Reads `postgresql.conf`, `pg_hba.conf` and `pg_ident.conf` if they are outside the data directory. Requires
+    /// a superuser, or `pg_read_all_settings`, `pg_read_server_files` and permission to execute
+    /// `pg_read_binary_file(text)`.
+    ExternalConfigFiles configuration(Conninfo source) throws SQLException {
+        try (Connection connection = sessions.open(source, QUERY_TIMEOUT);
+                Statement statement = connection.createStatement();
+                ResultSet rows = statement.executeQuery("""
+                        SELECT name, setting, pg_catalog.pg_read_binary_file(setting) FROM pg_catalog.pg_settings
+                         WHERE name IN ('config_file', 'hba_file', 'ident_file')
+                           AND NOT pg_catalog.starts_with(setting, pg_catalog.current_setting('data_directory') || '/')
+                         ORDER BY name
+                        """)) {
+            Map<String, Path> locations = new LinkedHashMap<>();
+            Map<Path, byte[]> contents = new LinkedHashMap<>();
+            while (rows.next()) {
+                Path location = Path.of(rows.getString(2));
+                locations.put(rows.getString(1), location);
+                contents.put(location, rows.getBytes(3));
+            }
+            return new ExternalConfigFiles(locations, contents);
+        }
+    }
+}

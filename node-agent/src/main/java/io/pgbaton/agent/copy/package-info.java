@@ -1,5 +1,0 @@
-/// Clones a data directory with pg_basebackup, pgBackRest or Barman, and installs it with its tablespaces and WAL.
-@NullMarked
-package io.pgbaton.agent.copy;
-
-import org.jspecify.annotations.NullMarked;

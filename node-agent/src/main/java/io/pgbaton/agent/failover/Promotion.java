@@ -1,0 +1,293 @@
+package io.pgbaton.agent.failover;
+
+import io.pgbaton.agent.action.ClusterContext;
+import io.pgbaton.agent.action.LineageTracker;
+import io.pgbaton.agent.action.MoveResult;
+import io.pgbaton.agent.action.ServerContext;
+import io.pgbaton.agent.concurrent.Pause;
+import io.pgbaton.agent.lease.LeaseClock;
+import io.pgbaton.agent.lease.Voters;
+import io.pgbaton.agent.decide.PromotionStep;
+import io.pgbaton.agent.health.Observation;
+import io.pgbaton.agent.health.ServerStatus;
+import io.pgbaton.agent.report.Events;
+import io.pgbaton.agent.state.LeaseState;
+import io.pgbaton.contracts.EventKind;
+import io.pgbaton.contracts.decision.ClusterView;
+import io.pgbaton.contracts.decision.Decision;
+import io.pgbaton.contracts.id.Lsn;
+import io.pgbaton.contracts.id.Term;
+import io.pgbaton.contracts.report.FreezeAnswer;
+import io.pgbaton.contracts.report.Role;
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Promotes the server to primary in a new term (rules F7, L1c, L5, L6).
+public final class Promotion {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Promotion.class);
+    private static final Duration KILL_TIMEOUT = Duration.ofSeconds(10);
+
+    private final ServerContext server;
+    private final ClusterContext cluster;
+    private final PreopenedSession session;
+    private final CommitQuorum commits;
+    private final LineageTracker lineage;
+    private final StandbySettingsRaise settingsRaise;
+    private Term lastReportedFailure = Term.NONE;
+
+    public Promotion(
+            ServerContext server,
+            ClusterContext cluster,
+            PreopenedSession session,
+            CommitQuorum commits,
+            LineageTracker lineage) {
+        this.server = server;
+        this.cluster = cluster;
+        this.session = session;
+        this.commits = commits;
+        this.lineage = lineage;
+        this.settingsRaise = new StandbySettingsRaise(server, cluster, session);
+    }
+
+    /// The connection is opened before the lease is checked, so the call cannot reach a server that was restarted
+    /// in between (rule L6).
+    public MoveResult promote(Decision.Promote command) {
+        try {
+            PreopenedSession.Open found = session.acquire();
+            // Read the position first: a freshly restarted server does not report how much WAL it had received.
+            FreezeAnswer.Position end = ElectionResponder.position(found.status());
+            return new Attempt(command, settingsRaise.ensurePromotable(found), end).run();
+        } catch (SQLException | IOException e) {
+            session.discard();
+            return failed(command, ServerContext.oneLine(e));
+        }
+    }
+
+    /// One pass through the steps of [PromotionStep]. `end` is the end of the local WAL.
+    private final class Attempt {
+
+        private final Decision.Promote command;
+        private final PromotionSession promotionSession;
+        private final FreezeAnswer.Position end;
+        private final StringBuilder details = new StringBuilder();
+        private final Map<String, String> data = new HashMap<>();
+        private final long claimDeadline =
+                cluster.leases().now() + cluster.leases().rules().claimTimeout();
+        private long calledAtNanos;
+        private PromotionStep.Progress progress;
+
+        Attempt(Decision.Promote command, PreopenedSession.Open open, FreezeAnswer.Position end) {
+            this.command = command;
+            this.promotionSession = new PromotionSession(server, session, open);
+            this.end = end;
+            this.progress = PromotionStep.Progress.NONE.withObservation(isPrimary(open.status()), false);
+        }
+
+        MoveResult run() throws SQLException, IOException {
+            while (true) {
+                PromotionStep step = PromotionStep.next(command, snapshot(), progress);
+                Optional<MoveResult> end = end(step);
+                if (end.isPresent()) {
+                    return end.get();
+                }
+                if (step instanceof PromotionStep.Call || progress.called()) {
+                    try {
+                        execute(step);
+                    } catch (SQLException | IOException e) {
+                        // The call may have reached the server, so an error does not mean that it stays a standby
+                        // (rule L4).
+                        return abandon(command, ServerContext.oneLine(e));
+                    }
+                } else {
+                    execute(step);
+                }
+            }
+        }
+
+        private PromotionStep.Snapshot snapshot() {
+            LeaseState leases = cluster.leases();
+            return new PromotionStep.Snapshot(
+                    cluster.decisions().log(), cluster.durable().current(), leases.lease(), leases.now());
+        }
+
+        private Optional<MoveResult> end(PromotionStep step) throws IOException {
+            return switch (step) {
+                case PromotionStep.Refuse(String reason) ->
+                    Optional.of(MoveResult.failed("promotion in term " + command.term() + " refused: " + reason));
+                case PromotionStep.Yield _ -> {
+                    cluster.leases().withdraw();
+                    yield Optional.of(MoveResult.PREEMPTED);
+                }
+                case PromotionStep.Fail(String reason) -> Optional.of(failed(command, reason));
+                case PromotionStep.Abandon(String reason) -> Optional.of(abandon(command, reason));
+                case PromotionStep.Done _ -> Optional.of(done());
+                case PromotionStep.FetchTail _, PromotionStep.Accept _, PromotionStep.Claim _ -> Optional.empty();
+                case PromotionStep.Await _, PromotionStep.Arm _, PromotionStep.Call _ -> Optional.empty();
+            };
+        }
+
+        private void execute(PromotionStep step) throws SQLException, IOException {
+            switch (step) {
+                case PromotionStep.FetchTail(Decision.Tail tail) -> fetch(tail);
+                case PromotionStep.Accept _ -> accept();
+                // A separate thread sends the claim as soon as it is due.
+                case PromotionStep.Claim _, PromotionStep.Await _ -> poll();
+                case PromotionStep.Arm _ -> arm();
+                case PromotionStep.Call _ -> {
+                    calledAtNanos = System.nanoTime();
+                    progress = progress.withCall();
+                    promotionSession.promote();
+                }
+                case PromotionStep.Refuse _, PromotionStep.Yield _, PromotionStep.Fail _ -> {}
+                case PromotionStep.Abandon _, PromotionStep.Done _ -> {}
+            }
+        }
+
+        private void fetch(Decision.Tail tail) {
+            WalTailFetch.Result fetched =
+                    new WalTailFetch(server.config().local(), cluster.peers(), server.directory()).fetch(tail, end);
+            details.append("; ").append(fetched.message());
+            data.putAll(fetched.data());
+            progress = progress.withTail(fetched.complete());
+            if (fetched.bytes() > 0) {
+                reportExtendedWal(new Lsn(end.furthest().bytes() + fetched.bytes()));
+            }
+        }
+
+        /// Repeats the promise with the new end of the WAL. The election is over, so this decides nothing. The
+        /// failover service reads it before the first heartbeat as primary and reports the loss from it.
+        private void reportExtendedWal(Lsn flushed) {
+            FreezeAnswer.Position extended = new FreezeAnswer.Position(end.timeline(), flushed, end.replayed());
+            cluster.reports()
+                    .report(FreezeAnswer.promised(command.cluster(), command.node(), command.term(), extended));
+        }
+
+        /// Configures synchronous replication first, so that the very first commit waits as the view specifies
+        /// (rule F5).
+        private void accept() throws SQLException, IOException {
+            ClusterView view = cluster.decisions().log().view();
+            if (!progress.writable()) {
+                commits.prepareNow(view);
+            }
+            cluster.durable().change(standing -> standing.promise(command.term()));
+            LeaseClock.Leadership leadership = new LeaseClock.Leadership(
+                    command.term(),
+                    view.version(),
+                    Voters.of(view, server.config().node().id()));
+            cluster.leases().change((lease, now) -> lease.lead(leadership, now));
+        }
+
+        private void arm() {
+            boolean alreadyPrimary = progress.writable();
+            if (!alreadyPrimary) {
+                lineage.recordAttempt(command.term(), promotionSession.initialStatus().wal().timeline());
+            }
+            // Commits may still wait for the standbys of the older view (rule F10).
+            cluster.durable()
+                    .change(standing -> standing.adopt(command.term(), alreadyPrimary ? standing.view() : command.basedOn()));
+            cluster.leases().write();
+            cluster.heartbeats().publish();
+            progress = progress.armedFor(command.term());
+        }
+
+        private void poll() throws SQLException, IOException {
+            // Each query takes a millisecond of CPU time away from the promotion.
+            Pause.millis(progress.called() ? 10 : 2);
+            if (progress.called()) {
+                boolean timedOut =
+                        System.nanoTime() - calledAtNanos > server.timeouts().promote().toNanos();
+                progress = progress.withObservation(isPrimary(promotionSession.poll(calledAtNanos)), timedOut);
+            } else {
+                progress = progress.withObservation(progress.writable(), cluster.leases().now() > claimDeadline);
+            }
+        }
+
+        /// PostgreSQL deletes `standby.signal` at the end of recovery (L5).
+        private MoveResult done() throws IOException {
+            server.directory().ensureStandbySignal();
+            Observation observation = server.observer().observe();
+            cluster.heartbeats().publish();
+            ServerStatus status = observation.status();
+            if (status != null) {
+                lineage.settle(status.wal().timeline());
+            }
+            if (progress.called()) {
+                checkpointInBackground();
+                if (status != null) {
+                    data.put("timeline", status.wal().timeline().toString());
+                    data.put("lsn", String.valueOf(status.wal().written()));
+                    details.insert(0, " on timeline " + status.wal().timeline());
+                }
+                details.append(promotionSession.terminatedSummary());
+                data.put("millis", Long.toString((System.nanoTime() - calledAtNanos) / 1_000_000));
+            } else {
+                // The same primary continues in a new term, without a restart or an outage (rule F10).
+                details.append(", unchanged from the previous term");
+            }
+            cluster.events()
+                    .emit(
+                            EventKind.STANDBY_PROMOTE,
+                            Events.Content.succeeded("Primary in term " + command.term() + details, data));
+            LOG.info("This node is the primary in term {} (server state: {})", command.term(), observation.state());
+            return MoveResult.DONE;
+        }
+    }
+
+    private static boolean isPrimary(ServerStatus status) {
+        return status.role() == Role.PRIMARY;
+    }
+
+    /// Kills the server, because an incomplete promotion could otherwise still complete unnoticed (rule F9).
+    private MoveResult abandon(Decision.Promote command, String reason) {
+        session.discard();
+        if (!server.postgres().kill(KILL_TIMEOUT).done()) {
+            return failed(command, reason);
+        }
+        try {
+            // PostgreSQL may already have deleted standby.signal. As in any fence, it must exist before the
+            // release is published (rule L5).
+            server.directory().ensureStandbySignal();
+        } catch (IOException e) {
+            return failed(command, reason + "; cannot release the term: failed to write standby.signal: " + e.getMessage());
+        }
+        cluster.durable().change(standing -> standing.fence(command.term()));
+        cluster.leases().end(command.term());
+        server.observer().observe();
+        cluster.heartbeats().publish();
+        return failed(command, reason);
+    }
+
+    /// Emits the failure event once per term. The promotion is retried as long as the command is current.
+    private MoveResult failed(Decision.Promote command, String reason) {
+        if (command.term().isAbove(lastReportedFailure)) {
+            lastReportedFailure = command.term();
+            cluster.events()
+                    .emit(
+                            EventKind.PROMOTE_ERROR,
+                            Events.Content.failed("Promotion in term " + command.term() + " failed: " + reason));
+        }
+        return MoveResult.failed("promotion in term " + command.term() + " did not complete: " + reason);
+    }
+
+    /// Until the first checkpoint, the control file shows the old timeline, and `pg_rewind` on the other nodes
+    /// would find nothing to do.
+    private void checkpointInBackground() {
+        Thread.ofPlatform().daemon().name("checkpoint").start(() -> {
+            try (Connection connection = server.postgres().connect(Duration.ofMinutes(10));
+                    Statement statement = connection.createStatement()) {
+                statement.execute("CHECKPOINT");
+            } catch (SQLException e) {
+                LOG.warn("Failed to run a checkpoint after the promotion: {}", ServerContext.oneLine(e));
+            }
+        });
+    }
+}

@@ -1,0 +1,59 @@
+package io.pgbaton.agent.failover;
+
+import io.pgbaton.agent.action.ClusterContext;
+import io.pgbaton.agent.action.ServerContext;
+import io.pgbaton.agent.action.InheritedSettingsRepair;
+import io.pgbaton.agent.postgres.Postgres;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Prepares a standby for promotion when `max_connections` or a similar setting is lower than on its primary.
+/// PostgreSQL stops replay in that case, and can only promote the standby after a restart with a high enough value.
+final class StandbySettingsRaise {
+
+    private static final Logger LOG = LoggerFactory.getLogger(StandbySettingsRaise.class);
+
+    /// Beyond this time, crash recovery at the next start is faster than finishing the shutdown.
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(15);
+
+    private static final Duration KILL_TIMEOUT = Duration.ofSeconds(10);
+
+    private final ServerContext server;
+    private final PreopenedSession session;
+    private final InheritedSettingsRepair inherited;
+
+    StandbySettingsRaise(ServerContext server, ClusterContext cluster, PreopenedSession session) {
+        this.server = server;
+        this.session = session;
+        this.inherited = new InheritedSettingsRepair(server, cluster);
+    }
+
+    /// Returns `found` unchanged if no setting is too low. Must be called before the lease is requested, because a
+    /// stopped server must not hold one.
+    PreopenedSession.Open ensurePromotable(PreopenedSession.Open found) throws SQLException, IOException {
+        if (!found.status().receiver().settingsTooLow()) {
+            return found;
+        }
+        LOG.warn(
+                "Restarting PostgreSQL with higher settings before the promotion: {}",
+                found.status().receiver().replayBlockedBy());
+        session.discard();
+        Postgres postgres = server.postgres();
+        postgres.raiseSettings();
+        postgres.stopCleanly(STOP_TIMEOUT);
+        Postgres.Outcome killed = postgres.kill(KILL_TIMEOUT);
+        Optional<String> problem = killed.done() ? inherited.beforeStart() : Optional.of(killed.message());
+        if (problem.isPresent()) {
+            throw new IOException(problem.get());
+        }
+        Postgres.Outcome started = postgres.start(server.timeouts().promote());
+        if (!started.done()) {
+            throw new IOException(started.message());
+        }
+        return session.await(server.timeouts().promote());
+    }
+}

@@ -1,0 +1,80 @@
+package io.pgbaton.agent.failover;
+
+import io.pgbaton.agent.concurrent.Pause;
+import io.pgbaton.agent.health.PlannedStatement;
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.Optional;
+
+/// Stops a standby's WAL receiver. A frozen standby must not receive WAL from any node (rule F4).
+final class WalReceivers {
+
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(2);
+
+    private static final String COUNT = """
+            SELECT (SELECT pg_catalog.count(*) FROM pg_catalog.pg_stat_activity WHERE backend_type = 'walreceiver')
+                 + (SELECT pg_catalog.count(*) FROM pg_catalog.pg_stat_wal_receiver)
+            """;
+    private static final String PIDS = """
+            SELECT pid, pg_catalog.pg_backend_pid() FROM pg_catalog.pg_stat_activity WHERE backend_type = 'walreceiver'
+            """;
+
+    private final Connection connection;
+    private final PreparedStatement count;
+
+    WalReceivers(Connection connection) throws SQLException {
+        this.connection = connection;
+        this.count = PlannedStatement.prepareAndWarmUp(connection, COUNT);
+    }
+
+    boolean isRunning() throws SQLException {
+        try (ResultSet row = count.executeQuery()) {
+            row.next();
+            return row.getInt(1) > 0;
+        }
+    }
+
+    void stop() throws SQLException, IOException {
+        try (Statement statement = connection.createStatement()) {
+            statement.execute("ALTER SYSTEM SET primary_conninfo = ''");
+            statement.execute("SELECT pg_catalog.pg_reload_conf()");
+            if (!awaitStopped(STOP_TIMEOUT.dividedBy(4))) {
+                terminate(statement);
+                if (!awaitStopped(STOP_TIMEOUT)) {
+                    throw new IOException("the WAL receiver did not stop");
+                }
+            }
+        }
+    }
+
+    private boolean awaitStopped(Duration timeout) throws SQLException {
+        long deadline = System.nanoTime() + timeout.toNanos();
+        while (System.nanoTime() < deadline) {
+            if (!isRunning()) {
+                return true;
+            }
+            Pause.millis(2);
+        }
+        return false;
+    }
+
+    /// Sends a signal, because `pg_terminate_backend` does not handle WAL receivers, and a receiver keeps running
+    /// while replay is paused. The parent check guards against pid reuse.
+    private static void terminate(Statement statement) throws SQLException {
+        try (ResultSet row = statement.executeQuery(PIDS)) {
+            while (row.next()) {
+                Optional<ProcessHandle> postmaster =
+                        ProcessHandle.of(row.getLong(2)).flatMap(ProcessHandle::parent);
+                ProcessHandle.of(row.getLong(1))
+                        .filter(receiver ->
+                                postmaster.isPresent() && receiver.parent().equals(postmaster))
+                        .ifPresent(ProcessHandle::destroy);
+            }
+        }
+    }
+}

@@ -1,0 +1,89 @@
+package io.pgbaton.agent.health;
+
+import io.pgbaton.agent.concurrent.Pause;
+import io.pgbaton.agent.postgres.Postgres;
+import io.pgbaton.agent.postgres.SessionFailure;
+import io.pgbaton.contracts.report.ServerState;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// Connects to the server through `conninfo`, as other nodes do. The agent may use a local connection, which would
+/// not reveal that `conninfo` leads to no server, the wrong server or a read-only one. Runs on its own thread,
+/// because name resolution can be slow.
+public final class ConninfoProbe implements Runnable {
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    /// A busy server times out occasionally.
+    private static final int MAX_TIMEOUTS = 6;
+
+    private static final long INTERVAL_MILLIS = 10_000;
+    private static final long RETRY_MILLIS = 3_000;
+
+    /// Checks only the server-wide setting. A role or database may be read-only on purpose.
+    private static final String READ_ONLY = """
+            SELECT EXISTS (SELECT FROM pg_catalog.pg_settings
+                            WHERE name = 'default_transaction_read_only' AND setting = 'on'
+                              AND source NOT IN ('user', 'database', 'database user'))
+            """;
+
+    private final Postgres postgres;
+    private final Observer observer;
+    private volatile StatusProbe.@Nullable Rejected rejection;
+    private volatile boolean readOnly;
+    private int failures;
+
+    public ConninfoProbe(Postgres postgres, Observer observer) {
+        this.postgres = postgres;
+        this.observer = observer;
+    }
+
+    /// Returns why connections through `conninfo` fail, if they do.
+    public Optional<StatusProbe.Rejected> rejection() {
+        return Optional.ofNullable(rejection);
+    }
+
+    /// Whether transactions are read-only by default.
+    public boolean isReadOnly() {
+        return readOnly;
+    }
+
+    @Override
+    public void run() {
+        while (!Thread.currentThread().isInterrupted()) {
+            probe();
+            Pause.millis(failures == 0 ? INTERVAL_MILLIS : RETRY_MILLIS);
+        }
+    }
+
+    /// Ignores single failures, and a server that is down, full or not ready, which is reported elsewhere.
+    private void probe() {
+        if (observer.last().state() != ServerState.RUNNING) {
+            clearFailure();
+            return;
+        }
+        try (Connection connection = postgres.connectAsClient(TIMEOUT);
+                Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery(READ_ONLY)) {
+            row.next();
+            readOnly = row.getBoolean(1);
+            clearFailure();
+        } catch (SQLException e) {
+            String state = SessionFailure.sqlState(e);
+            if (state.startsWith("53") || state.startsWith("57")) {
+                clearFailure();
+            } else if (++failures >= (SessionFailure.of(e) == SessionFailure.TIMED_OUT ? MAX_TIMEOUTS : 2)) {
+                rejection = new StatusProbe.Rejected(state, SessionFailure.describe(e));
+            }
+        }
+    }
+
+    private void clearFailure() {
+        failures = 0;
+        rejection = null;
+    }
+}

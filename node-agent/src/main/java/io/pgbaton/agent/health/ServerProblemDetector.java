@@ -1,0 +1,204 @@
+package io.pgbaton.agent.health;
+
+import io.pgbaton.contracts.Reason;
+import io.pgbaton.contracts.report.Readiness;
+import io.pgbaton.contracts.report.Role;
+import io.pgbaton.contracts.report.ServerState;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongFunction;
+import java.util.function.Supplier;
+
+/// Determines the cause of an unhealthy observation from what is known on this host.
+public final class ServerProblemDetector {
+
+    private static final long STORAGE_INTERVAL_MILLIS = 10_000;
+    static final long DETACHED_MILLIS = 10_000;
+    static final long STARTING_MILLIS = 10_000;
+    static final long CANCELLED_MILLIS = 10_000;
+
+    private final Sources sources;
+    private Optional<ServerProblem> storageProblem = Optional.empty();
+    private long storageCheckedAt = Long.MIN_VALUE;
+    private ReplicationStall stall = ReplicationStall.NONE;
+    private long startingSince = -1;
+    private long cancelledSince = -1;
+
+    /// The sources of causes.
+    ///
+    /// @param refusal why the agent's connection was rejected
+    /// @param conninfoRejection why connections through `conninfo` fail
+    /// @param readOnly whether transactions are read-only by default
+    /// @param stalled whether the last test write timed out
+    /// @param refused the error of the last test write
+    /// @param unconfirmed the missing synchronous standbys
+    /// @param storage a file system problem
+    /// @param state why the state directory is not writable
+    public record Sources(
+            Supplier<Optional<StatusProbe.Rejected>> refusal,
+            Supplier<Optional<StatusProbe.Rejected>> conninfoRejection,
+            BooleanSupplier readOnly,
+            BooleanSupplier stalled,
+            Supplier<Optional<WriteProbe.Refused>> refused,
+            Supplier<Optional<Readiness.Unconfirmed>> unconfirmed,
+            Supplier<Optional<ServerProblem>> storage,
+            LongFunction<Optional<String>> state) {}
+
+    public ServerProblemDetector(Sources sources) {
+        this.sources = sources;
+    }
+
+    public static ServerProblemDetector of(
+            Observer observer,
+            ConninfoProbe conninfoProbe,
+            WriteProbe writes,
+            StorageCheck storage,
+            StateDirectoryCheck state) {
+        return new ServerProblemDetector(new Sources(
+                observer::refusal,
+                conninfoProbe::rejection,
+                conninfoProbe::isReadOnly,
+                writes::isStalled,
+                writes::refused,
+                writes::unconfirmed,
+                storage::check,
+                state::check));
+    }
+
+    /// Returns the most important current problem, if any. `nowMillis` is monotonic.
+    public Optional<ServerProblem> detect(Observation observation, long nowMillis) {
+        stall = stall.update(observation, nowMillis);
+        startingSince = observation.state() != ServerState.STARTING ? -1 : startingSince < 0 ? nowMillis : startingSince;
+        return switch (observation.state()) {
+            case NO_DATA, STOPPED, STOPPING, REBUILDING -> Optional.empty();
+            case CRASHED -> storage(true, nowMillis).or(() -> problem(Reason.SERVER_CRASHED, "The postmaster is not running."));
+            case HUNG -> Optional.of(hung(nowMillis));
+            case STARTING -> starting(nowMillis);
+            case RUNNING -> running(observation, nowMillis);
+        };
+    }
+
+    private ServerProblem hung(long nowMillis) {
+        return storage(true, nowMillis)
+                .orElseGet(() -> sources.stalled().getAsBoolean()
+                        ? new ServerProblem(
+                                Reason.STORAGE_STALLED,
+                                "The server responds to queries, but a commit did not reach the disk within write_timeout.")
+                        : new ServerProblem(Reason.SERVER_HUNG, "The postmaster is running but does not respond."));
+    }
+
+    private Optional<ServerProblem> starting(long nowMillis) {
+        long lasted = startingSince < 0 ? 0 : nowMillis - startingSince;
+        return lasted < STARTING_MILLIS
+                ? Optional.empty()
+                : problem(
+                        Reason.IN_CRASH_RECOVERY,
+                        "PostgreSQL has been starting or recovering for more than " + STARTING_MILLIS / 1000
+                                + " s. See the server log for its progress.");
+    }
+
+    private Optional<ServerProblem> running(Observation observation, long nowMillis) {
+        return refusal(nowMillis)
+                .map(ServerProblemDetector::refusal)
+                .or(() -> storage(sources.refused().get().isPresent(), nowMillis))
+                .or(() -> sources.refused().get().map(error -> new ServerProblem(Reason.WRITE_REFUSED, error.reason())))
+                .or(() -> sources.state().apply(nowMillis).map(message -> new ServerProblem(Reason.STATE_NOT_WRITABLE, message)))
+                .or(() -> sources.unconfirmed().get().map(ServerProblemDetector::unconfirmed))
+                .or(() -> sources.conninfoRejection().get().map(ServerProblemDetector::conninfoRejection))
+                .or(() -> readOnly(observation))
+                .or(() -> standbyProblem(observation, nowMillis));
+    }
+
+    /// Reports canceled queries only if they persist, because a busy server cancels one occasionally.
+    private Optional<StatusProbe.Rejected> refusal(long nowMillis) {
+        Optional<StatusProbe.Rejected> refusal = sources.refusal().get();
+        boolean cancelled =
+                refusal.filter(rejection -> rejection.sqlState().equals("57014")).isPresent();
+        cancelledSince = !cancelled ? -1 : cancelledSince < 0 ? nowMillis : cancelledSince;
+        return refusal.filter(_ -> !cancelled || nowMillis - cancelledSince >= CANCELLED_MILLIS);
+    }
+
+    private static ServerProblem refusal(StatusProbe.Rejected rejection) {
+        boolean full = rejection.sqlState().startsWith("53");
+        return full
+                ? new ServerProblem(
+                        Reason.TOO_MANY_CONNECTIONS,
+                        "PostgreSQL is running but has no free connection for the agent (" + rejection.reason()
+                                + "). Raise max_connections or superuser_reserved_connections, or check which clients hold the connections.")
+                : new ServerProblem(
+                        Reason.AGENT_TURNED_AWAY,
+                        "PostgreSQL is running but rejects the agent's connections (" + rejection.reason() + "). To fix this, "
+                                + AccessAdvice.of(rejection.sqlState(), rejection.reason()));
+    }
+
+    private static ServerProblem conninfoRejection(StatusProbe.Rejected rejection) {
+        return new ServerProblem(
+                Reason.AGENT_TURNED_AWAY,
+                "PostgreSQL accepts the agent's connections at the address in postmaster.pid, but connections through conninfo,"
+                        + " which other nodes use, fail (" + rejection.reason() + "). To fix this, "
+                        + AccessAdvice.of(rejection.sqlState(), rejection.reason()));
+    }
+
+    /// Detects a primary that is read-only by default, typically a former read replica. The agent's own writes
+    /// still succeed, so the write probe misses it.
+    private Optional<ServerProblem> readOnly(Observation observation) {
+        return observation.runsAs(Role.PRIMARY) && sources.readOnly().getAsBoolean()
+                ? problem(
+                        Reason.WRITE_REFUSED,
+                        "The primary rejects client writes because default_transaction_read_only is on. Run ALTER"
+                                + " SYSTEM SET default_transaction_read_only = off, then SELECT pg_reload_conf().")
+                : Optional.empty();
+    }
+
+    private static ServerProblem unconfirmed(Readiness.Unconfirmed found) {
+        return new ServerProblem(
+                Reason.COMMITS_WAIT_FOR_NOBODY,
+                found.words() + ". Restore the standbys, or correct the setting (pg_stat_replication lists the connected"
+                        + " standbys).");
+    }
+
+    private Optional<ServerProblem> standbyProblem(Observation observation, long nowMillis) {
+        if (!observation.runsAs(Role.STANDBY) || observation.status() == null) {
+            return Optional.empty();
+        }
+        Long since = observation.detachedSince();
+        boolean shouldStream = !observation.status().receiver().primaryConninfo().isEmpty();
+        if (shouldStream && since != null && nowMillis - since / 1_000_000 >= DETACHED_MILLIS) {
+            return problem(
+                    Reason.STANDBY_DETACHED,
+                    "The standby has not been streaming for more than " + DETACHED_MILLIS / 1000
+                            + " s. See the server log for the reason.");
+        }
+        String blocked = observation.status().receiver().replayBlockedBy();
+        if (observation.status().receiver().settingsTooLow()) {
+            return problem(
+                    Reason.REPLICATION_STALLED,
+                    "Replay has stopped: " + blocked
+                            + ". Raise the setting on this standby and restart it. Until then, it is the last choice in a failover.");
+        }
+        if (stall.isStalled(nowMillis) && blocked != null) {
+            return problem(
+                    Reason.REPLICATION_STALLED,
+                    "The standby is streaming but has replayed nothing for " + ReplicationStall.TIMEOUT_MILLIS / 1000 + " s: "
+                            + blocked + ". Until replay resumes, it is the last choice in a failover.");
+        }
+        return stall.isStalled(nowMillis)
+                ? problem(
+                        Reason.REPLICATION_STALLED,
+                        "The standby is streaming and lagging, but has made no progress for " + ReplicationStall.TIMEOUT_MILLIS / 1000
+                                + " s. Check whether replay is paused, or whether its disk or network has stalled.")
+                : Optional.empty();
+    }
+
+    private Optional<ServerProblem> storage(boolean refresh, long nowMillis) {
+        if (refresh || storageCheckedAt == Long.MIN_VALUE || nowMillis - storageCheckedAt >= STORAGE_INTERVAL_MILLIS) {
+            storageCheckedAt = nowMillis;
+            storageProblem = sources.storage().get();
+        }
+        return storageProblem;
+    }
+
+    private static Optional<ServerProblem> problem(Reason reason, String details) {
+        return Optional.of(new ServerProblem(reason, details));
+    }
+}

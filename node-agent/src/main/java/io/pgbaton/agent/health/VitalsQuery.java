@@ -1,0 +1,84 @@
+package io.pgbaton.agent.health;
+
+import io.pgbaton.contracts.vitals.ServerVitals;
+import java.sql.Array;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/// Queries slow-moving health indicators in two round trips. It needs no more than the `pg_monitor` role.
+final class VitalsQuery {
+
+    /// Uses `pg_settings`, which omits settings that the user may not see, whereas `current_setting` fails.
+    private static final String SERVER = """
+        SELECT (SELECT last_failed_wal FROM pg_catalog.pg_stat_archiver
+                 WHERE last_failed_time > coalesce(last_archived_time, '-infinity')),
+               (SELECT greatest(pg_catalog.max(pg_catalog.age(datfrozenxid)),
+                                pg_catalog.max(pg_catalog.mxid_age(datminmxid))) FROM pg_catalog.pg_database)::bigint,
+               (SELECT coalesce(pg_catalog.max(
+                           extract(epoch FROM pg_catalog.clock_timestamp() - prepared) * 1000), 0)::bigint
+                  FROM pg_catalog.pg_prepared_xacts),
+               ARRAY(SELECT name || '=' || setting FROM pg_catalog.pg_settings WHERE name = ANY (?))
+        """;
+
+    private static final String SLOTS = """
+        SELECT slot_name, active,
+               greatest(pg_catalog.pg_wal_lsn_diff(
+                            CASE WHEN pg_catalog.pg_is_in_recovery() THEN pg_catalog.pg_last_wal_replay_lsn()
+                                 ELSE pg_catalog.pg_current_wal_lsn() END, restart_lsn), 0)::bigint AS retained
+          FROM pg_catalog.pg_replication_slots
+         WHERE restart_lsn IS NOT NULL AND NOT temporary ORDER BY retained DESC, slot_name LIMIT %d
+        """.formatted(ServerVitals.MOST_SLOTS);
+
+    private VitalsQuery() {}
+
+    /// Returns empty on any error, so that a role change never depends on these values.
+    static Optional<ServerVitals> run(Connection connection, List<ServerVitals.Volume> volumes) {
+        try {
+            return Optional.of(query(connection, volumes));
+        } catch (SQLException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static ServerVitals query(Connection connection, List<ServerVitals.Volume> volumes) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(SERVER)) {
+            statement.setArray(1, connection.createArrayOf("text", ServerVitals.SETTINGS.toArray()));
+            try (ResultSet row = statement.executeQuery()) {
+                row.next();
+                return new ServerVitals(
+                        volumes,
+                        slots(connection),
+                        row.getString(1),
+                        new ServerVitals.Ages(row.getLong(2), row.getLong(3)),
+                        settings(row.getArray(4)));
+            }
+        }
+    }
+
+    private static List<ServerVitals.Slot> slots(Connection connection) throws SQLException {
+        List<ServerVitals.Slot> slots = new ArrayList<>();
+        try (PreparedStatement statement = connection.prepareStatement(SLOTS);
+                ResultSet row = statement.executeQuery()) {
+            while (row.next()) {
+                slots.add(new ServerVitals.Slot(row.getString(1), row.getLong(3), row.getBoolean(2)));
+            }
+        }
+        return slots;
+    }
+
+    private static Map<String, String> settings(Array values) throws SQLException {
+        Map<String, String> settings = new TreeMap<>();
+        for (String setting : (String[]) values.getArray()) {
+            int equals = setting.indexOf('=');
+            settings.put(setting.substring(0, equals), setting.substring(equals + 1));
+        }
+        return settings;
+    }
+}

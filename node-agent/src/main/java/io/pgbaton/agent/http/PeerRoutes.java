@@ -1,0 +1,63 @@
+package io.pgbaton.agent.http;
+
+import io.pgbaton.agent.config.AgentConfig;
+import io.pgbaton.agent.peer.GrantMessage;
+import io.pgbaton.agent.peer.WalTailRequest;
+import java.io.IOException;
+import java.util.Map;
+
+/// Routes for the other agents of the cluster. If credentials are configured, every request needs a client
+/// certificate.
+final class PeerRoutes implements WebRoutes {
+
+    private final AgentConfig config;
+    private final AgentHttp.Sources sources;
+    private final GrantEndpoint grants;
+    private final WalTailEndpoint tail;
+    private final ReachabilityEndpoint reach;
+
+    PeerRoutes(AgentConfig config, AgentHttp.Sources sources) {
+        this.config = config;
+        this.sources = sources;
+        this.grants = new GrantEndpoint(config, sources.leases(), sources.votesFor());
+        this.tail = new WalTailEndpoint(config, sources.directory());
+        this.reach = new ReachabilityEndpoint(sources.reachability());
+    }
+
+    /// A grant can block while a promise is written to disk.
+    @Override
+    public boolean mayBlock(WebRequest request) {
+        return switch (request.path()) {
+            case GrantMessage.PATH, WalTailRequest.PATH, PublicRoutes.REACH -> true;
+            default -> false;
+        };
+    }
+
+    @Override
+    public WebResponse handle(WebRequest request) throws IOException {
+        // The certificate was revoked while the connection was open.
+        if (config.local().credentials().isPresent() && request.caller().isEmpty()) {
+            return WebResponse.json(403, Map.of("error", "The client certificate is no longer valid"));
+        }
+        if (request.method().equals("POST") && request.path().equals(GrantMessage.PATH)) {
+            return grants.handle(request);
+        }
+        if (!PublicRoutes.METHODS.contains(request.method())) {
+            return WebResponse.text(405, "");
+        }
+        boolean unauthorized = request.caller()
+                .filter(identity -> !PublicRoutes.canView(identity, config.node().cluster()))
+                .isPresent();
+        if (unauthorized && !request.path().equals(PublicRoutes.LIVENESS)) {
+            return WebResponse.json(403, Map.of("error", PublicRoutes.CERTIFICATE_REQUIRED));
+        }
+        AgentNodeStatus status = sources.nodeStatus().get();
+        return switch (request.path()) {
+            case PublicRoutes.LIVENESS -> WebResponse.json(200, PatroniResponses.brief(status));
+            case PublicRoutes.NODE -> WebResponse.json(200, status);
+            case PublicRoutes.REACH -> reach.handle(request);
+            case WalTailRequest.PATH -> tail.handle(request, status.heartbeat());
+            default -> WebResponse.json(404, Map.of("error", "No such endpoint: " + request.path()));
+        };
+    }
+}

@@ -1,5 +1,0 @@
-/// Monitors the local server with time-limited probes, and determines the cause when it is unhealthy.
-@NullMarked
-package io.pgbaton.agent.observe;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,134 @@
+package io.pgbaton.agent.postgres;
+
+import io.pgbaton.agent.config.AgentConfig;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Finds leftover settings that must be overridden, in the configuration files of a stopped server or on a running
+/// one.
+public final class InheritedSettings {
+
+    private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(10);
+    private static final int DEFAULT_MAJOR_VERSION = 13;
+    private static final List<String> LOG_PREFIXES = List.of("LOG:  ", "WARNING:  ", "HINT:  ", "DETAIL:  ");
+    private static final String SETTINGS_QUERY = "SELECT name, setting FROM pg_catalog.pg_settings WHERE name = ANY (?)";
+
+    private final AgentConfig config;
+    private final DataDirectory directory;
+    private final PostgresPrograms programs;
+    private boolean dataDirectoryVerified;
+
+    public InheritedSettings(AgentConfig config, DataDirectory directory, PostgresPrograms programs) {
+        this.config = config;
+        this.directory = directory;
+        this.programs = programs;
+    }
+
+    /// Returns an error if PostgreSQL's `data_directory` differs from the one in agent.conf. A match is cached.
+    public Optional<String> dataDirectoryMismatch() {
+        if (dataDirectoryVerified) {
+            return Optional.empty();
+        }
+        String configuredDirectory = configured("data_directory");
+        if (configuredDirectory.isEmpty() || isSame(Path.of(configuredDirectory), directory.path())) {
+            dataDirectoryVerified = true;
+            return Optional.empty();
+        }
+        return Optional.of("data_directory is '" + configuredDirectory + "' in the PostgreSQL configuration but '"
+         + directory.path() + "' in agent.conf; correct one of them");
+    }
+
+    private static boolean isSame(Path one, Path other) {
+        try {
+            return Files.isSameFile(one, other);
+        } catch (IOException e) {
+            return one.equals(other);
+        }
+    }
+
+    /// Overrides leftover settings in the files of a stopped server and returns the overrides.
+    public List<SettingOverride> beforeStart() throws IOException {
+        AutoConf file = directory.autoConf();
+        List<SettingOverride> overrides =
+                SettingOverrideRules.of(context(), name -> file.get(name).orElseGet(() -> configured(name)));
+        Map<String, String> settings = missingSettings();
+        overrides.forEach(one -> settings.put(one.name(), one.set()));
+        if (!settings.isEmpty()) {
+            file.set(settings);
+        }
+        return overrides;
+    }
+
+    /// Returns the mandatory settings that are missing from `postgresql.auto.conf`.
+    public Map<String, String> missingSettings() {
+        AutoConf file = directory.autoConf();
+        Map<String, String> settings = new LinkedHashMap<>();
+        SettingOverrideRules.alwaysEmpty()
+                .filter(name -> file.get(name).filter(String::isEmpty).isEmpty())
+                .forEach(name -> settings.put(name, ""));
+        return settings;
+    }
+
+    /// Returns the overrides that a running server needs. A value in `postgresql.auto.conf` takes precedence over
+    /// the active value, because it applies at the next start.
+    public List<SettingOverride> whileRunning(Connection connection) throws SQLException {
+        SettingOverrideRules.Context context = context();
+        Map<String, String> current = new HashMap<>();
+        try (PreparedStatement statement = connection.prepareStatement(SETTINGS_QUERY)) {
+            statement.setArray(
+                    1, connection.createArrayOf("text", new ArrayList<>(SettingOverrideRules.names(context)).toArray()));
+            try (ResultSet row = statement.executeQuery()) {
+                while (row.next()) {
+                    current.put(row.getString(1), String.valueOf(row.getString(2)));
+                }
+            }
+        }
+        AutoConf file = directory.autoConf();
+        return SettingOverrideRules.of(context, name -> file.get(name).orElseGet(() -> current.getOrDefault(name, "")));
+    }
+
+    private SettingOverrideRules.Context context() {
+        AgentConfig.Election election = config.node().election();
+        boolean undelayed = election.automatic()
+                && election.priority() > 0
+                && config.server().replication().applyDelay().isEmpty();
+        boolean archive = Files.exists(config.local().stateDirectory().resolve("catching-up"))
+                || Files.exists(directory.path().resolve("backup_label"));
+        return new SettingOverrideRules.Context(major(), undelayed, archive);
+    }
+
+    private int major() {
+        try {
+            return Integer.parseInt(
+                    Files.readString(directory.path().resolve("PG_VERSION")).strip());
+        } catch (IOException | NumberFormatException e) {
+            return DEFAULT_MAJOR_VERSION;
+        }
+    }
+
+    /// Returns the value of a setting according to all configuration files (including `/etc/postgresql`) and the
+    /// command line, or an empty string if it is not set.
+    public String configured(String name) {
+        List<String> command =
+                new ArrayList<>(List.of("postgres", "-D", directory.path().toString()));
+        command.addAll(ShellWords.serverOptions(config.server().ctlOptions()));
+        command.addAll(List.of("-C", name));
+        PostgresPrograms.Result result = programs.run(command, COMMAND_TIMEOUT);
+        String line = result.output().isBlank() ? "" : result.lastLine();
+        // An empty value prints an empty line, so the last line may be a log message instead.
+        boolean message = LOG_PREFIXES.stream().anyMatch(line::contains);
+        return result.succeeded() && !message ? line : "";
+    }
+}

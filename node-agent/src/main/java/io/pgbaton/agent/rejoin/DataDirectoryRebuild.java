@@ -1,0 +1,234 @@
+package io.pgbaton.agent.rejoin;
+
+import io.pgbaton.agent.action.LineageTracker;
+import io.pgbaton.agent.action.ServerContext;
+import io.pgbaton.agent.action.ReplicationSettings;
+import io.pgbaton.agent.config.Conninfo;
+import io.pgbaton.agent.clone.Cloner;
+import io.pgbaton.agent.postgres.LocalPostgres;
+import io.pgbaton.agent.postgres.Postgres;
+import io.pgbaton.agent.postgres.PreservedFiles;
+import io.pgbaton.agent.postgres.Sessions;
+import io.pgbaton.agent.postgres.wal.RewindEffect;
+import io.pgbaton.agent.postgres.wal.UpstreamQuery;
+import io.pgbaton.agent.decide.RejoinRecord.Rebuild;
+import io.pgbaton.agent.decide.RepairAttempts;
+import io.pgbaton.contracts.id.Timeline;
+import io.pgbaton.contracts.report.Copying;
+import io.pgbaton.contracts.request.CloneOptions;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Rebuilds the data directory with a rewind or a new base backup. A marker outside the directory prevents a
+/// partially rebuilt server from being started.
+final class DataDirectoryRebuild {
+
+    private static final Logger LOG = LoggerFactory.getLogger(DataDirectoryRebuild.class);
+    private static final Duration REWIND_TIMEOUT = Duration.ofHours(1);
+    private static final Duration BACKUP_TIMEOUT = Duration.ofDays(2);
+
+    private final ServerContext server;
+    private final ReplicationSettings replicationSettings;
+    private final LineageTracker lineage;
+    private final Cloner copier;
+    private final RewindEffect effects;
+    private final PreservedFiles preservedFiles;
+    private final UpstreamQuery upstreams;
+    private final RejoinAttempts attempts;
+    private final RejoinReport report;
+
+    DataDirectoryRebuild(
+            ServerContext server,
+            ReplicationSettings replicationSettings,
+            LineageTracker lineage,
+            RejoinAttempts attempts,
+            RejoinReport report) {
+        this.server = server;
+        this.replicationSettings = replicationSettings;
+        this.lineage = lineage;
+        this.copier = new Cloner(
+                server.config(), server.directory(), server.state(), LocalPostgres.programs(server.config()));
+        this.effects = new RewindEffect(LocalPostgres.programs(server.config()), server.directory());
+        this.preservedFiles = new PreservedFiles(server.directory().path(), server.state().path());
+        this.upstreams = new UpstreamQuery(Sessions.of(server.config()));
+        this.attempts = attempts;
+        this.report = report;
+    }
+
+    /// Rewinds the server, which must be shut down cleanly. `pg_rewind` also copies the source's configuration, so
+    /// the local files are restored afterwards. A rewind that changes nothing is a failure regardless of its exit
+    /// status, and leaves the server intact.
+    Postgres.Outcome rewind(Conninfo source, Timeline timeline) throws IOException, SQLException {
+        preservedFiles.save();
+        return whileMarked("rewind", Rebuild.REWIND, () -> {
+            Postgres.Outcome rewound = server.postgres().rewind(source, REWIND_TIMEOUT);
+            if (rewound.done() && !effects.wasRewound()) {
+                report.changedNothing();
+                preservedFiles.discard();
+                server.state().markRebuilt();
+                return Postgres.Outcome.failed("pg_rewind changed nothing (" + rewound.message() + ")");
+            }
+            if (rewound.done() && !effects.recoversTo(timeline)) {
+                return Postgres.Outcome.failed("pg_rewind did not rewind to timeline " + timeline);
+            }
+            if (rewound.done()) {
+                preservedFiles.restoreInto(server.directory().path());
+                prepare(replicationSettings.toFollow(source));
+                preservedFiles.discard();
+            }
+            return rewound;
+        });
+    }
+
+    Postgres.Outcome backup(Conninfo source, CloneOptions options, Rebuild purpose) throws IOException, SQLException {
+        if (server.config().server().replication().slots()) {
+            // Create the slot before the copy starts. An existing slot may have lost its WAL.
+            upstreams.createSlot(source, replicationSettings.slot());
+        }
+        boolean wasIntact = !preservedFiles.areSaved();
+        preservedFiles.save();
+        boolean hasPreservedFiles = preservedFiles.areSaved();
+        Progress progress = new Progress();
+        RepairAttempts before = attempts.tried();
+        return whileMarked(CloneMarker.format(options), purpose, () -> {
+            Postgres.Outcome copied = copier.run(
+                    new Cloner.Request(
+                            new Cloner.Source(source, replicationSettings.forBackup(source)),
+                            options,
+                            preservedFiles,
+                            progress::reached),
+                    BACKUP_TIMEOUT);
+            if (copied.done()) {
+                attempts.cloned(before);
+                ensureSlot(source);
+                prepare(replicationSettings.toFollow(source));
+                if (!hasPreservedFiles) {
+                    server.postgres().configure(ReplicationSettings.undelayed());
+                }
+            }
+            if (!copied.done()) {
+                attempts.cloneFailed(progress.started, copied.message());
+            }
+            if (copied.done() || wasIntact) {
+                // Otherwise the saved files are the only remaining copy.
+                preservedFiles.discard();
+            }
+            return copied;
+        });
+    }
+
+    /// Recreates the slot if needed. A long copy may have produced more WAL than a slot is allowed to retain.
+    private void ensureSlot(Conninfo source) {
+        if (!server.config().server().replication().slots()) {
+            return;
+        }
+        try {
+            upstreams.createSlot(source, replicationSettings.slot());
+        } catch (SQLException e) {
+            LOG.warn("Failed to check or recreate the replication slot: {}", ServerContext.oneLine(e));
+        }
+    }
+
+    /// Returns why `source` cannot be cloned to this node, or empty if it can. Checked before anything is stopped
+    /// or changed.
+    Optional<String> obstacle(Conninfo source) throws SQLException, IOException {
+        Optional<String> ownFiles = preservedFilesObstacle();
+        return ownFiles.isPresent() ? ownFiles : copier.obstacle(source);
+    }
+
+    /// Returns why the node's own files cannot be saved before a rewind, or empty if they can.
+    Optional<String> preservedFilesObstacle() {
+        return preservedFiles.problem();
+    }
+
+    /// Clones with the options of the interrupted clone, if any. Otherwise restores from the configured backups,
+    /// and falls back to `pg_basebackup` if that fails.
+    Postgres.Outcome backup(Conninfo source, Rebuild purpose) throws IOException, SQLException {
+        CloneOptions requested = CloneMarker.parse(server.state().rebuildMethod());
+        Postgres.Outcome copied = backup(source, requested, purpose);
+        boolean canFallBack = requested.tool() == null
+                && server.config().server().replication().cloning().backups().isPresent();
+        if (copied.done() || !canFallBack) {
+            return copied;
+        }
+        LOG.warn("Failed to restore from a backup, falling back to pg_basebackup: {}", copied.message());
+        return backup(source, requested.by(CloneOptions.Tool.PG_BASEBACKUP), purpose);
+    }
+
+    /// Cleans up after an agent that stopped during a rebuild. A partial copy is removed, and a complete one is
+    /// moved into place. Returns true if a complete copy was installed.
+    boolean cleanUp() {
+        try {
+            if (!server.state().halfRebuilt()) {
+                preservedFiles.discard();
+                return false;
+            }
+            Cloner.Leftover found = copier.recoverInterrupted();
+            if (found == Cloner.Leftover.COMPLETE) {
+                preservedFiles.discard();
+                server.state().markRebuilt();
+                return true;
+            }
+            if (found == Cloner.Leftover.PARTIAL) {
+                LOG.info("Removed a partial copy left by a previous agent process");
+            }
+        } catch (IOException e) {
+            LOG.warn("Failed to remove a partial copy left by a previous agent process: {}", ServerContext.oneLine(e));
+        }
+        return false;
+    }
+
+    private void prepare(Map<String, String> following) throws IOException, SQLException {
+        server.directory().ensureStandbySignal();
+        server.postgres().configure(replicationSettings.required());
+        server.postgres().configure(following);
+        if (!replicationSettings.delayed().isEmpty()) {
+            server.postgres().configure(ReplicationSettings.undelayed());
+        }
+    }
+
+    private interface Work {
+        Postgres.Outcome run() throws IOException, SQLException;
+    }
+
+    private Postgres.Outcome whileMarked(String how, Rebuild purpose, Work work) throws IOException, SQLException {
+        server.observer().rebuilding(true);
+        try {
+            server.state().markRebuilding(how);
+            report.started(purpose);
+            lineage.forget();
+            Postgres.Outcome outcome = work.run();
+            if (outcome.done()) {
+                server.state().markRebuilt();
+            }
+            return outcome;
+        } finally {
+            server.observer().rebuilding(false);
+        }
+    }
+
+    /// Reports progress in every heartbeat, and logs it every 10 percent.
+    private final class Progress {
+        private int lastLoggedDecile = -1;
+        private volatile boolean started;
+
+        void reached(Copying now) {
+            if (!started && now.copiedBytes() > 0) {
+                started = true;
+                attempts.cloning();
+            }
+            server.observer().copying(now);
+            if (now.percent() / 10 > lastLoggedDecile) {
+                lastLoggedDecile = now.percent() / 10;
+                LOG.info(
+                        "Clone progress: {} %, {} of {} MB, {} MB/s",
+                        now.percent(), now.copiedBytes() >> 20, now.totalBytes() >> 20, now.bytesPerSecond() >> 20);
+            }
+        }
+    }
+}

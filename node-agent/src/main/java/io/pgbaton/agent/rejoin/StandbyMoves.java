@@ -1,0 +1,296 @@
+package io.pgbaton.agent.rejoin;
+
+import io.pgbaton.agent.action.ClusterContext;
+import io.pgbaton.agent.action.LineageTracker;
+import io.pgbaton.agent.action.MoveResult;
+import io.pgbaton.agent.action.MoveScope;
+import io.pgbaton.agent.action.ServerContext;
+import io.pgbaton.agent.action.InheritedSettingsRepair;
+import io.pgbaton.agent.action.ReplicationSettings;
+import io.pgbaton.agent.config.Conninfo;
+import io.pgbaton.agent.decide.Move;
+import io.pgbaton.agent.health.Observation;
+import io.pgbaton.agent.health.UpstreamNode;
+import io.pgbaton.agent.postgres.Postgres;
+import io.pgbaton.agent.postgres.Sessions;
+import io.pgbaton.agent.postgres.wal.UpstreamQuery;
+import io.pgbaton.agent.decide.RejoinRecord;
+import io.pgbaton.agent.decide.RepairPolicy;
+import io.pgbaton.agent.decide.StandbyDiagnosis;
+import io.pgbaton.agent.report.Events;
+import io.pgbaton.contracts.EventKind;
+import io.pgbaton.contracts.decision.ClusterView;
+import io.pgbaton.contracts.decision.Decision;
+import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.contracts.id.RequestId;
+import io.pgbaton.contracts.id.Term;
+import io.pgbaton.contracts.report.Role;
+import io.pgbaton.contracts.report.ServerState;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+
+/// Makes this server a standby of another node: with a reload if its WAL is part of that node's history, otherwise
+/// with a rewind, and as a last resort with a new base backup (rules F8, R2).
+public final class StandbyMoves {
+
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
+
+    private final ServerContext server;
+    private final ClusterContext cluster;
+    private final ReplicationSettings replicationSettings;
+    private final DataDirectoryRebuild rebuild;
+    private final LineageTracker lineage;
+    private final TimelineComparison timelines;
+    private final UpstreamAttachment attachment;
+    private final RejoinAttempts attempts;
+    private final StandbyInspection inspection;
+    private final RejoinProcedure procedure;
+    private final RejoinReport report;
+    private final InheritedSettingsRepair inheritedSettings;
+
+    public StandbyMoves(ServerContext server, ClusterContext cluster, LineageTracker lineage) {
+        this.server = server;
+        this.cluster = cluster;
+        this.replicationSettings = new ReplicationSettings(
+                server.config(), () -> cluster.decisions().log().view());
+        UpstreamQuery upstreams = new UpstreamQuery(Sessions.of(server.config()));
+        this.attempts = new RejoinAttempts(
+                server.state().path(), () -> cluster.decisions().log().view().term());
+        this.report = new RejoinReport(
+                server.state().path(), attempts.tried().isRewound(), cluster.events(), new DiscardReport(server)::of);
+        this.rebuild = new DataDirectoryRebuild(server, replicationSettings, lineage, attempts, report);
+        this.lineage = lineage;
+        this.inheritedSettings = new InheritedSettingsRepair(server, cluster);
+        this.timelines = new TimelineComparison(server, cluster, replicationSettings, upstreams, lineage);
+        this.attachment = new UpstreamAttachment(server, cluster, replicationSettings, upstreams);
+        this.inspection = new StandbyInspection(server, attachment, attempts);
+        this.procedure = new RejoinProcedure(
+                server,
+                cluster,
+                new RejoinProcedure.Steps(
+                        replicationSettings, timelines, attachment, inspection, rebuild, this::startOnce),
+                attempts,
+                report);
+    }
+
+    /// Called when the server streams on the timeline of the view's primary, or is itself primary.
+    public void healthy() {
+        attempts.succeeded();
+        Observation observation = server.observer().last();
+        String standby = upstreamOf(observation, cluster.decisions().log().view())
+                .map(upstream -> "Rejoined as a standby of " + name(upstream))
+                .orElse("Rejoined as a standby");
+        report.healthy(observation.runsAs(Role.PRIMARY) ? "Promoted before the rejoin completed" : standby);
+    }
+
+    /// Returns how long a starting server has been waiting for WAL that is not available locally.
+    public long startupWaitMillis() {
+        return attachment.startupWaitMillis();
+    }
+
+    /// The server is neither streaming nor primary.
+    public void detached() {
+        report.detached();
+    }
+
+    /// A requested clone is reported only when its server streams or fails to start.
+    public boolean hasUnreportedClone() {
+        return report.hasPendingClone();
+    }
+
+    /// Called when an operator requests a rejoin or a clone.
+    public void requested(RequestId request) {
+        attempts.requested(request);
+    }
+
+    /// Called once, before the agent's first move.
+    public void cleanUp() {
+        if (rebuild.cleanUp() && report.lastRebuild().method() != RejoinRecord.Method.CLONE) {
+            report.cloned("Clone finished: installed the copy taken by a previous agent process");
+        }
+    }
+
+    /// Starts the server. If its timeline number is ambiguous, it starts without an upstream so that the timelines
+    /// can be compared first (rule R4).
+    public MoveResult start(Move.Source source, MoveScope scope) {
+        boolean inDoubt = source instanceof Move.From
+                && lineage.isInDoubt(
+                        cluster.decisions().log().view(), server.directory().highestTimeline());
+        MoveResult started = startOnce(inDoubt ? new Move.NoUpstream() : source);
+        Optional<StandbyDiagnosis.Lost> unusable =
+                started instanceof MoveResult.Failed failed ? inspection.unusable(failed) : Optional.empty();
+        if (unusable.isEmpty() || !(source instanceof Move.From(NodeId upstream))) {
+            return started;
+        }
+        boolean allowed = server.config().server().replication().cloneAllowed()
+                && cluster.decisions()
+                        .log()
+                        .orders()
+                        .pending(Decision.Rejoin.class)
+                        .map(order -> order.how().cloneAllowed())
+                        .orElse(true);
+        try {
+            return procedure.applyRemedy(unusable.get(), new Move.Rejoin(upstream, allowed), scope);
+        } catch (SQLException | IOException e) {
+            return MoveResult.failed("cannot clone from " + name(upstream) + ": " + ServerContext.oneLine(e));
+        }
+    }
+
+    private MoveResult startOnce(Move.Source source) {
+        try {
+            Optional<String> problem = inheritedSettings.beforeStart();
+            if (problem.isPresent()) {
+                return MoveResult.failed(problem.get());
+            }
+            server.postgres().configure(replicationSettings.required());
+            switch (source) {
+                case Move.AsConfigured _ -> {}
+                case Move.NoUpstream _ -> server.postgres().configure(ReplicationSettings.withoutUpstream());
+                case Move.From(NodeId upstream) ->
+                    server.postgres().configure(replicationSettings.toFollow(conninfo(upstream)));
+            }
+            Postgres.Outcome started = server.postgres().start(START_TIMEOUT);
+            server.observer().observe();
+            cluster.heartbeats().publish();
+            return started.done() ? MoveResult.DONE : MoveResult.failed(started.message());
+        } catch (SQLException | IOException e) {
+            return MoveResult.failed(ServerContext.oneLine(e));
+        }
+    }
+
+    public MoveResult follow(Move.Follow move, MoveScope scope) {
+        try {
+            Optional<TimelineComparison.Plan> plan =
+                    timelines.plan(new TimelineComparison.Target(move.upstream(), true), scope);
+            if (plan.isEmpty()) {
+                return MoveResult.PREEMPTED;
+            }
+            boolean allowed = server.config().server().replication().cloneAllowed();
+            Move.Rejoin rejoin = new Move.Rejoin(move.upstream(), allowed);
+            if (!plan.get().isCompatible()) {
+                return procedure.rejoin(rejoin, scope);
+            }
+            if (!plan.get().isDirect() && attachment.missingWal(plan.get(), scope).isPresent()) {
+                return procedure.rejoin(rejoin, plan.get(), scope);
+            }
+            Term previousTerm = cluster.durable().current().term();
+            MoveResult attached = attachment.attach(plan.get(), scope);
+            if (attached instanceof MoveResult.Done) {
+                attempts.succeeded();
+                emitFollowEvent(move.upstream(), previousTerm);
+            }
+            return attached instanceof MoveResult.Failed
+                    ? procedure.diagnoseFailedAttach(rejoin, plan.get(), attached, scope)
+                    : attached;
+        } catch (SQLException | IOException e) {
+            return rejectsAgent(server.observer().last())
+                    ? followWithoutSession(move.upstream())
+                    : MoveResult.failed(ServerContext.oneLine(e));
+        }
+    }
+
+    /// Changes the upstream of a server that rejects the agent's connections, for example because the role was
+    /// locked before the failover. A fix on the new primary can only reach it through streaming. This is safe for
+    /// diverged WAL, where the receiver just gets an error, but not if the timeline number was reused (rule R4).
+    private MoveResult followWithoutSession(NodeId upstream) {
+        if (lineage.isInDoubt(
+                cluster.decisions().log().view(), server.directory().highestTimeline())) {
+            return MoveResult.failed(
+                    "this server rejects the agent's connections, and its timeline may have diverged from that of " + name(upstream));
+        }
+        try {
+            server.directory().autoConf().set(replicationSettings.toFollow(conninfo(upstream)));
+            Postgres.Outcome reloaded = server.postgres().reload();
+            return reloaded.done() ? MoveResult.DONE : MoveResult.failed(reloaded.message());
+        } catch (IOException e) {
+            return MoveResult.failed(ServerContext.oneLine(e));
+        }
+    }
+
+    private static boolean rejectsAgent(Observation observation) {
+        return observation.state() == ServerState.RUNNING && observation.status() == null;
+    }
+
+    public MoveResult rejoin(Move.Rejoin move, MoveScope scope) {
+        try {
+            return procedure.rejoin(move, scope);
+        } catch (SQLException | IOException e) {
+            return MoveResult.failed(ServerContext.oneLine(e));
+        }
+    }
+
+    public MoveResult copy(Move.Clone move) {
+        long backoffMillis = RepairPolicy.backoffMillis(attempts.tried(), attempts.millisSinceClone());
+        if (backoffMillis > 0) {
+            return MoveResult.failed(
+                    "waiting before the next base backup, after " + attempts.tried().clones() + " failed" + attempts.lastFailure());
+        }
+        try {
+            Conninfo source = conninfo(move.upstream());
+            Postgres.Outcome copied = rebuild.backup(source, move.options(), RejoinRecord.Rebuild.NONE);
+            if (!copied.done()) {
+                return MoveResult.failed(copied.message());
+            }
+            if (move.request() != null) {
+                server.state().cloned(move.request());
+            }
+            report.cloned("Cloned from " + name(move.upstream()) + ": " + copied.message());
+            return MoveResult.DONE;
+        } catch (SQLException | IOException e) {
+            return MoveResult.failed(ServerContext.oneLine(e));
+        }
+    }
+
+    /// The event is a failover follow only if the node was a member before the failover. `previousTerm` is the term
+    /// it had adopted until then.
+    private void emitFollowEvent(NodeId upstream, Term previousTerm) {
+        ClusterView view = cluster.decisions().log().view();
+        boolean failedOver = view.policy()
+                .failedOver()
+                .filter(last -> last.term().equals(view.term()))
+                .isPresent();
+        boolean wasMember = previousTerm.isAbove(Term.NONE) && view.term().isAbove(previousTerm);
+        EventKind kind = view.isPrimary(upstream) && failedOver && wasMember
+                ? EventKind.FAILOVER_FOLLOW
+                : EventKind.STANDBY_FOLLOW;
+        cluster.events().emit(kind, Events.Content.succeeded("Streaming from " + name(upstream), facts(view, upstream)));
+    }
+
+    private static Map<String, String> facts(ClusterView view, NodeId upstream) {
+        return view.member(upstream)
+                .map(member -> Map.of(
+                        "upstream", upstream.toString(),
+                        "upstream_name", member.profile().name(),
+                        "upstream_conninfo", member.profile().address().conninfo()))
+                .orElse(Map.of("upstream", upstream.toString()));
+    }
+
+    private Conninfo conninfo(NodeId node) throws IOException {
+        return replicationSettings.conninfoOf(cluster.decisions().log().view(), node);
+    }
+
+    private String name(NodeId node) {
+        return cluster.decisions().log().view().nameOf(node);
+    }
+
+    /// Returns the configured upstream, even if the server rejects the agent's connections.
+    public Optional<NodeId> upstreamOf(Observation observation) {
+        ClusterView view = cluster.decisions().log().view();
+        return rejectsAgent(observation)
+                ? server.directory()
+                        .autoConf()
+                        .get("primary_conninfo")
+                        .flatMap(conninfo -> UpstreamNode.nodeOf(conninfo, view))
+                : upstreamOf(observation, view);
+    }
+
+    /// Returns the member of the view that the server is configured to stream from.
+    public static Optional<NodeId> upstreamOf(Observation observation, ClusterView view) {
+        return observation.status() == null
+                ? Optional.empty()
+                : UpstreamNode.nodeOf(observation.status().receiver().primaryConninfo(), view);
+    }
+}

@@ -1,0 +1,125 @@
+package io.pgbaton.agent.rejoin;
+
+import io.pgbaton.agent.action.ClusterContext;
+import io.pgbaton.agent.action.LineageTracker;
+import io.pgbaton.agent.action.MoveScope;
+import io.pgbaton.agent.action.ServerContext;
+import io.pgbaton.agent.failover.ElectionResponder;
+import io.pgbaton.agent.action.ReplicationSettings;
+import io.pgbaton.agent.decide.Lineage;
+import io.pgbaton.agent.decide.TimelineHistory;
+import io.pgbaton.agent.health.Observation;
+import io.pgbaton.agent.postgres.Sessions;
+import io.pgbaton.agent.postgres.wal.UpstreamQuery;
+import io.pgbaton.agent.postgres.wal.WalComparison;
+import io.pgbaton.contracts.decision.ClusterView;
+import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.contracts.id.Timeline;
+import io.pgbaton.contracts.report.FreezeAnswer;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.util.Optional;
+
+/// Determines whether this server's WAL is part of the primary's timeline history (rules F8, R2, R4).
+final class TimelineComparison {
+
+    private final ServerContext server;
+    private final ClusterContext cluster;
+    private final ReplicationSettings replicationSettings;
+    private final UpstreamQuery upstreams;
+    private final LineageTracker lineage;
+    private final WalComparison walComparison;
+
+    TimelineComparison(
+            ServerContext server,
+            ClusterContext cluster,
+            ReplicationSettings replicationSettings,
+            UpstreamQuery upstreams,
+            LineageTracker lineage) {
+        this.server = server;
+        this.cluster = cluster;
+        this.replicationSettings = replicationSettings;
+        this.upstreams = upstreams;
+        this.lineage = lineage;
+        this.walComparison = new WalComparison(Sessions.of(server.config()), server.directory());
+    }
+
+    /// The result of the comparison.
+    ///
+    /// @param upstream the node to stream from
+    /// @param source the primary, whose history is authoritative
+    /// @param positions the primary's timeline and this server's position
+    /// @param reusedTimeline a local timeline whose number the primary uses for a different timeline
+    record Plan(
+            NodeId upstream,
+            NodeId source,
+            Positions positions,
+            Optional<ClusterView.Opened> reusedTimeline,
+            Optional<TimelineHistory.Divergence> divergence) {
+
+        boolean isCompatible() {
+            return reusedTimeline.isEmpty() && divergence.isEmpty();
+        }
+
+        /// Whether the upstream is the primary. Another standby may not have switched timelines yet, or may lack
+        /// some WAL.
+        boolean isDirect() {
+            return upstream.equals(source);
+        }
+
+        Plan withUpstream(NodeId newUpstream) {
+            return new Plan(newUpstream, source, positions, reusedTimeline, divergence);
+        }
+    }
+
+    record Positions(Timeline timeline, FreezeAnswer.Position local) {}
+
+    /// The node to stream from, and whether the agent's record of the local timelines is sufficient (see
+    /// [Lineage#compare]).
+    record Target(NodeId upstream, boolean trusting) {}
+
+    /// Returns empty if `scope` was canceled before the primary responded.
+    Optional<Plan> plan(Target target, MoveScope scope) throws SQLException, IOException {
+        ClusterView view = cluster.decisions().log().view();
+        NodeId source = view.primary().orElse(target.upstream());
+        var address = replicationSettings.forStreaming(replicationSettings.conninfoOf(view, source));
+        Optional<UpstreamQuery.Identity> identity = scope.call(() -> upstreams.identify(address));
+        if (identity.isEmpty()) {
+            return Optional.empty();
+        }
+        TimelineHistory remote = identity.get().history();
+        FreezeAnswer.Position local = position(view, source, identity.get());
+        Optional<Lineage.Comparison> relation = relation(target, local, remote, scope);
+        return relation.map(result -> new Plan(
+                target.upstream(),
+                source,
+                new Positions(remote.current(), local),
+                result instanceof Lineage.Comparison.Different(var opened) ? Optional.of(opened) : Optional.empty(),
+                remote.divergence(local.timeline(), local.furthest())));
+    }
+
+    private FreezeAnswer.Position position(ClusterView view, NodeId source, UpstreamQuery.Identity remote)
+            throws IOException {
+        Observation observation = server.observer().observe();
+        if (observation.systemId() != null && !observation.systemId().equals(remote.systemId())) {
+            throw new IOException(view.nameOf(source) + " has system identifier " + remote.systemId()
+                    + ", but the local data directory has " + observation.systemId());
+        }
+        return ElectionResponder.position(observation).orElseThrow(() -> new IOException("the local server is not responding"));
+    }
+
+    private Optional<Lineage.Comparison> relation(
+            Target target, FreezeAnswer.Position local, TimelineHistory remote, MoveScope scope)
+            throws SQLException, IOException {
+        ClusterView view = cluster.decisions().log().view();
+        lineage.settle(local.timeline());
+        TimelineHistory localHistory = server.directory().history(local.timeline());
+        Lineage.Comparison relation = lineage.compare(view, localHistory, remote, target.trusting());
+        if (!(relation instanceof Lineage.Comparison.Undetermined undetermined)) {
+            return Optional.of(relation);
+        }
+        var source = replicationSettings.conninfoOf(view, view.primary().orElse(target.upstream()));
+        return scope.call(() -> walComparison.matches(source, remote, local.timeline(), local.furthest()))
+                .map(same -> undetermined.resolve(same.orElse(!undetermined.unexplained())));
+    }
+}

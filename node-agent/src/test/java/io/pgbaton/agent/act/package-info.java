@@ -1,4 +1,0 @@
-@NullMarked
-package io.pgbaton.agent.act;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// Tests of elections and promotion.
-@NullMarked
-package io.pgbaton.agent.act.promote;
-
-import org.jspecify.annotations.NullMarked;

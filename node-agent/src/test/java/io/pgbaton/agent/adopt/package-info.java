@@ -1,4 +1,0 @@
-@NullMarked
-package io.pgbaton.agent.adopt;
-
-import org.jspecify.annotations.NullMarked;

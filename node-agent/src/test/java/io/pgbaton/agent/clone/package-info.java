@@ -1,0 +1,4 @@
+@NullMarked
+package io.pgbaton.agent.clone;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.pgbaton.agent.copy;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.pgbaton.agent.decide;
+
+import org.jspecify.annotations.NullMarked;

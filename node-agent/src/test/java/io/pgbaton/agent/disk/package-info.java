@@ -1,4 +1,0 @@
-@NullMarked
-package io.pgbaton.agent.disk;
-
-import org.jspecify.annotations.NullMarked;

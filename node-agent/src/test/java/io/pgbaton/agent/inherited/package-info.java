@@ -1,4 +1,0 @@
-@NullMarked
-package io.pgbaton.agent.inherited;
-
-import org.jspecify.annotations.NullMarked;

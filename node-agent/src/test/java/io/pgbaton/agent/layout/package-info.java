@@ -1,4 +1,0 @@
-@NullMarked
-package io.pgbaton.agent.layout;
-
-import org.jspecify.annotations.NullMarked;

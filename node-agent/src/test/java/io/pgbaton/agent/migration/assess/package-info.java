@@ -1,0 +1,4 @@
+@NullMarked
+package io.pgbaton.agent.migration.assess;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.pgbaton.agent.migration;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.pgbaton.agent.moves;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.pgbaton.agent.plan;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.pgbaton.agent.restore;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.pgbaton.agent.state;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.pgbaton.agent.survey;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.pgbaton.agent.warmup;
-
-import org.jspecify.annotations.NullMarked;

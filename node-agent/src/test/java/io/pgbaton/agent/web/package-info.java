@@ -1,4 +1,0 @@
-@NullMarked
-package io.pgbaton.agent.web;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,72 @@
+package io.pgbaton.notifier;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.pgbaton.contracts.EventKind;
+import io.pgbaton.contracts.json.JsonCodec;
+import io.pgbaton.notifier.config.Subscriptions;
+import io.pgbaton.notifier.delivery.Delivery;
+import io.pgbaton.notifier.delivery.ReceiverId;
+import io.pgbaton.notifier.receiver.NotificationReceiver;
+import io.pgbaton.notifier.receiver.HttpReceiver;
+import io.pgbaton.notifier.incident.Notice;
+import io.pgbaton.notifier.route.Subscription;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/// Renders the messages that receivers would get for an event, without sending them and with secrets masked.
+public record MessagePreviews(Subscriptions subscriptions, Instant now) {
+
+    /// Keeps the response short enough to read.
+    private static final int MAX_PREVIEWS = 20;
+
+    public record ReceiverPreview(String target, Map<String, String> head, String body) {}
+
+    /// Renders previews for the `to` receivers of the named subscriptions.
+    public List<ReceiverPreview> of(Collection<String> names, EventKind kind) {
+        return subscriptions.routing().subscriptions().stream()
+                .filter(subscription -> names.contains(subscription.name()))
+                .map(Subscription::to)
+                .flatMap(List::stream)
+                .distinct()
+                .limit(MAX_PREVIEWS)
+                .flatMap(target -> subscriptions.directory().of(target).stream())
+                .map(endpoint -> preview(endpoint, kind))
+                .toList();
+    }
+
+    private ReceiverPreview preview(NotificationReceiver endpoint, EventKind kind) {
+        ReceiverId target = endpoint.target();
+        NotificationReceiver.Preview preview = of(endpoint, kind);
+        return new ReceiverPreview(target.toString(), preview.head(), preview.body());
+    }
+
+    NotificationReceiver.Preview of(NotificationReceiver endpoint, EventKind kind) {
+        Notice notice = SampleEvent.of(kind, now);
+        NotificationReceiver.Preview preview = endpoint.preview(new HttpReceiver.MessageContext(
+                Delivery.of(notice, "preview", endpoint.target()),
+                now,
+                subscriptions.directory().link(notice.event().cluster())));
+        Map<String, String> head = new LinkedHashMap<>();
+        preview.head()
+                .forEach((name, value) ->
+                        head.put(name, subscriptions.confidential().masked(value)));
+        return new NotificationReceiver.Preview(head, subscriptions.confidential().masked(indented(preview.body())));
+    }
+
+    /// Pretty-prints only objects and arrays, because the parser reads text that starts with a digit as a number.
+    private static String indented(String body) {
+        if (!body.startsWith("{") && !body.startsWith("[")) {
+            return body;
+        }
+        try {
+            ObjectMapper json = JsonCodec.mapper();
+            return json.writerWithDefaultPrettyPrinter().writeValueAsString(json.readTree(body));
+        } catch (JsonProcessingException e) {
+            return body;
+        }
+    }
+}

@@ -1,0 +1,152 @@
+package io.pgbaton.notifier.httpclient;
+
+import io.pgbaton.notifier.delivery.AttemptOutcome;
+import io.vertx.core.Context;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.file.FileSystemOptions;
+import io.vertx.core.http.HttpVersion;
+import io.vertx.core.http.PoolOptions;
+import io.vertx.core.impl.VertxInternal;
+import io.vertx.core.net.PemKeyCertOptions;
+import io.vertx.core.net.PemTrustOptions;
+import io.vertx.ext.web.client.WebClient;
+import io.vertx.ext.web.client.WebClientOptions;
+import io.vertx.ext.web.client.impl.WebClientInternal;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/// Sends thousands of concurrent requests on a few threads. It reuses connections and uses HTTP/2 if TLS negotiates
+/// it.
+public final class HttpSender implements AutoCloseable {
+
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
+    /// Shorter than the idle timeout of common servers, so that requests do not race with a closing connection.
+    private static final int IDLE_SECONDS = 4;
+    private static final int MAX_CONNECTIONS = 64;
+    /// Half of the cores. The rest are needed to build and record deliveries.
+    private static final int LOOPS = Math.clamp(Runtime.getRuntime().availableProcessors() / 2, 1, 4);
+    /// A request outlives its timeout only if the event loop has stopped.
+    private static final Duration TIMEOUT_MARGIN = Duration.ofSeconds(5);
+
+    private final Vertx vertx = Vertx.vertx(new VertxOptions()
+            .setEventLoopPoolSize(LOOPS)
+            .setUseDaemonThread(true)
+            .setFileSystemOptions(
+                    new FileSystemOptions().setFileCachingEnabled(false).setClassPathResolvingEnabled(false)));
+    private final List<Context> loops = Stream.generate(((VertxInternal) vertx)::createEventLoopContext)
+            .limit(LOOPS)
+            .map(Context.class::cast)
+            .toList();
+    private final AtomicInteger sent = new AtomicInteger();
+    private final HttpClientCache<ClientKey, WebClient> clients =
+            new HttpClientCache<>(this::client, WebClient::close, System::nanoTime);
+    private final DnsCache hosts = new DnsCache(System::nanoTime);
+    private final Duration timeout;
+    private final Clock clock;
+
+    /// Creates a sender. `timeout` covers a whole request, from connecting to the response.
+    public HttpSender(Duration timeout, Clock clock) {
+        this.timeout = timeout;
+        this.clock = clock;
+    }
+
+    /// Each event loop has its own connections. Using another loop's would cost two wakeups per request.
+    private record ClientKey(boolean secure, HttpTls tls, int loop) {}
+
+    /// Resolves the host, sends the request and blocks until the response arrives.
+    public AttemptOutcome send(PostRequest post) throws InterruptedException {
+        CompletableFuture<AttemptOutcome> outcome;
+        try {
+            outcome = sendAsync(post, hosts.lookUp(post.to().url().getHost()));
+        } catch (UnknownHostException e) {
+            return AttemptOutcome.Failed.because("cannot resolve the host name");
+        }
+        try {
+            return outcome.get(timeout.plus(TIMEOUT_MARGIN).toMillis(), TimeUnit.MILLISECONDS);
+        } catch (TimeoutException e) {
+            return failed(e, post);
+        } catch (ExecutionException e) {
+            return failed(e.getCause() == null ? e : e.getCause(), post);
+        }
+    }
+
+    /// Sends without blocking; the stage completes on an event loop. If the host's addresses are not cached, it
+    /// returns empty without building the request, and the caller must use [#send].
+    public Optional<CompletionStage<AttemptOutcome>> sendAsync(HttpAddress to, Supplier<PostRequest> post) {
+        return hosts.cached(to.url().getHost()).map(addresses -> sendAsync(post.get(), addresses));
+    }
+
+    private CompletableFuture<AttemptOutcome> sendAsync(PostRequest post, List<InetAddress> addresses) {
+        if (post.to().addressPolicy() == HttpAddress.AddressPolicy.PUBLIC_ONLY
+                && addresses.stream().anyMatch(AddressGuard::isPrivate)) {
+            return CompletableFuture.completedFuture(new AttemptOutcome.Refused(
+                    "the host resolves to a private address; set allow-private: true in the subscription to allow it"));
+        }
+        int loop = Math.floorMod(sent.getAndIncrement(), LOOPS);
+        var shared = clients.acquire(new ClientKey(post.to().isSecure(), post.to().tls(), loop));
+        InFlightRequest inFlight = new InFlightRequest(post, vertx);
+        // Start on the event loop. Otherwise the response could arrive before its handler is set.
+        loops.get(loop).runOnContext(_ -> inFlight.start(shared.client(), addresses, timeout));
+        return inFlight.responseFuture().handle((response, error) -> {
+            shared.close();
+            return error == null ? response.outcome(clock.instant()) : failed(error, post);
+        });
+    }
+
+    private AttemptOutcome failed(Throwable error, PostRequest post) {
+        return AttemptOutcome.Failed.because(
+                error instanceof TimeoutException
+                        ? "no response within " + timeout.toSeconds() + " s"
+                        : describe(error, post));
+    }
+
+    private WebClient client(ClientKey key) {
+        WebClientOptions options =
+                new WebClientOptions().setUserAgent("pgbaton-notifier").setFollowRedirects(false);
+        options.setConnectTimeout((int) Math.min(CONNECT_TIMEOUT.toMillis(), timeout.toMillis()))
+                .setKeepAliveTimeout(IDLE_SECONDS)
+                .setHttp2KeepAliveTimeout(IDLE_SECONDS)
+                .setUseAlpn(key.secure)
+                // Do not attempt a cleartext HTTP/2 upgrade, which old servers may mishandle.
+                .setProtocolVersion(key.secure ? HttpVersion.HTTP_2 : HttpVersion.HTTP_1_1);
+        if (!key.tls.trusted().isEmpty()) {
+            options.setTrustOptions(new PemTrustOptions().addCertValue(Buffer.buffer(key.tls.trusted())));
+        }
+        if (!key.tls.certificate().isEmpty()) {
+            options.setKeyCertOptions(new PemKeyCertOptions()
+                    .addCertValue(Buffer.buffer(key.tls.certificate()))
+                    .addKeyValue(Buffer.buffer(key.tls.key())));
+        }
+        PoolOptions pool = new PoolOptions().setHttp1MaxSize(MAX_CONNECTIONS / LOOPS);
+        WebClient client = WebClient.wrap(vertx.createHttpClient(options, pool), options);
+        ((WebClientInternal) client).addInterceptor(InFlightRequest::intercept);
+        return client;
+    }
+
+    /// Describes a failure without the URL path, which may contain a secret.
+    private static String describe(Throwable failure, PostRequest post) {
+        String message = failure.getMessage() == null ? "" : ": " + failure.getMessage();
+        String path = post.to().url().getRawPath();
+        String shown = path == null || path.length() < 2 ? message : message.replace(path, "/…");
+        return failure.getClass().getSimpleName() + shown;
+    }
+
+    @Override
+    public void close() {
+        vertx.close();
+    }
+}

@@ -1,5 +1,0 @@
-/// Receivers for chat and paging services, webhooks, templated HTTP requests, Kafka topics and local commands.
-@NullMarked
-package io.pgbaton.notifier.opsgenie;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// Grouping and suppression at send time: grouped alerts, batches, digests and periodic resends to Alertmanager.
-@NullMarked
-package io.pgbaton.notifier.paging;
-
-import org.jspecify.annotations.NullMarked;

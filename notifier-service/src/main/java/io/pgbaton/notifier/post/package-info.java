@@ -1,5 +1,0 @@
-/// HTTP clients for receivers, with address checks against request forgery and limits on response size and time.
-@NullMarked
-package io.pgbaton.notifier.post;
-
-import org.jspecify.annotations.NullMarked;

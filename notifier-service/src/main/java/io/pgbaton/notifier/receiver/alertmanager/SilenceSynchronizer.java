@@ -1,0 +1,122 @@
+package io.pgbaton.notifier.receiver.alertmanager;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.pgbaton.contracts.json.JsonCodec;
+import io.pgbaton.notifier.deliverylog.DeliveryLogException;
+import io.pgbaton.notifier.receiver.NotificationReceiver;
+import io.pgbaton.notifier.receiver.ReceiverRegistry;
+import io.pgbaton.notifier.incidentlog.SilenceTable;
+import io.pgbaton.notifier.httpclient.ReceiverApiClient;
+import io.pgbaton.notifier.route.Silence;
+import java.nio.charset.StandardCharsets;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Periodically synchronizes silences with each Alertmanager. Every instance runs it; the changes are idempotent.
+public final class SilenceSynchronizer implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(SilenceSynchronizer.class);
+    private static final Duration EXPIRED_RETENTION = Duration.ofDays(1);
+
+    private final Supplier<ReceiverRegistry> directory;
+    private final SilenceTable silences;
+    private final ReceiverApiClient http;
+    private final AtomicBoolean running = new AtomicBoolean();
+
+    public SilenceSynchronizer(Supplier<ReceiverRegistry> directory, SilenceTable silences, Duration timeout) {
+        this.directory = directory;
+        this.silences = silences;
+        this.http = new ReceiverApiClient(timeout);
+    }
+
+    /// Starts a synchronization in the background unless one is already running.
+    public void synchronizeAsync() {
+        if (running.compareAndSet(false, true)) {
+            Thread.ofVirtual().name("silences").start(this::exchange);
+        }
+    }
+
+    private void exchange() {
+        // Replicas gossip silences to each other, so each silence is created on one replica only.
+        Set<String> created = new HashSet<>();
+        try {
+            for (NotificationReceiver endpoint : directory.get().endpoints().values()) {
+                if (endpoint instanceof Alertmanager replica && replica.sharesSilences()) {
+                    exchange(replica, created);
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (DeliveryLogException e) {
+            // The delivery log reports the outage. No silence is expired while the local state is unknown.
+            LOG.debug("Skipping silence synchronization: {}", e.getMessage());
+        } finally {
+            running.set(false);
+        }
+    }
+
+    private void exchange(Alertmanager replica, Set<String> created) throws InterruptedException, DeliveryLogException {
+        Optional<List<AlertmanagerSilence>> remote = list(replica);
+        if (remote.isEmpty()) {
+            return;
+        }
+        Instant now = Instant.now();
+        SilenceDiff exchange =
+                new SilenceDiff(silences.listUserCreated(now.minus(EXPIRED_RETENTION)), remote.get(), replica.labels());
+        for (SilenceDiff.Change change : exchange.changes(now)) {
+            switch (change) {
+                case SilenceDiff.Create(Silence silence) -> {
+                    if (created.add(silence.id())) {
+                        String body =
+                                new String(JsonCodec.write(AlertmanagerSilence.toRequest(silence)), StandardCharsets.UTF_8);
+                        logIfFailed(replica, http.request("POST", replica.api("silences"), body));
+                    }
+                }
+                case SilenceDiff.Expire(String id) ->
+                    logIfFailed(replica, http.request("DELETE", replica.api("silence/" + id), ""));
+                case SilenceDiff.Import(Silence silence) -> silences.save(List.of(silence));
+                case SilenceDiff.End(String id) -> silences.expire(id, now);
+            }
+        }
+    }
+
+    /// Returns empty if the request fails. An outage is already reported through failed deliveries.
+    private Optional<List<AlertmanagerSilence>> list(Alertmanager replica) throws InterruptedException {
+        ReceiverApiClient.Reply reply = http.request("GET", replica.api("silences"), "");
+        if (!reply.isSuccess()) {
+            return Optional.empty();
+        }
+        try {
+            List<AlertmanagerSilence> silences = new ArrayList<>();
+            for (JsonNode each : JsonCodec.mapper().readTree(reply.text())) {
+                silences.add(AlertmanagerSilence.read(each));
+            }
+            return Optional.of(silences);
+        } catch (JsonProcessingException | DateTimeException e) {
+            LOG.warn("Failed to parse the list of silences from {}", replica.target());
+            return Optional.empty();
+        }
+    }
+
+    private static void logIfFailed(Alertmanager replica, ReceiverApiClient.Reply reply) {
+        if (!reply.isSuccess()) {
+            LOG.warn("Failed to update a silence in {}: {} {}", replica.target(), reply.status(), reply.text());
+        }
+    }
+
+    @Override
+    public void close() {
+        http.close();
+    }
+}

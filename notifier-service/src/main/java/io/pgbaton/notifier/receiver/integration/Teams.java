@@ -1,0 +1,89 @@
+package io.pgbaton.notifier.receiver.integration;
+
+import io.pgbaton.contracts.Severity;
+import io.pgbaton.contracts.text.PrintableText;
+import io.pgbaton.notifier.delivery.ReceiverId;
+import io.pgbaton.notifier.receiver.HttpReceiver;
+import io.pgbaton.notifier.incident.IncidentTransition;
+import io.pgbaton.notifier.httpclient.HttpAddress;
+import io.pgbaton.notifier.httpclient.PostRequest;
+import io.pgbaton.notifier.message.EventMessage;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/// A Microsoft Teams channel, accessed through a workflow that accepts adaptive cards. The URL is a secret.
+public record Teams(String name, HttpAddress address) implements HttpReceiver {
+
+    private static final String CARD = "application/vnd.microsoft.card.adaptive";
+    /// A message is limited to 28 KB, and a character can take four bytes.
+    private static final int MAX_SENTENCE_LENGTH = 2_000;
+    private static final int MAX_FACTS = 15;
+    private static final int MAX_FACT_LENGTH = 200;
+
+    @Override
+    public ReceiverId target() {
+        return new ReceiverId("teams", name);
+    }
+
+    @Override
+    public PostRequest post(MessageContext context) {
+        Map<String, Object> attachment = new LinkedHashMap<>();
+        attachment.put("contentType", CARD);
+        attachment.put("content", card(context));
+        return PostRequest.json(address, Map.of("type", "message", "attachments", List.of(attachment)));
+    }
+
+    private static Map<String, Object> card(MessageContext context) {
+        EventMessage text = EventMessage.of(context.delivery().event());
+        Map<String, Object> card = new LinkedHashMap<>();
+        card.put("$schema", "http://adaptivecards.io/schemas/adaptive-card.json");
+        card.put("type", "AdaptiveCard");
+        card.put("version", "1.4");
+        card.put(
+                "body",
+                List.of(
+                        Map.of(
+                                "type",
+                                "TextBlock",
+                                "text",
+                                text.title(),
+                                "weight",
+                                "Bolder",
+                                "color",
+                                color(context),
+                                "wrap",
+                                true),
+                        Map.of(
+                                "type",
+                                "TextBlock",
+                                "text",
+                                PrintableText.shortened(text.sentence(), MAX_SENTENCE_LENGTH),
+                                "wrap",
+                                true),
+                        Map.of(
+                                "type",
+                                "FactSet",
+                                "facts",
+                                text.shortened(MAX_FACTS, MAX_FACT_LENGTH).entrySet().stream()
+                                        .map(fact -> Map.of("title", fact.getKey(), "value", fact.getValue()))
+                                        .toList())));
+        context.link()
+                .ifPresent(page -> card.put(
+                        "actions",
+                        List.of(Map.of("type", "Action.OpenUrl", "title", "View in pgbaton", "url", page.toString()))));
+        return card;
+    }
+
+    private static String color(MessageContext context) {
+        Severity severity = context.notice().event().outcome().severity();
+        if (context.notice().transition() == IncidentTransition.RESOLVES) {
+            return "Good";
+        }
+        return switch (severity) {
+            case CRITICAL, ERROR -> "Attention";
+            case WARNING -> "Warning";
+            case NOTICE, INFO -> "Default";
+        };
+    }
+}

@@ -1,4 +1,0 @@
-@NullMarked
-package io.pgbaton.notifier.alertmanager;
-
-import org.jspecify.annotations.NullMarked;

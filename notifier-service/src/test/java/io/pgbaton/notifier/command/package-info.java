@@ -1,4 +1,0 @@
-@NullMarked
-package io.pgbaton.notifier.command;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.pgbaton.notifier.endpoint;
-
-import org.jspecify.annotations.NullMarked;

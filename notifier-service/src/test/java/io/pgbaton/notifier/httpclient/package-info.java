@@ -1,0 +1,4 @@
+@NullMarked
+package io.pgbaton.notifier.httpclient;
+
+import org.jspecify.annotations.NullMarked;

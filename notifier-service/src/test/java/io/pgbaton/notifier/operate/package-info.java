@@ -1,5 +1,0 @@
-/// Tests for the notifier as a whole, and shared fixtures.
-@NullMarked
-package io.pgbaton.notifier.operate;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.pgbaton.notifier.opsgenie;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.pgbaton.notifier.pagerduty;
-
-import org.jspecify.annotations.NullMarked;

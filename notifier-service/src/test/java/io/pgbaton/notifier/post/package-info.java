@@ -1,4 +1,0 @@
-@NullMarked
-package io.pgbaton.notifier.post;
-
-import org.jspecify.annotations.NullMarked;

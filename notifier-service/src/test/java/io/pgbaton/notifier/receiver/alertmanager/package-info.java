@@ -1,0 +1,4 @@
+@NullMarked
+package io.pgbaton.notifier.receiver.alertmanager;
+
+import org.jspecify.annotations.NullMarked;

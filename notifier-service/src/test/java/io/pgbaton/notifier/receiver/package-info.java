@@ -1,0 +1,4 @@
+@NullMarked
+package io.pgbaton.notifier.receiver;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.pgbaton.notifier.slack;
-
-import org.jspecify.annotations.NullMarked;

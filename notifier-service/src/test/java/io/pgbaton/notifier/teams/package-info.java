@@ -1,4 +1,0 @@
-@NullMarked
-package io.pgbaton.notifier.teams;
-
-import org.jspecify.annotations.NullMarked;

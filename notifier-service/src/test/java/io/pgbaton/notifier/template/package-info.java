@@ -1,4 +1,0 @@
-@NullMarked
-package io.pgbaton.notifier.template;
-
-import org.jspecify.annotations.NullMarked;

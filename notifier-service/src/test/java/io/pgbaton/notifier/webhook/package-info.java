@@ -1,5 +1,0 @@
-/// Tests for the chat, paging, webhook and command receivers.
-@NullMarked
-package io.pgbaton.notifier.webhook;
-
-import org.jspecify.annotations.NullMarked;
