@@ -16,21 +16,21 @@
   </licenses>
 
   <modules>
-    <module>contracts</module>
-    <module>credentials</module>
-    <module>authority</module>
-    <module>kafka-client</module>
-    <module>service-http</module>
-    <module>service-messaging</module>
-    <module>local-fleet</module>
+    <module>libs/contracts</module>
+    <module>libs/credentials</module>
+    <module>libs/authority</module>
+    <module>libs/kafka-client</module>
+    <module>libs/service-http</module>
+    <module>libs/service-messaging</module>
+    <module>testing/local-fleet</module>
     <module>node-agent</module>
     <module>failover-service</module>
     <module>monitor-service</module>
     <module>notifier-service</module>
     <module>cli</module>
     <module>distribution</module>
-    <module>cluster-tests</module>
-    <module>container-tests</module>
+    <module>testing/cluster-tests</module>
+    <module>testing/container-tests</module>
   </modules>
 
   <properties>
@@ -326,7 +326,7 @@
               <java.util.logging.manager>org.jboss.logmanager.LogManager</java.util.logging.manager>
               <pgbaton.docs.write>${pgbaton.docs.write}</pgbaton.docs.write>
               <pgbaton.test.process>${surefire.forkNumber}</pgbaton.test.process>
-              <pgbaton.repository>${project.basedir}/..</pgbaton.repository>
+              <pgbaton.repository>${maven.multiModuleProjectDirectory}</pgbaton.repository>
             </systemPropertyVariables>
           </configuration>
         </plugin>

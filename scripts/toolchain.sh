@@ -157,7 +157,7 @@ sources_changed() {
 
 # Builds the programs when their sources are newer, and shows how far it is.
 build_programs() {
-    sources_changed distribution local-fleet || return 0
+    sources_changed distribution testing/local-fleet || return 0
     find_maven
     local log=$repository/target/build.log lock
     mkdir -p "$repository/target"
@@ -165,7 +165,7 @@ build_programs() {
     if ! flock -n "$lock"; then
         say "another command builds already: waiting for it ..."
         flock "$lock"
-        if ! sources_changed distribution local-fleet; then
+        if ! sources_changed distribution testing/local-fleet; then
             exec {lock}>&-
             return
         fi
@@ -174,7 +174,7 @@ build_programs() {
     say "building (the first time also downloads the libraries: a few minutes) ..."
     # Java's second compiler would take one of two processors, and the build be over before that pays.
     (cd "$repository" && MAVEN_OPTS="-XX:TieredStopAtLevel=1 ${MAVEN_OPTS:-}" \
-        exec "${maven[@]}" -B -ntp -Dquick -Dmaven.test.skip -pl distribution,local-fleet -am package) \
+        exec "${maven[@]}" -B -ntp -Dquick -Dmaven.test.skip -pl distribution,testing/local-fleet -am package) \
         </dev/null >"$log" 2>&1 &
     local build=$!
     trap 'kill "$build" 2>/dev/null; exit 130' INT TERM
@@ -224,11 +224,11 @@ answer_help() {
 run_fleet() {
     local main=$1 jars
     shift
-    jars=("$repository"/local-fleet/target/local-fleet-*.jar)
+    jars=("$repository"/testing/local-fleet/target/local-fleet-*.jar)
     # a cache for monitor and notifier takes longer to make than it saves somebody who waits for one fleet
     exec "$JAVA_HOME/bin/java" -Xmx192m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData \
         --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow \
-        -Dpgbaton.cached=cli,agent,failover -Dpgbaton.repository="$repository" -cp "${jars[0]}:$repository/local-fleet/target/lib/*" "$main" "$@"
+        -Dpgbaton.cached=cli,agent,failover -Dpgbaton.repository="$repository" -cp "${jars[0]}:$repository/testing/local-fleet/target/lib/*" "$main" "$@"
 }
 
 # Exports CHROMIUM, the browser that the tests of the page drive.

@@ -1,7 +1,7 @@
 # Locally built substitutes for the public images in docker-compose.yml. See make.sh.
 FROM eclipse-temurin:25-jdk-noble AS fleet
-COPY local-fleet/target/lib /opt/fleet
-COPY local-fleet/target/local-fleet-*.jar docker/stand-ins/Sink.java /opt/fleet/
+COPY testing/local-fleet/target/lib /opt/fleet
+COPY testing/local-fleet/target/local-fleet-*.jar docker/stand-ins/Sink.java /opt/fleet/
 
 FROM fleet AS kafka
 COPY docker/stand-ins/kafka.sh /usr/local/bin/

@@ -38,5 +38,5 @@ find_jdk
 java=$(sed -n 's/^FROM \(eclipse-temurin[^ ]*\) .*/\1/p' docker/Dockerfile)
 mkdir -p target
 docker image inspect "$java" >/dev/null 2>&1 || make_java "$java"
-[ -d local-fleet/target/lib ] || build_programs
+[ -d testing/local-fleet/target/lib ] || build_programs
 docker compose -f docker-compose.yml -f docker/stand-ins/compose.yml build kafka history mail webhook

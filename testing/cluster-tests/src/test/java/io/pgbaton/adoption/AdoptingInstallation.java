@@ -1,0 +1,156 @@
+package io.pgbaton.adoption;
+
+import static org.awaitility.Awaitility.await;
+
+import io.pgbaton.fleet.kafka.KafkaBroker;
+import io.pgbaton.fleet.postgres.PostgresServer;
+import io.pgbaton.fleet.process.DaemonCommand;
+import io.pgbaton.fleet.process.ExternalCommand;
+import io.pgbaton.fleet.process.FreePort;
+import io.pgbaton.fleet.process.ProcessId;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/// An unpacked distribution on the single host of a [RepmgrCluster]. It runs two services and one agent per node.
+final class AdoptingInstallation implements AutoCloseable {
+
+    private static final Path DISTRIBUTION =
+            Path.of("../..", "distribution", "target").toAbsolutePath().normalize();
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+    private final RepmgrCluster repmgr;
+    private final KafkaBroker broker;
+    private final PostgresServer history = PostgresServer.running();
+    private final Path home;
+    private final int failover = FreePort.next();
+    private final int monitor = FreePort.next();
+    private final List<Integer> agents = List.of(FreePort.next(), FreePort.next(), FreePort.next(), FreePort.next());
+
+    AdoptingInstallation(RepmgrCluster repmgr, KafkaBroker broker) throws IOException {
+        this.repmgr = repmgr;
+        this.broker = broker;
+        this.home = repmgr.directory().resolve("pgbaton");
+        // the servers' OS user may be unable to read the repository
+        ExternalCommand.run(TIMEOUT, List.of("cp", "-r", unpacked().toString(), home.toString()));
+    }
+
+    record Result(int status, String output) {}
+
+    void startServices() throws IOException {
+        String common = "pgbaton.bus=" + broker.bootstrapServers() + "\npgbaton.http.hosts=services\nquarkus.http.port=";
+        service("failover", common + failover + "\n");
+        service("monitor", common + monitor + "\nquarkus.datasource.jdbc.url=" + history.createDatabase("pgbaton") + "\n");
+        awaitOk("http://127.0.0.1:" + failover + "/q/health/ready");
+        awaitOk("http://127.0.0.1:" + monitor + "/q/health/ready");
+    }
+
+    private void service(String name, String properties) throws IOException {
+        Path file = repmgr.directory().resolve(name + ".properties");
+        Files.writeString(file, properties);
+        run(name, List.of(program("pgbaton-" + name), "-f", file.toString()));
+    }
+
+    Path agentConf(int node) {
+        return repmgr.directory().resolve("agent" + node + ".conf");
+    }
+
+    Result adopt(int node, String... options) {
+        List<String> arguments =
+                new ArrayList<>(List.of("adopt", "-f", repmgr.conf(node).toString()));
+        arguments.addAll(List.of("--output", agentConf(node).toString()));
+        arguments.addAll(List.of(options));
+        return pgbaton(arguments.toArray(String[]::new));
+    }
+
+    /// Runs `adopt` as an operator would on the node's host.
+    Result prepare(int node, String... options) {
+        List<String> arguments = new ArrayList<>(List.of("--cluster", "orders", "--bus", broker.bootstrapServers()));
+        arguments.addAll(List.of("--http-listen", "127.0.0.1:" + agents.get(node)));
+        arguments.addAll(List.of(options));
+        return adopt(node, arguments.toArray(String[]::new));
+    }
+
+    Result pgbaton(String... arguments) {
+        List<String> command = new ArrayList<>(environment());
+        command.addAll(List.of(program("pgbaton")));
+        command.addAll(List.of(arguments));
+        command.addAll(List.of(
+                "--failover-url", "http://127.0.0.1:" + failover, "--monitor-url", "http://127.0.0.1:" + monitor));
+        ExternalCommand.Result result =
+                ExternalCommand.tryToRun(TIMEOUT, repmgr.user().command(command));
+        return new Result(result.status(), result.output());
+    }
+
+    /// Agents that share a host need separate state directories.
+    void setStateDirectory(int node) throws IOException {
+        Files.writeString(agentConf(node), "state_directory='" + state(node) + "'\n", StandardOpenOption.APPEND);
+    }
+
+    Path state(int node) {
+        return repmgr.directory().resolve("state" + node);
+    }
+
+    Result tryToStartAgent(int node) {
+        List<String> command = new ArrayList<>(environment());
+        command.addAll(List.of(program("pgbaton-agent"), "-f", agentConf(node).toString()));
+        ExternalCommand.Result result =
+                ExternalCommand.tryToRun(TIMEOUT, repmgr.user().command(command));
+        return new Result(result.status(), result.output());
+    }
+
+    ProcessId startAgent(int node) {
+        ProcessId guard = run(
+                "agent" + node,
+                List.of(program("pgbaton-agent"), "-f", agentConf(node).toString()));
+        awaitOk("http://127.0.0.1:" + agents.get(node) + "/liveness");
+        return guard;
+    }
+
+    private ProcessId run(String name, List<String> arguments) {
+        List<String> command = new ArrayList<>(environment());
+        command.addAll(arguments);
+        return new DaemonCommand(command, Map.of(), repmgr.directory().resolve(name + ".log")).start(repmgr.user());
+    }
+
+    private static List<String> environment() {
+        return List.of("env", "JAVA_HOME=" + System.getProperty("java.home"));
+    }
+
+    private String program(String name) {
+        return home.resolve("bin").resolve(name).toString();
+    }
+
+    private static Path unpacked() throws IOException {
+        try (var entries = Files.newDirectoryStream(DISTRIBUTION, "pgbaton-*")) {
+            for (Path entry : entries) {
+                if (Files.isDirectory(entry)) {
+                    return entry;
+                }
+            }
+        }
+        throw new IllegalStateException("no unpacked distribution in " + DISTRIBUTION);
+    }
+
+    private static void awaitOk(String url) {
+        await(url).atMost(TIMEOUT).ignoreExceptions().until(() -> {
+            HttpURLConnection http = (HttpURLConnection) URI.create(url).toURL().openConnection();
+            http.setConnectTimeout(2_000);
+            http.setReadTimeout(2_000);
+            return http.getResponseCode() == 200;
+        });
+    }
+
+    /// The services and agents are killed when the [RepmgrCluster] is closed.
+    @Override
+    public void close() {
+        history.close();
+    }
+}

@@ -1,0 +1,40 @@
+package io.pgbaton.architecture;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Tests the systemd hardening that isolates each program from the system and from the other programs.
+class ServiceUnitsTest {
+
+    private static List<String> unit(String name) throws IOException {
+        return Files.readAllLines(Path.of("../..", "distribution", "src", "systemd", name + ".service"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"failover", "monitor", "notifier"})
+    void eachServiceHasDedicatedUserAndPrivateTmp(String service) throws IOException {
+        assertThat(unit("pgbaton-" + service))
+                .contains("User=pgbaton-" + service, "Group=pgbaton-" + service, "PrivateTmp=true", "UMask=0077")
+                .contains("NoNewPrivileges=true", "CapabilityBoundingSet=", "ProtectSystem=strict", "LimitCORE=0");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"monitor", "notifier"})
+    void caIsInaccessibleToServicesThatDoNotIssue(String service) throws IOException {
+        assertThat(unit("pgbaton-" + service)).contains("InaccessiblePaths=-/etc/pgbaton/security/authority");
+    }
+
+    @Test
+    void agentHasNoPrivilegesBeyondItsUser() throws IOException {
+        assertThat(unit("pgbaton-agent"))
+                .contains("User=postgres", "StateDirectoryMode=0700", "UMask=0077", "NoNewPrivileges=true")
+                .contains("CapabilityBoundingSet=", "RestrictSUIDSGID=true", "LockPersonality=true");
+    }
+}
