@@ -1,30 +1,29 @@
 package io.pgbaton.cli;
 
 import io.pgbaton.cli.adopt.AdoptCommand;
-import io.pgbaton.cli.security.AuditShowCommand;
-import io.pgbaton.cli.security.AuditVerifyCommand;
 import io.pgbaton.cli.cluster.ClusterAcceptLossCommand;
 import io.pgbaton.cli.cluster.ClusterAcknowledgeCommand;
-import io.pgbaton.cli.cluster.ClusterExplainCommand;
-import io.pgbaton.cli.cluster.ClusterLabelCommand;
-import io.pgbaton.cli.cluster.ClusterWhatIfCommand;
-import io.pgbaton.cli.cluster.ServicePauseCommand;
-import io.pgbaton.cli.cluster.ServiceStatusCommand;
-import io.pgbaton.cli.cluster.ServiceUnpauseCommand;
 import io.pgbaton.cli.cluster.ClusterCleanupCommand;
+import io.pgbaton.cli.cluster.ClusterCrosscheckCommand;
 import io.pgbaton.cli.cluster.ClusterEventCommand;
+import io.pgbaton.cli.cluster.ClusterExplainCommand;
 import io.pgbaton.cli.cluster.ClusterHistoryCommand;
+import io.pgbaton.cli.cluster.ClusterLabelCommand;
+import io.pgbaton.cli.cluster.ClusterMatrixCommand;
 import io.pgbaton.cli.cluster.ClusterShowCommand;
 import io.pgbaton.cli.cluster.ClusterTopologyCommand;
 import io.pgbaton.cli.cluster.ClusterWatchCommand;
+import io.pgbaton.cli.cluster.ClusterWhatIfCommand;
+import io.pgbaton.cli.cluster.FleetShowCommand;
+import io.pgbaton.cli.cluster.FleetWatchCommand;
+import io.pgbaton.cli.cluster.ServicePauseCommand;
+import io.pgbaton.cli.cluster.ServiceStatusCommand;
+import io.pgbaton.cli.cluster.ServiceUnpauseCommand;
+import io.pgbaton.cli.daemon.DaemonStartCommand;
+import io.pgbaton.cli.daemon.DaemonStopCommand;
 import io.pgbaton.cli.help.BashCompletionCommand;
 import io.pgbaton.cli.help.FishCompletionCommand;
 import io.pgbaton.cli.help.ZshCompletionCommand;
-import io.pgbaton.cli.daemon.DaemonStartCommand;
-import io.pgbaton.cli.daemon.DaemonStopCommand;
-import io.pgbaton.cli.security.NodeEnrolCommand;
-import io.pgbaton.cli.cluster.FleetShowCommand;
-import io.pgbaton.cli.cluster.FleetWatchCommand;
 import io.pgbaton.cli.member.PrimaryRegisterCommand;
 import io.pgbaton.cli.member.PrimaryUnregisterCommand;
 import io.pgbaton.cli.member.StandbyRegisterCommand;
@@ -45,8 +44,9 @@ import io.pgbaton.cli.notify.NotifySubscribeCommand;
 import io.pgbaton.cli.notify.NotifySubscriptionsCommand;
 import io.pgbaton.cli.notify.NotifyTestCommand;
 import io.pgbaton.cli.notify.NotifyUnsubscribeCommand;
-import io.pgbaton.cli.cluster.ClusterCrosscheckCommand;
-import io.pgbaton.cli.cluster.ClusterMatrixCommand;
+import io.pgbaton.cli.security.AuditShowCommand;
+import io.pgbaton.cli.security.AuditVerifyCommand;
+import io.pgbaton.cli.security.NodeEnrolCommand;
 import io.pgbaton.cli.security.SecurityInitCommand;
 import io.pgbaton.cli.security.SecurityIssueCommand;
 import io.pgbaton.cli.security.SecurityJoinCommand;
@@ -55,6 +55,9 @@ import io.pgbaton.cli.security.SecurityRenewCommand;
 import io.pgbaton.cli.security.SecurityRevokeCommand;
 import io.pgbaton.cli.security.SecurityRotateCommand;
 import io.pgbaton.cli.security.SecurityStatusCommand;
+import io.pgbaton.cli.security.TokenCreateCommand;
+import io.pgbaton.cli.security.TokenLinkCommand;
+import io.pgbaton.cli.security.TokenRevokeCommand;
 import io.pgbaton.cli.session.GlobalOptions;
 import io.pgbaton.cli.session.Session;
 import io.pgbaton.cli.session.Verb;
@@ -62,9 +65,6 @@ import io.pgbaton.cli.standby.StandbyCloneCommand;
 import io.pgbaton.cli.standby.StandbyFollowCommand;
 import io.pgbaton.cli.standby.StandbyPromoteCommand;
 import io.pgbaton.cli.standby.StandbySwitchoverCommand;
-import io.pgbaton.cli.security.TokenCreateCommand;
-import io.pgbaton.cli.security.TokenLinkCommand;
-import io.pgbaton.cli.security.TokenRevokeCommand;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -143,9 +143,18 @@ final class CommandTree {
         object(
                 "completion",
                 "Generate a shell completion script",
-                new Entry("bash", commandSession -> new BashCompletionCommand(commandSession, () -> full(new GlobalOptions(), commandSession))),
-                new Entry("zsh", commandSession -> new ZshCompletionCommand(commandSession, () -> full(new GlobalOptions(), commandSession))),
-                new Entry("fish", commandSession -> new FishCompletionCommand(commandSession, () -> full(new GlobalOptions(), commandSession))));
+                new Entry(
+                        "bash",
+                        commandSession -> new BashCompletionCommand(
+                                commandSession, () -> full(new GlobalOptions(), commandSession))),
+                new Entry(
+                        "zsh",
+                        commandSession -> new ZshCompletionCommand(
+                                commandSession, () -> full(new GlobalOptions(), commandSession))),
+                new Entry(
+                        "fish",
+                        commandSession -> new FishCompletionCommand(
+                                commandSession, () -> full(new GlobalOptions(), commandSession))));
         object(
                 "daemon",
                 "Control the agent on this host (status, pause and unpause are aliases for the service commands)",

@@ -72,7 +72,8 @@ public final class Main {
     private ParseResult parse(GlobalOptions options, Session session, String... arguments) {
         try {
             Set<String> words = new HashSet<>(Arrays.asList(arguments));
-            ParseResult parsed = last(CommandTree.matching(words, options, session).parseArgs(arguments));
+            ParseResult parsed =
+                    last(CommandTree.matching(words, options, session).parseArgs(arguments));
             if (isRunnable(parsed, options)) {
                 return parsed;
             }

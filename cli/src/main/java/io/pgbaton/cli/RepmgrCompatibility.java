@@ -13,7 +13,8 @@ final class RepmgrCompatibility {
     private static final String NO_SERVER = "this command does not connect to PostgreSQL; omit the option";
     private static final String NO_FORCE = "this command cannot be forced; omit the option";
     private static final String BY_AGENT = "the agent updates these settings automatically";
-    private static final String NO_SSH = "this option is internal to repmgr's SSH checks; use pgbaton cluster matrix to test connectivity";
+    private static final String NO_SSH =
+            "this option is internal to repmgr's SSH checks; use pgbaton cluster matrix to test connectivity";
 
     private static final Map<String, String> HINTS = Map.ofEntries(
             Map.entry("-F", NO_FORCE),
@@ -27,7 +28,9 @@ final class RepmgrCompatibility {
             Map.entry("--replication-conf-only", BY_AGENT),
             Map.entry("--recovery-conf-only", BY_AGENT),
             Map.entry("--upstream-conninfo", "use --upstream-node-id to choose the upstream node"),
-            Map.entry("--no-upstream-connection", "a standby must be able to connect to its upstream node; omit the option"),
+            Map.entry(
+                    "--no-upstream-connection",
+                    "a standby must be able to connect to its upstream node; omit the option"),
             Map.entry(
                     "--data-directory-config",
                     "the agent always starts PostgreSQL from data_directory, so this check is unnecessary"),

@@ -66,7 +66,8 @@ class AliasesTest {
 
     private Run run(String command) {
         List<String> arguments = new ArrayList<>(List.of(command.split(" ")));
-        arguments.addAll(List.of("--cluster", "orders", "--monitor-url", monitor.url(), "--failover-url", failover.url()));
+        arguments.addAll(
+                List.of("--cluster", "orders", "--monitor-url", monitor.url(), "--failover-url", failover.url()));
         return Run.of(arguments.toArray(String[]::new));
     }
 }

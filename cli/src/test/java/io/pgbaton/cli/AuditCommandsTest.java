@@ -84,7 +84,8 @@ class AuditCommandsTest {
         AuditEntry forged = new AuditEntry(2, second.event().replace("alice", "bob"), second.hash());
         assertThat(verify(List.of(List.of(first, forged), List.of())))
                 .satisfies(run -> assertThat(run.code()).isEqualTo(ExitCode.ISSUES_FOUND))
-                .satisfies(run -> assertThat(run.err()).contains("audit log entry 2 does not match the hash chain after"));
+                .satisfies(
+                        run -> assertThat(run.err()).contains("audit log entry 2 does not match the hash chain after"));
         assertThat(verify(List.of(List.of(second), List.of())).err()).contains("after entry 0");
         assertThat(verify(List.of(List.of(first), List.of()), "--known", "2:" + second.hash())
                         .err())

@@ -48,7 +48,8 @@ class AutomationTest {
     @ParameterizedTest
     @CsvSource({"cluster, acknowledge", "cluster, accept-loss", "service, pause", "service, unpause"})
     void acceptsClusterAsArgument(String object, String verb) {
-        assertThat(failover.runRequest(State.DONE, object, verb, "orders").code()).isEqualTo(ExitCode.SUCCESS);
+        assertThat(failover.runRequest(State.DONE, object, verb, "orders").code())
+                .isEqualTo(ExitCode.SUCCESS);
         assertThat(failover.runRequest(State.DONE, object, verb, "billing").err())
                 .contains("billing and --cluster orders conflict");
     }
@@ -75,7 +76,8 @@ class AutomationTest {
 
     @Test
     void setsAndRemovesLabels() {
-        Run run = failover.runRequest(State.DONE, "cluster", "label", "orders", "tier=1", "team=payments", "--remove", "env");
+        Run run = failover.runRequest(
+                State.DONE, "cluster", "label", "orders", "tier=1", "team=payments", "--remove", "env");
 
         assertThat(failover.requests().getFirst())
                 .endsWith("\"wish\":{\"type\":\"label-cluster\",\"labels\":{\"team\":\"payments\",\"tier\":\"1\"},"
@@ -111,8 +113,8 @@ class AutomationTest {
 
     @Test
     void statusShowsPauseOwnerAndExpiry() {
-        ClusterPolicy.Pause pause =
-                new ClusterPolicy.Pause("alice", "new switch", ClusterFixtures.NOON, Instant.parse("2026-11-23T13:00:00Z"));
+        ClusterPolicy.Pause pause = new ClusterPolicy.Pause(
+                "alice", "new switch", ClusterFixtures.NOON, Instant.parse("2026-11-23T13:00:00Z"));
         ClusterPolicy policy = new ClusterPolicy(
                 pause,
                 new ClusterPolicy.Synchronous(1, List.of(new NodeId(2))),

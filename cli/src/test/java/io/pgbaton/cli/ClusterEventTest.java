@@ -23,7 +23,8 @@ class ClusterEventTest {
 
     @BeforeEach
     void record() {
-        monitor.returning("/api/v1/clusters/orders", ClusterFixtures.healthyOrders()).returning("/api/v1/events", EVENTS);
+        monitor.returning("/api/v1/clusters/orders", ClusterFixtures.healthyOrders())
+                .returning("/api/v1/events", EVENTS);
     }
 
     @AfterEach
@@ -58,7 +59,8 @@ class ClusterEventTest {
         monitor.returning(
                 "/api/v1/events",
                 List.of(
-                        ClusterFixtures.event("server_up", null, true, "\u001b]0;mine\u0007\u001b[2K\r\n orders | 9 | well"),
+                        ClusterFixtures.event(
+                                "server_up", null, true, "\u001b]0;mine\u0007\u001b[2K\r\n orders | 9 | well"),
                         Map.of("cluster", "cr\u001bm", "id", "x\u001by")));
         events();
 
@@ -121,6 +123,7 @@ class ClusterEventTest {
 
     @Test
     void rejectsLimitOutOfRange() {
-        assertThat(events("--limit", "0").err()).isEqualTo("pgbaton: --limit 0 is out of range: must be between 1 and 10000\n");
+        assertThat(events("--limit", "0").err())
+                .isEqualTo("pgbaton: --limit 0 is out of range: must be between 1 and 10000\n");
     }
 }

@@ -144,7 +144,8 @@ class ClusterExplainTest {
 
         Run run = run("cluster", "what-if");
 
-        assertThat(run.out()).contains("WARNING: the following problems block recovery\n  - automatic failover is paused");
+        assertThat(run.out())
+                .contains("WARNING: the following problems block recovery\n  - automatic failover is paused");
         assertThat(run.code()).isEqualTo(ExitCode.ISSUES_FOUND);
     }
 

@@ -24,8 +24,10 @@ class ClusterHistoryTest {
     }
 
     private Run history(List<HistorySample> samples, String... options) {
-        monitor.returning("/api/v1/history", samples).returning("/api/v1/clusters/orders", ClusterFixtures.healthyOrders());
-        List<String> arguments = new ArrayList<>(List.of("cluster", "history", "orders", "--monitor-url", monitor.url()));
+        monitor.returning("/api/v1/history", samples)
+                .returning("/api/v1/clusters/orders", ClusterFixtures.healthyOrders());
+        List<String> arguments =
+                new ArrayList<>(List.of("cluster", "history", "orders", "--monitor-url", monitor.url()));
         arguments.addAll(List.of(options));
         return Run.of(arguments.toArray(String[]::new));
     }
@@ -40,7 +42,9 @@ class ClusterHistoryTest {
                 sample(600, 2, 0, 0), sample(450, 2, 12_000_000, 4_777_216), sample(5, 2, 0, 0), sample(300, 3, 0, 0)));
 
         assertThat(run.out().lines().toList()).hasSize(4);
-        assertThat(run.out()).startsWith(" Standby  | Current | Peak    | Peak at ").contains("Last 15min");
+        assertThat(run.out())
+                .startsWith(" Standby  | Current | Peak    | Peak at ")
+                .contains("Last 15min");
         assertThat(run.out().lines().toList().get(2))
                 .startsWith(" orders-2 | 0 bytes | 16 MB ")
                 .contains("█");
@@ -48,7 +52,9 @@ class ClusterHistoryTest {
                 .startsWith(" orders-3 | 16 MB   | 0 bytes ")
                 .doesNotContain("█");
         assertThat(run.code()).isEqualTo(ExitCode.SUCCESS);
-        assertThat(monitor.requests().getFirst()).contains("cluster=orders&from=").doesNotContain("node=");
+        assertThat(monitor.requests().getFirst())
+                .contains("cluster=orders&from=")
+                .doesNotContain("node=");
     }
 
     @Test

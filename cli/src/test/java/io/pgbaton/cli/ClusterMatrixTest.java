@@ -56,7 +56,8 @@ class ClusterMatrixTest {
                 .reversed();
         ClusterView.Reign reign = new ClusterView.Reign(new Term(7), new NodeId(1), null, null);
         failover.returning(
-                "/api/v1/clusters/orders/view", new ClusterView(ClusterFixtures.ORDERS, 41, reign, new Phase.Steady(), members));
+                "/api/v1/clusters/orders/view",
+                new ClusterView(ClusterFixtures.ORDERS, 41, reign, new Phase.Steady(), members));
     }
 
     private static Reach reach(int from, Reach.Target... targets) {
@@ -94,8 +95,8 @@ class ClusterMatrixTest {
     @Test
     void reportsUnreachableServerAndAgentWithReasons() {
         members(first.url(), second.url(), UNREACHABLE);
-        Reach.Target third = new Reach.Target(
-                new NodeId(3), Reach.Way.OPEN, Reach.Way.blocked("http://10.0.0.3:8008: timed out"));
+        Reach.Target third =
+                new Reach.Target(new NodeId(3), Reach.Way.OPEN, Reach.Way.blocked("http://10.0.0.3:8008: timed out"));
         first.returning(REACH, reach(1, reachable(1), withoutServer(2), third));
         second.returning(REACH, reach(2, reachable(1), reachable(2), reachable(3)));
 
@@ -197,7 +198,14 @@ class ClusterMatrixTest {
             first.returning(REACH, reach(1, reachable(1)));
 
             Run run = Run.of(
-                    "cluster", "matrix", "orders", "--csv", "--failover-url", UNREACHABLE, "--monitor-url", monitor.url());
+                    "cluster",
+                    "matrix",
+                    "orders",
+                    "--csv",
+                    "--failover-url",
+                    UNREACHABLE,
+                    "--monitor-url",
+                    monitor.url());
 
             assertThat(run.out()).isEqualTo("1,1,0\n");
             assertThat(run.code()).isEqualTo(ExitCode.SUCCESS);
@@ -207,7 +215,8 @@ class ClusterMatrixTest {
     @ParameterizedTest
     @ValueSource(strings = {"matrix", "crosscheck"})
     void failsIfClusterCannotBeResolved(String verb) {
-        Run unreachable = Run.of("cluster", verb, "orders", "--failover-url", UNREACHABLE, "--monitor-url", UNREACHABLE);
+        Run unreachable =
+                Run.of("cluster", verb, "orders", "--failover-url", UNREACHABLE, "--monitor-url", UNREACHABLE);
         assertThat(unreachable.code()).isEqualTo(ExitCode.CONNECTION);
 
         assertThat(Run.of("cluster", verb).code()).isEqualTo(ExitCode.BAD_CONFIG);

@@ -170,7 +170,8 @@ class ClusterShowTest {
         Run.in(environment, directory, Terminal.plain(), "cluster", "show");
         Run.in(environment, directory, Terminal.plain(), "cluster", "show", "--all");
 
-        assertThat(monitor.requests()).containsExactly("GET /api/v1/clusters/orders", "GET /api/v1/clusters?limit=1000");
+        assertThat(monitor.requests())
+                .containsExactly("GET /api/v1/clusters/orders", "GET /api/v1/clusters?limit=1000");
     }
 
     @Test

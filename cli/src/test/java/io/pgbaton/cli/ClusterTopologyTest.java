@@ -26,7 +26,8 @@ class ClusterTopologyTest {
 
     private Run topology(ClusterStatus status, String... options) {
         monitor.returning("/api/v1/clusters/orders", status);
-        List<String> arguments = new ArrayList<>(List.of("cluster", "topology", "orders", "--monitor-url", monitor.url()));
+        List<String> arguments =
+                new ArrayList<>(List.of("cluster", "topology", "orders", "--monitor-url", monitor.url()));
         arguments.addAll(List.of(options));
         return Run.of(arguments.toArray(String[]::new));
     }

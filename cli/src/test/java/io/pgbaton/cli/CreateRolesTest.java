@@ -34,7 +34,7 @@ class CreateRolesTest {
 
     @Test
     void grantsMatchDocumentation() throws IOException {
-        String page = Files.readString(Path.of("..", "docs", "installing.md"));
+        String page = Files.readString(Path.of("..", "docs", "installation", "agents.md"));
         String block = page.substring(page.indexOf("CREATE ROLE pgbaton LOGIN REPLICATION"));
 
         Run run = register("conninfo='user=pgbaton dbname=postgres'", "--create-roles", "--dry-run");

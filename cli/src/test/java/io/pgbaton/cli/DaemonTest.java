@@ -61,8 +61,7 @@ class DaemonTest {
         Run run = daemon(agentAddress(), "touch " + directory.resolve("ran"), "", "start");
 
         assertThat(run.err())
-                .isEqualTo(
-                        "pgbaton: the agent of node 2 on this host is already running at " + agent.url() + "\n");
+                .isEqualTo("pgbaton: the agent of node 2 on this host is already running at " + agent.url() + "\n");
         assertThat(run.code()).isEqualTo(ExitCode.AGENT_SERVICE);
         assertThat(directory.resolve("ran")).doesNotExist();
     }
@@ -72,8 +71,8 @@ class DaemonTest {
         Run run = daemon(UNUSED_ADDRESS, "", "touch " + directory.resolve("ran"), "stop");
 
         assertThat(run.err())
-                .isEqualTo("pgbaton: the agent of node 2 on this host is not running: no response from http://" + UNUSED_ADDRESS
-                        + "\n");
+                .isEqualTo("pgbaton: the agent of node 2 on this host is not running: no response from http://"
+                        + UNUSED_ADDRESS + "\n");
         assertThat(run.code()).isEqualTo(ExitCode.AGENT_SERVICE);
         assertThat(directory.resolve("ran")).doesNotExist();
     }
@@ -97,7 +96,8 @@ class DaemonTest {
         Run run = daemon(UNUSED_ADDRESS, "echo no; echo Unit not found. >&2; exit 5", "", "start");
 
         assertThat(run.err())
-                .isEqualTo("pgbaton: \"echo no; echo Unit not found. >&2; exit 5\" exited with status 5: Unit not found.\n");
+                .isEqualTo(
+                        "pgbaton: \"echo no; echo Unit not found. >&2; exit 5\" exited with status 5: Unit not found.\n");
         assertThat(run.code()).isEqualTo(ExitCode.AGENT_SERVICE);
     }
 
@@ -109,7 +109,8 @@ class DaemonTest {
                 .contains("did not respond at http://" + UNUSED_ADDRESS + " within 1 s")
                 .hasLineCount(1);
         assertThat(run.code()).isEqualTo(ExitCode.AGENT_SERVICE);
-        assertThat(daemon(UNUSED_ADDRESS, "true", "", "start", "--no-wait").code()).isEqualTo(ExitCode.SUCCESS);
+        assertThat(daemon(UNUSED_ADDRESS, "true", "", "start", "--no-wait").code())
+                .isEqualTo(ExitCode.SUCCESS);
     }
 
     @Test
@@ -121,7 +122,8 @@ class DaemonTest {
 
     @Test
     void printsResultAsJson() throws IOException {
-        assertThat(daemon(UNUSED_ADDRESS, "true", "", "start", "--dry-run", "--json").out())
+        assertThat(daemon(UNUSED_ADDRESS, "true", "", "start", "--dry-run", "--json")
+                        .out())
                 .contains("\"agent\" : \"stopped\"", "\"command\" : \"true\"", "\"dryRun\" : true");
     }
 }

@@ -21,7 +21,7 @@ class DocumentationTest {
     private static final Pattern CODE = Pattern.compile("(?m)^\\| (\\d+) \\|");
     private static final Pattern OPTION = Pattern.compile("--[a-z][a-z-]+");
 
-    private final String page = Files.readString(Path.of("..", "docs", "cli.md"));
+    private final String page = Files.readString(Path.of("..", "docs", "reference", "cli.md"));
 
     DocumentationTest() throws IOException {}
 

@@ -17,8 +17,14 @@ import java.util.Optional;
 
 /// The kinds of `--json` output and the commands that print them. Each has a schema in `docs/json`.
 enum JsonKind {
-    AUDIT_SHOW(listOf(typeNamed("security.AuditShowCommand$ParsedEntry")), "Audit log entries, newest first", "audit show"),
-    AUDIT_VERIFY(one(typeNamed("security.AuditVerifyCommand$Verified")), "Result of verifying the audit log", "audit verify"),
+    AUDIT_SHOW(
+            listOf(typeNamed("security.AuditShowCommand$ParsedEntry")),
+            "Audit log entries, newest first",
+            "audit show"),
+    AUDIT_VERIFY(
+            one(typeNamed("security.AuditVerifyCommand$Verified")),
+            "Result of verifying the audit log",
+            "audit verify"),
     CLUSTER_SHOW(one(ClusterStatus.class), "Status of a cluster and its nodes", "cluster show"),
     FLEET_SHOW(listOf(ClusterStatus.class), "Status of several clusters and their nodes", "fleet show", "cluster show"),
     CLUSTER_TOPOLOGY(one(Topology.class), "Replication topology", "cluster topology"),
@@ -27,20 +33,36 @@ enum JsonKind {
     CLUSTER_HISTORY(listOf(HistorySample.class), "Replication lag samples", "cluster history"),
     CLUSTER_WHAT_IF(one(WhatIf.class), "Predicted outcome of a node failure", "cluster what-if"),
     CLUSTER_MATRIX(
-            listOf(typeNamed("cluster.ConnectivityResult")), "Connectivity between nodes", "cluster matrix", "cluster crosscheck"),
-    CLUSTER_CLEANUP(one(typeNamed("cluster.ClusterCleanupCommand$Cleaned")), "Number of deleted samples", "cluster cleanup"),
+            listOf(typeNamed("cluster.ConnectivityResult")),
+            "Connectivity between nodes",
+            "cluster matrix",
+            "cluster crosscheck"),
+    CLUSTER_CLEANUP(
+            one(typeNamed("cluster.ClusterCleanupCommand$Cleaned")), "Number of deleted samples", "cluster cleanup"),
     NODE_STATUS(one(NodeStatus.class), "Status of a node", "node status"),
     NODE_CHECK_ONE(one(typeNamed("node.NodeCheckCommand$Line")), "Result of a single node check", "node check"),
     NODE_CHECK(listOf(typeNamed("node.NodeCheckCommand$Line")), "Results of all node checks", "node check"),
     SERVICE_STATUS(listOf(ClusterView.class), "Current cluster views", "service status", "daemon status"),
-    DAEMON(one(typeNamed("daemon.DaemonOptions$Result")), "Result of starting or stopping the agent", "daemon start", "daemon stop"),
+    DAEMON(
+            one(typeNamed("daemon.DaemonOptions$Result")),
+            "Result of starting or stopping the agent",
+            "daemon start",
+            "daemon stop"),
     ADOPT_UNDO(one(typeNamed("adopt.UndoAdoption$Undone")), "Result of reverting a migration", "adopt --undo"),
     ADOPT_FINISH(one(typeNamed("adopt.FinishAdoption$Finished")), "Members of the migrated cluster", "adopt --finish"),
     ADOPT(one(typeNamed("adopt.PrepareAdoption$Prepared")), "Migration checks and the generated agent.conf", "adopt"),
-    CREATE_ROLES(one(typeNamed("member.RoleOptions$Created")), "Created roles and their SQL", "primary register --create-roles"),
+    CREATE_ROLES(
+            one(typeNamed("member.RoleOptions$Created")),
+            "Created roles and their SQL",
+            "primary register --create-roles"),
     SECURITY_STATUS(
-            one(typeNamed("security.SecurityStatusCommand$SecurityStatus")), "Certificates, tokens and key rotations", "security status"),
-    SECURITY_KAFKA(one(typeNamed("security.SecurityKafkaCommand$KafkaSetup")), "Required Kafka settings and ACLs", "security kafka"),
+            one(typeNamed("security.SecurityStatusCommand$SecurityStatus")),
+            "Certificates, tokens and key rotations",
+            "security status"),
+    SECURITY_KAFKA(
+            one(typeNamed("security.SecurityKafkaCommand$KafkaSetup")),
+            "Required Kafka settings and ACLs",
+            "security kafka"),
     SECURITY_JOIN(one(typeNamed("security.SecurityJoinCommand$CreatedJoinToken")), "Join token", "security join"),
     TOKEN_CREATE(one(typeNamed("security.TokenCreateCommand$Created")), "Access token", "token create"),
     SECURITY_CHANGE(
@@ -116,8 +138,8 @@ enum JsonKind {
     static Optional<JsonKind> of(List<String> arguments, boolean list) {
         return Arrays.stream(values())
                 .filter(kind -> kind.list == list)
-                .filter(kind ->
-                        kind.commands().stream().anyMatch(command -> arguments.containsAll(List.of(command.split(" ")))))
+                .filter(kind -> kind.commands().stream()
+                        .anyMatch(command -> arguments.containsAll(List.of(command.split(" ")))))
                 .findFirst();
     }
 

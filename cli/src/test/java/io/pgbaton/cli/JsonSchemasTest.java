@@ -32,7 +32,9 @@ class JsonSchemasTest {
             Files.createDirectories(file.getParent());
             Files.writeString(file, schema);
         }
-        assertThat(file).as("run with -Dpgbaton.docs.write=true to regenerate it").hasContent(schema.stripTrailing());
+        assertThat(file)
+                .as("run with -Dpgbaton.docs.write=true to regenerate it")
+                .hasContent(schema.stripTrailing());
     }
 
     @Test
@@ -68,7 +70,8 @@ class JsonSchemasTest {
                 .hasMessageContaining("more");
         assertThatThrownBy(() -> JsonSchemas.check(arguments, "{\"samples\":\"1\",\"dryRun\":false}"))
                 .hasMessageContaining("samples");
-        assertThatThrownBy(() -> JsonSchemas.check(arguments, "{\"samples\":1}")).hasMessageContaining("dryRun");
+        assertThatThrownBy(() -> JsonSchemas.check(arguments, "{\"samples\":1}"))
+                .hasMessageContaining("dryRun");
     }
 
     static Stream<String> commandsWithJson() {

@@ -162,7 +162,9 @@ class LauncherTest {
         Result result = run(
                 Map.of("JAVA_HOME", java("25"), "PGBATON_JAVA_OPTS", "-Xmx1g -XX:+UseG1GC"), "pgbaton", "--version");
 
-        assertThat(result.out().lines()).containsSubsequence("-Xmx64m", "-Xmx1g").doesNotContain("-XX:+UseSerialGC");
+        assertThat(result.out().lines())
+                .containsSubsequence("-Xmx64m", "-Xmx1g")
+                .doesNotContain("-XX:+UseSerialGC");
     }
 
     @Test
@@ -170,7 +172,8 @@ class LauncherTest {
         String java = java("25");
 
         Result defaults = run(Map.of("JAVA_HOME", java, "PGBATON_JAVA_OPTS", "-Xmx1g"), "pgbaton");
-        Result custom = run(Map.of("JAVA_HOME", java, "PGBATON_JAVA_OPTS", "-Xmx1g -XX:MaxHeapFreeRatio=50"), "pgbaton");
+        Result custom =
+                run(Map.of("JAVA_HOME", java, "PGBATON_JAVA_OPTS", "-Xmx1g -XX:MaxHeapFreeRatio=50"), "pgbaton");
 
         assertThat(defaults.out().lines()).contains("-XX:+UseG1GC", "-XX:MinHeapFreeRatio=70");
         assertThat(custom.out().lines()).contains("-XX:+UseG1GC").doesNotContain("-XX:MinHeapFreeRatio=70");

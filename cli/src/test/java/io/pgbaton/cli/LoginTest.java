@@ -2,8 +2,8 @@ package io.pgbaton.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.authority.CertificateAuthority;
 import io.pgbaton.authority.CaDirectory;
+import io.pgbaton.authority.CertificateAuthority;
 import io.pgbaton.authority.CredentialsWriter;
 import io.pgbaton.cli.outcome.ExitCode;
 import io.pgbaton.cli.output.Terminal;
@@ -106,10 +106,12 @@ class LoginTest {
                 .failing("/api/v1/clusters", 401, "The token of alice is revoked")
                 .failing("/api/v1/clusters", 403, "alice is viewer of orders")) {
             assertThat(run(service, Map.of()).err())
-                    .startsWith("pgbaton: the monitor service requires authentication: provide a token with --token-file")
+                    .startsWith(
+                            "pgbaton: the monitor service requires authentication: provide a token with --token-file")
                     .hasLineCount(1);
             assertThat(run(service, Map.of("PGBATON_TOKEN", "x")).err())
-                    .isEqualTo("pgbaton: the monitor service rejected your credentials: The token of alice is revoked\n");
+                    .isEqualTo(
+                            "pgbaton: the monitor service rejected your credentials: The token of alice is revoked\n");
             assertThat(run(service, Map.of("PGBATON_TOKEN", "x")))
                     .isEqualTo(new Run(ExitCode.BAD_CONFIG, "", "pgbaton: alice is viewer of orders\n"));
         }
@@ -126,8 +128,8 @@ class LoginTest {
                 home.resolve("monitor"));
         CredentialsDirectory alice =
                 issuer.write(new Identity.Person("prod", "alice", "viewer", "*"), List.of(), home.resolve("alice"));
-        try (StubService service = StubService.secure(new LiveCredentials(monitor).context())
-                .returning("/api/v1/clusters", List.of())) {
+        try (StubService service =
+                StubService.secure(new LiveCredentials(monitor).context()).returning("/api/v1/clusters", List.of())) {
             assertThat(run(service, Map.of("PGBATON_TOKEN", "secret")).err())
                     .contains("its certificate is not trusted; check that --credentials belongs to this fleet");
             Run result = run(service, Map.of(), "--credentials", alice.path().toString());

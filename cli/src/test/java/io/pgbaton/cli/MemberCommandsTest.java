@@ -66,7 +66,8 @@ class MemberCommandsTest {
 
         Run run = failover.runRequest(State.DONE, "standby", "unregister", "--node-name", "orders-2");
 
-        assertThat(failover.requests().getLast()).endsWith("{\"type\":\"unregister-node\",\"node\":2,\"force\":false}}");
+        assertThat(failover.requests().getLast())
+                .endsWith("{\"type\":\"unregister-node\",\"node\":2,\"force\":false}}");
         assertThat(run.code()).isEqualTo(ExitCode.SUCCESS);
     }
 

@@ -85,8 +85,8 @@ class NodeCheckTest {
     @Test
     void stoppedReplayIsCriticalImmediately() {
         String issue = "orders-3: Replay has stopped: max_connections is 100 here, but 120 on the primary.";
-        ClusterStatus stalled =
-                ClusterFixtures.orders(ClusterStatus.Health.DEGRADED, List.of(issue), standby(Role.STANDBY, 200L, 1_000L, 1));
+        ClusterStatus stalled = ClusterFixtures.orders(
+                ClusterStatus.Health.DEGRADED, List.of(issue), standby(Role.STANDBY, 200L, 1_000L, 1));
         assertThat(check(stalled, "--node-id", "3", "--replication-lag").out()).isEqualTo("CRITICAL (" + issue + ")\n");
         assertThat(check(stalled, "--node-id", "2", "--replication-lag").out()).startsWith("OK (");
     }
@@ -170,7 +170,8 @@ class NodeCheckTest {
 
     @Test
     void rejectsConflictingOptions() {
-        assertThat(check(ClusterFixtures.healthyOrders(), "--node-id", "3", "--nagios").err())
+        assertThat(check(ClusterFixtures.healthyOrders(), "--node-id", "3", "--nagios")
+                        .err())
                 .startsWith("pgbaton: --nagios requires a single check: --role, ");
         assertThat(check(ClusterFixtures.healthyOrders(), "--node-id", "3", "--role", "--csv")
                         .err())
@@ -206,7 +207,8 @@ class NodeCheckTest {
                                 upstream == null ? null : new NodeId(upstream))));
     }
 
-    private static AgentClient.Node agentReport(Map<String, Long> slots, List<String> idle, @Nullable Long archiveReady) {
+    private static AgentClient.Node agentReport(
+            Map<String, Long> slots, List<String> idle, @Nullable Long archiveReady) {
         Heartbeat heartbeat = new Heartbeat(
                 ClusterFixtures.ORDERS,
                 new NodeId(3),

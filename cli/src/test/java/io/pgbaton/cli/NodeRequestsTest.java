@@ -59,7 +59,8 @@ class NodeRequestsTest {
     void requiresNode(String object, String verb) {
         Run run = Run.of(object, verb, "--cluster", "orders");
 
-        assertThat(run.err()).isEqualTo("pgbaton: no node specified: use --node-id N, or -f with the node's agent.conf\n");
+        assertThat(run.err())
+                .isEqualTo("pgbaton: no node specified: use --node-id N, or -f with the node's agent.conf\n");
         assertThat(run.code()).isEqualTo(ExitCode.BAD_CONFIG);
     }
 }

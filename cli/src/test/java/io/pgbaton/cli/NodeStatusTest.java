@@ -43,10 +43,15 @@ class NodeStatusTest {
     void combinesMonitorAndAgentData() {
         NodeStatus healthy = ClusterFixtures.standby(3, "  running", 16_777_216L, 2500L);
         NodeStatus withAgent = new NodeStatus(
-                healthy.node(), ClusterFixtures.profile("orders", 3, agent.url()), healthy.role(), healthy.status(), healthy.reported());
+                healthy.node(),
+                ClusterFixtures.profile("orders", 3, agent.url()),
+                healthy.role(),
+                healthy.status(),
+                healthy.reported());
         agent.returning("/api/v1/node", new AgentClient.Node(heartbeat(), 12));
 
-        Run run = status(ClusterFixtures.orders(ClusterStatus.Health.OK, List.of(), withAgent), "--node-name", "orders-3");
+        Run run = status(
+                ClusterFixtures.orders(ClusterStatus.Health.OK, List.of(), withAgent), "--node-name", "orders-3");
 
         assertThat(run.out()).isEqualTo("""
                 Node "orders-3":
@@ -95,7 +100,8 @@ class NodeStatusTest {
         Run run = status(ClusterFixtures.healthyOrders(), "--node-id", "2", "--json");
 
         assertThat(JsonCodec.read(run.out().getBytes(StandardCharsets.UTF_8), NodeStatus.class))
-                .isEqualTo(new JsonCodec.Known<>(ClusterFixtures.healthyOrders().nodes().get(1)));
+                .isEqualTo(new JsonCodec.Known<>(
+                        ClusterFixtures.healthyOrders().nodes().get(1)));
     }
 
     @Test

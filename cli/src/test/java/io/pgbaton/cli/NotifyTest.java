@@ -155,7 +155,8 @@ class NotifyTest {
 
     @Test
     void rejectsEndCombinedWithDuration() {
-        assertThat(run("silence", "--end", "s1", "--for", "2h").err()).contains("--end s1 cannot be combined with options that create a silence");
+        assertThat(run("silence", "--end", "s1", "--for", "2h").err())
+                .contains("--end s1 cannot be combined with options that create a silence");
         assertThat(notifier.requests()).isEmpty();
     }
 
@@ -240,7 +241,8 @@ class NotifyTest {
         assertThat(run("subscribe", file.toString(), "--as", "team").out())
                 .isEqualTo("subscribed: team (edition 18)\n");
         assertThat(run("unsubscribe", "team").out()).isEqualTo("team was removed (edition 18)\n");
-        assertThat(run("subscribe", file.toString()).err()).contains("specify either --as NAME for one subscription, or --all");
+        assertThat(run("subscribe", file.toString()).err())
+                .contains("specify either --as NAME for one subscription, or --all");
         assertThat(notifier.requests())
                 .anyMatch(request -> request.startsWith("PUT /api/v1/subscriptions/team?dryRun=false&by=")
                         && request.endsWith("{\"yaml\":\"to:\\n  topic: orders\\n\"}"))

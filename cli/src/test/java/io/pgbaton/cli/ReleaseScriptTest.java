@@ -53,7 +53,8 @@ class ReleaseScriptTest {
                 directory.resolve("keys"),
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         String user = "release@example.org";
-        assertSucceeds(directory, "gpg", "--batch", "--passphrase", "", "--quick-generate-key", user, "ed25519", "sign", "1d");
+        assertSucceeds(
+                directory, "gpg", "--batch", "--passphrase", "", "--quick-generate-key", user, "ed25519", "sign", "1d");
         Path lists = Files.createDirectories(directory.resolve("pgbaton-1.2.3/lib/agent"));
         Files.writeString(lists.resolve("sbom.json"), "{}");
         assertSucceeds(directory, "tar", "-czf", "built.tar.gz", "pgbaton-1.2.3");

@@ -115,7 +115,8 @@ class RepmgrOptionsTest {
         assertThat(failover.requests().getFirst()).contains("\"wish\":{\"type\":\"" + requestType + "\"");
         assertThat(run.err()).isNotBlank();
         assertThat(run.code()).isEqualTo(ExitCode.SUCCESS);
-        assertThat(failover.runRequest(State.DONE, (command + " --quiet").split(" ")).err())
+        assertThat(failover.runRequest(State.DONE, (command + " --quiet").split(" "))
+                        .err())
                 .isEmpty();
     }
 

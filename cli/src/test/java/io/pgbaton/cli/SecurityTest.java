@@ -2,11 +2,11 @@ package io.pgbaton.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.authority.CertificateAuthority;
 import io.pgbaton.authority.CaDirectory;
-import io.pgbaton.authority.IssuedCertificates;
-import io.pgbaton.authority.CredentialsWriter;
+import io.pgbaton.authority.CertificateAuthority;
 import io.pgbaton.authority.CredentialsIssuer;
+import io.pgbaton.authority.CredentialsWriter;
+import io.pgbaton.authority.IssuedCertificates;
 import io.pgbaton.authority.JoinTokens;
 import io.pgbaton.cli.outcome.ExitCode;
 import io.pgbaton.cli.output.Terminal;
@@ -17,9 +17,9 @@ import io.pgbaton.credentials.CredentialsDirectory;
 import io.pgbaton.credentials.Identity;
 import io.pgbaton.credentials.PemFile;
 import io.pgbaton.credentials.PrivateFile;
-import io.pgbaton.credentials.renewal.KeyPairs;
 import io.pgbaton.credentials.renewal.IssuedCredentials;
 import io.pgbaton.credentials.renewal.JoinToken;
+import io.pgbaton.credentials.renewal.KeyPairs;
 import io.pgbaton.credentials.renewal.RenewalRequest;
 import io.pgbaton.credentials.renewal.SigningRequest;
 import java.io.ByteArrayInputStream;
@@ -124,7 +124,9 @@ class SecurityTest {
                 "is named test: specify --fleet test");
         assertSucceeds(run(init));
 
-        assertThat(Credentials.read(new CredentialsDirectory(obstacle)).identity().uri())
+        assertThat(Credentials.read(new CredentialsDirectory(obstacle))
+                        .identity()
+                        .uri())
                 .isEqualTo("pgbaton://test/server/kafka-2");
         assertThat(other.resolve("admin.token")).exists();
         assertRefused(run(init), "already contains a CA");
@@ -149,7 +151,9 @@ class SecurityTest {
     void issueDoesNotOverwriteKeysOfAnotherIdentity() throws IOException {
         String before = Files.readString(caDirectory.resolve("monitor-s1/tls.crt"));
 
-        assertRefused(run("security", "issue", "server/monitor-s1"), "contains the keys of pgbaton://prod/service/monitor/s1");
+        assertRefused(
+                run("security", "issue", "server/monitor-s1"),
+                "contains the keys of pgbaton://prod/service/monitor/s1");
         assertRefused(run("security", "issue", "server/authority"), "contains the CA's key");
         assertThat(Files.readString(caDirectory.resolve("monitor-s1/tls.crt"))).isEqualTo(before);
 
@@ -194,7 +198,8 @@ class SecurityTest {
             Path file = caDirectory.resolve("authority").resolve(secret);
             Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
 
-            assertRefused(run("security", "issue", "node/orders/7"), "is accessible to other users: run chmod 0600 " + file);
+            assertRefused(
+                    run("security", "issue", "node/orders/7"), "is accessible to other users: run chmod 0600 " + file);
             Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
         }
         assertThat(caDirectory.resolve("node-orders-7")).doesNotExist();
@@ -274,10 +279,14 @@ class SecurityTest {
         assertSucceeds(run("security", "status", "--json"));
         assertSucceeds(run("security", "revoke", "node/orders/7", "--json"));
         assertSucceeds(run("token", "revoke", "alice"));
-        assertThat(assertSucceeds(run("security", "status")).out()).contains("revoked").doesNotContain("alice");
+        assertThat(assertSucceeds(run("security", "status")).out())
+                .contains("revoked")
+                .doesNotContain("alice");
         assertRefused(run("security", "revoke", "node/orders/7"), "has no valid certificate");
         assertRefused(run("token", "revoke", "alice"), "no valid token matches alice");
-        assertRefused(run("security", "revoke", "orders/7"), "is not a valid identity in fleet prod: expected a value such as node/orders/1");
+        assertRefused(
+                run("security", "revoke", "orders/7"),
+                "is not a valid identity in fleet prod: expected a value such as node/orders/1");
     }
 
     private CaDirectory authority() {
@@ -362,7 +371,8 @@ class SecurityTest {
     @Test
     void revocationCoversConcurrentRenewals() throws Exception {
         assertSucceeds(run("security", "issue", "node/orders/7", "--hosts", "db7"));
-        Credentials.CertifiedKey stolen = Credentials.read(new CredentialsDirectory(caDirectory.resolve("node-orders-7")))
+        Credentials.CertifiedKey stolen = Credentials.read(
+                        new CredentialsDirectory(caDirectory.resolve("node-orders-7")))
                 .tls();
         ExecutorService attacker = Executors.newSingleThreadExecutor();
         try {
@@ -393,7 +403,8 @@ class SecurityTest {
         assertRefused(
                 run("security", "rotate", "authority", "use"),
                 "there is no new CA yet: run `pgbaton security rotate authority prepare`");
-        assertThat(assertSucceeds(run("security", "rotate", "heartbeats")).out()).contains("no rotation is in progress");
+        assertThat(assertSucceeds(run("security", "rotate", "heartbeats")).out())
+                .contains("no rotation is in progress");
         assertThat(assertSucceeds(run("security", "rotate", "heartbeats", "prepare", "--json"))
                         .out())
                 .contains("the new key is being distributed; next: use");
@@ -401,7 +412,9 @@ class SecurityTest {
         assertSucceeds(run("security", "rotate", "heartbeats", "use", "--now"));
         assertSucceeds(run("security", "rotate", "decisions", "use"));
         assertThat(run("security", "status").out())
-                .contains("rotation in progress (decisions)", "rotation in progress (heartbeats): heartbeats are signed with the new key; next: finish");
+                .contains(
+                        "rotation in progress (decisions)",
+                        "rotation in progress (heartbeats): heartbeats are signed with the new key; next: finish");
         assertRefused(run("security", "rotate", "heartbeats", "jump"), "unknown step \"jump\"");
         assertRefused(run("security", "rotate", "everything"), "unknown key \"everything\"");
     }
@@ -410,8 +423,10 @@ class SecurityTest {
     void rejectsConcurrentRotation() throws IOException {
         try (FileChannel file = PrivateFile.openLock(caDirectory.resolve("rotation.lock"));
                 FileLock _ = file.lock()) {
-            assertRefused(run("security", "rotate", "heartbeats", "prepare"), "another key rotation command is running");
-            assertThat(assertSucceeds(run("security", "rotate", "heartbeats")).out()).contains("no rotation is in progress");
+            assertRefused(
+                    run("security", "rotate", "heartbeats", "prepare"), "another key rotation command is running");
+            assertThat(assertSucceeds(run("security", "rotate", "heartbeats")).out())
+                    .contains("no rotation is in progress");
         }
         assertSucceeds(run("security", "rotate", "heartbeats", "prepare"));
     }
@@ -423,9 +438,11 @@ class SecurityTest {
 
         assertThat(assertSucceeds(run("security", "renew")).out()).contains("no certificates are due for renewal");
         assertThat(Files.readString(certificate)).isEqualTo(before);
-        assertThat(assertSucceeds(run("security", "renew", "kafka-b1", "--now")).out()).contains("Load the new certificate on kafka-b1");
+        assertThat(assertSucceeds(run("security", "renew", "kafka-b1", "--now")).out())
+                .contains("Load the new certificate on kafka-b1");
         assertThat(Files.readString(certificate)).isNotEqualTo(before);
-        assertThat(Files.readString(caDirectory.resolve("kafka-b1/keystore.pem"))).contains(Files.readString(certificate));
+        assertThat(Files.readString(caDirectory.resolve("kafka-b1/keystore.pem")))
+                .contains(Files.readString(certificate));
         assertRefused(run("security", "renew", "kafka-9"), "no credentials named kafka-9 in");
         assertThat(assertSucceeds(run("security", "renew", "--readmit", "2h")).out())
                 .contains("allow components to renew expired certificates until");
@@ -457,7 +474,8 @@ class SecurityTest {
         assertThat(assertSucceeds(run("security", "kafka", "--bus", "b1:9093")).out())
                 .contains(
                         "super.users=User:server;User:admin\n",
-                        "--bootstrap-server b1:9093 --command-config " + caDirectory.resolve("person-admin/kafka.properties"))
+                        "--bootstrap-server b1:9093 --command-config "
+                                + caDirectory.resolve("person-admin/kafka.properties"))
                 .doesNotContain("transaction.max.timeout.ms");
         assertSucceeds(run("security", "kafka", "--json"));
         assertThat(assertSucceeds(run("security", "kafka", "--notifier-topic", "alerts,pages"))
@@ -473,6 +491,7 @@ class SecurityTest {
 
     @Test
     void missingCaSuggestsInit() {
-        assertRefused(run("security", "status", "--folder", "/nonexistent"), "run `pgbaton security init` to create a CA");
+        assertRefused(
+                run("security", "status", "--folder", "/nonexistent"), "run `pgbaton security init` to create a CA");
     }
 }

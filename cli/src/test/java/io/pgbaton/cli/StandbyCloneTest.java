@@ -28,7 +28,10 @@ class StandbyCloneTest {
 
     private static RequestStatus status(RequestStatus.State state) {
         return new RequestStatus(
-                new RequestId("r-1"), ClusterFixtures.ORDERS, state, List.of(new RequestStatus.Step(ClusterFixtures.NOON, "requested by alice")));
+                new RequestId("r-1"),
+                ClusterFixtures.ORDERS,
+                state,
+                List.of(new RequestStatus.Step(ClusterFixtures.NOON, "requested by alice")));
     }
 
     private static RequestStatus copied(long megabytes) {
@@ -113,7 +116,8 @@ class StandbyCloneTest {
         Run run = clone("--copy-external-config-files=elsewhere");
 
         assertThat(run.code()).isEqualTo(ExitCode.BAD_CONFIG);
-        assertThat(run.err()).isEqualTo("pgbaton: --copy-external-config-files elsewhere: expected samepath or pgdata\n");
+        assertThat(run.err())
+                .isEqualTo("pgbaton: --copy-external-config-files elsewhere: expected samepath or pgdata\n");
     }
 
     private Run clone(String... options) {

@@ -141,7 +141,8 @@ class StandbySwitchoverTest {
 
     @Test
     void dryRunPrintsPlan() {
-        failover.returning(VIEW, ClusterFixtures.view(1, 7)).returning(REQUESTS, status(State.DONE, "would stop orders-1"));
+        failover.returning(VIEW, ClusterFixtures.view(1, 7))
+                .returning(REQUESTS, status(State.DONE, "would stop orders-1"));
 
         Run run = switchover("--dry-run", "--to", "2");
 
@@ -152,7 +153,8 @@ class StandbySwitchoverTest {
 
     @Test
     void refusedDryRunExitsWith18() {
-        failover.returning(VIEW, ClusterFixtures.view(1, 7)).returning(REQUESTS, status(State.REFUSED, "no standby is attached"));
+        failover.returning(VIEW, ClusterFixtures.view(1, 7))
+                .returning(REQUESTS, status(State.REFUSED, "no standby is attached"));
 
         Run run = switchover("--dry-run");
 
@@ -167,14 +169,16 @@ class StandbySwitchoverTest {
         Run run = switchover("--to", "orders-9");
 
         assertThat(run.err())
-                .isEqualTo("pgbaton: cluster orders has no node \"orders-9\"; known nodes: orders-1 (1), orders-2 (2)\n");
+                .isEqualTo(
+                        "pgbaton: cluster orders has no node \"orders-9\"; known nodes: orders-1 (1), orders-2 (2)\n");
         assertThat(run.code()).isEqualTo(ExitCode.BAD_CONFIG);
     }
 
     @Test
     void jsonPrintsOnlyRequestStatus() {
         RequestStatus done = status(State.DONE, "asked", "orders-2 is primary");
-        failover.returning(VIEW, ClusterFixtures.view(1, 7), ClusterFixtures.view(2, 8)).returning(REQUESTS, done);
+        failover.returning(VIEW, ClusterFixtures.view(1, 7), ClusterFixtures.view(2, 8))
+                .returning(REQUESTS, done);
 
         Run run = switchover("--json");
 
@@ -193,8 +197,7 @@ class StandbySwitchoverTest {
         Run run = switchover();
 
         assertThat(run.err())
-                .contains(
-                        "(loading state): start it, or specify its address with --failover-url (still waiting)\n");
+                .contains("(loading state): start it, or specify its address with --failover-url (still waiting)\n");
         assertThat(run.code()).isEqualTo(ExitCode.SUCCESS);
     }
 

@@ -17,7 +17,8 @@ import java.util.Map;
 /// Serves the failover service's enrollment endpoints over TLS.
 record StubEnrollmentService(HttpsServer server, CredentialsIssuer issuer) implements AutoCloseable {
 
-    static StubEnrollmentService start(CredentialsDirectory credentials, CredentialsIssuer issuer, int port) throws IOException {
+    static StubEnrollmentService start(CredentialsDirectory credentials, CredentialsIssuer issuer, int port)
+            throws IOException {
         HttpsServer server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
         server.setHttpsConfigurator(new HttpsConfigurator(new LiveCredentials(credentials).context()));
         StubEnrollmentService service = new StubEnrollmentService(server, issuer);

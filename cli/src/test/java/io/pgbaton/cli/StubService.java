@@ -115,7 +115,10 @@ final class StubService implements AutoCloseable {
         returning(
                 "/api/v1/clusters/orders/requests",
                 new RequestStatus(
-                        new RequestId("r-1"), ClusterFixtures.ORDERS, state, List.of(new RequestStatus.Step(ClusterFixtures.NOON, "some reason"))));
+                        new RequestId("r-1"),
+                        ClusterFixtures.ORDERS,
+                        state,
+                        List.of(new RequestStatus.Step(ClusterFixtures.NOON, "some reason"))));
         List<String> all = new ArrayList<>(List.of(command));
         all.addAll(List.of("--cluster", "orders", "--failover-url", url(), "--wait", "0"));
         return Run.of(all.toArray(String[]::new));
@@ -154,7 +157,8 @@ final class StubService implements AutoCloseable {
         if (exchange instanceof HttpsExchange secure) {
             certificates.add(peerName(secure));
         }
-        authorizationHeaders.add(Objects.requireNonNullElse(exchange.getRequestHeaders().getFirst("Authorization"), ""));
+        authorizationHeaders.add(
+                Objects.requireNonNullElse(exchange.getRequestHeaders().getFirst("Authorization"), ""));
         Response response = next(exchange.getRequestURI().getPath());
         byte[] json = JsonCodec.write(response.record());
         if (!response.next().isEmpty()) {

@@ -20,7 +20,9 @@ class UnreadableRecordTest {
 
     @BeforeEach
     void record() {
-        service.returning("/api/v1/clusters", List.of(ClusterFixtures.healthyOrders(), UNREADABLE, ClusterFixtures.billing()))
+        service.returning(
+                        "/api/v1/clusters",
+                        List.of(ClusterFixtures.healthyOrders(), UNREADABLE, ClusterFixtures.billing()))
                 .returning("/api/v1/clusters/orders", ClusterFixtures.healthyOrders())
                 .returning("/api/v1/clusters/billing", ClusterFixtures.billing())
                 .returning("/api/v1/clusters/crm", UNREADABLE)
@@ -34,11 +36,11 @@ class UnreadableRecordTest {
     }
 
     private Run run(String... arguments) {
-        String[] all =
-                List.of(List.of(arguments), List.of("--monitor-url", service.url(), "--failover-url", service.url()))
-                        .stream()
-                        .flatMap(List::stream)
-                        .toArray(String[]::new);
+        String[] all = List.of(
+                        List.of(arguments), List.of("--monitor-url", service.url(), "--failover-url", service.url()))
+                .stream()
+                .flatMap(List::stream)
+                .toArray(String[]::new);
         return Run.of(all);
     }
 

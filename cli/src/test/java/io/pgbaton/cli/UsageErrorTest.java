@@ -102,13 +102,7 @@ class UsageErrorTest {
     void printsServiceErrorForUnknownCluster() {
         service.failing("/api/v1/clusters/nope", 404, "unknown cluster nope");
 
-        assertRefused(
-                "pgbaton: unknown cluster nope\n",
-                "cluster",
-                "show",
-                "nope",
-                "--monitor-url",
-                service.url());
+        assertRefused("pgbaton: unknown cluster nope\n", "cluster", "show", "nope", "--monitor-url", service.url());
     }
 
     @Test
@@ -116,8 +110,9 @@ class UsageErrorTest {
         Run run = Run.of("cluster", "show", "--monitor-url", "http://127.0.0.1:1,http://127.0.0.1:2");
 
         assertThat(run.err())
-                .isEqualTo("pgbaton: no response from the monitor service at http://127.0.0.1:1 (connection refused), "
-                        + "http://127.0.0.1:2 (connection refused): start it, or specify its address with --monitor-url\n");
+                .isEqualTo(
+                        "pgbaton: no response from the monitor service at http://127.0.0.1:1 (connection refused), "
+                                + "http://127.0.0.1:2 (connection refused): start it, or specify its address with --monitor-url\n");
         assertThat(run.code()).isEqualTo(ExitCode.CONNECTION);
     }
 

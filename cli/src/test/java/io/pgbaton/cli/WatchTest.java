@@ -33,7 +33,10 @@ class WatchTest {
 
     @Test
     void showsIssuesAndRecentEvents() {
-        monitor.returning("/api/v1/clusters/orders", ClusterFixtures.healthyOrders(), ClusterFixtures.ordersWithALostStandby())
+        monitor.returning(
+                        "/api/v1/clusters/orders",
+                        ClusterFixtures.healthyOrders(),
+                        ClusterFixtures.ordersWithALostStandby())
                 .returning("/api/v1/events", List.of(ClusterFixtures.event("server_up", null, true, "it is up")));
 
         Run run = watch(Terminal.plain(), "cluster", "watch", "orders", "--count", "2");
@@ -77,7 +80,8 @@ class WatchTest {
         Run later = watch(Terminal.plain(), "fleet", "watch", "--count", "3");
         Run first = watch(Terminal.plain(), "fleet", "watch", "--count", "1");
 
-        assertThat(later.out()).containsSubsequence("1 cluster, 1 healthy", "pgbaton: ", "still starting", "1 cluster, 1 healthy");
+        assertThat(later.out())
+                .containsSubsequence("1 cluster, 1 healthy", "pgbaton: ", "still starting", "1 cluster, 1 healthy");
         assertThat(later.out().split("pgbaton: ", -1)).hasSize(3);
         assertThat(later.code()).isEqualTo(ExitCode.SUCCESS);
         assertThat(first.err()).contains("still starting");

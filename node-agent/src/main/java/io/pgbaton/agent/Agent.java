@@ -1,37 +1,31 @@
 package io.pgbaton.agent;
 
 import io.pgbaton.agent.action.ClusterContext;
+import io.pgbaton.agent.action.PgBouncerControl;
+import io.pgbaton.agent.action.ReplicationSlots;
 import io.pgbaton.agent.action.ServerContext;
+import io.pgbaton.agent.concurrent.Pause;
+import io.pgbaton.agent.concurrent.WakeUp;
+import io.pgbaton.agent.config.AgentConfig;
+import io.pgbaton.agent.decide.DecisionLog;
 import io.pgbaton.agent.failover.Fencing;
 import io.pgbaton.agent.failover.LeaseExpiryWatch;
 import io.pgbaton.agent.failover.LeaseFileRefresh;
 import io.pgbaton.agent.failover.WalTailFetch;
-import io.pgbaton.agent.action.PgBouncerControl;
-import io.pgbaton.agent.action.ReplicationSlots;
-import io.pgbaton.agent.concurrent.Pause;
-import io.pgbaton.agent.concurrent.WakeUp;
-import io.pgbaton.agent.config.AgentConfig;
-import io.pgbaton.agent.state.LeaseFile;
-import io.pgbaton.agent.state.ProcUptime;
-import io.pgbaton.agent.state.NodeStateFile;
-import io.pgbaton.agent.state.StateDirectory;
-import io.pgbaton.agent.state.StateFileException;
 import io.pgbaton.agent.guard.GuardedLeaseStore;
+import io.pgbaton.agent.health.Observer;
 import io.pgbaton.agent.http.AgentHttp;
 import io.pgbaton.agent.http.AgentLeaseStatus;
 import io.pgbaton.agent.http.AgentNodeStatus;
 import io.pgbaton.agent.kafka.AgentKafka;
 import io.pgbaton.agent.lease.LeaseAfterRestart;
 import io.pgbaton.agent.lease.LeaseStore;
-import io.pgbaton.agent.decide.DecisionLog;
-import io.pgbaton.agent.health.Observer;
 import io.pgbaton.agent.peer.ActiveAgentCheck;
 import io.pgbaton.agent.peer.GrantClient;
 import io.pgbaton.agent.peer.PeerHttp;
 import io.pgbaton.agent.peer.Reachability;
 import io.pgbaton.agent.postgres.DataDirectory;
 import io.pgbaton.agent.report.ChildNodes;
-import io.pgbaton.agent.report.StoredFactsUpdater;
 import io.pgbaton.agent.report.EventGate;
 import io.pgbaton.agent.report.Events;
 import io.pgbaton.agent.report.GuardJournal;
@@ -39,10 +33,16 @@ import io.pgbaton.agent.report.HeartbeatPublisher;
 import io.pgbaton.agent.report.ObservationLoop;
 import io.pgbaton.agent.report.ReportedState;
 import io.pgbaton.agent.report.ServerEvents;
+import io.pgbaton.agent.report.StoredFactsUpdater;
 import io.pgbaton.agent.state.DecisionLogState;
 import io.pgbaton.agent.state.DurableNodeState;
+import io.pgbaton.agent.state.LeaseFile;
 import io.pgbaton.agent.state.LeaseState;
+import io.pgbaton.agent.state.NodeStateFile;
+import io.pgbaton.agent.state.ProcUptime;
+import io.pgbaton.agent.state.StateDirectory;
 import io.pgbaton.agent.state.StateDirectoryRepair;
+import io.pgbaton.agent.state.StateFileException;
 import io.pgbaton.agent.tls.FleetTls;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.decision.ClusterView;
@@ -153,9 +153,11 @@ final class Agent implements AutoCloseable {
         cluster.events()
                 .emit(
                         EventKind.AGENT_START,
-                        Events.Content.succeeded("Agent of node " + config.node().name() + " started"));
+                        Events.Content.succeeded(
+                                "Agent of node " + config.node().name() + " started"));
         config.securityWarnings()
-                .forEach(warning -> cluster.events().emit(EventKind.CONFIG_INSECURE, Events.Content.succeeded(warning)));
+                .forEach(
+                        warning -> cluster.events().emit(EventKind.CONFIG_INSECURE, Events.Content.succeeded(warning)));
         // A resumed lease is about to expire, so renew it before starting most other work (rule V2).
         LeaseAfterRestart restart = leases.restart();
         kafka.startReports();
@@ -249,8 +251,11 @@ final class Agent implements AutoCloseable {
         cluster.events()
                 .emit(
                         EventKind.AGENT_SHUTDOWN,
-                        Events.Content.succeeded("Agent of node " + config.node().name() + " stopped"));
-        if (started && threads.awaitWorkers() && AgentThreads.awaitTermination(kafka.stopRenewing(FINAL_REPORT_TIMEOUT))) {
+                        Events.Content.succeeded(
+                                "Agent of node " + config.node().name() + " stopped"));
+        if (started
+                && threads.awaitWorkers()
+                && AgentThreads.awaitTermination(kafka.stopRenewing(FINAL_REPORT_TIMEOUT))) {
             releaseStateDirectory();
         }
         kafka.close();

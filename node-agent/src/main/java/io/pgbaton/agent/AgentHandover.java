@@ -3,9 +3,9 @@ package io.pgbaton.agent;
 import io.pgbaton.agent.concurrent.Pause;
 import io.pgbaton.agent.config.AgentConfig;
 import io.pgbaton.agent.config.AgentConfigException;
+import io.pgbaton.agent.guard.Guard;
 import io.pgbaton.agent.state.StateDirectory;
 import io.pgbaton.agent.state.StateFileException;
-import io.pgbaton.agent.guard.Guard;
 import io.pgbaton.contracts.Topic;
 import io.pgbaton.kafka.RecordSigning;
 import java.io.IOException;
@@ -127,8 +127,9 @@ final class AgentHandover {
             prepared.guard().ifPresent(Guard::wake);
         }
         if (!ready && System.nanoTime() - deadline >= 0) {
-            throw new StateFileException(
-                    "cannot reach Kafka at " + prepared.config().network().kafka().bootstrapServers() + ": check the bus setting and the network");
+            throw new StateFileException("cannot reach Kafka at "
+                    + prepared.config().network().kafka().bootstrapServers()
+                    + ": check the bus setting and the network");
         }
         return System.nanoTime() - deadline < 0;
     }

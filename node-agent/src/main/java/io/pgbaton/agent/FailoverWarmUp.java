@@ -1,15 +1,15 @@
 package io.pgbaton.agent;
 
-import io.pgbaton.agent.failover.ElectionResponder;
-import io.pgbaton.agent.lease.LeaseClock;
-import io.pgbaton.agent.lease.LeaseRules;
-import io.pgbaton.agent.lease.NodeState;
 import io.pgbaton.agent.decide.DecisionLog;
 import io.pgbaton.agent.decide.Lineage;
 import io.pgbaton.agent.decide.Move;
 import io.pgbaton.agent.decide.MoveSituation;
 import io.pgbaton.agent.decide.PromotionStep;
 import io.pgbaton.agent.decide.Reconciler;
+import io.pgbaton.agent.failover.ElectionResponder;
+import io.pgbaton.agent.lease.LeaseClock;
+import io.pgbaton.agent.lease.LeaseRules;
+import io.pgbaton.agent.lease.NodeState;
 import io.pgbaton.agent.state.DurableNodeState;
 import io.pgbaton.agent.state.LeaseState;
 import io.pgbaton.contracts.Reason;
@@ -87,7 +87,8 @@ public final class FailoverWarmUp {
                 .claimSent(NONCE, now)
                 .claimRead(NONCE, true, now));
         leases.acknowledged(new LeaseClock.SentHeartbeat(new Term(1), leases.now()));
-        leases.change((lease, now) -> lease.granted(new LeaseClock.SentGrantRequest(OTHER, new Term(1), now), true, now));
+        leases.change(
+                (lease, now) -> lease.granted(new LeaseClock.SentGrantRequest(OTHER, new Term(1), now), true, now));
         leases.write();
         move(ServerState.RUNNING, Role.PRIMARY);
     }

@@ -51,10 +51,12 @@ final class Logs {
     private static Handler handler(AgentConfig.Logging logging) {
         try {
             return logging.file().isPresent()
-                    ? new FlushingHandler(new FileOutputStream(logging.file().get().toFile(), true))
+                    ? new FlushingHandler(
+                            new FileOutputStream(logging.file().get().toFile(), true))
                     : new FlushingHandler(System.err);
         } catch (IOException e) {
-            throw new AgentConfigException("cannot open log_file '" + logging.file().orElseThrow() + "': " + e.getMessage());
+            throw new AgentConfigException(
+                    "cannot open log_file '" + logging.file().orElseThrow() + "': " + e.getMessage());
         }
     }
 

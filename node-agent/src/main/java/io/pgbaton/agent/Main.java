@@ -1,17 +1,17 @@
 package io.pgbaton.agent;
 
 import io.pgbaton.agent.config.AgentConfig;
-import io.pgbaton.agent.config.AgentFile;
 import io.pgbaton.agent.config.AgentConfigException;
-import io.pgbaton.agent.state.StateDirectory;
-import io.pgbaton.agent.state.StateFileException;
+import io.pgbaton.agent.config.AgentFile;
 import io.pgbaton.agent.migration.RepmgrdCheck;
 import io.pgbaton.agent.migration.SurveyCommand;
+import io.pgbaton.agent.state.StateDirectory;
+import io.pgbaton.agent.state.StateFileException;
 import io.pgbaton.contracts.Topic;
 import io.pgbaton.credentials.renewal.CredentialsRenewal;
+import io.pgbaton.kafka.KafkaConnectionCheck;
 import io.pgbaton.kafka.KafkaEndpoint;
 import io.pgbaton.kafka.KafkaSecurity;
-import io.pgbaton.kafka.KafkaConnectionCheck;
 import io.pgbaton.kafka.PlaintextPortCheck;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -80,8 +80,9 @@ public final class Main {
             return 0;
         }
         if (System.getProperty("user.name", "").equals("root")) {
-            throw new AgentConfigException("cannot run as root, because PostgreSQL cannot: run the agent as the user that owns "
-                    + loaded.config().server().dataDirectory());
+            throw new AgentConfigException(
+                    "cannot run as root, because PostgreSQL cannot: run the agent as the user that owns "
+                            + loaded.config().server().dataDirectory());
         }
         Logs.configure(loaded.config().local().logging());
         RepmgrdCheck.requireNotRunning(loaded.config());

@@ -36,7 +36,9 @@ final class MoveBackoff {
     long failed(Move move, long now) {
         failures = isFailing(move) ? failures + 1 : 1;
         failing = move;
-        long wait = urgent(move) ? URGENT_DELAY_MILLIS : Math.min(MAX_DELAY_MILLIS, INITIAL_DELAY_MILLIS << Math.min(failures - 1, 10));
+        long wait = urgent(move)
+                ? URGENT_DELAY_MILLIS
+                : Math.min(MAX_DELAY_MILLIS, INITIAL_DELAY_MILLIS << Math.min(failures - 1, 10));
         dueAt = now + wait * 1_000_000;
         return wait;
     }
@@ -60,7 +62,8 @@ final class MoveBackoff {
     /// [#resetReportedCauses], however often the move changes in between. WAL positions and numbers in `reason` are
     /// ignored.
     boolean isNewCause(Move move, String reason) {
-        return reportedCauses.add(move.getClass().getSimpleName() + NUMBERS.matcher(reason).replaceAll("#"));
+        return reportedCauses.add(
+                move.getClass().getSimpleName() + NUMBERS.matcher(reason).replaceAll("#"));
     }
 
     /// Called when the problem is resolved, or when an operator is waiting for a result.

@@ -1,29 +1,29 @@
 package io.pgbaton.agent;
 
+import io.pgbaton.agent.action.ArchiveCatchUp;
 import io.pgbaton.agent.action.ClusterContext;
 import io.pgbaton.agent.action.LineageTracker;
 import io.pgbaton.agent.action.MoveResult;
 import io.pgbaton.agent.action.MoveScope;
-import io.pgbaton.agent.action.ServerContext;
-import io.pgbaton.agent.failover.Fencing;
-import io.pgbaton.agent.failover.CommitQuorum;
-import io.pgbaton.agent.failover.ElectionResponder;
-import io.pgbaton.agent.failover.Promotion;
-import io.pgbaton.agent.failover.PreopenedSession;
-import io.pgbaton.agent.rejoin.StandbyMoves;
-import io.pgbaton.agent.action.ArchiveCatchUp;
 import io.pgbaton.agent.action.RequiredSettings;
+import io.pgbaton.agent.action.ServerContext;
 import io.pgbaton.agent.concurrent.WakeUp;
-import io.pgbaton.agent.state.LineageFile;
-import io.pgbaton.agent.state.StateFileException;
-import io.pgbaton.agent.lease.LeaseAfterRestart;
-import io.pgbaton.agent.lease.LeaseClock;
 import io.pgbaton.agent.decide.DecisionLog;
 import io.pgbaton.agent.decide.Move;
 import io.pgbaton.agent.decide.MoveSituation;
 import io.pgbaton.agent.decide.Reconciler;
+import io.pgbaton.agent.failover.CommitQuorum;
+import io.pgbaton.agent.failover.ElectionResponder;
+import io.pgbaton.agent.failover.Fencing;
+import io.pgbaton.agent.failover.PreopenedSession;
+import io.pgbaton.agent.failover.Promotion;
 import io.pgbaton.agent.health.Observation;
 import io.pgbaton.agent.health.ServerStatus;
+import io.pgbaton.agent.lease.LeaseAfterRestart;
+import io.pgbaton.agent.lease.LeaseClock;
+import io.pgbaton.agent.rejoin.StandbyMoves;
+import io.pgbaton.agent.state.LineageFile;
+import io.pgbaton.agent.state.StateFileException;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.id.RequestId;
 import io.pgbaton.contracts.id.Term;
@@ -187,9 +187,11 @@ public final class MoveLoop {
     private MoveSituation situation() {
         cluster.leases().applyGuardFence();
         Observation observation = server.observer().last();
-        long detached = observation.state() == ServerState.STARTING ? standbyMoves.startupWaitMillis() : detachedMillis(observation);
-        MoveSituation.Upstream upstream =
-                new MoveSituation.Upstream(standbyMoves.upstreamOf(observation).orElse(null), observation.streams(), detached);
+        long detached = observation.state() == ServerState.STARTING
+                ? standbyMoves.startupWaitMillis()
+                : detachedMillis(observation);
+        MoveSituation.Upstream upstream = new MoveSituation.Upstream(
+                standbyMoves.upstreamOf(observation).orElse(null), observation.streams(), detached);
         return new MoveSituation(
                 cluster.decisions().log(),
                 cluster.durable().current(),
@@ -197,14 +199,21 @@ public final class MoveLoop {
                         cluster.leases().lease(),
                         cluster.leases().now(),
                         cluster.leases().hasActiveGrant()),
-                new MoveSituation.Server(observation.state(), observation.role(), observation.systemId(), upstream, observation.status() != null),
+                new MoveSituation.Server(
+                        observation.state(),
+                        observation.role(),
+                        observation.systemId(),
+                        upstream,
+                        observation.status() != null),
                 new MoveSituation.AgentHistory(
                         cluster.decisions().isCaughtUp(),
                         server.state().halfRebuilt(),
                         elections.answered(),
                         server.config().server().replication().cloneAllowed(),
                         fencing.millisSinceFence(),
-                        observation.state() == ServerState.NO_DATA ? server.state().cloned() : null,
+                        observation.state() == ServerState.NO_DATA
+                                ? server.state().cloned()
+                                : null,
                         server.state().installation()));
     }
 

@@ -1,10 +1,9 @@
 package io.pgbaton.agent;
 
-import io.pgbaton.agent.rejoin.StandbyMoves;
 import io.pgbaton.agent.decide.Move;
+import io.pgbaton.agent.rejoin.StandbyMoves;
 import io.pgbaton.agent.report.Events;
 import io.pgbaton.contracts.EventKind;
-import java.util.Locale;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,7 +48,8 @@ final class MoveMessages {
             case Move.Promote promote ->
                 "Promoting to primary in term " + promote.command().term();
             case Move.Freeze freeze ->
-                "Freezing replication for the election of term " + freeze.election().term();
+                "Freezing replication for the election of term "
+                        + freeze.election().term();
             case Move.Follow follow -> "Following node " + follow.upstream();
             case Move.Rejoin rejoin -> "Rejoining as a standby of node " + rejoin.upstream();
             case Move.Clone clone -> "Cloning from node " + clone.upstream();
@@ -90,7 +90,8 @@ final class MoveMessages {
                         reason);
                 eventOf(move)
                         .filter(_ -> backoff.isNewCause(move, reason))
-                        .ifPresent(kind -> events.emit(kind, Events.Content.failed("Failed to " + action(move) + ": " + reason)));
+                        .ifPresent(kind ->
+                                events.emit(kind, Events.Content.failed("Failed to " + action(move) + ": " + reason)));
             }
             case DEBUG_ONLY -> LOG.debug("Failed to {}: {}", action(move), reason);
         }

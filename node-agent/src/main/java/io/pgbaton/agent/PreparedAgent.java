@@ -1,12 +1,12 @@
 package io.pgbaton.agent;
 
+import io.pgbaton.agent.clone.Cloner;
 import io.pgbaton.agent.config.AgentConfig;
 import io.pgbaton.agent.config.AgentConfigException;
-import io.pgbaton.agent.clone.Cloner;
 import io.pgbaton.agent.guard.Guard;
 import io.pgbaton.agent.kafka.AgentProducer;
-import io.pgbaton.agent.postgres.LocalPostgres;
 import io.pgbaton.agent.postgres.DataDirectory;
+import io.pgbaton.agent.postgres.LocalPostgres;
 import io.pgbaton.agent.postgres.PostgresPrograms;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -1,22 +1,22 @@
 package io.pgbaton.agent;
 
-import io.pgbaton.agent.action.ServerContext;
 import io.pgbaton.agent.action.CertificateReload;
+import io.pgbaton.agent.action.ServerContext;
 import io.pgbaton.agent.concurrent.WakeUp;
 import io.pgbaton.agent.config.AgentConfig;
-import io.pgbaton.agent.state.StateDirectory;
 import io.pgbaton.agent.health.ConninfoProbe;
 import io.pgbaton.agent.health.Observer;
 import io.pgbaton.agent.health.PostmasterWatch;
+import io.pgbaton.agent.health.ServerProblemDetector;
+import io.pgbaton.agent.health.StateDirectoryCheck;
+import io.pgbaton.agent.health.StorageCheck;
 import io.pgbaton.agent.health.WriteProbe;
-import io.pgbaton.agent.postgres.LocalPostgres;
 import io.pgbaton.agent.postgres.DataDirectory;
+import io.pgbaton.agent.postgres.LocalPostgres;
 import io.pgbaton.agent.postgres.PostgresPrograms;
 import io.pgbaton.agent.postgres.ServerProcesses;
 import io.pgbaton.agent.postgres.ServerStarter;
-import io.pgbaton.agent.health.StateDirectoryCheck;
-import io.pgbaton.agent.health.StorageCheck;
-import io.pgbaton.agent.health.ServerProblemDetector;
+import io.pgbaton.agent.state.StateDirectory;
 
 /// The probes of the local server. Each has its own thread, so that a probe blocked on a hung server does not delay
 /// the others.
@@ -71,6 +71,7 @@ final class ServerProbes {
         server.config()
                 .local()
                 .credentials()
-                .ifPresent(credentials -> threads.startObserver("certificates", new CertificateReload(server, credentials)));
+                .ifPresent(credentials ->
+                        threads.startObserver("certificates", new CertificateReload(server, credentials)));
     }
 }

@@ -1,9 +1,9 @@
 package io.pgbaton.agent;
 
 import io.pgbaton.agent.action.ClusterContext;
+import io.pgbaton.agent.action.InheritedSettingsRepair;
 import io.pgbaton.agent.action.MoveResult;
 import io.pgbaton.agent.action.ServerContext;
-import io.pgbaton.agent.action.InheritedSettingsRepair;
 import io.pgbaton.agent.decide.Move;
 import io.pgbaton.agent.health.Observation;
 import io.pgbaton.agent.postgres.Postgres;
@@ -42,7 +42,9 @@ final class ServiceActions {
         cluster.decisions().served(move.order());
         if (action == ServiceAction.CHECKPOINT) {
             // A checkpoint can take a long time and must not block other moves.
-            Thread.ofVirtual().name("checkpoint").start(() -> runAndReport(action, System.nanoTime(), this::checkpoint));
+            Thread.ofVirtual()
+                    .name("checkpoint")
+                    .start(() -> runAndReport(action, System.nanoTime(), this::checkpoint));
         } else {
             runAndReport(action, System.nanoTime(), () -> runAction(action));
         }
@@ -56,7 +58,8 @@ final class ServiceActions {
             runAndReport(
                     order.service().action(),
                     System.nanoTime(),
-                    () -> Postgres.Outcome.failed("the server was not ready for this action within " + REQUEST_EXPIRY.toSeconds() + " s"));
+                    () -> Postgres.Outcome.failed(
+                            "the server was not ready for this action within " + REQUEST_EXPIRY.toSeconds() + " s"));
         });
     }
 
@@ -160,8 +163,7 @@ final class ServiceActions {
                 ServiceAction.STOP,
                 System.nanoTime(),
                 () -> killed.done()
-                        ? Postgres.Outcome.done(
-                                "server stopped until an operator starts it" + killed.message())
+                        ? Postgres.Outcome.done("server stopped until an operator starts it" + killed.message())
                         : killed);
     }
 

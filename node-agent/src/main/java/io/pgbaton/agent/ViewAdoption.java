@@ -3,10 +3,10 @@ package io.pgbaton.agent;
 import io.pgbaton.agent.action.ClusterContext;
 import io.pgbaton.agent.action.MoveResult;
 import io.pgbaton.agent.action.ServerContext;
-import io.pgbaton.agent.failover.CommitQuorum;
-import io.pgbaton.agent.lease.LeaseClock;
 import io.pgbaton.agent.decide.DecisionLog;
 import io.pgbaton.agent.decide.Move;
+import io.pgbaton.agent.failover.CommitQuorum;
+import io.pgbaton.agent.lease.LeaseClock;
 import io.pgbaton.contracts.decision.ClusterView;
 import java.io.IOException;
 import java.sql.SQLException;
@@ -48,7 +48,8 @@ final class ViewAdoption {
         }
         boolean adopted = pendingReason.isEmpty();
         if (adopted || adopt.term().isAbove(cluster.durable().current().term())) {
-            cluster.durable().change(standing -> standing.adopt(adopt.term(), adopted ? adopt.view() : standing.view()));
+            cluster.durable()
+                    .change(standing -> standing.adopt(adopt.term(), adopted ? adopt.view() : standing.view()));
             cluster.heartbeats().publish();
         }
         pendingReason.ifPresent(reason -> LOG.debug("View {} is not adopted yet: {}", adopt.view(), reason));

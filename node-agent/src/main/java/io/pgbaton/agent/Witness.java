@@ -3,11 +3,9 @@ package io.pgbaton.agent;
 import io.pgbaton.agent.concurrent.Pause;
 import io.pgbaton.agent.concurrent.WakeUp;
 import io.pgbaton.agent.config.AgentConfig;
-import io.pgbaton.agent.state.LeaseFile;
-import io.pgbaton.agent.state.ProcUptime;
-import io.pgbaton.agent.state.NodeStateFile;
-import io.pgbaton.agent.state.StateDirectory;
-import io.pgbaton.agent.state.StateFileException;
+import io.pgbaton.agent.decide.DecisionLog;
+import io.pgbaton.agent.decide.WitnessStep;
+import io.pgbaton.agent.health.Observation;
 import io.pgbaton.agent.http.AgentHttp;
 import io.pgbaton.agent.http.AgentLeaseStatus;
 import io.pgbaton.agent.http.AgentNodeStatus;
@@ -15,19 +13,21 @@ import io.pgbaton.agent.kafka.AgentKafka;
 import io.pgbaton.agent.kafka.AgentProducer;
 import io.pgbaton.agent.kafka.DecisionReader;
 import io.pgbaton.agent.lease.FreezeReply;
-import io.pgbaton.agent.decide.DecisionLog;
-import io.pgbaton.agent.health.Observation;
 import io.pgbaton.agent.peer.PeerHttp;
 import io.pgbaton.agent.peer.PrimaryWatch;
 import io.pgbaton.agent.peer.Reachability;
-import io.pgbaton.agent.decide.WitnessStep;
 import io.pgbaton.agent.postgres.DataDirectory;
-import io.pgbaton.agent.report.StoredFactsUpdater;
 import io.pgbaton.agent.report.Events;
 import io.pgbaton.agent.report.HeartbeatPublisher;
+import io.pgbaton.agent.report.StoredFactsUpdater;
 import io.pgbaton.agent.state.DecisionLogState;
 import io.pgbaton.agent.state.DurableNodeState;
+import io.pgbaton.agent.state.LeaseFile;
 import io.pgbaton.agent.state.LeaseState;
+import io.pgbaton.agent.state.NodeStateFile;
+import io.pgbaton.agent.state.ProcUptime;
+import io.pgbaton.agent.state.StateDirectory;
+import io.pgbaton.agent.state.StateFileException;
 import io.pgbaton.agent.tls.FleetTls;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.decision.ClusterView;
@@ -74,7 +74,9 @@ final class Witness implements AutoCloseable {
         this.leases = new LeaseState(
                 config.timing().leaseRules(),
                 new LeaseState.Host(
-                        hostClock, new LeaseFile(state.path()), unusedDirectory.path().toString()),
+                        hostClock,
+                        new LeaseFile(state.path()),
+                        unusedDirectory.path().toString()),
                 durable);
         String boot = state.boot(hostClock.boot()).written();
         this.decisions = new DecisionLogState(DecisionLog.unread(node.cluster(), node.id()));
@@ -109,7 +111,8 @@ final class Witness implements AutoCloseable {
         kafka.events()
                 .emit(
                         EventKind.AGENT_START,
-                        Events.Content.succeeded("Agent of witness " + config.node().name() + " started"));
+                        Events.Content.succeeded(
+                                "Agent of witness " + config.node().name() + " started"));
         kafka.startReports();
         kafka.startOthers();
         http.start();
@@ -153,7 +156,8 @@ final class Witness implements AutoCloseable {
     private WitnessStep nextStep(long answered) {
         DecisionLog log = decisions.log();
         return decisions.isCaughtUp()
-                        && log.view().admits(log.self(), heartbeats.last().beat().boot())
+                        && log.view()
+                                .admits(log.self(), heartbeats.last().beat().boot())
                 ? WitnessStep.next(log, leases.durable().current(), answered)
                 : new WitnessStep.Idle();
     }
@@ -207,7 +211,8 @@ final class Witness implements AutoCloseable {
         kafka.events()
                 .emit(
                         EventKind.AGENT_SHUTDOWN,
-                        Events.Content.succeeded("Agent of witness " + config.node().name() + " stopped"));
+                        Events.Content.succeeded(
+                                "Agent of witness " + config.node().name() + " stopped"));
         kafka.close();
         try {
             state.close();

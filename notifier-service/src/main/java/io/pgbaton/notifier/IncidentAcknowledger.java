@@ -6,15 +6,15 @@ import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.Topic;
 import io.pgbaton.contracts.id.RequestId;
 import io.pgbaton.contracts.request.Request;
-import io.pgbaton.notifier.receiver.AcknowledgementWebhook;
 import io.pgbaton.notifier.delivery.AttemptOutcome;
 import io.pgbaton.notifier.delivery.ReceiverId;
 import io.pgbaton.notifier.deliverylog.DeliveryLogException;
-import io.pgbaton.notifier.receiver.NotificationReceiver;
 import io.pgbaton.notifier.incident.Incident;
 import io.pgbaton.notifier.incident.IncidentKey;
 import io.pgbaton.notifier.incident.StableId;
 import io.pgbaton.notifier.incidentlog.IncidentTable;
+import io.pgbaton.notifier.receiver.AcknowledgementWebhook;
+import io.pgbaton.notifier.receiver.NotificationReceiver;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -47,7 +47,8 @@ public record IncidentAcknowledger(NotifierOperations operations) {
     public record TemporaryFailure(String reason) implements Result {}
 
     /// Handles a callback for receivers of the given type, such as `pagerduty`.
-    public Result handleCallback(String kind, AcknowledgementWebhook.Callback call, Instant now) throws DeliveryLogException {
+    public Result handleCallback(String kind, AcknowledgementWebhook.Callback call, Instant now)
+            throws DeliveryLogException {
         for (NotificationReceiver endpoint :
                 operations.subscriptions().get().directory().endpoints().values()) {
             if (endpoint instanceof AcknowledgementWebhook webhook
@@ -68,7 +69,8 @@ public record IncidentAcknowledger(NotifierOperations operations) {
         return new InvalidSignature();
     }
 
-    private Result acknowledge(AcknowledgementWebhook.Acknowledged acknowledgement, ReceiverId by) throws DeliveryLogException {
+    private Result acknowledge(AcknowledgementWebhook.Acknowledged acknowledgement, ReceiverId by)
+            throws DeliveryLogException {
         List<String> done = new ArrayList<>();
         for (Incident incident : matchingIncidents(acknowledgement, by)) {
             AttemptOutcome outcome = acknowledge(incident, acknowledgement.by());
@@ -84,7 +86,8 @@ public record IncidentAcknowledger(NotifierOperations operations) {
 
     /// Finds the acknowledged incidents by ID or by key, ignoring any that started after the acknowledgment. For a
     /// grouped alert it returns all incidents that the receiver was notified of.
-    private List<Incident> matchingIncidents(AcknowledgementWebhook.Acknowledged acknowledgement, ReceiverId by) throws DeliveryLogException {
+    private List<Incident> matchingIncidents(AcknowledgementWebhook.Acknowledged acknowledgement, ReceiverId by)
+            throws DeliveryLogException {
         IncidentTable incidents = operations.incidents();
         if (acknowledgement.incident().equals(IncidentKey.MANY.text())) {
             return incidents.unacknowledgedSentTo(by).stream()
@@ -96,7 +99,8 @@ public record IncidentAcknowledger(NotifierOperations operations) {
             return List.of(byId.get());
         }
         return incidents.latest(acknowledgement.incident().split("/", 2)[0]).stream()
-                .filter(incident -> incident.key().text().equals(acknowledgement.incident()) && startedBefore(incident, acknowledgement))
+                .filter(incident -> incident.key().text().equals(acknowledgement.incident())
+                        && startedBefore(incident, acknowledgement))
                 .toList();
     }
 
@@ -109,7 +113,8 @@ public record IncidentAcknowledger(NotifierOperations operations) {
         boolean acknowledgeFailover = shouldAcknowledgeFailover(incident);
         AttemptOutcome published = incident.status() == Incident.Status.OPEN
                 ? publish(incident, by)
-                : new AttemptOutcome.Refused("The incident is already " + incident.status().wireName());
+                : new AttemptOutcome.Refused(
+                        "The incident is already " + incident.status().wireName());
         if (!acknowledgeFailover || published instanceof AttemptOutcome.Failed) {
             return published;
         }
@@ -122,7 +127,8 @@ public record IncidentAcknowledger(NotifierOperations operations) {
                 EventKind.INCIDENT_ACKNOWLEDGED,
                 UUID.randomUUID().toString(),
                 Instant.now(),
-                by + " acknowledged this incident: " + incident.latest().outcome().details(),
+                by + " acknowledged this incident: "
+                        + incident.latest().outcome().details(),
                 Map.of("by", by));
         return operations.transport().ways().records().write(Topic.EVENTS.topicName(), event);
     }

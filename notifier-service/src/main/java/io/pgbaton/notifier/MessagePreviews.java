@@ -7,9 +7,9 @@ import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.notifier.config.Subscriptions;
 import io.pgbaton.notifier.delivery.Delivery;
 import io.pgbaton.notifier.delivery.ReceiverId;
-import io.pgbaton.notifier.receiver.NotificationReceiver;
-import io.pgbaton.notifier.receiver.HttpReceiver;
 import io.pgbaton.notifier.incident.Notice;
+import io.pgbaton.notifier.receiver.HttpReceiver;
+import io.pgbaton.notifier.receiver.NotificationReceiver;
 import io.pgbaton.notifier.route.Subscription;
 import java.time.Instant;
 import java.util.Collection;
@@ -54,7 +54,8 @@ public record MessagePreviews(Subscriptions subscriptions, Instant now) {
         preview.head()
                 .forEach((name, value) ->
                         head.put(name, subscriptions.confidential().masked(value)));
-        return new NotificationReceiver.Preview(head, subscriptions.confidential().masked(indented(preview.body())));
+        return new NotificationReceiver.Preview(
+                head, subscriptions.confidential().masked(indented(preview.body())));
     }
 
     /// Pretty-prints only objects and arrays, because the parser reads text that starts with a digit as a number.

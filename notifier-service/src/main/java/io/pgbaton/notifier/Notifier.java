@@ -3,8 +3,8 @@ package io.pgbaton.notifier;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.pgbaton.kafka.KafkaEndpoint;
-import io.pgbaton.notifier.receiver.alertmanager.SilenceSynchronizer;
 import io.pgbaton.notifier.config.NotifierConfig;
+import io.pgbaton.notifier.config.SubscriptionStore;
 import io.pgbaton.notifier.config.SubscriptionsReloader;
 import io.pgbaton.notifier.delivery.CircuitBreaker;
 import io.pgbaton.notifier.delivery.RetrySchedule;
@@ -14,34 +14,34 @@ import io.pgbaton.notifier.deliverylog.DeliveryLog;
 import io.pgbaton.notifier.deliverylog.DeliveryLogReader;
 import io.pgbaton.notifier.deliverylog.DisabledReceivers;
 import io.pgbaton.notifier.deliverylog.OutcomeWriter;
-import io.pgbaton.notifier.dispatch.DeliveryMetrics;
-import io.pgbaton.notifier.dispatch.DeliverySender;
-import io.pgbaton.notifier.dispatch.DeliveryQueue;
-import io.pgbaton.notifier.dispatch.Dispatcher;
 import io.pgbaton.notifier.dispatch.DeliveryGauges;
+import io.pgbaton.notifier.dispatch.DeliveryMetrics;
+import io.pgbaton.notifier.dispatch.DeliveryQueue;
+import io.pgbaton.notifier.dispatch.DeliverySender;
+import io.pgbaton.notifier.dispatch.Dispatcher;
 import io.pgbaton.notifier.dispatch.OffsetTracker;
 import io.pgbaton.notifier.dispatch.Outbox;
 import io.pgbaton.notifier.dispatch.OutcomeRecorder;
-import io.pgbaton.notifier.receiver.DeliveryTransport;
+import io.pgbaton.notifier.grouping.AlertGrouper;
+import io.pgbaton.notifier.grouping.AlertResender;
+import io.pgbaton.notifier.grouping.BatchingSender;
+import io.pgbaton.notifier.grouping.DigestScheduler;
+import io.pgbaton.notifier.httpclient.HttpSender;
 import io.pgbaton.notifier.incident.IncidentRules;
-import io.pgbaton.notifier.incidentlog.IncidentTracker;
+import io.pgbaton.notifier.incidentlog.GroupedAlertStore;
 import io.pgbaton.notifier.incidentlog.IncidentDeliveryPlanner;
 import io.pgbaton.notifier.incidentlog.IncidentTable;
-import io.pgbaton.notifier.incidentlog.GroupedAlertStore;
-import io.pgbaton.notifier.incidentlog.SilenceTracker;
+import io.pgbaton.notifier.incidentlog.IncidentTracker;
 import io.pgbaton.notifier.incidentlog.SilenceTable;
-import io.pgbaton.notifier.kafka.KafkaRecordWriter;
+import io.pgbaton.notifier.incidentlog.SilenceTracker;
 import io.pgbaton.notifier.kafka.DeadLetterTopic;
 import io.pgbaton.notifier.kafka.EventLogTable;
 import io.pgbaton.notifier.kafka.EventsReader;
 import io.pgbaton.notifier.kafka.EventsSource;
 import io.pgbaton.notifier.kafka.KafkaConnection;
-import io.pgbaton.notifier.grouping.BatchingSender;
-import io.pgbaton.notifier.grouping.DigestScheduler;
-import io.pgbaton.notifier.grouping.AlertGrouper;
-import io.pgbaton.notifier.grouping.AlertResender;
-import io.pgbaton.notifier.httpclient.HttpSender;
-import io.pgbaton.notifier.config.SubscriptionStore;
+import io.pgbaton.notifier.kafka.KafkaRecordWriter;
+import io.pgbaton.notifier.receiver.DeliveryTransport;
+import io.pgbaton.notifier.receiver.alertmanager.SilenceSynchronizer;
 import io.pgbaton.service.SteadyClock;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -82,7 +82,8 @@ public final class Notifier {
         KafkaConnection bus = new KafkaConnection(resources.bus(), settings.lookBack(), Clock.systemUTC());
         http = new HttpSender(settings.timeout(), Clock.systemUTC());
         writer = new KafkaRecordWriter(bus);
-        DeliveryTransport transport = DeliveryTransport.of(settings.timeout(), Clock.systemUTC(), new DeliveryTransport.Clients(http, writer));
+        DeliveryTransport transport = DeliveryTransport.of(
+                settings.timeout(), Clock.systemUTC(), new DeliveryTransport.Clients(http, writer));
 
         deliveryLog = new BufferedDeliveryLog(log, disabled, resources.migration());
         outcomes = new OutcomeWriter(deliveryLog);
@@ -100,8 +101,10 @@ public final class Notifier {
         SilenceTable silenceTable = new SilenceTable(database);
         IncidentTracker incidents = new IncidentTracker(incidentTable, rules, deliveryLog);
         SilenceTracker silences = new SilenceTracker(silenceTable, deliveryLog);
-        SubscriptionStore shared = new SubscriptionStore(database, deliveryLog, subscriptions, stateDirectory(settings));
-        operations = new NotifierOperations(shared, subscriptions::current, transport, log, incidentTable, silenceTable);
+        SubscriptionStore shared =
+                new SubscriptionStore(database, deliveryLog, subscriptions, stateDirectory(settings));
+        operations =
+                new NotifierOperations(shared, subscriptions::current, transport, log, incidentTable, silenceTable);
         DeliverySender sender = new AlertGrouper(
                 new BatchingSender(subscriptions::current, transport),
                 new AlertGrouper.Trackers(incidents, silences, new GroupedAlertStore(database, deliveryLog)),
@@ -147,8 +150,10 @@ public final class Notifier {
                         new DeliveryHousekeeping.PeriodicTask(1, reader::commitOffsets),
                         new DeliveryHousekeeping.PeriodicTask(1, incidents::save),
                         new DeliveryHousekeeping.PeriodicTask(2, () -> silences.synchronize(clock.instant())),
-                        new DeliveryHousekeeping.PeriodicTask(rounds(settings.alerts().repeat()), reminders::resendAsync),
-                        new DeliveryHousekeeping.PeriodicTask(rounds(settings.alerts().silences()), mirror::synchronizeAsync),
+                        new DeliveryHousekeeping.PeriodicTask(
+                                rounds(settings.alerts().repeat()), reminders::resendAsync),
+                        new DeliveryHousekeeping.PeriodicTask(
+                                rounds(settings.alerts().silences()), mirror::synchronizeAsync),
                         new DeliveryHousekeeping.PeriodicTask(5, () -> digests.queueDueDigests(clock.instant())),
                         new DeliveryHousekeeping.PeriodicTask(10, () -> deliveryLog.renew(queue.all())),
                         new DeliveryHousekeeping.PeriodicTask(10, () -> gauges.refreshBacklog(logReader, deliveryLog)),

@@ -6,19 +6,19 @@ import io.pgbaton.contracts.Severity;
 import io.pgbaton.contracts.Topic;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.Term;
+import io.pgbaton.notifier.config.SubscriptionStore;
 import io.pgbaton.notifier.config.Subscriptions;
 import io.pgbaton.notifier.config.section.InvalidSubscriptionsException;
 import io.pgbaton.notifier.delivery.AttemptOutcome;
 import io.pgbaton.notifier.delivery.Delivery;
 import io.pgbaton.notifier.delivery.ReceiverId;
 import io.pgbaton.notifier.deliverylog.DeliveryLog;
-import io.pgbaton.notifier.receiver.NotificationReceiver;
-import io.pgbaton.notifier.receiver.DeliveryTransport;
 import io.pgbaton.notifier.incident.Incident;
 import io.pgbaton.notifier.incident.Notice;
 import io.pgbaton.notifier.incidentlog.IncidentTable;
 import io.pgbaton.notifier.incidentlog.SilenceTable;
-import io.pgbaton.notifier.config.SubscriptionStore;
+import io.pgbaton.notifier.receiver.DeliveryTransport;
+import io.pgbaton.notifier.receiver.NotificationReceiver;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -94,7 +94,8 @@ public record NotifierOperations(
     /// Renders a receiver's message for an event, with secrets masked. Returns empty if the receiver does not
     /// exist.
     public Optional<NotificationReceiver.Preview> preview(String target, EventKind kind) {
-        MessagePreviews previews = new MessagePreviews(subscriptions.get(), transport.clock().instant());
+        MessagePreviews previews =
+                new MessagePreviews(subscriptions.get(), transport.clock().instant());
         return endpoint(target).map(endpoint -> previews.of(endpoint, kind));
     }
 

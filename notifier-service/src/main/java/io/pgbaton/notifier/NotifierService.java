@@ -55,7 +55,8 @@ public class NotifierService {
         bus.warning(KAFKA + ".").ifPresent(LOG::warn);
         Path file = Path.of(config.subscriptions());
         try {
-            SubscriptionsReloader subscriptions = new SubscriptionsReloader(new SubscriptionsFile(file, System::getenv));
+            SubscriptionsReloader subscriptions =
+                    new SubscriptionsReloader(new SubscriptionsFile(file, System::getenv));
             Notifier started = new Notifier(
                     config,
                     new Notifier.Resources(bus, database, migration::migrate, meters, instance()),

@@ -5,8 +5,8 @@ import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.Term;
-import io.pgbaton.notifier.incident.Notice;
 import io.pgbaton.notifier.incident.IncidentTransition;
+import io.pgbaton.notifier.incident.Notice;
 import java.time.Instant;
 import java.util.Map;
 
@@ -26,6 +26,8 @@ final class SampleEvent {
                 new ClusterEvent.Subject(kind.wireName(), new NodeId(2), new Term(5), null),
                 new ClusterEvent.Outcome(true, kind.severity(), kind.meaning(), Map.of("lsn", "0/5000060")));
         Notice notice = Notice.of(event);
-        return notice.transition() == IncidentTransition.PASSES ? notice : notice.withTransition(notice.transition(), "inc_preview");
+        return notice.transition() == IncidentTransition.PASSES
+                ? notice
+                : notice.withTransition(notice.transition(), "inc_preview");
     }
 }

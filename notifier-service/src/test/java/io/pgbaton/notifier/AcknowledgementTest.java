@@ -12,10 +12,10 @@ import io.pgbaton.fleet.junit.RealKafka;
 import io.pgbaton.fleet.junit.RealPostgres;
 import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.fleet.postgres.PostgresServer;
-import io.pgbaton.notifier.receiver.AcknowledgementWebhook;
-import io.pgbaton.notifier.contract.ContractServer;
 import io.pgbaton.notifier.contract.CallbackFixtures;
+import io.pgbaton.notifier.contract.ContractServer;
 import io.pgbaton.notifier.deliverylog.DeliveryLogException;
+import io.pgbaton.notifier.receiver.AcknowledgementWebhook;
 import io.pgbaton.notifier.receiver.Secret;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -63,7 +63,10 @@ class AcknowledgementTest {
                       allow-private: true
                     escalate: {after: 12s, to: {email: boss@example.com}}
                 """.formatted(
-                                escalationMailbox.port(), cluster, cluster, pager.address("").url()))
+                                escalationMailbox.port(),
+                                cluster,
+                                cluster,
+                                pager.address("").url()))
                 .environment("KEY", "0123456789abcdef0123456789ABCDEF")
                 .environment("HOOK", HOOK_KEY.text())
                 .environment("OLD", "the-key-before-this-one")
@@ -113,7 +116,8 @@ class AcknowledgementTest {
                         Map.of("reason", Reason.FAILED_OVER_LATELY.name()))));
         String key = alertOpened();
 
-        assertThat(acknowledged(key, Instant.now(), Secret.of("forged"))).isEqualTo(new IncidentAcknowledger.InvalidSignature());
+        assertThat(acknowledged(key, Instant.now(), Secret.of("forged")))
+                .isEqualTo(new IncidentAcknowledger.InvalidSignature());
         assertThat(acknowledged(key, Instant.now().minusSeconds(600), HOOK_KEY))
                 .as("acknowledgment that predates the incident")
                 .isEqualTo(new IncidentAcknowledger.Acknowledged(List.of()));

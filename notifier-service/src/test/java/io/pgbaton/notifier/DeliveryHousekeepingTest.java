@@ -22,8 +22,8 @@ class DeliveryHousekeepingTest {
     @Test
     void runsRemainingTasksWhenOneFails() throws InterruptedException {
         Database unconfigured = new Database(new PGSimpleDataSource());
-        BufferedDeliveryLog unavailableLog =
-                new BufferedDeliveryLog(new DeliveryLog(unconfigured, "test"), new DisabledReceivers(unconfigured), () -> {
+        BufferedDeliveryLog unavailableLog = new BufferedDeliveryLog(
+                new DeliveryLog(unconfigured, "test"), new DisabledReceivers(unconfigured), () -> {
                     throw new IllegalStateException("database unavailable");
                 });
         Outbox outbox = new Outbox(

@@ -54,13 +54,15 @@ public final class Events {
     public static Stream<ClusterEvent> all() {
         Map<String, String> facts = IntStream.range(0, 100)
                 .boxed()
-                .collect(Collectors.toMap(number -> "fact " + number, number -> SPECIAL_CHARACTERS.repeat(number < 3 ? 1_000 : 10)));
+                .collect(Collectors.toMap(
+                        number -> "fact " + number, number -> SPECIAL_CHARACTERS.repeat(number < 3 ? 1_000 : 10)));
         return Stream.concat(
                         Arrays.stream(EventKind.values()).map(EventKind::wireName),
                         Stream.of("moon_eclipsed".repeat(7)))
                 .flatMap(kind -> Stream.of(
                                 new ClusterEvent.Outcome(true, Severity.NOTICE, "as usual", Map.of("lsn", "0/5000060")),
-                                new ClusterEvent.Outcome(false, Severity.CRITICAL, SPECIAL_CHARACTERS.repeat(400), facts),
+                                new ClusterEvent.Outcome(
+                                        false, Severity.CRITICAL, SPECIAL_CHARACTERS.repeat(400), facts),
                                 new ClusterEvent.Outcome(true, Severity.INFO, "", Map.of()))
                         .map(outcome -> new ClusterEvent(
                                 UUID.randomUUID().toString(),

@@ -77,12 +77,14 @@ class GroupedAlertTest {
             try (RunningNotifier first = notifier(broker, postgres, pager)) {
                 first.publish(all(EventKind.FAILOVER_STARTED));
                 await().atMost(TIMEOUT)
-                        .untilAsserted(() -> assertThat(groupedAlertActions(pager)).contains("trigger"));
+                        .untilAsserted(
+                                () -> assertThat(groupedAlertActions(pager)).contains("trigger"));
             }
             try (RunningNotifier next = notifier(broker, postgres, pager)) {
                 next.publish(all(EventKind.FAILOVER_PROMOTE));
                 await().atMost(TIMEOUT)
-                        .untilAsserted(() -> assertThat(groupedAlertActions(pager)).endsWith("resolve"));
+                        .untilAsserted(
+                                () -> assertThat(groupedAlertActions(pager)).endsWith("resolve"));
             }
         }
     }

@@ -118,8 +118,7 @@ class KilledNotifiersTest {
                     awaitSomeMore(random.nextInt(to - from));
                     (random.nextBoolean() ? first : second).killAndStart();
                 }
-                System.out.printf(
-                        "%d of %d events delivered at the last kill%n", accepted.size(), events.size());
+                System.out.printf("%d of %d events delivered at the last kill%n", accepted.size(), events.size());
                 int expectedAccepted = events.size() - refused(events).size();
                 await().atMost(TIMEOUT)
                         .untilAsserted(() -> assertThat(new HashSet<>(accepted).size())

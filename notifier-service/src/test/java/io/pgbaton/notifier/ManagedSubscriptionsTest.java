@@ -9,9 +9,9 @@ import io.pgbaton.fleet.junit.RealPostgres;
 import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.fleet.postgres.PostgresServer;
 import io.pgbaton.notifier.config.SubmittedSubscriptions;
+import io.pgbaton.notifier.config.SubscriptionStore;
 import io.pgbaton.notifier.config.section.InvalidSubscriptionsException;
 import io.pgbaton.notifier.route.Subscription;
-import io.pgbaton.notifier.config.SubscriptionStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,8 +65,7 @@ class ManagedSubscriptionsTest {
     }
 
     @Test
-    void propagatesToAllInstancesAndSurvivesDatabaseLoss(KafkaBroker broker, PostgresServer postgres)
-            throws Exception {
+    void propagatesToAllInstancesAndSurvivesDatabaseLoss(KafkaBroker broker, PostgresServer postgres) throws Exception {
         try (ReceivingHook hook = new ReceivingHook()) {
             String team =
                     "match: {clusters: shared-1}\nto: {webhook: \"%s\", name: team, secret: \"${env:HOOK_SECRET}\","

@@ -227,8 +227,7 @@ class NotifierServiceTest {
             publish(Events.of(EventKind.CHILD_NODE_DISCONNECT, "service-test", "standby " + standby + " detached"));
         }
         String deliveries = "/api/v1/deliveries?cluster=service-test&event=child_node_disconnect&target=webhook:sink";
-        await().atMost(TIMEOUT)
-                .until(() -> all(deliveries + "&state=delivered").size() == 5);
+        await().atMost(TIMEOUT).until(() -> all(deliveries + "&state=delivered").size() == 5);
 
         for (String list : List.of(deliveries, "/api/v1/incidents?cluster=service-test")) {
             assertThat(json(list + "&limit=2")).hasSize(2);

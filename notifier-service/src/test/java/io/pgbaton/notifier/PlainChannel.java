@@ -77,7 +77,8 @@ final class PlainChannel implements EventsSource, AutoCloseable {
         opened.setRebalanceListener(new Listener(reader), new NoCommits());
         opened.subscribeBatch(Set.of(config.getTopic().orElseThrow()))
                 .onItem()
-                .transformToUniAndConcatenate(records -> Uni.createFrom().completionStage(() -> reader.consume(records)))
+                .transformToUniAndConcatenate(
+                        records -> Uni.createFrom().completionStage(() -> reader.consume(records)))
                 .subscribe()
                 .with(_ -> {}, _ -> {});
         client = Optional.of(opened);

@@ -154,7 +154,8 @@ final class RunningAlertmanager implements AutoCloseable {
     }
 
     void expire(String silence) {
-        assertThat(send("DELETE", "/api/v2/silence/" + silence, "").statusCode()).isEqualTo(200);
+        assertThat(send("DELETE", "/api/v2/silence/" + silence, "").statusCode())
+                .isEqualTo(200);
     }
 
     @Override

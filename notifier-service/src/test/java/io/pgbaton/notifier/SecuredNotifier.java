@@ -2,14 +2,14 @@ package io.pgbaton.notifier;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.pgbaton.authority.CertificateAuthority;
 import io.pgbaton.authority.CaDirectory;
+import io.pgbaton.authority.CertificateAuthority;
 import io.pgbaton.authority.CredentialsWriter;
 import io.pgbaton.authority.TokenIssuer;
-import io.pgbaton.credentials.CredentialsDirectory;
-import io.pgbaton.credentials.Identity;
 import io.pgbaton.credentials.AccessRole;
+import io.pgbaton.credentials.CredentialsDirectory;
 import io.pgbaton.credentials.Grant;
+import io.pgbaton.credentials.Identity;
 import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.fleet.postgres.PostgresServer;
 import io.pgbaton.fleet.process.TestDirectories;
@@ -61,8 +61,8 @@ public final class SecuredNotifier implements QuarkusTestResourceLifecycleManage
         System.setProperty(DIRECTORY, directory.toString());
         System.setProperty(LOG, directory.resolve("notifier.log").toString());
         try {
-            CertificateAuthority authority =
-                    CertificateAuthority.create(new CaDirectory(directory.resolve("authority")), "test", InstantSource.system());
+            CertificateAuthority authority = CertificateAuthority.create(
+                    new CaDirectory(directory.resolve("authority")), "test", InstantSource.system());
             CredentialsDirectory credentials = new CredentialsWriter(authority, Duration.ofDays(1))
                     .write(
                             new Identity.Service("test", Identity.Kind.NOTIFIER, "n1"),
@@ -111,7 +111,8 @@ public final class SecuredNotifier implements QuarkusTestResourceLifecycleManage
         receiver = Optional.of(server);
         String port = Integer.toString(server.getAddress().getPort());
         for (Map.Entry<String, String> secret : SECRETS.entrySet()) {
-            Files.writeString(directory.resolve(secret.getKey()), secret.getValue().replace("PORT", port));
+            Files.writeString(
+                    directory.resolve(secret.getKey()), secret.getValue().replace("PORT", port));
         }
         return Files.writeString(directory.resolve("subscriptions.yaml"), """
                 smtp: {host: 127.0.0.1, port: PORT, tls: disabled, user: p, password-file: smtp, from: p@example.com}

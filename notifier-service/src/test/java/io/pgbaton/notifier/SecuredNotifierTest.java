@@ -157,10 +157,10 @@ class SecuredNotifierTest {
         publishEvent();
         String deliveriesPath = "/api/v1/deliveries?limit=100&event=failover_halted";
         await().atMost(TIMEOUT)
-                .untilAsserted(
-                        () -> assertThat(asAlice("GET", deliveriesPath, "").body().split("\"state\":\"dead\"", -1))
-                                .as("number of dead deliveries plus one")
-                                .hasSize(8));
+                .untilAsserted(() -> assertThat(
+                                asAlice("GET", deliveriesPath, "").body().split("\"state\":\"dead\"", -1))
+                        .as("number of dead deliveries plus one")
+                        .hasSize(8));
 
         Map<String, String> outputs = new HashMap<>();
         outputs.put("log", Files.readString(Path.of(System.getProperty(SecuredNotifier.LOG))));

@@ -45,7 +45,7 @@ class SubscribeGuideTest {
 
     @BeforeAll
     static void readGuide() throws IOException {
-        String guide = Files.readString(Path.of("..", "docs", "subscribe.md"));
+        String guide = Files.readString(Path.of("..", "docs", "monitoring", "consuming-events.md"));
         BLOCK.matcher(guide).results().forEach(block -> FILES.put(block.group(1), block.group(2)));
     }
 

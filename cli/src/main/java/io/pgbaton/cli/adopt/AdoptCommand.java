@@ -34,7 +34,10 @@ public final class AdoptCommand implements Verb {
 
     private final Session session;
 
-    @Option(names = "--bus", paramLabel = "HOST:PORT[,...]", description = "Kafka bootstrap servers to write to agent.conf")
+    @Option(
+            names = "--bus",
+            paramLabel = "HOST:PORT[,...]",
+            description = "Kafka bootstrap servers to write to agent.conf")
     private @Nullable String bus;
 
     @Option(
@@ -58,14 +61,14 @@ public final class AdoptCommand implements Verb {
     @Option(
             names = "--join",
             paramLabel = "TOKEN",
-            description =
-                    "Join token from `pgbaton security join`, used to obtain the agent's certificate and keys")
+            description = "Join token from `pgbaton security join`, used to obtain the agent's certificate and keys")
     private @Nullable String join;
 
     @Option(
             names = "--insecure",
-            description = "Run the agent without certificates. Anyone who can reach it can then stop, reconfigure and read"
-                    + " this server")
+            description =
+                    "Run the agent without certificates. Anyone who can reach it can then stop, reconfigure and read"
+                            + " this server")
     private boolean insecure;
 
     @Option(
@@ -80,10 +83,13 @@ public final class AdoptCommand implements Verb {
 
     @Option(
             names = "--undo",
-            description = "Remove agent.conf and leave the node to repmgr. Only possible before --finish, with the agent stopped")
+            description =
+                    "Remove agent.conf and leave the node to repmgr. Only possible before --finish, with the agent stopped")
     private boolean undo;
 
-    @Option(names = "--finish", description = "Register the primary. Run once, after stopping repmgrd and starting the agents")
+    @Option(
+            names = "--finish",
+            description = "Register the primary. Run once, after stopping repmgrd and starting the agents")
     private boolean finish;
 
     @Mixin
@@ -113,7 +119,8 @@ public final class AdoptCommand implements Verb {
                                 session,
                                 adopted,
                                 options,
-                                new PrepareAdoption.Arguments(bus, busConf, httpListen, secretFile, join, insecure, force))
+                                new PrepareAdoption.Arguments(
+                                        bus, busConf, httpListen, secretFile, join, insecure, force))
                         .call();
     }
 }

@@ -32,7 +32,10 @@ record AgentConfText(Deployment deployment, Survey survey) {
 
     private String write(String secret) {
         StringBuilder text = new StringBuilder();
-        text.append(MARK).append(" from ").append(deployment.repmgrConf()).append("; see conf/agent.conf for all settings\n\n");
+        text.append(MARK)
+                .append(" from ")
+                .append(deployment.repmgrConf())
+                .append("; see conf/agent.conf for all settings\n\n");
         setting(text, "cluster", deployment.cluster(), "");
         setting(text, "bus", deployment.kafka().bus(), "");
         if (!deployment.kafka().conf().isEmpty()) {
@@ -41,8 +44,11 @@ record AgentConfText(Deployment deployment, Survey survey) {
         setting(text, "http_listen", deployment.httpListen(), "");
         AgentSecurity security = deployment.security();
         security.credentials()
-                .ifPresent(
-                        folder -> setting(text, "credentials", folder.toString(), security.createdByJoin() ? AgentSecurity.CREATED_MARKER : ""));
+                .ifPresent(folder -> setting(
+                        text,
+                        "credentials",
+                        folder.toString(),
+                        security.createdByJoin() ? AgentSecurity.CREATED_MARKER : ""));
         if (security.insecure()) {
             setting(text, "insecure", "yes", "  # allows remote access to this agent without certificates");
         }

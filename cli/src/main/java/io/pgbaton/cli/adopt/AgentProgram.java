@@ -29,7 +29,9 @@ final class AgentProgram {
         String home = environment.getOrDefault("PGBATON_HOME", "");
         Path program = Path.of(home, "bin", "pgbaton-agent");
         if (home.isEmpty() || !Files.isExecutable(program)) {
-            throw CommandFailed.badConfig("cannot find " + program + ", which is needed to query PostgreSQL: run adopt from a complete pgbaton installation (see docs/installation/agents.md)");
+            throw CommandFailed.badConfig(
+                    "cannot find " + program
+                            + ", which is needed to query PostgreSQL: run adopt from a complete pgbaton installation (see docs/installation/agents.md)");
         }
         return new AgentProgram(program);
     }
@@ -42,7 +44,8 @@ final class AgentProgram {
             case JsonCodec.Known<Survey>(Survey survey) -> survey;
             case JsonCodec.Unknown<Survey> _, JsonCodec.Malformed<Survey> _, JsonCodec.Misplaced<Survey> _ ->
                 throw new CommandFailed(
-                        ExitCode.INTERNAL, program + " returned an unreadable report: check that it has the same version as this pgbaton");
+                        ExitCode.INTERNAL,
+                        program + " returned an unreadable report: check that it has the same version as this pgbaton");
         };
     }
 

@@ -49,8 +49,8 @@ final class FinishAdoption {
         }
         String missing = awaitMembers(cluster, survey, failover);
         if (!missing.isEmpty()) {
-            throw notReady(primary.name() + " is primary of " + cluster + ", but these nodes have not joined yet: " + missing
-                    + ". Start their agents; they join automatically");
+            throw notReady(primary.name() + " is primary of " + cluster + ", but these nodes have not joined yet: "
+                    + missing + ". Start their agents; they join automatically");
         }
         List<NodeId> members =
                 active(survey).stream().map(Survey.Registered::id).toList();
@@ -66,8 +66,8 @@ final class FinishAdoption {
             session.screen().out().println(JsonText.of(finished));
         } else if (!finished.dryRun()) {
             SurveyText text = new SurveyText(session);
-            text.line(
-                    finished.cluster() + " is managed by pgbaton: " + finished.members().size() + " members");
+            text.line(finished.cluster() + " is managed by pgbaton: "
+                    + finished.members().size() + " members");
             text.steps(NextSteps.afterFinishing(finished.cluster().toString()));
         }
     }
@@ -82,8 +82,8 @@ final class FinishAdoption {
         }
         List<Finding> blockers = survey.mustBeMended();
         if (!blockers.isEmpty()) {
-            throw notReady(blockers.getFirst().what() + ": " + blockers.getFirst().value() + " ("
-                    + blockers.getFirst().why() + ")");
+            throw notReady(blockers.getFirst().what() + ": "
+                    + blockers.getFirst().value() + " (" + blockers.getFirst().why() + ")");
         }
     }
 
@@ -94,8 +94,9 @@ final class FinishAdoption {
             return;
         }
         if (currentPrimary.isPresent()) {
-            throw notReady("pgbaton has node " + currentPrimary.get() + " as primary of " + cluster + ", but repmgr has node "
-                    + primary.id() + ": check whether " + cluster + " is the name of another cluster");
+            throw notReady(
+                    "pgbaton has node " + currentPrimary.get() + " as primary of " + cluster + ", but repmgr has node "
+                            + primary.id() + ": check whether " + cluster + " is the name of another cluster");
         }
         OperatorRequest request = new OperatorRequest(
                 "registration of node " + primary.id() + " as primary of " + cluster,

@@ -18,9 +18,8 @@ final class NextSteps {
         AgentSecurity proof = place.security();
         List<String> steps = new ArrayList<>();
         if (proof.credentials().isEmpty() && proof.secret().isEmpty() && !place.isLoopback()) {
-            steps.add(
-                    "Set the same cluster secret on every node (--secret-file FILE --force). Without one,"
-                            + " a Kafka outage stops the primary");
+            steps.add("Set the same cluster secret on every node (--secret-file FILE --force). Without one,"
+                    + " a Kafka outage stops the primary");
         }
         String others = survey.nodes().stream()
                 .filter(node -> node.active() && !node.id().equals(survey.node()))
@@ -30,17 +29,20 @@ final class NextSteps {
             steps.add("Run pgbaton adopt on " + others + ", if you have not done so");
         }
         if (conf.requiresServerCertificates()) {
-            steps.add("Configure every PostgreSQL server with its node's certificate, or standbys cannot follow a new primary."
-                    + " Add these lines to postgresql.conf, then run SELECT pg_reload_conf()" + settings(proof));
+            steps.add(
+                    "Configure every PostgreSQL server with its node's certificate, or standbys cannot follow a new primary."
+                            + " Add these lines to postgresql.conf, then run SELECT pg_reload_conf()"
+                            + settings(proof));
         }
         steps.add("On every node, disable PostgreSQL's own service without stopping it:"
                 + " systemctl disable postgresql");
-        steps.add("Stop repmgrd on every node" + running(survey) + "; there is no automatic failover until the last step");
+        steps.add("Stop repmgrd on every node" + running(survey)
+                + "; there is no automatic failover until the last step");
         steps.add("Start the agents, the one on "
                 + survey.primary().map(Survey.Registered::name).orElse("the primary")
                 + " first: systemctl enable --now pgbaton-agent");
-        steps.add("Run once, on any node: pgbaton adopt --finish -f " + place.repmgrConf() + " --cluster " + place.cluster()
-                + " --failover-url URL");
+        steps.add("Run once, on any node: pgbaton adopt --finish -f " + place.repmgrConf() + " --cluster "
+                + place.cluster() + " --failover-url URL");
         return steps;
     }
 

@@ -1,11 +1,11 @@
 package io.pgbaton.cli.adopt;
 
-import io.pgbaton.cli.security.EnrolledNode;
-import io.pgbaton.cli.security.HostEnrollment;
 import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.cli.outcome.ExitCode;
 import io.pgbaton.cli.output.JsonText;
 import io.pgbaton.cli.request.RequestOptions;
+import io.pgbaton.cli.security.EnrolledNode;
+import io.pgbaton.cli.security.HostEnrollment;
 import io.pgbaton.cli.session.AgentConf;
 import io.pgbaton.cli.session.Session;
 import io.pgbaton.contracts.adopt.Survey;
@@ -61,7 +61,10 @@ final class PrepareAdoption {
             return reportDryRun(survey);
         }
         if (blockers > 0) {
-            printResult(survey, false, List.of("Fix the problems marked \"must\" (" + blockers + "), then run this command again"));
+            printResult(
+                    survey,
+                    false,
+                    List.of("Fix the problems marked \"must\" (" + blockers + "), then run this command again"));
             return ExitCode.ISSUES_FOUND;
         }
         AgentConfText conf =
@@ -101,9 +104,12 @@ final class PrepareAdoption {
     }
 
     private AgentConfText.Deployment place(Survey survey, String cluster) {
-        String bus = arguments.bus() == null ? existingSetting("bus", options.isDryRun() ? "HOST:PORT" : "") : arguments.bus();
+        String bus = arguments.bus() == null
+                ? existingSetting("bus", options.isDryRun() ? "HOST:PORT" : "")
+                : arguments.bus();
         if (bus.isEmpty()) {
-            throw CommandFailed.badConfig("the Kafka bootstrap servers are required: specify --bus HOST:PORT[,HOST:PORT]");
+            throw CommandFailed.badConfig(
+                    "the Kafka bootstrap servers are required: specify --bus HOST:PORT[,HOST:PORT]");
         }
         String listen = Optional.ofNullable(arguments.httpListen())
                 .or(() -> adopted.agent().get("http_listen"))
@@ -112,7 +118,8 @@ final class PrepareAdoption {
                 .map(file -> file.toAbsolutePath().toString())
                 .orElse(existingSetting("include", ""));
         AgentConfText.Kafka kafka = new AgentConfText.Kafka(bus, busConf);
-        AgentSecurity security = AgentSecurity.of(adopted.agent(), arguments.join() != null, arguments.insecure(), secret());
+        AgentSecurity security =
+                AgentSecurity.of(adopted.agent(), arguments.join() != null, arguments.insecure(), secret());
         return new AgentConfText.Deployment(adopted.repmgr().file(), cluster, kafka, listen, security);
     }
 
@@ -122,7 +129,8 @@ final class PrepareAdoption {
         if (security.credentials().isEmpty() && !security.insecure() && !place.isLoopback()) {
             throw CommandFailed.badConfig("other hosts can reach this agent at " + place.httpListen()
                     + ", but it has no credentials: run `pgbaton security join " + place.cluster()
-                    + " " + survey.node() + "` on the CA host and pass the token with --join TOKEN. With --insecure instead, anyone on the"
+                    + " " + survey.node()
+                    + "` on the CA host and pass the token with --join TOKEN. With --insecure instead, anyone on the"
                     + " network can stop, reconfigure and read this server");
         }
     }
@@ -148,12 +156,14 @@ final class PrepareAdoption {
         ConfLines existing = adopted.agent();
         boolean isNew = !content.lines().toList().equals(existing.lines());
         if (isNew && Files.exists(existing.file()) && !arguments.force()) {
-            throw CommandFailed.badConfig(existing.file() + " already exists with different content: use --force to overwrite it,"
-                    + " or --output FILE to write another file");
+            throw CommandFailed.badConfig(
+                    existing.file() + " already exists with different content: use --force to overwrite it,"
+                            + " or --output FILE to write another file");
         }
         join.ifPresent(token -> enrol(
                 token,
-                new EnrolledNode(AgentConf.parse(existing.file(), content.lines().toList()))));
+                new EnrolledNode(
+                        AgentConf.parse(existing.file(), content.lines().toList()))));
         if (isNew) {
             new AgentConfFile(existing.file()).write(content, adopted.dataDirectory(), adopted.program()::check);
         }

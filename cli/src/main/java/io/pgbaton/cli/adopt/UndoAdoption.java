@@ -37,11 +37,13 @@ final class UndoAdoption {
             return ExitCode.SUCCESS;
         }
         if (!agent.isAdopted() && !force) {
-            throw CommandFailed.badConfig(agent.file() + " was not created by adopt: remove it manually, or use --force");
+            throw CommandFailed.badConfig(
+                    agent.file() + " was not created by adopt: remove it manually, or use --force");
         }
         refuseAfterStart(agent);
         Optional<Path> credentials = AgentSecurity.createdDirectory(agent);
-        String paths = agent.file() + credentials.map(folder -> " and " + folder).orElse("");
+        String paths =
+                agent.file() + credentials.map(folder -> " and " + folder).orElse("");
         if (options.isDryRun()) {
             report(paths + " would be removed; dry run: nothing was changed", false);
             return ExitCode.SUCCESS;
@@ -86,7 +88,8 @@ final class UndoAdoption {
                 Files.delete(signal);
             }
         } catch (IOException e) {
-            throw CommandFailed.badConfig("cannot remove " + signal + " (" + e + "): remove it manually, or the primary will start as a standby at its next restart");
+            throw CommandFailed.badConfig("cannot remove " + signal + " (" + e
+                    + "): remove it manually, or the primary will start as a standby at its next restart");
         }
     }
 

@@ -53,7 +53,8 @@ public final class NodeChecks {
             return CheckResult.ok("node is witness");
         }
         if (node.reported().state() != ServerState.RUNNING || reported == null) {
-            return CheckResult.critical("node is registered as " + roleName(node.role()) + " but PostgreSQL is not running");
+            return CheckResult.critical(
+                    "node is registered as " + roleName(node.role()) + " but PostgreSQL is not running");
         }
         return reported == node.role()
                 ? CheckResult.ok("node is " + roleName(reported))
@@ -149,8 +150,7 @@ public final class NodeChecks {
         if (!unused.isEmpty()) {
             return CheckResult.critical("unused replication slots on this standby: "
                     + unused.entrySet().stream()
-                            .map(slot ->
-                                    slot.getKey() + " retains " + Amounts.bytes(slot.getValue()) + " of WAL")
+                            .map(slot -> slot.getKey() + " retains " + Amounts.bytes(slot.getValue()) + " of WAL")
                             .collect(Collectors.joining("; "))
                     + ": SELECT pg_drop_replication_slot('"
                     + unused.keySet().iterator().next() + "')");
@@ -200,7 +200,8 @@ public final class NodeChecks {
     private CheckResult agent() {
         long age = node.reported().ageMillis();
         boolean silent = age < 0 || node.status().contains("unreachable");
-        String details = age < 0 ? "no heartbeat received from the agent" : "last heartbeat " + Amounts.millis(age) + " ago";
+        String details =
+                age < 0 ? "no heartbeat received from the agent" : "last heartbeat " + Amounts.millis(age) + " ago";
         return silent ? CheckResult.critical(details) : CheckResult.ok(details);
     }
 

@@ -15,7 +15,8 @@ public record Thresholds(Limits lag, Limits archive) {
     /// agent rejects them.
     public static Thresholds of(Map<String, String> settings) {
         return new Thresholds(
-                limits(settings, "replication_lag", DEFAULTS.lag()), limits(settings, "archive_ready", DEFAULTS.archive()));
+                limits(settings, "replication_lag", DEFAULTS.lag()),
+                limits(settings, "archive_ready", DEFAULTS.archive()));
     }
 
     private static Limits limits(Map<String, String> settings, String name, Limits fallback) {

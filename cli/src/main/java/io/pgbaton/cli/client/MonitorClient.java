@@ -42,8 +42,8 @@ public final class MonitorClient {
     /// request.
     public String loginLink(Optional<String> webUrl) {
         ServiceResponse response = service.post(LINK, Map.of()).orThrow();
-        String base =
-                webUrl.orElseGet(() -> response.from().substring(0, response.from().length() - LINK.length()));
+        String base = webUrl.orElseGet(
+                () -> response.from().substring(0, response.from().length() - LINK.length()));
         return base.replaceFirst("/$", "") + "/login#code="
                 + response.as(LoginCode.class).code();
     }
@@ -123,7 +123,8 @@ public final class MonitorClient {
         private static final int MAX_SAMPLES = 50_000;
 
         String query() {
-            return "cluster=" + cluster + node.map(id -> "&node=" + id).orElse("") + "&from=" + from + "&limit=" + MAX_SAMPLES;
+            return "cluster=" + cluster + node.map(id -> "&node=" + id).orElse("") + "&from=" + from + "&limit="
+                    + MAX_SAMPLES;
         }
     }
 

@@ -26,7 +26,8 @@ public final class NotifierClient {
 
     /// A row of the delivery log. `turn` is the transition that the event caused in its `incident`. `state` is
     /// pending, delivered, dead or withheld.
-    public record LoggedMessage(String id, EventSummary about, Recipient addressed, DeliveryState state, List<Attempt> attempts) {
+    public record LoggedMessage(
+            String id, EventSummary about, Recipient addressed, DeliveryState state, List<Attempt> attempts) {
 
         public LoggedMessage {
             attempts = attempts == null ? List.of() : List.copyOf(attempts);
@@ -127,7 +128,8 @@ public final class NotifierClient {
             @Nullable List<String> subscriptions,
             @Nullable List<MessagePreview> previews) {
 
-        public record MessagePreview(String target, @Nullable Map<String, String> head, String body) {}
+        public record MessagePreview(
+                String target, @Nullable Map<String, String> head, String body) {}
     }
 
     /// The options of a change. It applies only if the subscriptions are still at this `edition`.

@@ -70,7 +70,8 @@ final class ServiceResponse {
         }
         throw new CommandFailed(
                 ExitCode.CONNECTION,
-                from + " returned " + describeMismatch(read, type) + ": check that the address belongs to a pgbaton service of the same version");
+                from + " returned " + describeMismatch(read, type)
+                        + ": check that the address belongs to a pgbaton service of the same version");
     }
 
     /// Parses a list element by element.

@@ -65,7 +65,10 @@ public final class ClusterAcceptLossCommand implements Verb {
                         toNodeId == null ? null : Session.parseNode("--to-node-id", toNodeId),
                         unreachableStopped ? Boolean.TRUE : null),
                 Duration.ofSeconds(15));
-        return new NodeRequest(request, ExitCode.BAD_CONFIG, "the election in " + clusterId + " continues with the reachable nodes")
+        return new NodeRequest(
+                        request,
+                        ExitCode.BAD_CONFIG,
+                        "the election in " + clusterId + " continues with the reachable nodes")
                 .run(new RequestRunner(session, session.failover(), options));
     }
 }

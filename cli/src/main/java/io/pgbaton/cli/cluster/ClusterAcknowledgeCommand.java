@@ -44,7 +44,8 @@ public final class ClusterAcknowledgeCommand implements Verb {
                 clusterId,
                 new Request.Acknowledge(),
                 Duration.ofSeconds(15));
-        return new NodeRequest(request, ExitCode.BAD_CONFIG, "the next failover of " + clusterId + " will not be delayed")
+        return new NodeRequest(
+                        request, ExitCode.BAD_CONFIG, "the next failover of " + clusterId + " will not be delayed")
                 .run(new RequestRunner(session, session.failover(), options));
     }
 }

@@ -1,11 +1,11 @@
 package io.pgbaton.cli.cluster;
 
 import io.pgbaton.cli.client.MonitorClient;
-import io.pgbaton.cli.session.NumberRange;
 import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.cli.outcome.ExitCode;
 import io.pgbaton.cli.output.JsonText;
 import io.pgbaton.cli.session.ClusterSelector;
+import io.pgbaton.cli.session.NumberRange;
 import io.pgbaton.cli.session.Session;
 import io.pgbaton.cli.session.Verb;
 import io.pgbaton.contracts.fleet.HistoryCleanup;
@@ -80,7 +80,8 @@ public final class ClusterCleanupCommand implements Verb {
             session.progress(samples + " samples deleted");
         }
         throw new CommandFailed(
-                ExitCode.CONNECTION, samples + " samples of " + clusterId + " deleted, but more remain: run the command again");
+                ExitCode.CONNECTION,
+                samples + " samples of " + clusterId + " deleted, but more remain: run the command again");
     }
 
     record Cleaned(long samples, boolean dryRun) {}

@@ -47,6 +47,7 @@ public final class ClusterCrosscheckCommand implements Verb {
     public ExitCode call() {
         ClusterId clusterId = cluster.required(session);
         List<ProbedNode> members = ProbedNode.of(clusterId, session);
-        return new ConnectivityMatrix(members, new ConnectivityQuery(clusterId, members).crosscheck()).show(format, session);
+        return new ConnectivityMatrix(members, new ConnectivityQuery(clusterId, members).crosscheck())
+                .show(format, session);
     }
 }

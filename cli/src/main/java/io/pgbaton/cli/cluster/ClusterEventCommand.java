@@ -2,11 +2,11 @@ package io.pgbaton.cli.cluster;
 
 import io.pgbaton.cli.client.MonitorClient;
 import io.pgbaton.cli.client.PartialList;
-import io.pgbaton.cli.session.NumberRange;
 import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.cli.outcome.ExitCode;
 import io.pgbaton.cli.output.JsonText;
 import io.pgbaton.cli.session.ClusterSelector;
+import io.pgbaton.cli.session.NumberRange;
 import io.pgbaton.cli.session.Session;
 import io.pgbaton.cli.session.Verb;
 import io.pgbaton.contracts.ClusterEvent;
@@ -57,10 +57,16 @@ public final class ClusterEventCommand implements Verb {
     @Option(names = "--node-name", paramLabel = "NAME", description = "Show only events of the node with this name")
     private @Nullable String nodeName;
 
-    @Option(names = "--event", paramLabel = "NAME", description = "Show only events of this type (repmgr's event names are accepted)")
+    @Option(
+            names = "--event",
+            paramLabel = "NAME",
+            description = "Show only events of this type (repmgr's event names are accepted)")
     private @Nullable String kind;
 
-    @Option(names = "--limit", paramLabel = "N", description = "Maximum number of events (default: " + DEFAULT_LIMIT + ")")
+    @Option(
+            names = "--limit",
+            paramLabel = "N",
+            description = "Maximum number of events (default: " + DEFAULT_LIMIT + ")")
     private @Nullable Integer limit;
 
     @Option(names = "--all", description = "Show all events, up to " + MAX_LIMIT)
@@ -94,7 +100,8 @@ public final class ClusterEventCommand implements Verb {
         if (limit != null && all) {
             throw CommandFailed.badConfig("--limit " + limit + " and --all cannot be used together");
         }
-        int effectiveLimit = NumberRange.within("--limit", all ? MAX_LIMIT : Objects.requireNonNullElse(limit, DEFAULT_LIMIT), 1, MAX_LIMIT);
+        int effectiveLimit = NumberRange.within(
+                "--limit", all ? MAX_LIMIT : Objects.requireNonNullElse(limit, DEFAULT_LIMIT), 1, MAX_LIMIT);
         MonitorClient monitor = session.monitor();
         Optional<ClusterId> clusterId = cluster.optional(session);
         // Events carry only node IDs, so node names come from the cluster status.

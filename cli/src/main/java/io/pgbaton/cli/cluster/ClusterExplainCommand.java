@@ -1,12 +1,12 @@
 package io.pgbaton.cli.cluster;
 
-import io.pgbaton.cli.session.NumberRange;
 import io.pgbaton.cli.outcome.ExitCode;
 import io.pgbaton.cli.output.Amounts;
 import io.pgbaton.cli.output.Color;
 import io.pgbaton.cli.output.JsonText;
 import io.pgbaton.cli.output.Table;
 import io.pgbaton.cli.session.ClusterSelector;
+import io.pgbaton.cli.session.NumberRange;
 import io.pgbaton.cli.session.Session;
 import io.pgbaton.cli.session.Verb;
 import io.pgbaton.contracts.decision.Explanation;
@@ -43,7 +43,10 @@ public final class ClusterExplainCommand implements Verb {
     @Mixin
     private ClusterSelector cluster = new ClusterSelector();
 
-    @Option(names = "--limit", paramLabel = "N", description = "Number of decisions to show, newest first (default: ${DEFAULT-VALUE})")
+    @Option(
+            names = "--limit",
+            paramLabel = "N",
+            description = "Number of decisions to show, newest first (default: ${DEFAULT-VALUE})")
     private int limit = 1;
 
     @Option(names = "--json", description = "Print the explanations as JSON")
@@ -65,7 +68,8 @@ public final class ClusterExplainCommand implements Verb {
         if (json) {
             out.println(JsonText.of(found));
         } else if (found.isEmpty()) {
-            out.println("Nothing to explain: " + clusterId + " has had no recent failover, switchover, refusal or halt");
+            out.println(
+                    "Nothing to explain: " + clusterId + " has had no recent failover, switchover, refusal or halt");
         } else {
             found.forEach(one -> print(one, out));
         }
@@ -82,7 +86,9 @@ public final class ClusterExplainCommand implements Verb {
         out.println("  term         " + decided.change().term());
         Long gap = decided.change().gapBytes();
         out.println("  missing      "
-                + (gap == null ? "unknown" : Amounts.bytes(gap) + " of the WAL that the old primary is known to have written"));
+                + (gap == null
+                        ? "unknown"
+                        : Amounts.bytes(gap) + " of the WAL that the old primary is known to have written"));
         if (!explanation.phases().isEmpty()) {
             out.println("  took         " + phases(explanation.phases()));
         } else if (decided.change().chosen() != null) {
@@ -124,8 +130,7 @@ public final class ClusterExplainCommand implements Verb {
                             .thenComparing(Map.Entry.comparingByKey()))
                     .map(step -> step.getKey() + " " + step.getValue())
                     .collect(Collectors.joining(", "));
-            table.row(
-                    Color.NONE, List.of(one.name(), Amounts.millis(one.readMillis()), steps.isEmpty() ? "?" : steps));
+            table.row(Color.NONE, List.of(one.name(), Amounts.millis(one.readMillis()), steps.isEmpty() ? "?" : steps));
         }
         return table;
     }

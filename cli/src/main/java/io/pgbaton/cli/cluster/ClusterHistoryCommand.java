@@ -1,7 +1,6 @@
 package io.pgbaton.cli.cluster;
 
 import io.pgbaton.cli.client.MonitorClient;
-import io.pgbaton.cli.session.TimeSpan;
 import io.pgbaton.cli.outcome.ExitCode;
 import io.pgbaton.cli.output.Amounts;
 import io.pgbaton.cli.output.Color;
@@ -11,6 +10,7 @@ import io.pgbaton.cli.output.Sparkline;
 import io.pgbaton.cli.output.Table;
 import io.pgbaton.cli.session.ClusterSelector;
 import io.pgbaton.cli.session.Session;
+import io.pgbaton.cli.session.TimeSpan;
 import io.pgbaton.cli.session.Verb;
 import io.pgbaton.contracts.fleet.ClusterStatus;
 import io.pgbaton.contracts.fleet.HistorySample;
@@ -57,14 +57,19 @@ public final class ClusterHistoryCommand implements Verb {
     @Option(names = "--node-id", paramLabel = "N", description = "Show only this standby")
     private @Nullable Integer node;
 
-    @Option(names = "--last", paramLabel = "LENGTH", description = "Period to show, such as 90s, 30min, 6h or 2d (default: 15min)")
+    @Option(
+            names = "--last",
+            paramLabel = "LENGTH",
+            description = "Period to show, such as 90s, 30min, 6h or 2d (default: 15min)")
     private String length = "15min";
 
     @ArgGroup
     private Format format = new Format();
 
     static final class Format {
-        @Option(names = "--csv", description = "Print CSV: time, standby, primary, bytes not received, bytes not replayed")
+        @Option(
+                names = "--csv",
+                description = "Print CSV: time, standby, primary, bytes not received, bytes not replayed")
         boolean csv;
 
         @Option(names = "--json", description = "Print the samples as JSON")

@@ -45,7 +45,10 @@ public final class ClusterLabelCommand implements Verb {
             description = "Cluster name (default: from --cluster or -f), followed by the labels to set")
     private List<String> words = List.of();
 
-    @Option(names = "--remove", paramLabel = "NAME", description = "Remove a label that was set with this command (repeatable)")
+    @Option(
+            names = "--remove",
+            paramLabel = "NAME",
+            description = "Remove a label that was set with this command (repeatable)")
     private List<String> removed = List.of();
 
     @Mixin
@@ -61,10 +64,14 @@ public final class ClusterLabelCommand implements Verb {
         ClusterId cluster = named ? session.clusterArgument(words.getFirst()) : session.requiredCluster();
         Map<String, String> labels = labels(named ? words.subList(1, words.size()) : words);
         if (labels.isEmpty() && removed.isEmpty()) {
-            throw CommandFailed.badConfig("no label specified: use NAME=VALUE, such as team=payments, or --remove NAME");
+            throw CommandFailed.badConfig(
+                    "no label specified: use NAME=VALUE, such as team=payments, or --remove NAME");
         }
         OperatorRequest request = new OperatorRequest(
-                "label change for " + cluster, cluster, new Request.LabelCluster(labels, removed), Duration.ofSeconds(15));
+                "label change for " + cluster,
+                cluster,
+                new Request.LabelCluster(labels, removed),
+                Duration.ofSeconds(15));
         return new NodeRequest(request, ExitCode.BAD_CONFIG, "the labels of " + cluster + " were updated")
                 .run(new RequestRunner(session, session.failover(), options));
     }

@@ -47,6 +47,7 @@ public final class ClusterMatrixCommand implements Verb {
     public ExitCode call() {
         ClusterId clusterId = cluster.required(session);
         List<ProbedNode> members = ProbedNode.of(clusterId, session);
-        return new ConnectivityMatrix(members, new ConnectivityQuery(clusterId, members).direct()).show(format, session);
+        return new ConnectivityMatrix(members, new ConnectivityQuery(clusterId, members).direct())
+                .show(format, session);
     }
 }

@@ -55,7 +55,10 @@ public final class ClusterShowCommand implements Verb {
     private Format format = new Format();
 
     static final class Format {
-        @Option(names = "--csv", description = "Print node_id,availability,recovery, prefixed with the cluster name if all clusters are shown")
+        @Option(
+                names = "--csv",
+                description =
+                        "Print node_id,availability,recovery, prefixed with the cluster name if all clusters are shown")
         boolean csv;
 
         @Option(names = "--json", description = "Print the status as JSON")
@@ -112,7 +115,9 @@ public final class ClusterShowCommand implements Verb {
                     status -> ClusterRows.csv(status).forEach(line -> out().println(status.cluster() + "," + line)));
         } else {
             printTable(fleet);
-            printIssues(fleet.stream().flatMap(status -> prefixedIssues(status).stream()).toList());
+            printIssues(fleet.stream()
+                    .flatMap(status -> prefixedIssues(status).stream())
+                    .toList());
         }
         return response.unreadable().isEmpty() ? exitCodeFor(fleet) : ExitCode.ISSUES_FOUND;
     }

@@ -20,12 +20,7 @@ import picocli.CommandLine.Option;
             "Shows the replication topology as a tree, with the primary first and each standby below its upstream node.",
             "Status markers: * running primary, ! role differs from the registered role, ? unreachable or unknown, - failed."
         },
-        footer = {
-            "",
-            "Examples:",
-            "  pgbaton cluster topology orders",
-            "  pgbaton cluster topology orders --json"
-        })
+        footer = {"", "Examples:", "  pgbaton cluster topology orders", "  pgbaton cluster topology orders --json"})
 public final class ClusterTopologyCommand implements Verb {
 
     private final Session session;
@@ -33,7 +28,9 @@ public final class ClusterTopologyCommand implements Verb {
     @Mixin
     private ClusterSelector cluster = new ClusterSelector();
 
-    @Option(names = "--json", description = "Print the tree as JSON: the cluster, then the root nodes with their standbys")
+    @Option(
+            names = "--json",
+            description = "Print the tree as JSON: the cluster, then the root nodes with their standbys")
     private boolean json;
 
     public ClusterTopologyCommand(Session session) {

@@ -54,8 +54,8 @@ public final class ClusterWatchCommand implements Verb {
     private void draw(ClusterId clusterId, PrintWriter out) {
         MonitorClient monitor = session.monitor();
         ClusterStatus status = monitor.cluster(clusterId);
-        List<ClusterEvent> events = monitor.events(
-                        new MonitorClient.EventFilter(Optional.of(clusterId), Optional.empty(), Optional.empty(), EVENTS))
+        List<ClusterEvent> events = monitor.events(new MonitorClient.EventFilter(
+                        Optional.of(clusterId), Optional.empty(), Optional.empty(), EVENTS))
                 .all();
         Terminal terminal = session.screen().terminal();
         new TopologyText(out, terminal).print(status);

@@ -40,8 +40,7 @@ public final class ClusterWhatIfCommand implements Verb {
             arity = "0..2",
             paramLabel = "[CLUSTER] [NODE]",
             description =
-                    "Cluster name (default: from --cluster or -f), and node ID or name (default: the "
-                            + "primary)")
+                    "Cluster name (default: from --cluster or -f), and node ID or name (default: the " + "primary)")
     private List<String> words = List.of();
 
     @Option(names = "--json", description = "Print the result as JSON")
@@ -87,8 +86,7 @@ public final class ClusterWhatIfCommand implements Verb {
         out.println(outcome.summary());
         out.println("  reason     " + outcome.reason() + ": " + outcome.reason().meaning());
         if (outcome.lossBytes() != null) {
-            out.println(
-                    "  loss       " + Amounts.bytes(outcome.lossBytes()) + " of WAL (estimated)");
+            out.println("  loss       " + Amounts.bytes(outcome.lossBytes()) + " of WAL (estimated)");
         }
         if (!prediction.candidates().isEmpty()) {
             out.println();

@@ -28,7 +28,9 @@ final class ConnectivityMatrix {
     }
 
     static final class Format {
-        @Option(names = "--csv", description = "Print from,to,status in repmgr's CSV format: 0 is reachable, -1 unreachable, -2 unknown")
+        @Option(
+                names = "--csv",
+                description = "Print from,to,status in repmgr's CSV format: 0 is reachable, -1 unreachable, -2 unknown")
         boolean csv;
 
         @Option(names = "--json", description = "Print the results and failure reasons as JSON")
@@ -78,13 +80,16 @@ final class ConnectivityMatrix {
 
     /// Returns the issues of one row. A reason that applies to several cells is reported once.
     private Stream<String> issuesOf(ProbedNode from) {
-        Stream<String> unknown = row(from).map(ConnectivityResult::why)
+        Stream<String> unknown = row(from)
+                .map(ConnectivityResult::why)
                 .filter(Objects::nonNull)
                 .distinct()
                 .map(why -> "no connectivity results from " + from.name() + ": " + why);
-        Stream<String> failed = row(from).flatMap(
-                        cell -> Stream.of(describeFailure(cell, "server", cell.server()), describeFailure(cell, "agent", cell.agent()))
-                                .filter(Predicate.not(String::isEmpty)));
+        Stream<String> failed = row(from)
+                .flatMap(cell -> Stream.of(
+                                describeFailure(cell, "server", cell.server()),
+                                describeFailure(cell, "agent", cell.agent()))
+                        .filter(Predicate.not(String::isEmpty)));
         return Stream.concat(unknown, failed);
     }
 

@@ -66,7 +66,9 @@ final class ConnectivityQuery {
 
     private Result relayed(ProbedNode member, ProbedNode via) {
         return checked(
-                member, () -> via.agent().reach(member.node()), "the agent of " + member.name() + " (via " + via.name() + ")");
+                member,
+                () -> via.agent().reach(member.node()),
+                "the agent of " + member.name() + " (via " + via.name() + ")");
     }
 
     /// Runs the query and verifies who responded, because a misconfigured URL can lead to another node's agent.

@@ -57,7 +57,8 @@ record ConnectivityResult(
                 .orElseGet(() -> unknown(
                         reach.from(),
                         to,
-                        "the agent of node " + reach.from() + " does not know node " + to + " because its view is out of date"));
+                        "the agent of node " + reach.from() + " does not know node " + to
+                                + " because its view is out of date"));
     }
 
     ConnectivityResult better(ConnectivityResult other) {

@@ -43,7 +43,8 @@ final class EventRows {
 
     /// Returns a line in repmgr's CSV format, which has no details column.
     String csv(ClusterEvent event) {
-        return Csv.line(nodeOf(event), nameOf(event), event.subject().kind(), ok(event), times.withoutOffset(event.at()));
+        return Csv.line(
+                nodeOf(event), nameOf(event), event.subject().kind(), ok(event), times.withoutOffset(event.at()));
     }
 
     private static String nodeOf(ClusterEvent event) {

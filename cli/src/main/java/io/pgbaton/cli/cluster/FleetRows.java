@@ -44,7 +44,8 @@ final class FleetRows {
     static Table table(PartialList<ClusterStatus> clusters) {
         Table table = new Table("Cluster", "Health", "Primary", "Standbys", "Term", "Max lag", "Issue");
         clusters.unreadable()
-                .forEach(unreadable -> table.row(Color.BAD, List.of(unreadable.cluster(), "?", "?", "?", "?", "?", unreadable.reason())));
+                .forEach(unreadable -> table.row(
+                        Color.BAD, List.of(unreadable.cluster(), "?", "?", "?", "?", "?", unreadable.reason())));
         clusters.all().forEach(cluster -> table.row(color(cluster.health()), cells(cluster)));
         return table;
     }

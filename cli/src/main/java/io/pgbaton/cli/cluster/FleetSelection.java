@@ -16,7 +16,10 @@ final class FleetSelection {
     @Option(names = "--sick", description = "Show only unhealthy clusters")
     private boolean sick;
 
-    @Option(names = "--name", paramLabel = "PATTERN", description = "Show only clusters whose name matches this pattern; * matches any text")
+    @Option(
+            names = "--name",
+            paramLabel = "PATTERN",
+            description = "Show only clusters whose name matches this pattern; * matches any text")
     private @Nullable String name;
 
     @Option(
@@ -33,15 +36,21 @@ final class FleetSelection {
                 fleet.all().stream()
                         .filter(cluster -> matchesName(cluster.cluster().name()) && !(sick && isOk(cluster)))
                         .toList(),
-                fleet.unreadable().stream().filter(unreadable -> matchesName(unreadable.cluster())).toList());
+                fleet.unreadable().stream()
+                        .filter(unreadable -> matchesName(unreadable.cluster()))
+                        .toList());
     }
 
     /// Sorts and limits the clusters. Unreadable clusters come first, because their health is unknown.
     PartialList<ClusterStatus> sortAndLimit(PartialList<ClusterStatus> filter) {
         int maxRows = limit == null ? Integer.MAX_VALUE : NumberRange.within("--limit", limit, 1, Integer.MAX_VALUE);
-        List<PartialList.Unreadable> unreadable = filter.unreadable().stream().limit(maxRows).toList();
+        List<PartialList.Unreadable> unreadable =
+                filter.unreadable().stream().limit(maxRows).toList();
         return new PartialList<>(
-                order.sorted(filter.all()).stream().limit(maxRows - unreadable.size()).toList(), unreadable);
+                order.sorted(filter.all()).stream()
+                        .limit(maxRows - unreadable.size())
+                        .toList(),
+                unreadable);
     }
 
     private boolean matchesName(String cluster) {

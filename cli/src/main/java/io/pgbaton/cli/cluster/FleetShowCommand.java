@@ -39,7 +39,9 @@ public final class FleetShowCommand implements Verb {
     private Format format = new Format();
 
     static final class Format {
-        @Option(names = "--csv", description = "Print CSV: cluster,health,primary,running standbys,standbys,term,max lag")
+        @Option(
+                names = "--csv",
+                description = "Print CSV: cluster,health,primary,running standbys,standbys,term,max lag")
         boolean csv;
 
         @Option(names = "--json", description = "Print the full status of each cluster as JSON")

@@ -46,6 +46,7 @@ public final class FleetWatchCommand implements Verb {
         PartialList<ClusterStatus> selected = selection.filter(session.monitor().fleet());
         out.println(FleetSelection.summary(selected));
         out.println();
-        FleetRows.table(selection.sortAndLimit(selected)).print(out, session.screen().terminal());
+        FleetRows.table(selection.sortAndLimit(selected))
+                .print(out, session.screen().terminal());
     }
 }

@@ -1,6 +1,5 @@
 package io.pgbaton.cli.cluster;
 
-import io.pgbaton.cli.session.TimeSpan;
 import io.pgbaton.cli.outcome.ExitCode;
 import io.pgbaton.cli.request.NodeRequest;
 import io.pgbaton.cli.request.OperatorRequest;
@@ -8,6 +7,7 @@ import io.pgbaton.cli.request.RequestOptions;
 import io.pgbaton.cli.request.RequestRunner;
 import io.pgbaton.cli.session.ClusterSelector;
 import io.pgbaton.cli.session.Session;
+import io.pgbaton.cli.session.TimeSpan;
 import io.pgbaton.cli.session.Verb;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.request.Request;

@@ -45,7 +45,9 @@ final class ServiceRows {
                 "Reason", pause.map(ClusterPolicy.Pause::reason).orElse(""),
                 "Last failover", lastFailover(policy, times),
                 "Commits wait for",
-                        policy.commitsWaitFor().map(set -> synchronousStandbys(set, view)).orElse("no standby"),
+                        policy.commitsWaitFor()
+                                .map(set -> synchronousStandbys(set, view))
+                                .orElse("no standby"),
                 "Switchover",
                         policy.standingOrders()
                                 .plannedSwitchover()

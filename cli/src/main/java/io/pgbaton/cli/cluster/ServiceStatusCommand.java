@@ -45,14 +45,20 @@ public final class ServiceStatusCommand implements Verb {
     @Option(names = "--compact", description = "Omit the reason, the last failover and the synchronous standbys")
     private boolean compact;
 
-    @Option(names = "--detail", hidden = true, description = "Accepted for repmgr compatibility; cluster show lists location and priority")
+    @Option(
+            names = "--detail",
+            hidden = true,
+            description = "Accepted for repmgr compatibility; cluster show lists location and priority")
     private boolean detail;
 
     @ArgGroup
     private Format format = new Format();
 
     static final class Format {
-        @Option(names = "--csv", description = "Print one line per node in repmgr's CSV format, prefixed with the cluster name if all clusters are shown")
+        @Option(
+                names = "--csv",
+                description =
+                        "Print one line per node in repmgr's CSV format, prefixed with the cluster name if all clusters are shown")
         boolean csv;
 
         @Option(names = "--json", description = "Print the current cluster views as JSON")
@@ -74,7 +80,9 @@ public final class ServiceStatusCommand implements Verb {
         FailoverClient failover = session.failover();
         FailoverClient.KafkaReport bus = failover.kafkaReport();
         try {
-            return printViews(failover, clusterId) && bus.problems().isEmpty() ? ExitCode.SUCCESS : ExitCode.ISSUES_FOUND;
+            return printViews(failover, clusterId) && bus.problems().isEmpty()
+                    ? ExitCode.SUCCESS
+                    : ExitCode.ISSUES_FOUND;
         } finally {
             // Print these after a failure too: data loss in Kafka explains why a cluster is unknown.
             bus.problems().forEach(session::progress);
@@ -84,7 +92,8 @@ public final class ServiceStatusCommand implements Verb {
 
     /// Returns whether every requested view was printed.
     private boolean printViews(FailoverClient failover, Optional<ClusterId> clusterId) {
-        PartialList<ClusterView> response = clusterId.map(one -> new PartialList<>(List.of(failover.view(one)), List.of()))
+        PartialList<ClusterView> response = clusterId
+                .map(one -> new PartialList<>(List.of(failover.view(one)), List.of()))
                 .orElseGet(() -> failover.views(session.monitor().names()));
         List<ClusterView> views = response.all();
         response.unreadable().forEach(unreadable -> session.progress(unreadable.line()));

@@ -39,8 +39,8 @@ public final class ServiceUnpauseCommand implements Verb {
     @Override
     public ExitCode call() {
         ClusterId clusterId = cluster.required(session);
-        OperatorRequest request = new OperatorRequest(
-                "unpause of " + clusterId, clusterId, new Request.Resume(), Duration.ofSeconds(15));
+        OperatorRequest request =
+                new OperatorRequest("unpause of " + clusterId, clusterId, new Request.Resume(), Duration.ofSeconds(15));
         return new NodeRequest(request, ExitCode.BAD_CONFIG, "automatic failover of " + clusterId + " is on again")
                 .run(new RequestRunner(session, session.failover(), options));
     }

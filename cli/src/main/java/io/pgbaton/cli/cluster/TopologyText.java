@@ -22,7 +22,10 @@ record TopologyText(PrintWriter out, Terminal terminal) {
         out.println(terminal.line(ClusterRows.color(node), prefix + describe(node)));
         for (int each = 0; each < branch.standbys().size(); each++) {
             boolean last = each == branch.standbys().size() - 1;
-            print(branch.standbys().get(each), childPrefix + (last ? "└── " : "├── "), childPrefix + (last ? "    " : "│   "));
+            print(
+                    branch.standbys().get(each),
+                    childPrefix + (last ? "└── " : "├── "),
+                    childPrefix + (last ? "    " : "│   "));
         }
     }
 

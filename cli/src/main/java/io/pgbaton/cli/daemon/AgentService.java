@@ -16,7 +16,8 @@ record AgentService(String name, String startCommand, String stopCommand, String
         String listen = conf.setting("http_listen").orElse("127.0.0.1:8008");
         int colon = listen.lastIndexOf(':');
         if (colon < 1) {
-            throw CommandFailed.badConfig(conf.file() + ": http_listen \"" + listen + "\" is invalid: expected address:port");
+            throw CommandFailed.badConfig(
+                    conf.file() + ": http_listen \"" + listen + "\" is invalid: expected address:port");
         }
         return new AgentService(
                 "the agent" + conf.node().map(AgentService::named).orElse("") + " on this host",

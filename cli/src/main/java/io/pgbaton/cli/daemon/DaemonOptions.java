@@ -1,11 +1,11 @@
 package io.pgbaton.cli.daemon;
 
-import io.pgbaton.cli.session.NumberRange;
-import io.pgbaton.cli.session.WaitSeconds;
 import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.cli.output.Amounts;
 import io.pgbaton.cli.output.JsonText;
+import io.pgbaton.cli.session.NumberRange;
 import io.pgbaton.cli.session.Session;
+import io.pgbaton.cli.session.WaitSeconds;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;

@@ -59,7 +59,8 @@ public final class DaemonStartCommand implements Verb {
                     + timeout.toSeconds() + " s: check the agent's log (journalctl -u pgbaton-agent, or log_file)");
         }
         Duration took = Duration.ofNanos(System.nanoTime() - begin);
-        options.printResult(session, options.shouldWait() ? "running" : "starting", service, service.startCommand(), took);
+        options.printResult(
+                session, options.shouldWait() ? "running" : "starting", service, service.startCommand(), took);
         return ExitCode.SUCCESS;
     }
 }

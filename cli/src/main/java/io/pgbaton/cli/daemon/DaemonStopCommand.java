@@ -65,7 +65,8 @@ public final class DaemonStopCommand implements Verb {
                     + timeout.toSeconds() + " s: check the agent's log for the reason");
         }
         Duration took = Duration.ofNanos(System.nanoTime() - start);
-        options.printResult(session, options.shouldWait() ? "stopped" : "stopping", service, service.stopCommand(), took);
+        options.printResult(
+                session, options.shouldWait() ? "stopped" : "stopping", service, service.stopCommand(), took);
         return ExitCode.SUCCESS;
     }
 }

@@ -155,7 +155,9 @@ public final class ManPage {
 
     private void environmentAndFiles() {
         roff.section("ENVIRONMENT")
-                .item("PGBATON_MONITOR_URL, PGBATON_FAILOVER_URL", "Service URLs, used if the corresponding option is not specified")
+                .item(
+                        "PGBATON_MONITOR_URL, PGBATON_FAILOVER_URL",
+                        "Service URLs, used if the corresponding option is not specified")
                 .item("NO_COLOR", "Disables colored output if set")
                 .section("FILES")
                 .item("/etc/pgbaton/agent.conf", "The configuration of the local node; see --config-file");
@@ -170,6 +172,8 @@ public final class ManPage {
                 .filter(one -> one != command)
                 .map(one -> one.qualifiedName("-"));
         roff.section("SEE ALSO")
-                .text(Stream.concat(parentPage, related).map(name -> name + "(1)").collect(Collectors.joining(", ")));
+                .text(Stream.concat(parentPage, related)
+                        .map(name -> name + "(1)")
+                        .collect(Collectors.joining(", ")));
     }
 }

@@ -11,8 +11,8 @@ record AgentRoles(String login, String replication, String database, String port
 
     static AgentRoles of(AgentConf conf) {
         String conninfo = conf.setting("conninfo")
-                .orElseThrow(
-                        () -> CommandFailed.badConfig(conf.file() + " has no conninfo, which specifies the role to create"));
+                .orElseThrow(() ->
+                        CommandFailed.badConfig(conf.file() + " has no conninfo, which specifies the role to create"));
         Map<String, String> parameters = ConninfoParser.of(conf, conninfo);
         String login = Optional.ofNullable(parameters.get("user"))
                 .orElseThrow(() -> CommandFailed.badConfig(

@@ -53,11 +53,13 @@ public final class ConninfoParser {
         try {
             URI uri = URI.create(conninfo);
             Map<String, String> parameters = new HashMap<>();
-            Optional.ofNullable(uri.getUserInfo()).ifPresent(user -> parameters.put("user", user.replaceFirst(":.*", "")));
+            Optional.ofNullable(uri.getUserInfo())
+                    .ifPresent(user -> parameters.put("user", user.replaceFirst(":.*", "")));
             Optional.ofNullable(uri.getPath())
                     .filter(path -> path.length() > 1)
                     .ifPresent(path -> parameters.put("dbname", path.substring(1)));
-            Optional.ofNullable(uri.getHost()).ifPresent(host -> parameters.put("host", host.replaceAll("[\\[\\]]", "")));
+            Optional.ofNullable(uri.getHost())
+                    .ifPresent(host -> parameters.put("host", host.replaceAll("[\\[\\]]", "")));
             if (uri.getPort() > 0) {
                 parameters.put("port", Integer.toString(uri.getPort()));
             }

@@ -2,8 +2,8 @@ package io.pgbaton.cli.member;
 
 import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.cli.outcome.ExitCode;
-import io.pgbaton.cli.request.NodeSelector;
 import io.pgbaton.cli.request.NodeRequest;
+import io.pgbaton.cli.request.NodeSelector;
 import io.pgbaton.cli.request.OperatorRequest;
 import io.pgbaton.cli.request.RequestOptions;
 import io.pgbaton.cli.request.RequestRunner;
@@ -47,8 +47,7 @@ final class NodeRemoval {
                 cluster,
                 new Request.UnregisterNode(nodeId, force),
                 Duration.ofSeconds(60));
-        return new NodeRequest(
-                        request, ExitCode.BAD_CONFIG, "node " + nodeId + " was removed from " + cluster)
+        return new NodeRequest(request, ExitCode.BAD_CONFIG, "node " + nodeId + " was removed from " + cluster)
                 .run(new RequestRunner(session, session.failover(), options));
     }
 

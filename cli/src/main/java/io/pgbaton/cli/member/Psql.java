@@ -28,7 +28,8 @@ record Psql(String program, String conninfo) {
                 Files.deleteIfExists(output);
             }
         } catch (IOException e) {
-            throw CommandFailed.badConfig("cannot run " + program + ": set pg_bindir in agent.conf, or add psql to PATH");
+            throw CommandFailed.badConfig(
+                    "cannot run " + program + ": set pg_bindir in agent.conf, or add psql to PATH");
         }
     }
 

@@ -17,7 +17,10 @@ public final class RepmgrRegisterOptions {
             description = "Accepted for repmgr compatibility; ignored")
     private boolean force;
 
-    @Option(names = "--replication-user", hidden = true, description = "Accepted for repmgr compatibility; set replication_user in agent.conf")
+    @Option(
+            names = "--replication-user",
+            hidden = true,
+            description = "Accepted for repmgr compatibility; set replication_user in agent.conf")
     private @Nullable String replicationUser;
 
     @Option(
@@ -32,8 +35,9 @@ public final class RepmgrRegisterOptions {
 
     public void warnIfIgnored(Session session) {
         if (upstream != null) {
-            throw CommandFailed.badConfig("--upstream-node-id " + upstream + " is not supported here: set upstream_node_id in agent.conf, or"
-                    + " register the node and then run pgbaton standby follow --upstream-node-id " + upstream);
+            throw CommandFailed.badConfig(
+                    "--upstream-node-id " + upstream + " is not supported here: set upstream_node_id in agent.conf, or"
+                            + " register the node and then run pgbaton standby follow --upstream-node-id " + upstream);
         }
         if (force || replicationUser != null || !waiting.isEmpty()) {
             session.progress(

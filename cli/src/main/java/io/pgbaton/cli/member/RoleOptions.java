@@ -16,7 +16,8 @@ public final class RoleOptions {
 
     @Option(
             names = "--create-roles",
-            description = "Create the roles named in this host's agent.conf, with only the privileges that the agent needs, and exit. Run this before starting the agents. With --dry-run, print the SQL")
+            description =
+                    "Create the roles named in this host's agent.conf, with only the privileges that the agent needs, and exit. Run this before starting the agents. With --dry-run, print the SQL")
     private boolean createRoles;
 
     @Option(
@@ -28,12 +29,14 @@ public final class RoleOptions {
     @Option(
             names = "--superuser-conninfo",
             paramLabel = "CONNINFO",
-            description = "Connection string for creating the roles. Omit the password; psql reads it from the password file")
+            description =
+                    "Connection string for creating the roles. Omit the password; psql reads it from the password file")
     private @Nullable String conninfo;
 
     public boolean isRequested() {
         if (!createRoles && (superuser != null || conninfo != null)) {
-            throw CommandFailed.badConfig("--superuser and --superuser-conninfo require --create-roles: no other operation connects to PostgreSQL");
+            throw CommandFailed.badConfig(
+                    "--superuser and --superuser-conninfo require --create-roles: no other operation connects to PostgreSQL");
         }
         return createRoles;
     }
@@ -62,8 +65,10 @@ public final class RoleOptions {
         String replicationRole = roles.login().equals(roles.replication()) ? "" : " and " + roles.replication();
         session.screen()
                 .out()
-                .println("done: created " + roles.login() + replicationRole + " with the privileges that the agent needs in " + roles.database()
-                        + ". Set a password (\\password in psql), add it to the password file on every node, then start the agent");
+                .println(
+                        "done: created " + roles.login() + replicationRole
+                                + " with the privileges that the agent needs in " + roles.database()
+                                + ". Set a password (\\password in psql), add it to the password file on every node, then start the agent");
         return ExitCode.SUCCESS;
     }
 }

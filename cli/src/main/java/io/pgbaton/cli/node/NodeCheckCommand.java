@@ -72,7 +72,9 @@ public final class NodeCheckCommand implements Verb {
         @Option(names = "--missing-slots", description = "Check that each downstream node has a replication slot")
         boolean missingSlots;
 
-        @Option(names = "--lease", description = "Check that the node holds a lease if it is the primary, and none otherwise")
+        @Option(
+                names = "--lease",
+                description = "Check that the node holds a lease if it is the primary, and none otherwise")
         boolean lease;
 
         @Option(
@@ -102,7 +104,9 @@ public final class NodeCheckCommand implements Verb {
         @Option(names = "--csv", description = "Print \"item\",\"STATUS\",\"details\" lines in repmgr's CSV format")
         boolean csv;
 
-        @Option(names = "--nagios", description = "Print one line in Nagios format, with performance data; requires a single check")
+        @Option(
+                names = "--nagios",
+                description = "Print one line in Nagios format, with performance data; requires a single check")
         boolean nagios;
 
         @Option(names = "--json", description = "Print the results as JSON")

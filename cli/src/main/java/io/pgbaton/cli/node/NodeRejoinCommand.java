@@ -1,8 +1,8 @@
 package io.pgbaton.cli.node;
 
 import io.pgbaton.cli.outcome.ExitCode;
-import io.pgbaton.cli.request.NodeSelector;
 import io.pgbaton.cli.request.NodeRequest;
+import io.pgbaton.cli.request.NodeSelector;
 import io.pgbaton.cli.request.OperatorRequest;
 import io.pgbaton.cli.request.RequestOptions;
 import io.pgbaton.cli.request.RequestRunner;
@@ -42,7 +42,8 @@ public final class NodeRejoinCommand implements Verb {
             names = {"--force-rewind", "--config-files", "--config-archive-dir"},
             arity = "0..1",
             hidden = true,
-            description = "Accepted for repmgr compatibility; the node is rewound if necessary and keeps its configuration files")
+            description =
+                    "Accepted for repmgr compatibility; the node is rewound if necessary and keeps its configuration files")
     private List<String> rewinding = new ArrayList<>();
 
     @Option(
@@ -66,7 +67,8 @@ public final class NodeRejoinCommand implements Verb {
     @Override
     public ExitCode call() {
         if (!rewinding.isEmpty() || noWait) {
-            session.progress("repmgr's rewind and wait options are ignored: the node is rewound if necessary, its configuration files and a copy of the discarded data are kept, and the command always waits");
+            session.progress(
+                    "repmgr's rewind and wait options are ignored: the node is rewound if necessary, its configuration files and a copy of the discarded data are kept, and the command always waits");
         }
         ClusterId cluster = session.requiredCluster();
         NodeId node = choice.resolve(session);

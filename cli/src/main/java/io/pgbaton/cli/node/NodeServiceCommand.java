@@ -2,8 +2,8 @@ package io.pgbaton.cli.node;
 
 import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.cli.outcome.ExitCode;
-import io.pgbaton.cli.request.NodeSelector;
 import io.pgbaton.cli.request.NodeRequest;
+import io.pgbaton.cli.request.NodeSelector;
 import io.pgbaton.cli.request.OperatorRequest;
 import io.pgbaton.cli.request.RequestOptions;
 import io.pgbaton.cli.request.RequestRunner;
@@ -44,7 +44,10 @@ public final class NodeServiceCommand implements Verb {
     @Mixin
     private NodeSelector node = new NodeSelector();
 
-    @Option(names = "--action", paramLabel = "ACTION", description = "Action to perform: start, stop, restart, reload or checkpoint")
+    @Option(
+            names = "--action",
+            paramLabel = "ACTION",
+            description = "Action to perform: start, stop, restart, reload or checkpoint")
     private @Nullable String action;
 
     @Option(names = "--checkpoint", description = "Run a checkpoint first, to shorten a stop or restart")
@@ -74,8 +77,7 @@ public final class NodeServiceCommand implements Verb {
         }
         ServiceAction requested = action();
         if (checkpoint && (requested == ServiceAction.STOP || requested == ServiceAction.RESTART)) {
-            ExitCode first =
-                    run(ServiceAction.CHECKPOINT, RequestRunner.nested(session, session.failover(), options));
+            ExitCode first = run(ServiceAction.CHECKPOINT, RequestRunner.nested(session, session.failover(), options));
             if (first != ExitCode.SUCCESS) {
                 return first;
             }

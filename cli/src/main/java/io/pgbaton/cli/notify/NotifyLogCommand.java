@@ -3,11 +3,11 @@ package io.pgbaton.cli.notify;
 import io.pgbaton.cli.client.NotifierClient.LogFilter;
 import io.pgbaton.cli.client.NotifierClient.LoggedMessage;
 import io.pgbaton.cli.client.PartialList;
-import io.pgbaton.cli.session.NumberRange;
 import io.pgbaton.cli.outcome.ExitCode;
 import io.pgbaton.cli.output.Color;
 import io.pgbaton.cli.output.JsonText;
 import io.pgbaton.cli.output.Table;
+import io.pgbaton.cli.session.NumberRange;
 import io.pgbaton.cli.session.Session;
 import io.pgbaton.cli.session.Verb;
 import java.util.List;
@@ -20,7 +20,8 @@ import picocli.CommandLine.Option;
 /// `pgbaton notify log`: shows the delivery log.
 @Command(
         name = "log",
-        description = "Shows the delivery log, newest first: each message, its receiver, the number of attempts and the last response.",
+        description =
+                "Shows the delivery log, newest first: each message, its receiver, the number of attempts and the last response.",
         footer = {
             "",
             "Examples:",
@@ -51,7 +52,8 @@ public final class NotifyLogCommand implements Verb {
     @Option(
             names = "--since",
             paramLabel = "TIME",
-            description = "Show messages since this time: a duration such as 2h, or a timestamp such as 2026-11-27T03:00")
+            description =
+                    "Show messages since this time: a duration such as 2h, or a timestamp such as 2026-11-27T03:00")
     private @Nullable String since;
 
     @Option(names = "--limit", paramLabel = "N", description = "Maximum number of messages (default: 20)")
@@ -72,7 +74,8 @@ public final class NotifyLogCommand implements Verb {
                 state,
                 target,
                 Optional.ofNullable(since).map(NotifyReplayCommand::parseSince));
-        PartialList<LoggedMessage> log = session.notifier().log(NumberRange.within("--limit", limit, 1, MAX_LIMIT), filter);
+        PartialList<LoggedMessage> log =
+                session.notifier().log(NumberRange.within("--limit", limit, 1, MAX_LIMIT), filter);
         log.unreadable().forEach(unreadable -> session.progress("skipped a message of " + unreadable.line()));
         if (json) {
             session.screen().out().println(JsonText.of(log.all()));

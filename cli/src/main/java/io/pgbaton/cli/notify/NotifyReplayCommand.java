@@ -1,11 +1,11 @@
 package io.pgbaton.cli.notify;
 
 import io.pgbaton.cli.client.NotifierClient;
-import io.pgbaton.cli.session.PointInTime;
-import io.pgbaton.cli.session.TimeSpan;
 import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.cli.outcome.ExitCode;
+import io.pgbaton.cli.session.PointInTime;
 import io.pgbaton.cli.session.Session;
+import io.pgbaton.cli.session.TimeSpan;
 import io.pgbaton.cli.session.Verb;
 import io.pgbaton.contracts.id.ClusterId;
 import java.time.Instant;
@@ -41,7 +41,8 @@ public final class NotifyReplayCommand implements Verb {
     @Option(
             names = "--since",
             paramLabel = "TIME",
-            description = "Resend messages since this time: a duration such as 2h, or a timestamp such as 2026-11-27T03:00")
+            description =
+                    "Resend messages since this time: a duration such as 2h, or a timestamp such as 2026-11-27T03:00")
     private @Nullable String since;
 
     @Option(names = "--delivered", description = "Also resend messages that were delivered successfully")
@@ -58,7 +59,8 @@ public final class NotifyReplayCommand implements Verb {
             throw CommandFailed.badConfig("no messages selected: specify an ID, --target, --cluster or --since");
         }
         int replayed = session.notifier()
-                .replay(new NotifierClient.Replay(id, target, cluster, since == null ? null : parseSince(since), delivered));
+                .replay(new NotifierClient.Replay(
+                        id, target, cluster, since == null ? null : parseSince(since), delivered));
         session.result(replayed + (replayed == 1 ? " message" : " messages") + " queued for redelivery");
         return ExitCode.SUCCESS;
     }

@@ -1,13 +1,13 @@
 package io.pgbaton.cli.notify;
 
 import io.pgbaton.cli.client.NotifierClient.Silence;
-import io.pgbaton.cli.session.PointInTime;
-import io.pgbaton.cli.session.TimeSpan;
 import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.cli.outcome.ExitCode;
 import io.pgbaton.cli.output.Color;
 import io.pgbaton.cli.output.Table;
+import io.pgbaton.cli.session.PointInTime;
 import io.pgbaton.cli.session.Session;
+import io.pgbaton.cli.session.TimeSpan;
 import io.pgbaton.cli.session.Verb;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -40,7 +40,10 @@ public final class NotifySilenceCommand implements Verb {
     @Parameters(arity = "0..1", paramLabel = "CLUSTERS", description = "Cluster name, or a pattern with * and ?")
     private @Nullable String clusters;
 
-    @Option(names = "--for", paramLabel = "LENGTH", description = "Duration, such as 90s, 30min, 2h or 1d (default: 1h)")
+    @Option(
+            names = "--for",
+            paramLabel = "LENGTH",
+            description = "Duration, such as 90s, 30min, 2h or 1d (default: 1h)")
     private @Nullable String duration;
 
     @Option(names = "--from", paramLabel = "TIME", description = "Start time, such as 22:00 (default: now)")
@@ -49,7 +52,10 @@ public final class NotifySilenceCommand implements Verb {
     @Option(names = "--reason", paramLabel = "TEXT", description = "Reason for the silence, shown to other operators")
     private @Nullable String reason;
 
-    @Option(names = "--what", paramLabel = "NAME", description = "Silence only incident or event types that match this pattern, with * and ?")
+    @Option(
+            names = "--what",
+            paramLabel = "NAME",
+            description = "Silence only incident or event types that match this pattern, with * and ?")
     private @Nullable String what;
 
     @Option(names = "--end", paramLabel = "ID", description = "End this silence immediately")
@@ -91,7 +97,8 @@ public final class NotifySilenceCommand implements Verb {
                             null));
             session.result("silenced " + clusters
                     + (start == null ? "" : " from " + session.screen().times().second(start)) + " until "
-                    + session.screen().times().second(until) + "; to end it early, run pgbaton notify silence --end " + created.id());
+                    + session.screen().times().second(until) + "; to end it early, run pgbaton notify silence --end "
+                    + created.id());
         } else {
             list();
         }

@@ -43,7 +43,9 @@ public final class NotifySubscribeCommand implements Verb {
     @Option(names = "--all", description = "Replace all shared subscriptions with the list in FILE")
     private boolean all;
 
-    @Option(names = "--dry-run", description = "Preview the messages that receivers would get, without changing anything")
+    @Option(
+            names = "--dry-run",
+            description = "Preview the messages that receivers would get, without changing anything")
     private boolean dryRun;
 
     public NotifySubscribeCommand(Session session) {
@@ -53,7 +55,8 @@ public final class NotifySubscribeCommand implements Verb {
     @Override
     public ExitCode call() {
         if (all == (name != null)) {
-            throw CommandFailed.badConfig("specify either --as NAME for one subscription, or --all to replace all of them");
+            throw CommandFailed.badConfig(
+                    "specify either --as NAME for one subscription, or --all to replace all of them");
         }
         String text = text();
         long edition = session.notifier().listSubscriptions().edition();
@@ -66,7 +69,10 @@ public final class NotifySubscribeCommand implements Verb {
             Objects.requireNonNullElse(change.previews(), List.<NotifierClient.SubscriptionChange.MessagePreview>of())
                     .forEach(this::show);
             String names = String.join(", ", Objects.requireNonNullElse(change.subscriptions(), List.of("none")));
-            session.result(dryRun ? "would subscribe: " + names : "subscribed: " + names + " (edition " + change.edition() + ")");
+            session.result(
+                    dryRun
+                            ? "would subscribe: " + names
+                            : "subscribed: " + names + " (edition " + change.edition() + ")");
             return ExitCode.SUCCESS;
         } catch (CommandFailed e) {
             throw e.exitCode() == ExitCode.BAD_CONFIG ? CommandFailed.badConfig(file + ": " + e.line()) : e;

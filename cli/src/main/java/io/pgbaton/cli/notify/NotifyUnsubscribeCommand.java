@@ -31,8 +31,8 @@ public final class NotifyUnsubscribeCommand implements Verb {
     @Override
     public ExitCode call() {
         long edition = session.notifier().listSubscriptions().edition();
-        NotifierClient.SubscriptionChange change =
-                session.notifier().unsubscribe(name, new NotifierClient.ChangeOptions(edition, session.operator(), dryRun));
+        NotifierClient.SubscriptionChange change = session.notifier()
+                .unsubscribe(name, new NotifierClient.ChangeOptions(edition, session.operator(), dryRun));
         session.result(name + (dryRun ? " would be removed" : " was removed (edition " + change.edition() + ")"));
         return ExitCode.SUCCESS;
     }

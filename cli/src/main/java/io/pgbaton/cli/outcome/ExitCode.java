@@ -14,7 +14,8 @@ public enum ExitCode {
     BAD_BASEBACKUP(14, "Clone failed"),
     INTERNAL(15, "Internal error"),
     SWITCHOVER_FAIL(18, "Switchover refused or failed; the primary is unchanged"),
-    SWITCHOVER_INCOMPLETE(22, "Switchover incomplete: the standby was promoted, but a later step failed or is still running"),
+    SWITCHOVER_INCOMPLETE(
+            22, "Switchover incomplete: the standby was promoted, but a later step failed or is still running"),
     FOLLOW_FAIL(23, "The standby is not streaming from the requested upstream node"),
     REJOIN_FAIL(24, "Rejoin failed"),
     ISSUES_FOUND(

@@ -35,8 +35,8 @@ public final class NodeSelector {
                         || member.node().toString().equals(nameOrId))
                 .map(ClusterView.Member::node)
                 .findFirst()
-                .orElseThrow(() -> CommandFailed.badConfig(
-                        "cluster " + view.cluster() + " has no node \"" + nameOrId + "\"; known nodes: " + namesOf(view)));
+                .orElseThrow(() -> CommandFailed.badConfig("cluster " + view.cluster() + " has no node \"" + nameOrId
+                        + "\"; known nodes: " + namesOf(view)));
     }
 
     private static String namesOf(ClusterView view) {

@@ -8,7 +8,9 @@ import picocli.CommandLine.Option;
 /// The options shared by all commands that submit a request to the failover service.
 public final class RequestOptions {
 
-    @Option(names = "--dry-run", description = "Check the preconditions and show what would happen, without changing anything")
+    @Option(
+            names = "--dry-run",
+            description = "Check the preconditions and show what would happen, without changing anything")
     private boolean dryRun;
 
     @Option(

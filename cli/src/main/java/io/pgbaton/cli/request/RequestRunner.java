@@ -59,11 +59,14 @@ public final class RequestRunner {
         RequestId id = new RequestId(UUID.randomUUID().toString());
         session.detail("request " + id);
         RequestStatus status = failover.submit(
-                request.cluster(), new FailoverClient.Submission(id, session.operator(), options.isDryRun(), request.action()));
+                request.cluster(),
+                new FailoverClient.Submission(id, session.operator(), options.isDryRun(), request.action()));
         steps.show(status);
         if (status.state() == RequestStatus.State.RUNNING && !options.isDryRun()) {
             status = awaitCompletion(
-                    status, steps, start + options.timeout(request.defaultTimeout()).toNanos());
+                    status,
+                    steps,
+                    start + options.timeout(request.defaultTimeout()).toNanos());
         }
         steps.end();
         if (options.isJson() && !nested) {
@@ -88,7 +91,10 @@ public final class RequestRunner {
         boolean reachable = true;
         long start = System.nanoTime();
         while (status.state() == RequestStatus.State.RUNNING && System.nanoTime() < deadline) {
-            pause(System.nanoTime() - start < Duration.ofSeconds(15).toNanos() ? FAST_POLL_INTERVAL : SLOW_POLL_INTERVAL);
+            pause(
+                    System.nanoTime() - start < Duration.ofSeconds(15).toNanos()
+                            ? FAST_POLL_INTERVAL
+                            : SLOW_POLL_INTERVAL);
             try {
                 Optional<RequestStatus> latest = failover.status(status.id());
                 reachable = true;

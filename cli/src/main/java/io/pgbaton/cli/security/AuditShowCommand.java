@@ -1,10 +1,10 @@
 package io.pgbaton.cli.security;
 
-import io.pgbaton.cli.session.NumberRange;
 import io.pgbaton.cli.outcome.ExitCode;
 import io.pgbaton.cli.output.Color;
 import io.pgbaton.cli.output.JsonText;
 import io.pgbaton.cli.output.Table;
+import io.pgbaton.cli.session.NumberRange;
 import io.pgbaton.cli.session.Session;
 import io.pgbaton.cli.session.Verb;
 import io.pgbaton.contracts.ClusterEvent;
@@ -60,8 +60,9 @@ public final class AuditShowCommand implements Verb {
     public ExitCode call() {
         NumberRange.within("--limit", limit, 1, MAX_LIMIT);
         List<AuditEntry> entries = session.monitor().newestAudit(limit);
-        List<ParsedEntry> parsed =
-                entries.stream().flatMap(entry -> ParsedEntry.of(entry).stream()).toList();
+        List<ParsedEntry> parsed = entries.stream()
+                .flatMap(entry -> ParsedEntry.of(entry).stream())
+                .toList();
         if (json) {
             session.screen().out().println(JsonText.of(parsed));
         } else {

@@ -62,7 +62,9 @@ public final class AuditVerifyCommand implements Verb {
         if (json) {
             session.screen().out().println(JsonText.of(verified));
         } else if (verified.problem() == null) {
-            session.screen().out().println("Audit log is intact: " + verified.entries() + " entries\nLast entry: " + verified.end());
+            session.screen()
+                    .out()
+                    .println("Audit log is intact: " + verified.entries() + " entries\nLast entry: " + verified.end());
         } else {
             session.screen().err().println("pgbaton: " + verified.problem());
         }

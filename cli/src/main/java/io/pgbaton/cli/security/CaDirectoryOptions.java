@@ -19,7 +19,8 @@ public final class CaDirectoryOptions {
     @Option(
             names = "--folder",
             paramLabel = "DIR",
-            description = "CA directory created by `security init` (default: PGBATON_SECURITY, or " + DEFAULT_DIRECTORY + ")")
+            description =
+                    "CA directory created by `security init` (default: PGBATON_SECURITY, or " + DEFAULT_DIRECTORY + ")")
     private @Nullable Path directory;
 
     public SecurityDirectory fleet(Session session) {

@@ -37,7 +37,8 @@ final class CaFiles {
             if (isOwnedByRoot(directory)) {
                 Files.setOwner(
                         directory,
-                        directory.getFileSystem()
+                        directory
+                                .getFileSystem()
                                 .getUserPrincipalLookupService()
                                 .lookupPrincipalByName(SERVICE_USER_PREFIX + service.word()));
             }

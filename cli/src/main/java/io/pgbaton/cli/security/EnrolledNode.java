@@ -23,7 +23,8 @@ public record EnrolledNode(AgentConf conf) {
     }
 
     Optional<NodeEnrollment.ConfiguredNode> place() {
-        return conf.cluster().flatMap(cluster -> conf.node().map(node -> new NodeEnrollment.ConfiguredNode(cluster, node)));
+        return conf.cluster()
+                .flatMap(cluster -> conf.node().map(node -> new NodeEnrollment.ConfiguredNode(cluster, node)));
     }
 
     /// Returns the host names and addresses that clients use to reach the node's server and agent.

@@ -31,7 +31,8 @@ public record HostEnrollment(JoinToken token, Optional<EnrolledNode> node, Crede
             if (created) {
                 removeEmptyDirectory();
             }
-            throw new CommandFailed(unreachable ? ExitCode.CONNECTION : ExitCode.BAD_CONFIG, "enrollment failed: " + reason);
+            throw new CommandFailed(
+                    unreachable ? ExitCode.CONNECTION : ExitCode.BAD_CONFIG, "enrollment failed: " + reason);
         }
     }
 

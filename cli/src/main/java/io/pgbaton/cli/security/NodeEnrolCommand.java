@@ -55,7 +55,8 @@ public final class NodeEnrolCommand implements Verb {
     @Option(
             names = "--output",
             paramLabel = "DIR",
-            description = "Directory to create (default: the credentials setting in agent.conf, or a directory named credentials next to that file)")
+            description =
+                    "Directory to create (default: the credentials setting in agent.conf, or a directory named credentials next to that file)")
     private @Nullable Path output;
 
     @Option(
@@ -91,7 +92,8 @@ public final class NodeEnrolCommand implements Verb {
                 () -> new HostEnrollment(join, node, directory).run(hostNames));
         node.map(EnrolledNode::conf)
                 .filter(conf -> conf.setting("credentials").isEmpty())
-                .ifPresent(conf -> changes.apply("add the credentials setting to " + conf.file(), () -> appendCredentialsSetting(conf, path)));
+                .ifPresent(conf -> changes.apply(
+                        "add the credentials setting to " + conf.file(), () -> appendCredentialsSetting(conf, path)));
         if (postgres) {
             addPostgresSteps(
                     changes,

@@ -8,9 +8,9 @@ import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.cli.outcome.ExitCode;
 import io.pgbaton.cli.session.Session;
 import io.pgbaton.cli.session.Verb;
-import io.pgbaton.credentials.Identity;
 import io.pgbaton.credentials.AccessRole;
 import io.pgbaton.credentials.Grant;
+import io.pgbaton.credentials.Identity;
 import io.pgbaton.credentials.renewal.CertificateHosts;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -68,14 +68,14 @@ public final class SecurityInitCommand implements Verb {
     @Option(
             names = "--issuer",
             paramLabel = "URL[,URL]",
-            description =
-                    "Failover service URL that nodes use to enroll (default: https://FIRST_HOST:8741)")
+            description = "Failover service URL that nodes use to enroll (default: https://FIRST_HOST:8741)")
     private @Nullable String issuer;
 
     @Parameters(
             arity = "0..1",
             paramLabel = "DIR",
-            description = "CA directory to create (default: PGBATON_SECURITY, or " + CaDirectoryOptions.DEFAULT_DIRECTORY + ")")
+            description = "CA directory to create (default: PGBATON_SECURITY, or "
+                    + CaDirectoryOptions.DEFAULT_DIRECTORY + ")")
     private @Nullable Path directory;
 
     @Mixin
@@ -87,8 +87,8 @@ public final class SecurityInitCommand implements Verb {
 
     @Override
     public ExitCode call() {
-        SecurityDirectory fleet =
-                new SecurityDirectory(Optional.ofNullable(directory).orElseGet(() -> CaDirectoryOptions.defaultDirectory(session)));
+        SecurityDirectory fleet = new SecurityDirectory(
+                Optional.ofNullable(directory).orElseGet(() -> CaDirectoryOptions.defaultDirectory(session)));
         boolean resuming = Files.exists(unfinishedMarker(fleet));
         if (!resuming && Files.exists(fleet.authority().certificates())) {
             throw CommandFailed.badConfig(
@@ -102,26 +102,30 @@ public final class SecurityInitCommand implements Verb {
         List<Identity> components = components();
         validateAddresses(address);
         ChangeReport changes = new ChangeReport(session, options);
-        changes.apply("create the CA of fleet " + name + " in " + fleet.authority().path(), () -> {
-            CaFiles.create(fleet.path());
-            CaFiles.write(unfinishedMarker(fleet), "`pgbaton security init` was interrupted: run it again\n");
-            // The failover service owns the CA's files, because it enrolls nodes.
-            CaFiles.createFor(Identity.Kind.FAILOVER, fleet.authority().path());
-            if (!resuming || !Files.exists(fleet.authority().revoked())) {
-                CertificateAuthority.create(fleet.authority(), name, InstantSource.system());
-            } else if (!authority(fleet).fleet().equals(name)) {
-                throw CommandFailed.badConfig("the unfinished fleet in " + fleet.path() + " is named "
-                        + authority(fleet).fleet() + ": specify --fleet "
-                        + authority(fleet).fleet());
-            }
-            CaFiles.write(fleet.authority().issuer(), address + "\n");
-        });
+        changes.apply(
+                "create the CA of fleet " + name + " in " + fleet.authority().path(), () -> {
+                    CaFiles.create(fleet.path());
+                    CaFiles.write(unfinishedMarker(fleet), "`pgbaton security init` was interrupted: run it again\n");
+                    // The failover service owns the CA's files, because it enrolls nodes.
+                    CaFiles.createFor(Identity.Kind.FAILOVER, fleet.authority().path());
+                    if (!resuming || !Files.exists(fleet.authority().revoked())) {
+                        CertificateAuthority.create(fleet.authority(), name, InstantSource.system());
+                    } else if (!authority(fleet).fleet().equals(name)) {
+                        throw CommandFailed.badConfig("the unfinished fleet in " + fleet.path() + " is named "
+                                + authority(fleet).fleet() + ": specify --fleet "
+                                + authority(fleet).fleet());
+                    }
+                    CaFiles.write(fleet.authority().issuer(), address + "\n");
+                });
         for (Identity component : components) {
             changes.apply(
-                    "create credentials for " + component.uri() + " in " + fleet.component(component).path(), () -> write(fleet, component));
+                    "create credentials for " + component.uri() + " in "
+                            + fleet.component(component).path(),
+                    () -> write(fleet, component));
         }
         changes.apply(
-                "create the first administrator's token, valid for " + ADMIN_TOKEN_LIFETIME.toDays() + " days, in " + fleet.adminToken(),
+                "create the first administrator's token, valid for " + ADMIN_TOKEN_LIFETIME.toDays() + " days, in "
+                        + fleet.adminToken(),
                 () -> {
                     CaFiles.writeSecret(
                             fleet.adminToken(),
@@ -145,8 +149,7 @@ public final class SecurityInitCommand implements Verb {
     private void validateAddresses(String issuers) {
         for (String host : services) {
             if (!CertificateHosts.isHost(host)) {
-                throw CommandFailed.badConfig(
-                        "--services \"" + host + "\" is not a valid host name or IP address");
+                throw CommandFailed.badConfig("--services \"" + host + "\" is not a valid host name or IP address");
             }
         }
         for (String url : issuers.split(",", -1)) {
@@ -221,16 +224,18 @@ public final class SecurityInitCommand implements Verb {
 
     private void nextSteps(ChangeReport changes, SecurityDirectory fleet) {
         String first = services.getFirst();
-        changes.addNextStep(
-                "On " + first + ", set pgbaton.security.credentials=" + fleet.path() + "/failover-"
-                        + first + " in failover.properties, and likewise monitor-" + first + " and notifier-" + first + " for the other services. In failover.properties, also set"
-                        + " pgbaton.security.authority=" + fleet.authority().path()
-                        + " and set quarkus.http.host to an address that the nodes can reach");
+        changes.addNextStep("On " + first + ", set pgbaton.security.credentials=" + fleet.path() + "/failover-"
+                + first + " in failover.properties, and likewise monitor-" + first + " and notifier-" + first
+                + " for the other services. In failover.properties, also set"
+                + " pgbaton.security.authority=" + fleet.authority().path()
+                + " and set quarkus.http.host to an address that the nodes can reach");
         if (services.size() > 1) {
-            changes.addNextStep("Copy the directories named after other hosts to those hosts, make each service's user the owner (chown -R pgbaton-monitor: ...), then delete them here");
+            changes.addNextStep(
+                    "Copy the directories named after other hosts to those hosts, make each service's user the owner (chown -R pgbaton-monitor: ...), then delete them here");
         }
         if (!brokers.isEmpty()) {
-            changes.addNextStep("Copy each broker's directory to that broker, and apply the settings that `pgbaton security kafka` prints");
+            changes.addNextStep(
+                    "Copy each broker's directory to that broker, and apply the settings that `pgbaton security kafka` prints");
         }
         changes.addNextStep("For each node, run: pgbaton security join CLUSTER NODE");
     }

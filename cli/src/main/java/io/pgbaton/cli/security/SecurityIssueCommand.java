@@ -1,8 +1,8 @@
 package io.pgbaton.cli.security;
 
-import io.pgbaton.authority.CertificateAuthority;
 import io.pgbaton.authority.CaDirectory;
 import io.pgbaton.authority.CaJournal;
+import io.pgbaton.authority.CertificateAuthority;
 import io.pgbaton.authority.CredentialsWriter;
 import io.pgbaton.authority.SecurityDirectory;
 import io.pgbaton.cli.outcome.CommandFailed;
@@ -11,10 +11,10 @@ import io.pgbaton.cli.session.Session;
 import io.pgbaton.cli.session.Verb;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.id.ClusterId;
-import io.pgbaton.credentials.CredentialsDirectory;
-import io.pgbaton.credentials.Identity;
 import io.pgbaton.credentials.AccessRole;
+import io.pgbaton.credentials.CredentialsDirectory;
 import io.pgbaton.credentials.Grant;
+import io.pgbaton.credentials.Identity;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -46,7 +46,8 @@ public final class SecurityIssueCommand implements Verb {
 
     @Parameters(
             paramLabel = "IDENTITY",
-            description = "Identity to certify: node/CLUSTER/NUMBER, service/KIND/NAME, server/NAME or person/NAME/ROLE/CLUSTERS")
+            description =
+                    "Identity to certify: node/CLUSTER/NUMBER, service/KIND/NAME, server/NAME or person/NAME/ROLE/CLUSTERS")
     private String identityText = "";
 
     @Option(
@@ -56,7 +57,10 @@ public final class SecurityIssueCommand implements Verb {
             description = "Host names and addresses for the certificate")
     private List<String> hosts = new ArrayList<>();
 
-    @Option(names = "--output", paramLabel = "DIR", description = "Directory to create (default: a subdirectory of the CA directory)")
+    @Option(
+            names = "--output",
+            paramLabel = "DIR",
+            description = "Directory to create (default: a subdirectory of the CA directory)")
     private @Nullable Path output;
 
     @Mixin
@@ -92,7 +96,8 @@ public final class SecurityIssueCommand implements Verb {
                             session.operator() + " issued credentials for " + identity.uri(),
                             Map.of("principal", session.operator(), "identity", identity.uri()));
         });
-        changes.addNextStep("Copy the directory to its host, change its owner to the user that will use it, then delete it here");
+        changes.addNextStep(
+                "Copy the directory to its host, change its owner to the user that will use it, then delete it here");
         return changes.finish();
     }
 
@@ -100,7 +105,8 @@ public final class SecurityIssueCommand implements Verb {
     /// default directory as that service.
     private static void requireUnused(CredentialsDirectory directory, Identity identity) {
         if (Files.exists(new CaDirectory(directory.path()).key())) {
-            throw CommandFailed.badConfig(directory.path() + " contains the CA's key: choose another directory with --output");
+            throw CommandFailed.badConfig(
+                    directory.path() + " contains the CA's key: choose another directory with --output");
         }
         if (!Files.exists(directory.certificate())) {
             return;
@@ -108,8 +114,8 @@ public final class SecurityIssueCommand implements Verb {
         SecurityDirectory.identityOf(directory)
                 .filter(owner -> !isSameOwner(owner, identity))
                 .ifPresent(owner -> {
-                    throw CommandFailed.badConfig(
-                            directory.path() + " contains the keys of " + owner.uri() + ": choose another directory with --output");
+                    throw CommandFailed.badConfig(directory.path() + " contains the keys of " + owner.uri()
+                            + ": choose another directory with --output");
                 });
     }
 
@@ -123,8 +129,7 @@ public final class SecurityIssueCommand implements Verb {
 
     private static void validateGrant(Identity.Person person) {
         if (AccessRole.named(person.role()).isEmpty()) {
-            throw CommandFailed.badConfig(
-                    "unknown role \"" + person.role() + "\": expected viewer, operator or admin");
+            throw CommandFailed.badConfig("unknown role \"" + person.role() + "\": expected viewer, operator or admin");
         }
         try {
             new Grant(AccessRole.VIEWER, person.clusters());

@@ -2,10 +2,10 @@ package io.pgbaton.cli.security;
 
 import io.pgbaton.authority.CaJournal;
 import io.pgbaton.authority.JoinTokens;
-import io.pgbaton.cli.session.TimeSpan;
 import io.pgbaton.cli.outcome.ExitCode;
 import io.pgbaton.cli.output.JsonText;
 import io.pgbaton.cli.session.Session;
+import io.pgbaton.cli.session.TimeSpan;
 import io.pgbaton.cli.session.Verb;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.id.ClusterId;
@@ -53,7 +53,10 @@ public final class SecurityJoinCommand implements Verb {
                     "Host names and addresses allowed in the node's certificate; * matches any text (default: any that no other component uses)")
     private List<String> hosts = new ArrayList<>();
 
-    @Option(names = "--for", paramLabel = "LENGTH", description = "Lifetime of the token, such as 90s, 30min, 2h or 1d (default: 1h)")
+    @Option(
+            names = "--for",
+            paramLabel = "LENGTH",
+            description = "Lifetime of the token, such as 90s, 30min, 2h or 1d (default: 1h)")
     private @Nullable String duration;
 
     @Mixin
@@ -87,8 +90,8 @@ public final class SecurityJoinCommand implements Verb {
                     .add(
                             EventKind.ACCESS_GRANTED,
                             clusterId,
-                            session.operator() + " created a join token for node " + nodeId + " of " + clusterId + ", valid until "
-                                    + until,
+                            session.operator() + " created a join token for node " + nodeId + " of " + clusterId
+                                    + ", valid until " + until,
                             Map.of("principal", session.operator(), "action", "join", "node", nodeId.toString()));
         }
         if (options.isJson()) {
@@ -99,7 +102,8 @@ public final class SecurityJoinCommand implements Verb {
             session.screen().out().println(token);
         }
         session.progress((token == null ? "dry run: a token would be" : "The token is") + " valid for one use until "
-                + session.screen().times().second(until) + ". On the host of node " + nodeId + " of " + clusterId + ", run:"
+                + session.screen().times().second(until) + ". On the host of node " + nodeId + " of " + clusterId
+                + ", run:"
                 + " pgbaton node enrol --join TOKEN -f /etc/pgbaton/agent.conf");
         return ExitCode.SUCCESS;
     }

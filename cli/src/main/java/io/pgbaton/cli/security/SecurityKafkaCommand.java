@@ -7,14 +7,14 @@ import io.pgbaton.cli.outcome.ExitCode;
 import io.pgbaton.cli.output.JsonText;
 import io.pgbaton.cli.session.Session;
 import io.pgbaton.cli.session.Verb;
+import io.pgbaton.credentials.AccessRole;
 import io.pgbaton.credentials.CredentialsDirectory;
 import io.pgbaton.credentials.Identity;
 import io.pgbaton.credentials.LiveCredentials;
-import io.pgbaton.credentials.AccessRole;
+import io.pgbaton.kafka.ClientSettings;
 import io.pgbaton.kafka.KafkaEndpoint;
 import io.pgbaton.kafka.KafkaErrors;
 import io.pgbaton.kafka.KafkaSecurity;
-import io.pgbaton.kafka.ClientSettings;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -92,8 +92,9 @@ public final class SecurityKafkaCommand implements Verb {
     private List<KafkaAcl> acls() {
         for (String name : notifierTopics) {
             if (!name.matches("[A-Za-z0-9._-]{1,249}") || name.startsWith("pgbaton.")) {
-                throw CommandFailed.badConfig("--notifier-topic \"" + name
-                        + "\" is invalid: use only A-Z, a-z, 0-9, ., _ and -, and do not use the reserved prefix \"pgbaton.\"");
+                throw CommandFailed.badConfig(
+                        "--notifier-topic \"" + name
+                                + "\" is invalid: use only A-Z, a-z, 0-9, ., _ and -, and do not use the reserved prefix \"pgbaton.\"");
             }
         }
         return KafkaAcls.all(notifierTopics);
@@ -131,7 +132,8 @@ public final class SecurityKafkaCommand implements Verb {
         try (Admin client = Admin.create(ClientSettings.admin(address, "pgbaton-security"))) {
             return new KafkaSetup(KafkaAcls.apply(acls, client), List.of(), true);
         } catch (ExecutionException | TimeoutException | KafkaException e) {
-            throw new CommandFailed(ExitCode.CONNECTION, "failed to configure Kafka at " + bus + ": " + KafkaErrors.describe(e));
+            throw new CommandFailed(
+                    ExitCode.CONNECTION, "failed to configure Kafka at " + bus + ": " + KafkaErrors.describe(e));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new CommandFailed(ExitCode.INTERNAL, "interrupted");
@@ -142,7 +144,8 @@ public final class SecurityKafkaCommand implements Verb {
         var out = session.screen().out();
         if (setup.applied()) {
             out.println("done: ACLs and quotas are applied");
-            setup.brokerSettings().forEach(line -> out.println("set in server.properties and restart the broker: " + line));
+            setup.brokerSettings()
+                    .forEach(line -> out.println("set in server.properties and restart the broker: " + line));
             return;
         }
         out.println("# Add to each broker's server.properties, after copying its credentials to /etc/kafka/pgbaton");

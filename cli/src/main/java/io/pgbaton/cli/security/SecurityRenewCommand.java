@@ -1,14 +1,14 @@
 package io.pgbaton.cli.security;
 
-import io.pgbaton.authority.CertificateAuthority;
 import io.pgbaton.authority.CaJournal;
+import io.pgbaton.authority.CertificateAuthority;
 import io.pgbaton.authority.CredentialsWriter;
-import io.pgbaton.authority.SecurityDirectory;
 import io.pgbaton.authority.Readmission;
-import io.pgbaton.cli.session.TimeSpan;
+import io.pgbaton.authority.SecurityDirectory;
 import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.cli.outcome.ExitCode;
 import io.pgbaton.cli.session.Session;
+import io.pgbaton.cli.session.TimeSpan;
 import io.pgbaton.cli.session.Verb;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.id.ClusterId;
@@ -54,7 +54,10 @@ public final class SecurityRenewCommand implements Verb {
 
     private final Session session;
 
-    @Parameters(arity = "0..*", paramLabel = "PART", description = "Subdirectories of the CA directory to renew (default: all)")
+    @Parameters(
+            arity = "0..*",
+            paramLabel = "PART",
+            description = "Subdirectories of the CA directory to renew (default: all)")
     private List<String> names = new ArrayList<>();
 
     @Option(names = "--now", description = "Renew certificates even if they are not due")
@@ -82,7 +85,8 @@ public final class SecurityRenewCommand implements Verb {
         SecurityDirectory fleet = caDirectory.fleet(session);
         List<CredentialsDirectory> components = fleet.components();
         names.stream()
-                .filter(name -> components.stream().noneMatch(component -> component.path().endsWith(name)))
+                .filter(name -> components.stream()
+                        .noneMatch(component -> component.path().endsWith(name)))
                 .findFirst()
                 .ifPresent(name -> {
                     throw CommandFailed.badConfig("no credentials named " + name + " in " + fleet.path());
@@ -127,7 +131,8 @@ public final class SecurityRenewCommand implements Verb {
     /// Renews the certificate if it is due. If it belongs to a user and cannot be renewed on this host, returns the
     /// identity to pass to `security issue`.
     private Optional<String> renew(SecurityDirectory fleet, CredentialsDirectory component, ChangeReport changes) {
-        X509Certificate certificate = PemFile.certificates(component.certificate()).getFirst();
+        X509Certificate certificate =
+                PemFile.certificates(component.certificate()).getFirst();
         Identity identity = Identity.of(certificate)
                 .orElseThrow(() -> CommandFailed.badConfig(component.certificate() + " is not a pgbaton certificate"));
         boolean hasCaKey = Files.exists(fleet.authority().key());
@@ -152,9 +157,9 @@ public final class SecurityRenewCommand implements Verb {
             }
         });
         if (identity instanceof Identity.Server) {
-            changes.addNextStep(
-                    "Load the new certificate on " + component.path().getFileName() + ": restart the broker, or reload its keystore with"
-                            + " kafka-configs.sh (see docs/security/key-rotation.md)");
+            changes.addNextStep("Load the new certificate on "
+                    + component.path().getFileName() + ": restart the broker, or reload its keystore with"
+                    + " kafka-configs.sh (see docs/security/key-rotation.md)");
         }
         return Optional.empty();
     }

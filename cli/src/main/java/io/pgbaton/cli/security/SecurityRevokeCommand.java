@@ -1,11 +1,11 @@
 package io.pgbaton.cli.security;
 
-import io.pgbaton.authority.CertificateAuthority;
 import io.pgbaton.authority.CaJournal;
+import io.pgbaton.authority.CertificateAuthority;
 import io.pgbaton.authority.IssuedCertificates;
+import io.pgbaton.authority.JoinTokens;
 import io.pgbaton.authority.Revocation;
 import io.pgbaton.authority.TokenIssuer;
-import io.pgbaton.authority.JoinTokens;
 import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.cli.outcome.ExitCode;
 import io.pgbaton.cli.session.Session;
@@ -41,7 +41,9 @@ public final class SecurityRevokeCommand implements Verb {
 
     private final Session session;
 
-    @Parameters(paramLabel = "IDENTITY|SERIAL", description = "Identity or serial number, as shown by `security status`")
+    @Parameters(
+            paramLabel = "IDENTITY|SERIAL",
+            description = "Identity or serial number, as shown by `security status`")
     private String target = "";
 
     @Mixin
@@ -68,8 +70,7 @@ public final class SecurityRevokeCommand implements Verb {
         }
         List<BigInteger> serials = notRevoked(authority, identity);
         if (serials.isEmpty() && changes.isEmpty()) {
-            throw CommandFailed.badConfig(
-                    identity.uri() + " has no valid certificate: see `pgbaton security status`");
+            throw CommandFailed.badConfig(identity.uri() + " has no valid certificate: see `pgbaton security status`");
         }
         ClusterId cluster = identity instanceof Identity.Node node ? node.cluster() : ClusterId.FLEET;
         if (!serials.isEmpty()) {
@@ -77,7 +78,8 @@ public final class SecurityRevokeCommand implements Verb {
             // meantime.
             revoke(authority, changes, identity.uri(), cluster, () -> notRevoked(authority, identity));
         }
-        changes.addNextStep("Kafka does not check the revocation list or close existing connections. Restart the brokers if an attacker could flood Kafka (see docs/security/key-rotation.md)");
+        changes.addNextStep(
+                "Kafka does not check the revocation list or close existing connections. Restart the brokers if an attacker could flood Kafka (see docs/security/key-rotation.md)");
         return changes.finish();
     }
 
@@ -113,7 +115,11 @@ public final class SecurityRevokeCommand implements Verb {
     }
 
     private void revoke(
-            CertificateAuthority authority, ChangeReport changes, String owner, ClusterId cluster, Supplier<List<BigInteger>> serials) {
+            CertificateAuthority authority,
+            ChangeReport changes,
+            String owner,
+            ClusterId cluster,
+            Supplier<List<BigInteger>> serials) {
         changes.apply(
                 "revoke " + owner + " (credentials affected: " + serials.get().size() + ")",
                 () -> new Revocation(authority, caDirectory.fleet(session), session.operator())

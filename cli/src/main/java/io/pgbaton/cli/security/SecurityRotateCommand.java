@@ -47,7 +47,10 @@ public final class SecurityRotateCommand implements Verb {
 
     private final Session session;
 
-    @Parameters(index = "0", paramLabel = "KEY", description = "Key to rotate: authority (the CA), decisions, heartbeats or tokens")
+    @Parameters(
+            index = "0",
+            paramLabel = "KEY",
+            description = "Key to rotate: authority (the CA), decisions, heartbeats or tokens")
     private String key = "";
 
     @Parameters(index = "1", arity = "0..1", paramLabel = "STEP", description = "Step to run: prepare, use or finish")
@@ -87,7 +90,8 @@ public final class SecurityRotateCommand implements Verb {
         } catch (IOException e) {
             throw CommandFailed.badConfig("cannot modify " + fleet.path() + ": " + e);
         }
-        throw CommandFailed.badConfig("another key rotation command is running: try again when it has finished, and check its progress with `pgbaton security status`");
+        throw CommandFailed.badConfig(
+                "another key rotation command is running: try again when it has finished, and check its progress with `pgbaton security status`");
     }
 
     private ExitCode call(SecurityDirectory fleet) {
@@ -143,7 +147,8 @@ public final class SecurityRotateCommand implements Verb {
                     .add(
                             EventKind.KEY_ROTATED,
                             ClusterId.FLEET,
-                            session.operator() + " ran step " + step + " of the " + key + " key rotation: " + description,
+                            session.operator() + " ran step " + step + " of the " + key + " key rotation: "
+                                    + description,
                             Map.of("principal", session.operator(), "key", key, "step", String.valueOf(step)));
         });
     }

@@ -2,9 +2,9 @@ package io.pgbaton.cli.security;
 
 import io.pgbaton.authority.CertificateAuthority;
 import io.pgbaton.authority.IssuedCertificates;
+import io.pgbaton.authority.JoinTokens;
 import io.pgbaton.authority.SecurityDirectory;
 import io.pgbaton.authority.TokenIssuer;
-import io.pgbaton.authority.JoinTokens;
 import io.pgbaton.authority.rotation.CaRotation;
 import io.pgbaton.authority.rotation.DecisionRotation;
 import io.pgbaton.authority.rotation.HeartbeatRotation;

@@ -1,13 +1,13 @@
 package io.pgbaton.cli.security;
 
-import io.pgbaton.authority.CertificateAuthority;
 import io.pgbaton.authority.CaJournal;
+import io.pgbaton.authority.CertificateAuthority;
 import io.pgbaton.authority.TokenIssuer;
-import io.pgbaton.cli.session.TimeSpan;
 import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.cli.outcome.ExitCode;
 import io.pgbaton.cli.output.JsonText;
 import io.pgbaton.cli.session.Session;
+import io.pgbaton.cli.session.TimeSpan;
 import io.pgbaton.cli.session.Verb;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.id.ClusterId;
@@ -39,10 +39,17 @@ public final class TokenCreateCommand implements Verb {
 
     private final Session session;
 
-    @Parameters(arity = "0..1", paramLabel = "NAME", description = "Owner of the token, as recorded in the audit log (default: the current user)")
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "NAME",
+            description = "Owner of the token, as recorded in the audit log (default: the current user)")
     private @Nullable String name;
 
-    @Option(names = "--role", paramLabel = "ROLE", required = true, description = "Role to grant: viewer, operator or admin")
+    @Option(
+            names = "--role",
+            paramLabel = "ROLE",
+            required = true,
+            description = "Role to grant: viewer, operator or admin")
     private String role = "";
 
     @Option(
@@ -99,8 +106,9 @@ public final class TokenCreateCommand implements Verb {
         if (created.token() != null) {
             session.screen().out().println(created.token());
         }
-        session.progress((options.isDryRun() ? "dry run: " : "") + person + " has the " + created.role() + " role on clusters "
-                + created.clusters() + " until " + session.screen().times().second(created.until()));
+        session.progress((options.isDryRun() ? "dry run: " : "") + person + " has the " + created.role()
+                + " role on clusters " + created.clusters() + " until "
+                + session.screen().times().second(created.until()));
         return ExitCode.SUCCESS;
     }
 

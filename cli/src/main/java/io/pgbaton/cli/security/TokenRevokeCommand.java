@@ -49,8 +49,8 @@ public final class TokenRevokeCommand implements Verb {
         CertificateAuthority authority = caDirectory.authority(session);
         List<TokenIssuer.Holder> matching = new TokenIssuer(authority)
                 .holders().stream()
-                        .filter(holder ->
-                                holder.person().equals(target) || holder.serial().equalsIgnoreCase(target))
+                        .filter(holder -> holder.person().equals(target)
+                                || holder.serial().equalsIgnoreCase(target))
                         .toList();
         if (matching.isEmpty()) {
             throw CommandFailed.badConfig(

@@ -66,7 +66,8 @@ public record AgentConf(Path file, Optional<ClusterId> cluster, Optional<NodeId>
             }
             if (name.startsWith("include")) {
                 if (remainingDepth > 0) {
-                    included(file, name, value).forEach(more -> collect(more, linesOf(more), settings, remainingDepth - 1));
+                    included(file, name, value)
+                            .forEach(more -> collect(more, linesOf(more), settings, remainingDepth - 1));
                 }
             } else {
                 add(name, new Setting(value, file, number), settings);
@@ -120,7 +121,8 @@ public record AgentConf(Path file, Optional<ClusterId> cluster, Optional<NodeId>
     private static String masked(String name, String value) {
         return name.contains("secret") || name.contains("password")
                 ? MASK
-                : PASSWORD_IN_URI.matcher(PASSWORD_IN_PAIRS.matcher(truncated(value)).replaceAll("$1" + MASK))
+                : PASSWORD_IN_URI
+                        .matcher(PASSWORD_IN_PAIRS.matcher(truncated(value)).replaceAll("$1" + MASK))
                         .replaceAll("$1" + MASK + "@");
     }
 

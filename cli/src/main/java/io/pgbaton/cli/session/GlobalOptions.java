@@ -16,15 +16,12 @@ public final class GlobalOptions {
             names = {"-f", "--config-file"},
             paramLabel = "FILE",
             scope = ScopeType.INHERIT,
-            description = "Configuration file of the local node, which supplies the default cluster and node (default: the first of ./agent.conf, /etc/pgbaton/agent.conf, ./repmgr.conf, /etc/repmgr.conf)")
+            description =
+                    "Configuration file of the local node, which supplies the default cluster and node (default: the first of ./agent.conf, /etc/pgbaton/agent.conf, ./repmgr.conf, /etc/repmgr.conf)")
     @Nullable
     Path configFile;
 
-    @Option(
-            names = "--cluster",
-            paramLabel = "NAME",
-            scope = ScopeType.INHERIT,
-            description = "Cluster to operate on")
+    @Option(names = "--cluster", paramLabel = "NAME", scope = ScopeType.INHERIT, description = "Cluster to operate on")
     @Nullable
     String cluster;
 
@@ -32,7 +29,8 @@ public final class GlobalOptions {
             names = "--monitor-url",
             paramLabel = "URL[,URL]",
             scope = ScopeType.INHERIT,
-            description = "Monitor service URLs, tried in order (default: PGBATON_MONITOR_URL, or http://127.0.0.1:8742)")
+            description =
+                    "Monitor service URLs, tried in order (default: PGBATON_MONITOR_URL, or http://127.0.0.1:8742)")
     @Nullable
     String monitorUrl;
 
@@ -40,7 +38,8 @@ public final class GlobalOptions {
             names = "--failover-url",
             paramLabel = "URL[,URL]",
             scope = ScopeType.INHERIT,
-            description = "Failover service URLs, tried in order (default: PGBATON_FAILOVER_URL, or http://127.0.0.1:8741)")
+            description =
+                    "Failover service URLs, tried in order (default: PGBATON_FAILOVER_URL, or http://127.0.0.1:8741)")
     @Nullable
     String failoverUrl;
 
@@ -48,7 +47,8 @@ public final class GlobalOptions {
             names = "--token-file",
             paramLabel = "FILE",
             scope = ScopeType.INHERIT,
-            description = "File with your access token (default: PGBATON_TOKEN, PGBATON_TOKEN_FILE, PGBATON_TOKEN_COMMAND, or ~/.config/pgbaton/token)")
+            description =
+                    "File with your access token (default: PGBATON_TOKEN, PGBATON_TOKEN_FILE, PGBATON_TOKEN_COMMAND, or ~/.config/pgbaton/token)")
     @Nullable
     Path tokenFile;
 
@@ -56,7 +56,8 @@ public final class GlobalOptions {
             names = "--credentials",
             paramLabel = "FOLDER",
             scope = ScopeType.INHERIT,
-            description = "Directory with the CA certificates for HTTPS and, optionally, your client certificate (default: PGBATON_CREDENTIALS, or ~/.config/pgbaton)")
+            description =
+                    "Directory with the CA certificates for HTTPS and, optionally, your client certificate (default: PGBATON_CREDENTIALS, or ~/.config/pgbaton)")
     @Nullable
     Path credentials;
 
@@ -161,7 +162,8 @@ public final class GlobalOptions {
     /// Prints a notice if any of repmgr's connection options were specified.
     public void warnIfIgnored(Session session) {
         if (!connection.isEmpty()) {
-            session.progress("-d, -h, -p, -U, -R, -D and -b are ignored because this command does not connect to PostgreSQL; select the node with -f, --cluster and --node-id");
+            session.progress(
+                    "-d, -h, -p, -U, -R, -D and -b are ignored because this command does not connect to PostgreSQL; select the node with -f, --cluster and --node-id");
         }
     }
 

@@ -26,8 +26,8 @@ public final class PointInTime {
                     ? OffsetDateTime.parse(text).toInstant()
                     : LocalDateTime.parse(text).atZone(zone).toInstant();
         } catch (DateTimeException e) {
-            throw CommandFailed.badConfig(option + " " + value
-                    + ": expected a time such as 03:00, 2026-11-27T03:00 or 2026-11-27T03:00:00Z");
+            throw CommandFailed.badConfig(
+                    option + " " + value + ": expected a time such as 03:00, 2026-11-27T03:00 or 2026-11-27T03:00:00Z");
         }
     }
 

@@ -51,8 +51,8 @@ public final class Session {
         return List.of(process.directory().resolve("repmgr.conf"), Path.of("/etc/repmgr.conf")).stream()
                 .filter(Files::isReadable)
                 .findFirst()
-                .orElseThrow(() ->
-                        CommandFailed.badConfig("no repmgr.conf found in the current directory or /etc: specify it with -f"));
+                .orElseThrow(() -> CommandFailed.badConfig(
+                        "no repmgr.conf found in the current directory or /etc: specify it with -f"));
     }
 
     /// Returns the cluster from `--cluster`, ignoring the configuration file.
@@ -87,8 +87,8 @@ public final class Session {
     private Optional<CredentialsDirectory> credentials() {
         String fromEnvironment = process.environment().getOrDefault("PGBATON_CREDENTIALS", "");
         if (options.credentials != null || !fromEnvironment.isEmpty()) {
-            return Optional.of(
-                    new CredentialsDirectory(options.credentials == null ? Path.of(fromEnvironment) : options.credentials));
+            return Optional.of(new CredentialsDirectory(
+                    options.credentials == null ? Path.of(fromEnvironment) : options.credentials));
         }
         return Optional.of(new CredentialsDirectory(TokenSource.userDirectory(process.environment())))
                 .filter(directory -> Files.exists(directory.authorities()));
@@ -108,7 +108,8 @@ public final class Session {
     /// Parses a positional cluster name. Fails if `--cluster` specifies a different cluster.
     public ClusterId clusterArgument(String name) {
         if (options.cluster != null && !options.cluster.equals(name)) {
-            throw CommandFailed.badConfig(name + " and --cluster " + options.cluster + " conflict: specify only one cluster");
+            throw CommandFailed.badConfig(
+                    name + " and --cluster " + options.cluster + " conflict: specify only one cluster");
         }
         return parseCluster(name);
     }
@@ -128,8 +129,9 @@ public final class Session {
     /// Returns this host's configuration file, for commands that work only locally.
     public AgentConf requiredAgentConf() {
         return agentConf()
-                .orElseThrow(() -> CommandFailed.badConfig(
-                        "no configuration file found: run this command on the node's host, or specify agent.conf with -f"));
+                .orElseThrow(
+                        () -> CommandFailed.badConfig(
+                                "no configuration file found: run this command on the node's host, or specify agent.conf with -f"));
     }
 
     /// Returns the `node check` thresholds from the configuration file.
@@ -141,8 +143,8 @@ public final class Session {
     public NodeId nodeOrLocal(@Nullable Integer number) {
         if (number == null) {
             return localNode()
-                    .orElseThrow(() ->
-                            CommandFailed.badConfig("no node specified: use --node-id N, or -f with the node's agent.conf"));
+                    .orElseThrow(() -> CommandFailed.badConfig(
+                            "no node specified: use --node-id N, or -f with the node's agent.conf"));
         }
         return parseNode("--node-id", number);
     }
@@ -150,7 +152,8 @@ public final class Session {
     /// Returns the node with this ID. Fails if a name is also specified, because it could refer to another node.
     public static NodeId nodeIdWithoutName(int number, @Nullable String name) {
         if (name != null) {
-            throw CommandFailed.badConfig("--node-id " + number + " and --node-name " + name + " cannot be used together");
+            throw CommandFailed.badConfig(
+                    "--node-id " + number + " and --node-name " + name + " cannot be used together");
         }
         return parseNode("--node-id", number);
     }

@@ -29,7 +29,8 @@ public final class TimeSpan {
             default -> Duration.ofDays(number);
         };
         if (parsed.compareTo(MAX_DURATION) > 0) {
-            throw CommandFailed.badConfig(option + " " + value + " is out of range: must be between 1s and " + MAX_DURATION.toDays() + "d");
+            throw CommandFailed.badConfig(
+                    option + " " + value + " is out of range: must be between 1s and " + MAX_DURATION.toDays() + "d");
         }
         return parsed;
     }

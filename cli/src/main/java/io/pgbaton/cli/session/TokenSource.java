@@ -69,7 +69,8 @@ record TokenSource(@Nullable Path file, Map<String, String> environment) impleme
                 throw CommandFailed.badConfig(COMMAND + " did not finish within " + COMMAND_TIMEOUT_SECONDS + " s");
             }
             if (process.exitValue() != 0) {
-                throw CommandFailed.badConfig(COMMAND + " exited with status " + process.exitValue() + ": run it manually to see why");
+                throw CommandFailed.badConfig(
+                        COMMAND + " exited with status " + process.exitValue() + ": run it manually to see why");
             }
             return firstLine(new String(process.getInputStream().readAllBytes(), StandardCharsets.US_ASCII), COMMAND);
         } catch (IOException e) {

@@ -59,7 +59,8 @@ public final class StandbyCloneCommand implements Verb {
     @Option(
             names = "--from",
             paramLabel = "TOOL",
-            description = "Tool to clone with: pg_basebackup, pgbackrest or barman (default: the backup tool configured in the node's agent.conf, otherwise pg_basebackup)")
+            description =
+                    "Tool to clone with: pg_basebackup, pgbackrest or barman (default: the backup tool configured in the node's agent.conf, otherwise pg_basebackup)")
     private @Nullable String from;
 
     @Option(names = "--without-barman", description = "Same as --from pg_basebackup")
@@ -70,7 +71,8 @@ public final class StandbyCloneCommand implements Verb {
             arity = "0..1",
             fallbackValue = "samepath",
             paramLabel = "PLACE",
-            description = "Also copy configuration files outside the data directory, to the same path (samepath, the default) or into the data directory (pgdata)")
+            description =
+                    "Also copy configuration files outside the data directory, to the same path (samepath, the default) or into the data directory (pgdata)")
     private @Nullable String externalFiles;
 
     @Mixin
@@ -89,8 +91,8 @@ public final class StandbyCloneCommand implements Verb {
     public ExitCode call() {
         ClusterId cluster = session.requiredCluster();
         NodeId node = session.nodeOrLocal(nodeId);
-        CloneOptions cloneOptions =
-                new CloneOptions(fastCheckpoint ? true : null, verify ? true : null, externalFilesDestination(), tool());
+        CloneOptions cloneOptions = new CloneOptions(
+                fastCheckpoint ? true : null, verify ? true : null, externalFilesDestination(), tool());
         OperatorRequest request = new OperatorRequest(
                 "clone of node " + node + " of " + cluster,
                 cluster,

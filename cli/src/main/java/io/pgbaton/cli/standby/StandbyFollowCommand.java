@@ -1,8 +1,8 @@
 package io.pgbaton.cli.standby;
 
 import io.pgbaton.cli.outcome.ExitCode;
-import io.pgbaton.cli.request.NodeSelector;
 import io.pgbaton.cli.request.NodeRequest;
+import io.pgbaton.cli.request.NodeSelector;
 import io.pgbaton.cli.request.OperatorRequest;
 import io.pgbaton.cli.request.RequestOptions;
 import io.pgbaton.cli.request.RequestRunner;
@@ -38,7 +38,10 @@ public final class StandbyFollowCommand implements Verb {
     @Mixin
     private NodeSelector node = new NodeSelector();
 
-    @Option(names = "--upstream-node-id", paramLabel = "N", description = "Standby to stream from (default: the primary)")
+    @Option(
+            names = "--upstream-node-id",
+            paramLabel = "N",
+            description = "Standby to stream from (default: the primary)")
     private @Nullable Integer upstream;
 
     @Mixin

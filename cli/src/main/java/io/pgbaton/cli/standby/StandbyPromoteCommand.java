@@ -1,8 +1,8 @@
 package io.pgbaton.cli.standby;
 
 import io.pgbaton.cli.outcome.ExitCode;
-import io.pgbaton.cli.request.NodeSelector;
 import io.pgbaton.cli.request.NodeRequest;
+import io.pgbaton.cli.request.NodeSelector;
 import io.pgbaton.cli.request.OperatorRequest;
 import io.pgbaton.cli.request.RequestOptions;
 import io.pgbaton.cli.request.RequestRunner;
@@ -37,7 +37,10 @@ public final class StandbyPromoteCommand implements Verb {
     @Mixin
     private NodeSelector node = new NodeSelector();
 
-    @Option(names = "--siblings-follow", hidden = true, description = "Accepted for repmgr compatibility; standbys always follow the new primary")
+    @Option(
+            names = "--siblings-follow",
+            hidden = true,
+            description = "Accepted for repmgr compatibility; standbys always follow the new primary")
     private boolean siblingsFollow;
 
     @Option(

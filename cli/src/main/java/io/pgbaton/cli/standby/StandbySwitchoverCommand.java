@@ -1,14 +1,14 @@
 package io.pgbaton.cli.standby;
 
 import io.pgbaton.cli.client.FailoverClient;
-import io.pgbaton.cli.session.PointInTime;
 import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.cli.outcome.ExitCode;
-import io.pgbaton.cli.request.NodeSelector;
 import io.pgbaton.cli.request.NodeRequest;
+import io.pgbaton.cli.request.NodeSelector;
 import io.pgbaton.cli.request.OperatorRequest;
 import io.pgbaton.cli.request.RequestOptions;
 import io.pgbaton.cli.request.RequestRunner;
+import io.pgbaton.cli.session.PointInTime;
 import io.pgbaton.cli.session.Session;
 import io.pgbaton.cli.session.Verb;
 import io.pgbaton.contracts.decision.ClusterView;
@@ -55,7 +55,10 @@ public final class StandbySwitchoverCommand implements Verb {
                     "Proceed despite conditions that prolong the outage: long-running or prepared transactions, an archive backlog, or a lagging standby")
     private boolean force;
 
-    @Option(names = "--at", paramLabel = "TIME", description = "Schedule the switchover for a time such as 03:00, 2026-11-27T03:00 or 2026-11-27T03:00:00Z")
+    @Option(
+            names = "--at",
+            paramLabel = "TIME",
+            description = "Schedule the switchover for a time such as 03:00, 2026-11-27T03:00 or 2026-11-27T03:00:00Z")
     private @Nullable String at;
 
     @Option(names = "--cancel", description = "Cancel the scheduled switchover")
@@ -67,7 +70,11 @@ public final class StandbySwitchoverCommand implements Verb {
             description = "Accepted for repmgr compatibility; ignored")
     private boolean[] asAlways = {};
 
-    @Option(names = "--force-rewind", arity = "0..1", hidden = true, description = "Accepted for repmgr compatibility; the old primary is rewound if necessary")
+    @Option(
+            names = "--force-rewind",
+            arity = "0..1",
+            hidden = true,
+            description = "Accepted for repmgr compatibility; the old primary is rewound if necessary")
     private @Nullable String forceRewind;
 
     @Mixin
@@ -85,7 +92,8 @@ public final class StandbySwitchoverCommand implements Verb {
     @Override
     public ExitCode call() {
         if (asAlways.length > 0 || forceRewind != null) {
-            session.progress("repmgr's follow, rewind and pause options are ignored: standbys always follow the new primary, the old primary is rewound if necessary, and no pause is needed");
+            session.progress(
+                    "repmgr's follow, rewind and pause options are ignored: standbys always follow the new primary, the old primary is rewound if necessary, and no pause is needed");
         }
         FailoverClient failover = session.failover();
         ClusterId cluster = session.requiredCluster();
@@ -105,7 +113,8 @@ public final class StandbySwitchoverCommand implements Verb {
             Instant moment = PointInTime.parse("--at", at, Instant.now(), ZoneId.systemDefault());
             String message = "switchover of " + cluster + " scheduled for "
                     + session.screen().times().second(moment);
-            return submitScheduleChange(failover, cluster, new Request.Switchover(target, force ? true : null, moment), message);
+            return submitScheduleChange(
+                    failover, cluster, new Request.Switchover(target, force ? true : null, moment), message);
         }
         session.progress("switchover of " + cluster + " from "
                 + before.primary().map(before::nameOf).orElse("no primary") + " to "
@@ -119,7 +128,8 @@ public final class StandbySwitchoverCommand implements Verb {
         return runner.isDryRun() ? reportDryRun(runner, result) : outcome(runner, result, before, failover);
     }
 
-    private ExitCode submitScheduleChange(FailoverClient failover, ClusterId cluster, Request.Wish action, String done) {
+    private ExitCode submitScheduleChange(
+            FailoverClient failover, ClusterId cluster, Request.Wish action, String done) {
         return new NodeRequest(
                         new OperatorRequest("switchover", cluster, action, Duration.ofSeconds(20)),
                         ExitCode.SWITCHOVER_FAIL,

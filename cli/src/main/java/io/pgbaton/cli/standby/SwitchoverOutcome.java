@@ -12,7 +12,8 @@ import java.util.Optional;
 record SwitchoverOutcome(ExitCode code, String line) {
 
     static SwitchoverOutcome refused(RequestRunner.Result result) {
-        return new SwitchoverOutcome(ExitCode.SWITCHOVER_FAIL, "switchover: " + result.lastStep() + "; nothing was changed");
+        return new SwitchoverOutcome(
+                ExitCode.SWITCHOVER_FAIL, "switchover: " + result.lastStep() + "; nothing was changed");
     }
 
     static SwitchoverOutcome of(RequestRunner.Result result, ClusterView before, ClusterView after) {

@@ -81,8 +81,8 @@ public record FailoverHold(Reason reason, String details, String advice) {
         draft.mark(emitted);
         draft.emit(EventDraft.of(
                         EventKind.FAILOVER_REFUSED,
-                        "Primary " + situation.primaryName() + " is down, but no failover was started: " + reason.meaning()
-                                + " (" + details + ")")
+                        "Primary " + situation.primaryName() + " is down, but no failover was started: "
+                                + reason.meaning() + " (" + details + ")")
                 .failed()
                 .about(situation.primary())
                 .withOccurrence(reason.name() + situation.now().instant())

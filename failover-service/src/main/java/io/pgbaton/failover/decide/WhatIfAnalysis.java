@@ -10,8 +10,8 @@ import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.report.FreezeAnswer;
 import io.pgbaton.contracts.report.Heartbeat;
-import io.pgbaton.failover.decide.state.DecisionBuilder;
 import io.pgbaton.failover.decide.state.ClusterState;
+import io.pgbaton.failover.decide.state.DecisionBuilder;
 import io.pgbaton.failover.decide.state.Milestone;
 import io.pgbaton.failover.decide.state.ServiceMemory;
 import io.pgbaton.failover.decide.state.Situation;
@@ -35,7 +35,8 @@ record WhatIfAnalysis(Situation live) {
             case Phase.Stopping _ -> noPrediction(node, Reason.SWITCHOVER_REQUESTED, "a switchover is in progress");
             case Phase.Freezing freezing -> noPrediction(node, freezing.cause(), "an election is already open");
             case Phase.Promoting promoting -> noPrediction(node, promoting.cause(), "a promotion is in progress");
-            case Phase.Halted halted -> noPrediction(node, halted.reason(), "the cluster is halted: " + halted.advice());
+            case Phase.Halted halted ->
+                noPrediction(node, halted.reason(), "the cluster is halted: " + halted.advice());
         };
     }
 
@@ -141,7 +142,8 @@ record WhatIfAnalysis(Situation live) {
         Situation situation = new Situation(state, simulated.rules(), simulated.now());
         DecisionBuilder draft = new DecisionBuilder(situation);
         new WhileFreezing(situation, freezing, draft).decide();
-        return Objects.requireNonNull(draft.explained(), "an election whose timeouts have expired must end in a choice or a refusal");
+        return Objects.requireNonNull(
+                draft.explained(), "an election whose timeouts have expired must end in a choice or a refusal");
     }
 
     private static ClusterEvidence promised(Situation simulated, Phase.Freezing freezing) {
@@ -159,7 +161,8 @@ record WhatIfAnalysis(Situation live) {
     }
 
     private static Optional<FreezeAnswer> promise(Situation simulated, NodeId node, Term next) {
-        return simulated.of(node)
+        return simulated
+                .of(node)
                 .heartbeat()
                 .flatMap(WhatIfAnalysis::position)
                 .map(position -> FreezeAnswer.promised(simulated.view().cluster(), node, next, position));

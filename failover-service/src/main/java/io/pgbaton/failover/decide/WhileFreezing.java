@@ -9,9 +9,9 @@ import io.pgbaton.failover.decide.election.ElectionChoice;
 import io.pgbaton.failover.decide.election.ElectionCommands;
 import io.pgbaton.failover.decide.election.ElectionEvents;
 import io.pgbaton.failover.decide.election.ExplanationBuilder;
-import io.pgbaton.failover.decide.state.LeaseExtension;
 import io.pgbaton.failover.decide.membership.Membership;
 import io.pgbaton.failover.decide.state.DecisionBuilder;
+import io.pgbaton.failover.decide.state.LeaseExtension;
 import io.pgbaton.failover.decide.state.LeaseStatus;
 import io.pgbaton.failover.decide.state.Milestone;
 import io.pgbaton.failover.decide.state.Situation;
@@ -106,7 +106,8 @@ public final class WhileFreezing {
     private boolean hasWaitedForOthers() {
         Milestone first = Milestone.of(Milestone.Kind.FIRST_PROMISE);
         return situation.phaseLasted(responseTimeout())
-                && (answers.alive().isEmpty() || (situation.isMarked(first) && situation.isDue(first, responseTimeout())));
+                && (answers.alive().isEmpty()
+                        || (situation.isMarked(first) && situation.isDue(first, responseTimeout())));
     }
 
     /// Whether a node that was unavailable when this election opened had promised a later term, in an election that
@@ -121,7 +122,8 @@ public final class WhileFreezing {
         draft.phase(
                 newer,
                 new DecisionBuilder.Justification(
-                        freezing.cause(), "A term above " + freezing.next() + " was already promised; opening a new election"));
+                        freezing.cause(),
+                        "A term above " + freezing.next() + " was already promised; opening a new election"));
         ElectionCommands.sendFreeze(situation, draft, newer);
     }
 
@@ -148,7 +150,8 @@ public final class WhileFreezing {
                     new Phase.Freezing(freezing.next(), freezing.cause(), true, freezing.switchover());
             draft.phase(
                     released,
-                    new DecisionBuilder.Justification(Reason.PRIMARY_RELEASED, situation.primaryName() + " released its lease"));
+                    new DecisionBuilder.Justification(
+                            Reason.PRIMARY_RELEASED, situation.primaryName() + " released its lease"));
             ElectionCommands.sendFreeze(situation, draft, released);
             return;
         }

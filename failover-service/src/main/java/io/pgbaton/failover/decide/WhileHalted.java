@@ -16,8 +16,8 @@ import io.pgbaton.failover.decide.request.RequestDispatcher;
 import io.pgbaton.failover.decide.state.DecisionBuilder;
 import io.pgbaton.failover.decide.state.LeaseStatus;
 import io.pgbaton.failover.decide.state.Situation;
-import io.pgbaton.failover.evidence.NodeCondition;
 import io.pgbaton.failover.evidence.LastHeartbeat;
+import io.pgbaton.failover.evidence.NodeCondition;
 import io.pgbaton.failover.evidence.ReceivedAnswer;
 import java.time.Duration;
 import java.util.Optional;
@@ -46,7 +46,8 @@ public final class WhileHalted {
         boolean released = lease instanceof LeaseStatus.Released;
         boolean paused = situation.view().policy().paused().isPresent();
         boolean quorum = halted.reason() == Reason.SYNCHRONOUS_QUORUM_MISSING;
-        boolean recoverable = quorum || halted.reason() == Reason.LAG_ABOVE_LIMIT || halted.reason() == Reason.LAG_UNKNOWN;
+        boolean recoverable =
+                quorum || halted.reason() == Reason.LAG_ABOVE_LIMIT || halted.reason() == Reason.LAG_UNKNOWN;
         boolean electable = recoverable
                 && (isPrimaryBack(released)
                         || AgentReplacement.isPrimaryReplaced(situation)

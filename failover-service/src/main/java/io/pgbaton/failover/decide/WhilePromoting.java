@@ -125,7 +125,10 @@ public final class WhilePromoting {
         ClusterView.Reign reign = ConfirmedReign.of(situation.view().reign(), heartbeat);
         String explanation = situation.primaryName() + " is primary under term " + reign.term();
         draft.change(
-                reign, new Phase.Steady(), following(reign), new DecisionBuilder.Justification(Reason.PROMOTED, explanation));
+                reign,
+                new Phase.Steady(),
+                following(reign),
+                new DecisionBuilder.Justification(Reason.PROMOTED, explanation));
         new PromotionEvents(situation, promoting, draft).emit(reign.timeline());
         situation.view().members().stream()
                 .filter(member -> !situation.view().isPrimary(member.node()))
@@ -139,7 +142,8 @@ public final class WhilePromoting {
                 .map(member -> new ClusterView.Member(
                         member.node(),
                         member.profile(),
-                        member.node().equals(primary) || (member.electable() && !mayHaveOwnTimeline(member.node(), reign)),
+                        member.node().equals(primary)
+                                || (member.electable() && !mayHaveOwnTimeline(member.node(), reign)),
                         upstreamOf(member)))
                 .toList();
     }

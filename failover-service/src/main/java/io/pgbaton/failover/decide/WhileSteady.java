@@ -7,7 +7,6 @@ import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.id.Timeline;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.failover.decide.election.ElectionCommands;
-import io.pgbaton.failover.decide.state.LeaseTermsUpdate;
 import io.pgbaton.failover.decide.membership.Membership;
 import io.pgbaton.failover.decide.membership.StandbyHealthEvents;
 import io.pgbaton.failover.decide.membership.SynchronousSet;
@@ -15,10 +14,11 @@ import io.pgbaton.failover.decide.request.PlannedSwitchover;
 import io.pgbaton.failover.decide.request.RequestDispatcher;
 import io.pgbaton.failover.decide.state.DecisionBuilder;
 import io.pgbaton.failover.decide.state.LeaseStatus;
+import io.pgbaton.failover.decide.state.LeaseTermsUpdate;
 import io.pgbaton.failover.decide.state.Milestone;
 import io.pgbaton.failover.decide.state.Situation;
-import io.pgbaton.failover.evidence.NodeCondition;
 import io.pgbaton.failover.evidence.LastHeartbeat;
+import io.pgbaton.failover.evidence.NodeCondition;
 import io.pgbaton.failover.evidence.NodeEvidence;
 import java.time.Duration;
 import java.util.Optional;
@@ -80,8 +80,8 @@ public final class WhileSteady {
         }
     }
 
-    /// The flapping limit stops the role from moving, never the same node from resuming (rule F11). A new agent on the
-    /// primary's host can take over only in an open election (rule D2).
+    /// The flapping limit stops the role from moving, never the same node from resuming (rule F11). A new agent on
+    /// the primary's host can take over only in an open election (rule D2).
     private boolean canResume(Reason cause) {
         NodeEvidence primary = situation.of(situation.primary());
         boolean restarted = cause == Reason.PRIMARY_RELEASED
@@ -125,7 +125,8 @@ public final class WhileSteady {
     /// Rewrites the current view, because the decision log retains records for only two weeks (rule O5). The timers
     /// start with the service, so the first rewrite comes after one hour instead of one day.
     private void rewriteViewPeriodically() {
-        if (situation.phaseLasted(FIRST_REWRITE_DELAY) && situation.isDue(Milestone.of(Milestone.Kind.VIEW_REWRITTEN), REWRITE_INTERVAL)) {
+        if (situation.phaseLasted(FIRST_REWRITE_DELAY)
+                && situation.isDue(Milestone.of(Milestone.Kind.VIEW_REWRITTEN), REWRITE_INTERVAL)) {
             draft.mark(Milestone.of(Milestone.Kind.VIEW_REWRITTEN));
             draft.rewriteView(
                     new DecisionBuilder.Justification(Reason.VIEW_REPEATED, "Periodic rewrite of the current view"));

@@ -42,7 +42,8 @@ public record ClusterEvidence(
 
     /// Restarts the silence of every node.
     public ClusterEvidence renewed(MonotonicTime now) {
-        return new ClusterEvidence(nodes, new Barrier.None(), now, new ClusterTraffic(now, false), earlierPositions, storedViews);
+        return new ClusterEvidence(
+                nodes, new Barrier.None(), now, new ClusterTraffic(now, false), earlierPositions, storedViews);
     }
 
     /// Every heartbeat sent after `since` has been read, so a silence can have started then.
@@ -77,7 +78,9 @@ public record ClusterEvidence(
 
     /// Returns the last WAL position of `node` that this service has read.
     public Optional<Heartbeat.Wal> lastWal(NodeId node) {
-        return of(node).lastHeartbeat().map(LastHeartbeat::wal).or(() -> Optional.ofNullable(earlierPositions.get(node)));
+        return of(node).lastHeartbeat()
+                .map(LastHeartbeat::wal)
+                .or(() -> Optional.ofNullable(earlierPositions.get(node)));
     }
 
     /// Only a heartbeat from the current agent process shows that the node is alive (rule D2).
@@ -116,13 +119,15 @@ public record ClusterEvidence(
     /// A claim is treated as a heartbeat (rule L1c): it restarts the silence and voids its proof.
     public ClusterEvidence claimed(NodeId node, MonotonicTime now) {
         ClusterEvidence known = changed(node, evidence -> evidence.withClaim(now));
-        return new ClusterEvidence(known.nodes, barrier.afterHeartbeat(node), renewed, traffic, earlierPositions, storedViews);
+        return new ClusterEvidence(
+                known.nodes, barrier.afterHeartbeat(node), renewed, traffic, earlierPositions, storedViews);
     }
 
     /// Simulates a proven silence of `node` since `last`. For what-if analysis only.
     public ClusterEvidence silentSince(NodeId node, MonotonicTime last) {
         ClusterEvidence silent = changed(node, known -> known.silentSince(last));
-        return new ClusterEvidence(silent.nodes, new Barrier.Passed(node), last, traffic, earlierPositions, storedViews);
+        return new ClusterEvidence(
+                silent.nodes, new Barrier.Passed(node), last, traffic, earlierPositions, storedViews);
     }
 
     private ClusterEvidence afterStall(MonotonicTime now) {
@@ -139,11 +144,13 @@ public record ClusterEvidence(
             return new ClusterEvidence(
                     nodes, new Barrier.None(), now, traffic.readMarker(now), earlierPositions, storedViews);
         }
-        return new ClusterEvidence(nodes, barrier.passed(), renewed, traffic.readMarker(now), earlierPositions, storedViews);
+        return new ClusterEvidence(
+                nodes, barrier.passed(), renewed, traffic.readMarker(now), earlierPositions, storedViews);
     }
 
     private ClusterEvidence reported(NodeId node, MonotonicTime now) {
-        return new ClusterEvidence(nodes, barrier.afterHeartbeat(node), renewed, traffic.read(now), earlierPositions, storedViews);
+        return new ClusterEvidence(
+                nodes, barrier.afterHeartbeat(node), renewed, traffic.read(now), earlierPositions, storedViews);
     }
 
     public ClusterEvidence barrierSent(NodeId silent, Marker marker, MonotonicTime now) {

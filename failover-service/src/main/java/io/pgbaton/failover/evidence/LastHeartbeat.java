@@ -22,7 +22,12 @@ public record LastHeartbeat(
 
     static LastHeartbeat first(Heartbeat heartbeat, MonotonicTime now) {
         return new LastHeartbeat(
-                heartbeat, now, NodeCondition.of(heartbeat), now, heartbeat.server().wal(), WriteHistory.first(now));
+                heartbeat,
+                now,
+                NodeCondition.of(heartbeat),
+                now,
+                heartbeat.server().wal(),
+                WriteHistory.first(now));
     }
 
     LastHeartbeat then(Heartbeat next, MonotonicTime now) {

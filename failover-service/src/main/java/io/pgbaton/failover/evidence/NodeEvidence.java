@@ -36,7 +36,8 @@ public record NodeEvidence(
             return this;
         }
         if (latest != null && boots.isLate(heartbeat.beat().boot(), now)) {
-            return new NodeEvidence(node, latest.readAgainAt(now), description, lastAnswer, boots, lastClaim, secondAgent);
+            return new NodeEvidence(
+                    node, latest.readAgainAt(now), description, lastAnswer, boots, lastClaim, secondAgent);
         }
         if (latest != null && isFromOtherHost(heartbeat.beat().boot(), latest, now)) {
             return withSecondAgent(heartbeat, now);
@@ -69,7 +70,13 @@ public record NodeEvidence(
     /// Records a report from an agent that is not registered for this node (rule D2). It has no other effect.
     NodeEvidence withSecondAgent(Heartbeat heartbeat, MonotonicTime now) {
         return new NodeEvidence(
-                node, latest, description, lastAnswer, boots, lastClaim, SecondAgent.withHeartbeat(secondAgent, heartbeat, now));
+                node,
+                latest,
+                description,
+                lastAnswer,
+                boots,
+                lastClaim,
+                SecondAgent.withHeartbeat(secondAgent, heartbeat, now));
     }
 
     NodeEvidence withSecondAgent(NodeDescribed described, MonotonicTime now) {
@@ -90,7 +97,8 @@ public record NodeEvidence(
         }
         LastHeartbeat first = LastHeartbeat.first(secondAgent.heartbeat(), now);
         LastHeartbeat lastHeartbeat = latest == null ? first : first.withFallbackPosition(latest.wal());
-        return new NodeEvidence(node, lastHeartbeat, secondAgent.description(), null, BootHistory.NONE, lastClaim, null);
+        return new NodeEvidence(
+                node, lastHeartbeat, secondAgent.description(), null, BootHistory.NONE, lastClaim, null);
     }
 
     /// A claim in the decision log shows that the agent is alive, but not the state of its server.
@@ -100,7 +108,13 @@ public record NodeEvidence(
 
     NodeEvidence silentSince(MonotonicTime last) {
         return new NodeEvidence(
-                node, latest == null ? null : latest.readAgainAt(last), description, lastAnswer, boots, null, secondAgent);
+                node,
+                latest == null ? null : latest.readAgainAt(last),
+                description,
+                lastAnswer,
+                boots,
+                null,
+                secondAgent);
     }
 
     /// When the last heartbeat or claim was read.

@@ -6,8 +6,7 @@ import java.util.regex.Pattern;
 /// Parses a size such as `1048576`, `16MiB` or `2 GiB`.
 final class ByteSize {
 
-    private static final Pattern FORMAT =
-            Pattern.compile("(\\d{1,12})\\s*([KMGT]?)(?:i?B)?", Pattern.CASE_INSENSITIVE);
+    private static final Pattern FORMAT = Pattern.compile("(\\d{1,12})\\s*([KMGT]?)(?:i?B)?", Pattern.CASE_INSENSITIVE);
     private static final String UNITS = "KMGT";
 
     private ByteSize() {}

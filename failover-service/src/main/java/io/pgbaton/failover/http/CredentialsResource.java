@@ -59,7 +59,9 @@ public class CredentialsResource {
     private <T> Response read(String body, Class<T> type, IssuerCall<T> call) {
         return JsonCodec.read(body.getBytes(StandardCharsets.UTF_8), type) instanceof JsonCodec.Known<T>(T record)
                 ? respond(issuer -> call.apply(issuer, record))
-                : error(Response.Status.BAD_REQUEST, "The request body is not a valid " + type.getSimpleName() + " for this version");
+                : error(
+                        Response.Status.BAD_REQUEST,
+                        "The request body is not a valid " + type.getSimpleName() + " for this version");
     }
 
     private Response respond(Function<CredentialsIssuer, CredentialsIssuer.Result> call) {

@@ -68,7 +68,8 @@ public class ExplainResource {
             if (!service.thread().owns(cluster)) {
                 return JsonResponses.error(
                         Response.Status.SERVICE_UNAVAILABLE,
-                        "Another failover service instance owns cluster \"" + cluster + "\". Send the request to that instance.");
+                        "Another failover service instance owns cluster \"" + cluster
+                                + "\". Send the request to that instance.");
             }
             return whatIf(state.get(), node);
         } catch (IllegalArgumentException e) {

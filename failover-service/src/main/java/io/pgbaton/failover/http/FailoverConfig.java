@@ -60,8 +60,8 @@ interface FailoverConfig {
         @WithDefault("3s")
         Duration lease();
 
-        /// How long a primary keeps its lease on grants from a majority while Kafka is unavailable. Zero disables the
-        /// grace period and standalone operation.
+        /// How long a primary keeps its lease on grants from a majority while Kafka is unavailable. Zero disables
+        /// the grace period and standalone operation.
         @WithName("lease-grace")
         @WithDefault("30s")
         Duration leaseGrace();

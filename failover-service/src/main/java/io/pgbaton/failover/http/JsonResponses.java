@@ -28,7 +28,8 @@ final class JsonResponses {
     static Optional<Response> refusal(AccessVerdict verdict) {
         return switch (verdict) {
             case AccessVerdict.Allowed _ -> Optional.empty();
-            case AccessVerdict.LoginNeeded _ -> Optional.of(error(Response.Status.UNAUTHORIZED, "Authentication required"));
+            case AccessVerdict.LoginNeeded _ ->
+                Optional.of(error(Response.Status.UNAUTHORIZED, "Authentication required"));
             case AccessVerdict.Refused(String why) -> Optional.of(error(Response.Status.FORBIDDEN, why));
             case AccessVerdict.Hidden(String why) -> Optional.of(error(Response.Status.NOT_FOUND, why));
         };

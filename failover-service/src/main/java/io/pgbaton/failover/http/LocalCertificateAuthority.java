@@ -1,12 +1,12 @@
 package io.pgbaton.failover.http;
 
-import io.pgbaton.authority.CertificateAuthority;
 import io.pgbaton.authority.CaDirectory;
 import io.pgbaton.authority.CaJournal;
+import io.pgbaton.authority.CertificateAuthority;
+import io.pgbaton.authority.CredentialsIssuer;
 import io.pgbaton.authority.IssuedCertificates;
 import io.pgbaton.authority.KnownHosts;
 import io.pgbaton.authority.TokenIssuer;
-import io.pgbaton.authority.CredentialsIssuer;
 import io.pgbaton.credentials.CredentialsException;
 import io.pgbaton.credentials.Identity;
 import io.pgbaton.service.AuditTrail;
@@ -54,7 +54,8 @@ class LocalCertificateAuthority {
     /// Whether `host` is listed in the certificate of one of this fleet's monitors.
     boolean isMonitor(String host) {
         try {
-            return directory.isPresent() && new KnownHosts(directory.get().hosts()).belongsToService(host, Identity.Kind.MONITOR);
+            return directory.isPresent()
+                    && new KnownHosts(directory.get().hosts()).belongsToService(host, Identity.Kind.MONITOR);
         } catch (IOException e) {
             return false;
         }

@@ -55,7 +55,8 @@ final class RegistryMeters implements Meters {
                 .serviceLevelObjectives(BUCKETS)
                 .register(registry);
         this.refused = Counter.builder("pgbaton.failover.decisions.refused")
-                .description("Views in the decision log that were ignored because they were not based on the current view")
+                .description(
+                        "Views in the decision log that were ignored because they were not based on the current view")
                 .register(registry);
         this.dropped = Counter.builder("pgbaton.failover.transactions.failed")
                 .description("Transactions that failed or whose outcome is unknown")
@@ -170,7 +171,8 @@ final class RegistryMeters implements Meters {
 
     private Timer totalDuration() {
         return Timer.builder("pgbaton.failover.duration")
-                .description("Time from when the old primary was last known to be writable until the new primary accepts writes")
+                .description(
+                        "Time from when the old primary was last known to be writable until the new primary accepts writes")
                 .serviceLevelObjectives(BUCKETS)
                 .register(registry);
     }

@@ -36,7 +36,8 @@ record RequestBody(
                 throw new IllegalArgumentException("Invalid request body: " + why);
         };
         if (body.wish() == null) {
-            throw new IllegalArgumentException("The request body has no \"wish\" field. Expected: {\"by\":\"…\",\"wish\":{\"type\":\"…\"}}");
+            throw new IllegalArgumentException(
+                    "The request body has no \"wish\" field. Expected: {\"by\":\"…\",\"wish\":{\"type\":\"…\"}}");
         }
         checkNode(body.wish());
         return body;
@@ -63,13 +64,15 @@ record RequestBody(
                     Request.AcceptLoss _ -> ANY;
         };
         if (node == null) {
-            throw new IllegalArgumentException("The \"wish\" has no \"node\" field. Expected: {\"type\":\"…\",\"node\":1}");
+            throw new IllegalArgumentException(
+                    "The \"wish\" has no \"node\" field. Expected: {\"type\":\"…\",\"node\":1}");
         }
     }
 
     Request request(ClusterId cluster, Caller caller, String freshId, Instant now) {
         if (by == null ? !caller.isKnown() : by.isBlank() || by.length() > MAX_NAME_LENGTH) {
-            throw new IllegalArgumentException("\"by\" must identify the requester in 1 to " + MAX_NAME_LENGTH + " characters");
+            throw new IllegalArgumentException(
+                    "\"by\" must identify the requester in 1 to " + MAX_NAME_LENGTH + " characters");
         }
         if (wish == null) {
             throw new IllegalArgumentException("The request body has no \"wish\" field");

@@ -81,7 +81,8 @@ public class RequestResource {
                 .status(request.id())
                 .filter(known -> !known.cluster().equals(request.cluster()))
                 .isPresent()) {
-            return JsonResponses.error(Response.Status.BAD_REQUEST, "This ID belongs to another request. Use a new ID.");
+            return JsonResponses.error(
+                    Response.Status.BAD_REQUEST, "This ID belongs to another request. Use a new ID.");
         }
         Optional<ClusterState> state = service.thread().fleet().flatMap(fleet -> fleet.stateOf(request.cluster()));
         if (!service.thread().owns(request.cluster())) {
@@ -176,8 +177,7 @@ public class RequestResource {
                     .filter(status -> callers.get().sees(status.cluster()))
                     .map(this::withProgress)
                     .map(status -> JsonResponses.json(Response.Status.OK, status))
-                    .orElseGet(
-                            () -> JsonResponses.error(Response.Status.NOT_FOUND, "Unknown request \"" + id + "\""));
+                    .orElseGet(() -> JsonResponses.error(Response.Status.NOT_FOUND, "Unknown request \"" + id + "\""));
         } catch (IllegalArgumentException e) {
             return JsonResponses.error(Response.Status.BAD_REQUEST, String.valueOf(e.getMessage()));
         }
@@ -213,8 +213,8 @@ public class RequestResource {
                     .fleet()
                     .flatMap(fleet -> fleet.stateOf(cluster))
                     .map(state -> JsonResponses.json(Response.Status.OK, state.view()))
-                    .orElseGet(() ->
-                            JsonResponses.error(Response.Status.NOT_FOUND, "Unknown cluster \"" + name + "\""));
+                    .orElseGet(
+                            () -> JsonResponses.error(Response.Status.NOT_FOUND, "Unknown cluster \"" + name + "\""));
         } catch (IllegalArgumentException e) {
             return JsonResponses.error(Response.Status.BAD_REQUEST, String.valueOf(e.getMessage()));
         }

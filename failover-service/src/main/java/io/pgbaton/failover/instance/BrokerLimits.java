@@ -35,7 +35,8 @@ record BrokerLimits(Duration minSessionTimeout, Duration maxTransactionTimeout) 
             List<ConfigResource> brokers = admin.describeCluster().nodes().get().stream()
                     .map(node -> new ConfigResource(ConfigResource.Type.BROKER, node.idString()))
                     .toList();
-            Collection<Config> configs = admin.describeConfigs(brokers).all().get().values();
+            Collection<Config> configs =
+                    admin.describeConfigs(brokers).all().get().values();
             return new BrokerLimits(
                     maximum(configs, SESSION, KAFKA_DEFAULTS.minSessionTimeout()),
                     maximum(configs, TRANSACTION, KAFKA_DEFAULTS.maxTransactionTimeout()));

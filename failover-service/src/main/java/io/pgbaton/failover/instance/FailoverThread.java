@@ -6,20 +6,20 @@ import io.pgbaton.failover.decide.state.DecisionTime;
 import io.pgbaton.failover.decide.state.FailoverRules;
 import io.pgbaton.failover.evidence.MonotonicTime;
 import io.pgbaton.failover.kafka.DeferredRecords;
-import io.pgbaton.failover.kafka.NonTransactionalSender;
-import io.pgbaton.failover.kafka.RecordDecoder;
-import io.pgbaton.failover.kafka.TransactionalJournal;
-import io.pgbaton.failover.run.ExplanationStore;
-import io.pgbaton.failover.run.DecisionLoop;
-import io.pgbaton.failover.run.Inbound;
-import io.pgbaton.failover.run.Meters;
-import io.pgbaton.failover.run.RequestLedger;
-import io.pgbaton.failover.kafka.KafkaStatus;
 import io.pgbaton.failover.kafka.KafkaBackoff;
 import io.pgbaton.failover.kafka.KafkaSettings;
+import io.pgbaton.failover.kafka.KafkaStatus;
+import io.pgbaton.failover.kafka.NonTransactionalSender;
+import io.pgbaton.failover.kafka.RecordDecoder;
 import io.pgbaton.failover.kafka.TopicSetup;
 import io.pgbaton.failover.kafka.TopicSurvey;
 import io.pgbaton.failover.kafka.TopicWatch;
+import io.pgbaton.failover.kafka.TransactionalJournal;
+import io.pgbaton.failover.run.DecisionLoop;
+import io.pgbaton.failover.run.ExplanationStore;
+import io.pgbaton.failover.run.Inbound;
+import io.pgbaton.failover.run.Meters;
+import io.pgbaton.failover.run.RequestLedger;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -137,7 +137,8 @@ public final class FailoverThread implements AutoCloseable {
             topics.keep(found);
             BrokerLimits limits = BrokerLimits.of(admin);
             limits.hints(rules.lease()).forEach(LOG::info);
-            return new KafkaRecordSource.Parameters(settings, partitions, limits.session(rules.lease()), rules.lease(), topics);
+            return new KafkaRecordSource.Parameters(
+                    settings, partitions, limits.session(rules.lease()), rules.lease(), topics);
         }
     }
 

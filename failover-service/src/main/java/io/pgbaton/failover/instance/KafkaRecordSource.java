@@ -7,15 +7,15 @@ import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.NodeDescribed;
 import io.pgbaton.failover.evidence.MonotonicTime;
 import io.pgbaton.failover.kafka.HeartbeatOffsets;
+import io.pgbaton.failover.kafka.KafkaSettings;
 import io.pgbaton.failover.kafka.LogReader;
 import io.pgbaton.failover.kafka.RecordDecoder;
+import io.pgbaton.failover.kafka.TopicWatch;
 import io.pgbaton.failover.kafka.TransactionalJournal;
-import io.pgbaton.failover.run.RecordSource;
+import io.pgbaton.failover.kafka.VerifiedGroupMembers;
 import io.pgbaton.failover.run.Inbound;
 import io.pgbaton.failover.run.Meters;
-import io.pgbaton.failover.kafka.KafkaSettings;
-import io.pgbaton.failover.kafka.VerifiedGroupMembers;
-import io.pgbaton.failover.kafka.TopicWatch;
+import io.pgbaton.failover.run.RecordSource;
 import io.pgbaton.kafka.KafkaErrors;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -143,7 +143,9 @@ public final class KafkaRecordSource implements RecordSource, AutoCloseable {
 
     /// Handles the loss of acknowledged records: a topic was recreated or truncated, or a broker lost its disk.
     private void handleLostRecords(Set<TopicPartition> logs) {
-        LOG.error("Partitions {} do not contain the next offset to read, so records were lost. Reading them again from the start.", logs);
+        LOG.error(
+                "Partitions {} do not contain the next offset to read, so records were lost. Reading them again from the start.",
+                logs);
         owned.restart(logs);
         Set<TopicPartition> again = new HashSet<>(logs);
         again.removeIf(each -> each.topic().equals(Topic.HEARTBEATS.topicName()));

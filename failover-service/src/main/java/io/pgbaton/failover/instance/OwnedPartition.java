@@ -39,7 +39,12 @@ record OwnedPartition(
     OwnedPartition listening(TopicPartition heartbeats, long end, Optional<HeartbeatOffsets.Sample> sample) {
         long from = sample.map(HeartbeatOffsets.Sample::offset).orElse(end);
         return new OwnedPartition(
-                number, started, Step.HEARTBEATS, Map.of(heartbeats, end), from, sample.map(HeartbeatOffsets.Sample::at));
+                number,
+                started,
+                Step.HEARTBEATS,
+                Map.of(heartbeats, end),
+                from,
+                sample.map(HeartbeatOffsets.Sample::at));
     }
 
     OwnedPartition live() {

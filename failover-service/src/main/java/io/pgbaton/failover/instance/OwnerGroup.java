@@ -44,8 +44,8 @@ final class OwnerGroup implements ConsumerRebalanceListener, AutoCloseable {
         return Set.copyOf(revoked);
     }
 
-    /// A zone failure can take the group coordinator and another failover service at once. The new coordinator gives
-    /// the dead member a full session, at least 6 s by default. A rebalance removes it sooner.
+    /// A zone failure can take the group coordinator and another failover service at once. The new coordinator
+    /// gives the dead member a full session, at least 6 s by default. A rebalance removes it sooner.
     private void rebalanceAfterCoordinatorLoss() {
         Object count = heartbeatResponses.metricValue();
         long now = System.nanoTime();

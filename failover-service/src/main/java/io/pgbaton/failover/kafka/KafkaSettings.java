@@ -1,7 +1,7 @@
 package io.pgbaton.failover.kafka;
 
-import io.pgbaton.kafka.KafkaEndpoint;
 import io.pgbaton.kafka.ClientSettings;
+import io.pgbaton.kafka.KafkaEndpoint;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -24,8 +24,8 @@ public record KafkaSettings(KafkaEndpoint bus, int partitions, OptionalInt repli
 
     /// A silent broker causes no error that would trigger a metadata refresh, so clients poll for new leaders.
     private static final int METADATA_MAX_AGE_MILLIS = 1_000;
-    /// After a zone failure, no cluster of a dead service can fail over until a rebalance has waited this long for it.
-    /// It is kept between half a lease and one lease.
+    /// After a zone failure, no cluster of a dead service can fail over until a rebalance has waited this long for
+    /// it. It is kept between half a lease and one lease.
     private static final int REBALANCE_TIMEOUT_MILLIS = 1_500;
 
     public KafkaSettings {

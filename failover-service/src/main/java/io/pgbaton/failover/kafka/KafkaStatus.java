@@ -63,22 +63,26 @@ public record KafkaStatus(
         missing.forEach(topic -> problems.add("Topic " + topic
                 + " is missing and is being recreated. If this persists, see the failover service's log."));
         new TreeMap<>(differing)
-                .forEach((topic, count) -> problems.add("Topic " + topic + " has " + count
-                        + " partitions, which differs from the other topics. Delete it, and the failover service recreates it."));
+                .forEach(
+                        (topic, count) -> problems.add(
+                                "Topic " + topic + " has " + count
+                                        + " partitions, which differs from the other topics. Delete it, and the failover service recreates it."));
         if (!withoutOwner.isEmpty()) {
-            problems.add("No failover service owns partitions " + withoutOwner + ", so their clusters cannot fail over. "
-                    + (strangers.isEmpty()
-                            ? "Check that the failover services are running and can reach Kafka."
-                            : "The consumer group " + KafkaSettings.GROUP + " has assigned them to " + strangers
-                                    + ", which is not a failover service of this version. Stop that client and restrict access to"
-                                    + " the group (docs/installation/kafka.md)."));
+            problems.add(
+                    "No failover service owns partitions " + withoutOwner + ", so their clusters cannot fail over. "
+                            + (strangers.isEmpty()
+                                    ? "Check that the failover services are running and can reach Kafka."
+                                    : "The consumer group " + KafkaSettings.GROUP + " has assigned them to " + strangers
+                                            + ", which is not a failover service of this version. Stop that client and restrict access to"
+                                            + " the group (docs/installation/kafka.md)."));
         }
         new TreeMap<>(failed)
                 .forEach((partition, why) -> problems.add("The last transaction of partition " + partition + " failed: "
                         + why + ". It is retried with the next decision."));
         selfDated.stream().map(TimestampTypeCheck::problem).forEach(problems::add);
         if (leftOut > 0) {
-            problems.add(leftOut + " events and view copies are queued and will be sent when their topic is available.");
+            problems.add(
+                    leftOut + " events and view copies are queued and will be sent when their topic is available.");
         }
         return problems;
     }

@@ -65,7 +65,9 @@ public final class LogReader implements AutoCloseable {
     /// Starts to read the decisions, requests and events of all partitions. `nowMillis` is the wall-clock time,
     /// used to find recent records.
     public void open(long nowMillis) {
-        OPTIONAL_TOPICS.stream().filter(topic -> topics.isWritable(topic, partitions - 1)).forEach(read::add);
+        OPTIONAL_TOPICS.stream()
+                .filter(topic -> topics.isWritable(topic, partitions - 1))
+                .forEach(read::add);
         List<TopicPartition> history = new ArrayList<>();
         IntStream.range(0, partitions).forEach(partition -> history.addAll(historyOf(partition)));
         consumer.assign(history);

@@ -33,7 +33,8 @@ public final class OffsetLookup implements AutoCloseable {
     private final KafkaConsumer<byte[], byte[]> consumer;
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("pgbaton-offsets").factory());
-    /// Short at first, so that a retry finds a new leader soon. It doubles after a timeout, to allow for a slow broker.
+    /// Short at first, so that a retry finds a new leader soon. It doubles after a timeout, to allow for a slow
+    /// broker.
     private long timeoutMillis = MIN_TIMEOUT_MILLIS;
 
     private long loggedAt = System.nanoTime() - LOG_INTERVAL_NANOS;

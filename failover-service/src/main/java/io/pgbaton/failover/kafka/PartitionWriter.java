@@ -175,8 +175,9 @@ final class PartitionWriter implements AutoCloseable {
         List<OutgoingRecord> secondary = OutgoingRecord.secondaryOf(batch, partition);
         while (true) {
             Set<Topic> writableTopics = writableTopics();
-            List<OutgoingRecord> with =
-                    secondary.stream().filter(each -> writableTopics.contains(each.topic())).toList();
+            List<OutgoingRecord> with = secondary.stream()
+                    .filter(each -> writableTopics.contains(each.topic()))
+                    .toList();
             open.beginTransaction();
             List<Future<RecordMetadata>> decisions = send(open, OutgoingRecord.decisionsOf(batch, partition));
             List<Future<RecordMetadata>> acknowledgments = send(open, with);
@@ -190,7 +191,10 @@ final class PartitionWriter implements AutoCloseable {
                 refused.clear();
                 return closeProducer;
             }
-            LOG.warn("Failed to write to partition {} of {}; storing the decisions and deferring those records", partition, failedTopics);
+            LOG.warn(
+                    "Failed to write to partition {} of {}; storing the decisions and deferring those records",
+                    partition,
+                    failedTopics);
             refused.addAll(failedTopics);
             open.abortTransaction();
         }
@@ -240,7 +244,10 @@ final class PartitionWriter implements AutoCloseable {
             fenced();
             return Optional.empty();
         }
-        LOG.warn("Failed to commit a transaction on partition {}, reading the decision log again: {}", partition, KafkaErrors.describe(cause));
+        LOG.warn(
+                "Failed to commit a transaction on partition {}, reading the decision log again: {}",
+                partition,
+                KafkaErrors.describe(cause));
         failure = KafkaErrors.describe(cause);
         // whatever the cause, a secondary topic must not make the next decision fail
         refused.addAll(SECONDARY_TOPICS);
@@ -252,7 +259,8 @@ final class PartitionWriter implements AutoCloseable {
     private void fenced() {
         state = State.FENCED;
         closeProducer();
-        LOG.warn("Partition {} was taken over by another failover service; discarding the pending decisions", partition);
+        LOG.warn(
+                "Partition {} was taken over by another failover service; discarding the pending decisions", partition);
     }
 
     private static boolean isFencing(Throwable cause) {

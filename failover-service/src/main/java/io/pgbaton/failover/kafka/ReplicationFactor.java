@@ -49,8 +49,8 @@ record ReplicationFactor(int replicas) {
         }
     }
 
-    /// Covers brokers that have never started. Consumer groups do not work with fewer brokers than this, so the setting
-    /// is a lower bound for the size of any cluster that the failover service can use.
+    /// Covers brokers that have never started. Consumer groups do not work with fewer brokers than this, so the
+    /// setting is a lower bound for the size of any cluster that the failover service can use.
     private static int offsetsTopicReplicas(Admin admin) throws ExecutionException, InterruptedException {
         Collection<Node> running = admin.describeCluster().nodes().get();
         List<ConfigResource> broker = running.stream()

@@ -78,8 +78,8 @@ public final class TopicSetup {
         return admin.listOffsets(ends).all().get().values().stream().allMatch(end -> end.offset() == 0);
     }
 
-    /// Creates missing topics, adds missing partitions and returns the result. Throws `IllegalStateException` if the
-    /// heartbeats topic or the decision log is unusable.
+    /// Creates missing topics, adds missing partitions and returns the result. Throws `IllegalStateException` if
+    /// the heartbeats topic or the decision log is unusable.
     public TopicSurvey ensure(int shared) throws ExecutionException, InterruptedException {
         Map<Topic, String> failures = createMissing(survey(shared));
         TopicSurvey found = survey(shared);
@@ -112,7 +112,8 @@ public final class TopicSetup {
             try {
                 existing.put(
                         topic,
-                        Objects.requireNonNull(descriptions.get(topic.topicName())).get());
+                        Objects.requireNonNull(descriptions.get(topic.topicName()))
+                                .get());
             } catch (ExecutionException e) {
                 if (!(e.getCause() instanceof UnknownTopicOrPartitionException)) {
                     throw e;
@@ -133,7 +134,8 @@ public final class TopicSetup {
         return configs;
     }
 
-    /// Creates missing topics and adds missing partitions. Returns an error message for each topic where that failed.
+    /// Creates missing topics and adds missing partitions. Returns an error message for each topic where that
+    /// failed.
     Map<Topic, String> createMissing(TopicSurvey found) throws ExecutionException, InterruptedException {
         Map<Topic, String> failures = new EnumMap<>(Topic.class);
         if (!found.missing().isEmpty()) {
@@ -174,7 +176,8 @@ public final class TopicSetup {
                             ? " Start the missing brokers or set pgbaton.topics.replication-factor."
                             : "";
                     failures.put(
-                            topic, "Failed to create topic " + topic.topicName() + ": " + KafkaErrors.describe(e) + advice);
+                            topic,
+                            "Failed to create topic " + topic.topicName() + ": " + KafkaErrors.describe(e) + advice);
                 }
             }
         }

@@ -111,8 +111,8 @@ public final class TransactionalJournal implements Journal, AutoCloseable {
         }
     }
 
-    /// Makes every writer find its partition leaders and its transaction coordinator again after a broker has left or
-    /// returned. A failover that follows then does not wait for requests to that broker to time out.
+    /// Makes every writer find its partition leaders and its transaction coordinator again after a broker has left
+    /// or returned. A failover that follows then does not wait for requests to that broker to time out.
     public void reconnect() {
         writers.values().stream()
                 .filter(PartitionWriter::isHealthy)

@@ -9,8 +9,8 @@ import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.Marker;
 import io.pgbaton.contracts.report.Report;
 import io.pgbaton.contracts.report.ViewOffer;
-import io.pgbaton.failover.decide.state.DecisionResult;
 import io.pgbaton.failover.decide.state.ClusterState;
+import io.pgbaton.failover.decide.state.DecisionResult;
 import io.pgbaton.failover.decide.state.FailoverEvent;
 import io.pgbaton.failover.decide.state.ServiceMemory;
 import io.pgbaton.failover.evidence.ClusterEvidence;
@@ -118,7 +118,11 @@ final class ClusterRun {
         changedAt = null;
         if (lastErrorLogged == null || now.since(lastErrorLogged).compareTo(LOG_INTERVAL) >= 0) {
             lastErrorLogged = now;
-            LOG.error("Failed to make a decision for cluster {} with view {}: {}", cluster(), state.view(), cause.toString());
+            LOG.error(
+                    "Failed to make a decision for cluster {} with view {}: {}",
+                    cluster(),
+                    state.view(),
+                    cause.toString());
         }
     }
 

@@ -22,7 +22,8 @@ public interface RecordSource {
         return isCaughtUp() ? OptionalLong.of(1) : OptionalLong.empty();
     }
 
-    /// A time before the takeover of `partition` since which every heartbeat has been returned as a report (rule O1).
+    /// A time before the takeover of `partition` since which every heartbeat has been returned as a report (rule
+    /// O1).
     default Optional<MonotonicTime> heartbeatsReadSince(int partition) {
         return Optional.empty();
     }

@@ -59,8 +59,8 @@ public final class RequestLedger {
     }
 
     private static Entry entryOf(Request request, Stage stage) {
-        RequestStatus.Step step =
-                new RequestStatus.Step(request.asked().at(), "Requested by " + request.asked().by());
+        RequestStatus.Step step = new RequestStatus.Step(
+                request.asked().at(), "Requested by " + request.asked().by());
         return new Entry(
                 new RequestStatus(request.id(), request.cluster(), RequestStatus.State.RUNNING, List.of(step)),
                 stage,
@@ -72,7 +72,8 @@ public final class RequestLedger {
         return switch (wish) {
             case Request.CloneStandby clone ->
                 // an interrupted clone is resumed as a rejoin
-                CompletionEvents.of(clone.node(), EventKind.STANDBY_CLONE, EventKind.STANDBY_REGISTER, EventKind.NODE_REJOIN);
+                CompletionEvents.of(
+                        clone.node(), EventKind.STANDBY_CLONE, EventKind.STANDBY_REGISTER, EventKind.NODE_REJOIN);
             case Request.RejoinNode(NodeId node) ->
                 CompletionEvents.of(node, EventKind.NODE_REJOIN, EventKind.STANDBY_FOLLOW, EventKind.STANDBY_REGISTER);
             case Request.RegisterNode(NodeId node) ->

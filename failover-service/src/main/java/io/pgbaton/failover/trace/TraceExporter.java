@@ -103,7 +103,11 @@ public final class TraceExporter implements Consumer<ClusterEvent>, AutoCloseabl
             }
             Thread.sleep(Duration.ofSeconds(attempt));
         }
-        LOG.warn("Failed to export {} traces to the collector at {}, dropping them: {}", changes.size(), collector, failure);
+        LOG.warn(
+                "Failed to export {} traces to the collector at {}, dropping them: {}",
+                changes.size(),
+                collector,
+                failure);
     }
 
     /// Waits briefly for queued traces to be sent.

@@ -151,7 +151,8 @@ class DecisionExplanationTest {
         Explanation explanation = explanation(world);
         assertThat(explanation.decided().kind()).isEqualTo(Explanation.Kind.SWITCHOVER);
         assertThat(explanation.decided().cause()).isEqualTo(Reason.SWITCHOVER_REQUESTED);
-        assertThat(candidateReasons(explanation)).contains("n3*: an operator selected the node", "n2: was not the requested node");
+        assertThat(candidateReasons(explanation))
+                .contains("n3*: an operator selected the node", "n2: was not the requested node");
     }
 
     @Test
@@ -168,7 +169,8 @@ class DecisionExplanationTest {
         Explanation explanation = explanation(world);
         assertThat(explanation.decided().kind()).isEqualTo(Explanation.Kind.REAFFIRMED);
         assertThat(explanation.decided().reason()).isEqualTo(Reason.PRIMARY_CAME_BACK);
-        assertThat(candidateReasons(explanation)).contains("n2: is still in contact with the primary and did not promise");
+        assertThat(candidateReasons(explanation))
+                .contains("n2: is still in contact with the primary and did not promise");
         assertThat(explanation.evidence().get(1).says()).contains("still in contact with the primary (");
         assertThat(explanation.waitedFor()).isNull();
     }

@@ -16,7 +16,8 @@ import org.junit.jupiter.api.Test;
 class FailoverHoldTest {
 
     private static final Duration SOON = Duration.ofSeconds(1);
-    private static final FailoverRules.Options TEN_MINUTE_INTERVAL = new FailoverRules.Options(Duration.ofMinutes(10), false);
+    private static final FailoverRules.Options TEN_MINUTE_INTERVAL =
+            new FailoverRules.Options(Duration.ofMinutes(10), false);
 
     private World world = World.ofNodes(3);
 

@@ -177,7 +177,8 @@ class MembershipRequestsTest {
         strict.submit(new Request.ServeNode(N3, ServiceAction.STOP));
         strict.run(Duration.ofSeconds(2));
         assertThat(strict.last(EventKind.REQUEST_REFUSED).outcome().details())
-                .contains("strict synchronous mode requires n3, and no other standby can replace it, so commits would block");
+                .contains(
+                        "strict synchronous mode requires n3, and no other standby can replace it, so commits would block");
         strict.submit(new Request.UnregisterNode(N3, true));
         strict.run(Duration.ofSeconds(2));
         assertThat(strict.last(EventKind.REQUEST_REFUSED).outcome().details())

@@ -194,7 +194,9 @@ class SteadyTest {
             world.agents.values().forEach(agent -> agent.silent = false);
             world.run(Duration.ofSeconds(20));
             assertThat(world.isSteady(1)).isTrue();
-            assertThat(world.view().term().value()).as("outage of %d s", seconds).isEqualTo(1);
+            assertThat(world.view().term().value())
+                    .as("outage of %d s", seconds)
+                    .isEqualTo(1);
         }
         assertThat(world.logged(Decision.Freeze.class)).isEmpty();
     }

@@ -58,7 +58,9 @@ class WhatIfTest {
                 .singleElement()
                 .asString()
                 .contains("paused by alice", "pgbaton service unpause");
-        assertThat(prediction.candidates()).as("the candidate that would be chosen").anyMatch(Explanation.Weighed::chosen);
+        assertThat(prediction.candidates())
+                .as("the candidate that would be chosen")
+                .anyMatch(Explanation.Weighed::chosen);
     }
 
     @Test

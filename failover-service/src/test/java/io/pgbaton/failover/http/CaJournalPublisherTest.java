@@ -22,11 +22,15 @@ class CaJournalPublisherTest {
     void publishesEachEntryOnceAcrossRestarts(@TempDir Path directory) {
         CaJournal journal = new CaJournal(new CaDirectory(directory), InstantSource.system());
         List<String> published = new ArrayList<>();
-        CaJournalPublisher.EventSink sink = (kind, cluster, details, data) -> published.add(kind + " " + cluster + " " + data);
+        CaJournalPublisher.EventSink sink =
+                (kind, cluster, details, data) -> published.add(kind + " " + cluster + " " + data);
         assertThat(new CaJournalPublisher(journal, sink).poll()).isEmpty();
 
         journal.add(
-                EventKind.CREDENTIALS_REVOKED, new ClusterId("orders"), "node 1 was revoked", Map.of("principal", "alice"));
+                EventKind.CREDENTIALS_REVOKED,
+                new ClusterId("orders"),
+                "node 1 was revoked",
+                Map.of("principal", "alice"));
         new CaJournalPublisher(journal, sink).poll();
         new CaJournalPublisher(journal, sink).poll();
         journal.add(EventKind.KEY_ROTATED, ClusterId.FLEET, "a new key", Map.of());

@@ -2,16 +2,16 @@ package io.pgbaton.failover.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.authority.CertificateAuthority;
 import io.pgbaton.authority.CaDirectory;
+import io.pgbaton.authority.CertificateAuthority;
 import io.pgbaton.authority.JoinTokens;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.json.JsonCodec;
-import io.pgbaton.credentials.renewal.KeyPairs;
 import io.pgbaton.credentials.renewal.IssuedCredentials;
 import io.pgbaton.credentials.renewal.JoinRequest;
 import io.pgbaton.credentials.renewal.JoinToken;
+import io.pgbaton.credentials.renewal.KeyPairs;
 import io.pgbaton.credentials.renewal.SigningRequest;
 import jakarta.ws.rs.core.Response;
 import java.nio.charset.StandardCharsets;

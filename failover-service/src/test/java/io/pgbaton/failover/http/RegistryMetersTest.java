@@ -10,8 +10,8 @@ import io.pgbaton.contracts.Severity;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.failover.instance.FailoverThread;
-import io.pgbaton.failover.script.World;
 import io.pgbaton.failover.kafka.KafkaSettings;
+import io.pgbaton.failover.script.World;
 import io.pgbaton.fleet.access.MetricsReference;
 import io.pgbaton.fleet.access.Promtool;
 import io.pgbaton.kafka.KafkaEndpoint;
@@ -49,7 +49,8 @@ class RegistryMetersTest {
 
     @Test
     void recordsWaitForFirstResponseAsSeparatePhase() {
-        meters.eventStored(promoted(Map.of("frozen_ms", "20", "answered_ms", "61", "decided_ms", "63", "promoted_ms", "90")));
+        meters.eventStored(
+                promoted(Map.of("frozen_ms", "20", "answered_ms", "61", "decided_ms", "63", "promoted_ms", "90")));
 
         assertThat(millisOf("answered")).isEqualTo(41);
         assertThat(millisOf("decided")).isEqualTo(2);

@@ -141,7 +141,8 @@ class RequestResourceTest {
     void exposesLabelsSetByCommandForAuthorization() {
         start();
         publishNodeReports();
-        assertThat(resource.submit(cluster, REGISTER.formatted(false)).getStatus()).isEqualTo(202);
+        assertThat(resource.submit(cluster, REGISTER.formatted(false)).getStatus())
+                .isEqualTo(202);
         await().atMost(Duration.ofSeconds(60))
                 .until(() -> body(resource.view(cluster)).contains("promoting"));
         assertThat(service.labelsOf(new ClusterId(cluster))).isEmpty();

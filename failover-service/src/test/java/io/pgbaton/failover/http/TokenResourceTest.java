@@ -2,11 +2,11 @@ package io.pgbaton.failover.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.authority.CertificateAuthority;
 import io.pgbaton.authority.CaDirectory;
-import io.pgbaton.credentials.Identity;
+import io.pgbaton.authority.CertificateAuthority;
 import io.pgbaton.credentials.AccessRole;
 import io.pgbaton.credentials.Grant;
+import io.pgbaton.credentials.Identity;
 import io.pgbaton.credentials.renewal.KeyPairs;
 import io.pgbaton.service.access.Caller;
 import io.pgbaton.service.login.CurrentCaller;
@@ -48,7 +48,8 @@ class TokenResourceTest {
     }
 
     private static TokenResource resource(Optional<CaDirectory> directory) {
-        return new TokenResource(new LocalCertificateAuthority(directory, (_, _, _, _) -> {}), CurrentCaller.anonymous());
+        return new TokenResource(
+                new LocalCertificateAuthority(directory, (_, _, _, _) -> {}), CurrentCaller.anonymous());
     }
 
     private Caller alice(String proof) {

@@ -79,8 +79,8 @@ class AutoCreationTest {
             // the third broker has never run, and topics are not created with two replicas
             TopicSetup setup = new TopicSetup(admin, settings);
             eventually(() -> assertThat(setup.count(PARTITIONS)).isEqualTo(PARTITIONS));
-            eventually(() ->
-                    assertThat(setup.ensure(PARTITIONS).existing()).containsOnlyKeys(Topic.HEARTBEATS, Topic.DECISIONS));
+            eventually(() -> assertThat(setup.ensure(PARTITIONS).existing())
+                    .containsOnlyKeys(Topic.HEARTBEATS, Topic.DECISIONS));
 
             brokers.getLast().start();
             service.start();

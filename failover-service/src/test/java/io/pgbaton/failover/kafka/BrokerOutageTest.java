@@ -38,7 +38,9 @@ class BrokerOutageTest {
 
                 broker.kill();
                 // longer than a lease, so counting the outage as silence would open an election
-                await().atMost(KafkaProbe.AWAIT_TIMEOUT).during(Duration.ofSeconds(8)).until(() -> !broker.isRunning());
+                await().atMost(KafkaProbe.AWAIT_TIMEOUT)
+                        .during(Duration.ofSeconds(8))
+                        .until(() -> !broker.isRunning());
                 broker.start();
                 await().atMost(KafkaProbe.AWAIT_TIMEOUT)
                         .during(Duration.ofSeconds(8))

@@ -99,7 +99,8 @@ class FailoverOverKafkaTest {
                 .filteredOn(ScriptedAgent::isPrimary)
                 .extracting(agent -> agent.node.value())
                 .containsExactly(2);
-        until(() -> probe.events.stream().anyMatch(event -> event.outcome().data().containsKey("promoted_ms")));
+        until(() ->
+                probe.events.stream().anyMatch(event -> event.outcome().data().containsKey("promoted_ms")));
         latencies.sort(null);
         System.out.println("decision latencies: "
                 + latencies.stream().map(Duration::toMillis).toList() + " ms; "

@@ -27,7 +27,8 @@ class ForeignGroupMemberTest {
     }
 
     private FailoverThread newService() {
-        FailoverThread service = InstanceMain.service(settings, FailoverOverKafkaTest.RULES, new InstanceMain.NoOpMeters());
+        FailoverThread service =
+                InstanceMain.service(settings, FailoverOverKafkaTest.RULES, new InstanceMain.NoOpMeters());
         service.start();
         return service;
     }

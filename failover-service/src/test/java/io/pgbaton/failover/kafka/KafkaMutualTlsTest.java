@@ -2,8 +2,8 @@ package io.pgbaton.failover.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.authority.CertificateAuthority;
 import io.pgbaton.authority.CaDirectory;
+import io.pgbaton.authority.CertificateAuthority;
 import io.pgbaton.authority.CredentialsWriter;
 import io.pgbaton.contracts.Topic;
 import io.pgbaton.contracts.id.ClusterId;
@@ -14,9 +14,9 @@ import io.pgbaton.credentials.LiveCredentials;
 import io.pgbaton.fleet.kafka.BrokerSettings;
 import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.fleet.process.FreePort;
+import io.pgbaton.kafka.KafkaConnectionCheck;
 import io.pgbaton.kafka.KafkaEndpoint;
 import io.pgbaton.kafka.KafkaSecurity;
-import io.pgbaton.kafka.KafkaConnectionCheck;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -105,7 +105,8 @@ class KafkaMutualTlsTest {
 
             assertThat(problem(foreign, port).orElseThrow())
                     .contains("the broker's certificate was issued by an untrusted CA");
-            assertThat(problem(refused, port).orElseThrow()).contains("the broker rejected this component's certificate");
+            assertThat(problem(refused, port).orElseThrow())
+                    .contains("the broker rejected this component's certificate");
             assertThat(problem(good, port).orElseThrow()).contains("does not authorize [WRITE] on topic " + TOPIC);
 
             admin.createAcls(List.of(new AclBinding(

@@ -169,7 +169,8 @@ final class KafkaProbe implements AutoCloseable {
 
     private void sendAs(NodeId node, Topic topic, byte[] value) {
         KafkaProducer<byte[], byte[]> nodeProducer = nodeProducers.computeIfAbsent(
-                node, _ -> new KafkaProducer<>(nodeSettings.forNode(cluster, node).producer()));
+                node,
+                _ -> new KafkaProducer<>(nodeSettings.forNode(cluster, node).producer()));
         var _ = nodeProducer.send(new ProducerRecord<>(topic.topicName(), keyOf(cluster), value));
     }
 

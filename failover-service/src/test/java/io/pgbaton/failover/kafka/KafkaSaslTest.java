@@ -56,7 +56,8 @@ class KafkaSaslTest {
             kafka.grant(USER, ResourceType.TRANSACTIONAL_ID, "pgbaton-failover-*", WRITE);
             kafka.grant(USER, ResourceType.CLUSTER, "kafka-cluster", DESCRIBE_CONFIGS);
             KafkaSecurity security = KafkaSecurity.of(kafka.login(USER, SecuredKafka.PASSWORD), "");
-            FailoverThread service = service(new KafkaSettings(new KafkaEndpoint(kafka.bootstrapServers(), security), 2));
+            FailoverThread service =
+                    service(new KafkaSettings(new KafkaEndpoint(kafka.bootstrapServers(), security), 2));
             try (KafkaProbe probe = new KafkaProbe(
                     new KafkaSettings(KafkaEndpoint.plain(kafka.broker().bootstrapServers()), 2))) {
                 service.start();
@@ -90,7 +91,8 @@ class KafkaSaslTest {
         kafka.grant(USER, ResourceType.TOPIC, allowed.name(), AclOperation.ALTER_CONFIGS);
         try (Admin admin =
                 Admin.create(Map.of("bootstrap.servers", (Object) kafka.broker().bootstrapServers()))) {
-            admin.incrementalAlterConfigs(Map.of(allowed, timestampType("CreateTime"), forbidden, timestampType("CreateTime")))
+            admin.incrementalAlterConfigs(
+                            Map.of(allowed, timestampType("CreateTime"), forbidden, timestampType("CreateTime")))
                     .all()
                     .get();
             await().atMost(Duration.ofSeconds(60))
@@ -103,7 +105,9 @@ class KafkaSaslTest {
                     .singleElement()
                     .asString()
                     .endsWith("--topic pgbaton.heartbeats --add-config message.timestamp.type=LogAppendTime");
-            assertThat(service.isReady()).as("the finding does not affect readiness").isTrue();
+            assertThat(service.isReady())
+                    .as("the finding does not affect readiness")
+                    .isTrue();
 
             admin.incrementalAlterConfigs(Map.of(forbidden, timestampType("LogAppendTime")))
                     .all()

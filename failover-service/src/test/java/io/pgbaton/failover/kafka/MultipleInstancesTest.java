@@ -34,7 +34,8 @@ class MultipleInstancesTest {
     }
 
     private FailoverThread newService() {
-        FailoverThread service = InstanceMain.service(settings, FailoverOverKafkaTest.RULES, new InstanceMain.NoOpMeters());
+        FailoverThread service =
+                InstanceMain.service(settings, FailoverOverKafkaTest.RULES, new InstanceMain.NoOpMeters());
         services.add(service);
         service.start();
         return service;
@@ -149,8 +150,8 @@ class MultipleInstancesTest {
         PartitionWriter owner = new PartitionWriter(settings, partition, backlog);
         zombie.open(new KafkaBackoff(settings.bootstrapServers()));
         owner.open(new KafkaBackoff(settings.bootstrapServers()));
-        Decision late =
-                new Decision.Freeze(probe.cluster, 1, probe.lastView().orElseThrow().term(), true);
+        Decision late = new Decision.Freeze(
+                probe.cluster, 1, probe.lastView().orElseThrow().term(), true);
         List<Journal.Entry> batch = List.of(new Journal.Entry(List.of(late), List.of()));
         assertThat(zombie.write(batch, new KafkaBackoff(settings.bootstrapServers())))
                 .isEmpty();

@@ -62,8 +62,7 @@ class OwnerProcessTest {
     }
 
     @Test
-    void replacesSuspendedAndKilledOwnersWithoutConflictingWrites(@TempDir Path directory)
-            throws IOException {
+    void replacesSuspendedAndKilledOwnersWithoutConflictingWrites(@TempDir Path directory) throws IOException {
         try (KafkaBroker broker = KafkaBroker.startIn(directory.resolve("broker"))) {
             List<Process> started = new ArrayList<>();
             try (KafkaProbe probe =
@@ -117,7 +116,8 @@ class OwnerProcessTest {
             broker.start();
             KafkaSettings settings = new KafkaSettings(KafkaEndpoint.plain(broker.bootstrapServers()), PARTITIONS);
             Instance owner = Instance.start(broker.bootstrapServers(), directory.resolve("owner.log"));
-            try (FailoverThread other = InstanceMain.service(settings, InstanceMain.RULES, new InstanceMain.NoOpMeters())) {
+            try (FailoverThread other =
+                    InstanceMain.service(settings, InstanceMain.RULES, new InstanceMain.NoOpMeters())) {
                 until(owner::owns);
                 other.start();
                 until(other::isReady);

@@ -1,7 +1,7 @@
 package io.pgbaton.failover.kafka;
 
-import io.pgbaton.authority.CertificateAuthority;
 import io.pgbaton.authority.CaDirectory;
+import io.pgbaton.authority.CertificateAuthority;
 import io.pgbaton.authority.CredentialsWriter;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
@@ -29,7 +29,8 @@ final class SignedFleet {
         this.plain = plain;
         this.directory = directory;
         this.issuer = new CredentialsWriter(
-                CertificateAuthority.create(new CaDirectory(directory.resolve("authority")), NAME, InstantSource.system()),
+                CertificateAuthority.create(
+                        new CaDirectory(directory.resolve("authority")), NAME, InstantSource.system()),
                 CredentialsWriter.DEFAULT_VALIDITY);
     }
 
@@ -42,10 +43,11 @@ final class SignedFleet {
     }
 
     private KafkaSettings settings(Identity identity, String signatures) {
-        LiveCredentials credentials = new LiveCredentials(
-                issuer.write(identity, List.of(), directory.resolve(identity.uri().replaceAll("[^a-z0-9]+", "-"))));
+        LiveCredentials credentials = new LiveCredentials(issuer.write(
+                identity, List.of(), directory.resolve(identity.uri().replaceAll("[^a-z0-9]+", "-"))));
         RecordSigning records = RecordSigning.of(credentials, SignatureRules.parse(signatures));
         return new KafkaSettings(
-                new KafkaEndpoint(plain.bootstrapServers(), KafkaSecurity.NONE, Optional.of(records)), plain.partitions());
+                new KafkaEndpoint(plain.bootstrapServers(), KafkaSecurity.NONE, Optional.of(records)),
+                plain.partitions());
     }
 }

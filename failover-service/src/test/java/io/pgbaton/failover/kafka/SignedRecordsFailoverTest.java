@@ -138,7 +138,9 @@ class SignedRecordsFailoverTest {
                         new ClusterEvent.Subject("failover_promote", new NodeId(2), next, null),
                         new ClusterEvent.Outcome(true, Severity.CRITICAL, "forged", Map.of()))),
                 Topic.REQUESTS,
-                List.of(probe.wish(new Request.Switchover(new NodeId(3))), probe.wish(new Request.Pause("forged", null))));
+                List.of(
+                        probe.wish(new Request.Switchover(new NodeId(3))),
+                        probe.wish(new Request.Pause("forged", null))));
     }
 
     private byte[] key() {
@@ -204,7 +206,8 @@ class SignedRecordsFailoverTest {
         try {
             unsigned.nodes(2);
             probe.nodes(2);
-            assertThat(refused(Topic.HEARTBEATS, SignatureViolation.Reason.UNSIGNED)).isPositive();
+            assertThat(refused(Topic.HEARTBEATS, SignatureViolation.Reason.UNSIGNED))
+                    .isPositive();
             assertThat(service.fleet().orElseThrow().stateOf(unsigned.cluster)).isPresent();
         } finally {
             unsigned.close();

@@ -58,7 +58,8 @@ class DecisionWarmUpTest {
         String output = new String(java.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(java.waitFor()).as(output).isZero();
 
-        String after = output.substring(output.indexOf(FirstFailover.START_MARKER), output.indexOf(FirstFailover.END_MARKER));
+        String after =
+                output.substring(output.indexOf(FirstFailover.START_MARKER), output.indexOf(FirstFailover.END_MARKER));
         Matcher own = PROJECT_CLASS.matcher(after);
         List<String> loaded = new ArrayList<>();
         while (own.find()) {

@@ -14,8 +14,8 @@ import io.pgbaton.contracts.report.Marker;
 import io.pgbaton.contracts.report.Report;
 import io.pgbaton.contracts.request.Request;
 import io.pgbaton.failover.decide.FailoverPolicy;
-import io.pgbaton.failover.decide.state.DecisionResult;
 import io.pgbaton.failover.decide.state.ClusterState;
+import io.pgbaton.failover.decide.state.DecisionResult;
 import io.pgbaton.failover.decide.state.DecisionTime;
 import io.pgbaton.failover.decide.state.FailoverEvent;
 import io.pgbaton.failover.decide.state.FailoverRules;
@@ -145,7 +145,9 @@ public final class World {
     }
 
     public boolean runUntil(BooleanSupplier condition, Duration atMost) {
-        for (long remaining = atMost.toMillis(); remaining > 0 && !condition.getAsBoolean(); remaining -= STEP.toMillis()) {
+        for (long remaining = atMost.toMillis();
+                remaining > 0 && !condition.getAsBoolean();
+                remaining -= STEP.toMillis()) {
             step();
         }
         return condition.getAsBoolean();

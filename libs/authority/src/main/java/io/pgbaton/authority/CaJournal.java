@@ -31,8 +31,8 @@ public record CaJournal(CaDirectory folder, InstantSource clock) {
         try {
             PrivateFile.appendLines(folder.journal(), line);
         } catch (IOException e) {
-            throw new CredentialsException(
-                    "the operation succeeded, but could not be recorded in " + folder.journal() + ": " + e.getMessage());
+            throw new CredentialsException("the operation succeeded, but could not be recorded in " + folder.journal()
+                    + ": " + e.getMessage());
         }
     }
 

@@ -1,11 +1,11 @@
 package io.pgbaton.authority;
 
+import io.pgbaton.credentials.AccessRole;
 import io.pgbaton.credentials.CredentialsException;
 import io.pgbaton.credentials.HeartbeatKeys;
 import io.pgbaton.credentials.Identity;
 import io.pgbaton.credentials.PemFile;
 import io.pgbaton.credentials.PrivateFile;
-import io.pgbaton.credentials.AccessRole;
 import io.pgbaton.credentials.renewal.CertificateHosts;
 import io.pgbaton.credentials.renewal.KeyPairs;
 import java.io.IOException;
@@ -73,16 +73,17 @@ public final class CertificateAuthority {
         var _ = directory.revocations();
         return SigningAuthority.find(List.of(first), directory.key())
                 .map(signing -> new CertificateAuthority(directory, signing, clock))
-                .orElseThrow(() -> new CredentialsException(
-                        directory.key() + " is not the key of the first CA certificate in " + directory.certificates()
-                                + ": run `pgbaton security rotate authority use` to complete the interrupted rotation"));
+                .orElseThrow(
+                        () -> new CredentialsException(
+                                directory.key() + " is not the key of the first CA certificate in "
+                                        + directory.certificates()
+                                        + ": run `pgbaton security rotate authority use` to complete the interrupted rotation"));
     }
 
     /// Creates a CA for the fleet `name` in a directory that has none.
     public static CertificateAuthority create(CaDirectory directory, String name, InstantSource clock) {
         if (!Identity.NAME.matcher(name).matches()) {
-            throw new CredentialsException(
-                    "invalid fleet name \"" + name + "\": use only A-Z, a-z, 0-9, ., _ and -");
+            throw new CredentialsException("invalid fleet name \"" + name + "\": use only A-Z, a-z, 0-9, ., _ and -");
         }
         // a key without a revocation list is left over from an interrupted creation
         if (Files.exists(directory.key()) && Files.exists(directory.revoked())) {
@@ -199,7 +200,8 @@ public final class CertificateAuthority {
             PemFile.write(directory.issued().resolve(serial + ".crt"), PemFile.encode(issued));
             return issued;
         } catch (IOException | GeneralSecurityException e) {
-            throw new CredentialsException("failed to issue a certificate for " + identity.uri() + ": " + e.getMessage());
+            throw new CredentialsException(
+                    "failed to issue a certificate for " + identity.uri() + ": " + e.getMessage());
         }
     }
 
@@ -213,8 +215,8 @@ public final class CertificateAuthority {
                 || name.startsWith("agent")
                 || name.startsWith("server")
                 || (name.equals("admin") && !fullAdmin)) {
-            throw new CredentialsException("the user name \"" + name
-                    + "\" is reserved: Kafka uses it for a pgbaton component or a superuser");
+            throw new CredentialsException(
+                    "the user name \"" + name + "\" is reserved: Kafka uses it for a pgbaton component or a superuser");
         }
     }
 

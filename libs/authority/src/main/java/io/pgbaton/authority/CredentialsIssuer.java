@@ -6,9 +6,9 @@ import io.pgbaton.credentials.Identity;
 import io.pgbaton.credentials.PemFile;
 import io.pgbaton.credentials.TrustedAuthorities;
 import io.pgbaton.credentials.renewal.CertificateHosts;
-import io.pgbaton.credentials.renewal.KeyPairs;
 import io.pgbaton.credentials.renewal.IssuedCredentials;
 import io.pgbaton.credentials.renewal.JoinRequest;
+import io.pgbaton.credentials.renewal.KeyPairs;
 import io.pgbaton.credentials.renewal.RenewalRequest;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -117,12 +117,14 @@ public record CredentialsIssuer(CaDirectory directory, InstantSource clock) {
             return Optional.empty();
         }
         if (!offer.hosts().isEmpty()) {
-            return Optional.of("the join token is valid for " + String.join(", ", offer.hosts()) + ", but not for " + host);
+            return Optional.of(
+                    "the join token is valid for " + String.join(", ", offer.hosts()) + ", but not for " + host);
         }
         return new KnownHosts(directory.hosts())
                 .otherOwner(host, identity)
                 .map(owner -> host + " is already in the certificate of " + owner
-                        + ": if both run on that host, create the token with `pgbaton security join --hosts " + host + "`");
+                        + ": if both run on that host, create the token with `pgbaton security join --hosts " + host
+                        + "`");
     }
 
     /// Renews the certificates of a component that has a valid certificate.
@@ -151,8 +153,8 @@ public record CredentialsIssuer(CaDirectory directory, InstantSource clock) {
             Duration skew =
                     Duration.between(Instant.ofEpochMilli(request.at()), now).abs();
             if (skew.compareTo(MAX_REQUEST_AGE) > 0) {
-                return new Refused(
-                        "the clocks of the client and the CA host differ by " + skew.toMinutes() + " minutes: synchronize them");
+                return new Refused("the clocks of the client and the CA host differ by " + skew.toMinutes()
+                        + " minutes: synchronize them");
             }
             if (identity.get() instanceof Identity.Person || request.requests().size() > MAX_SIGNING_REQUESTS) {
                 return new Refused(
@@ -168,7 +170,8 @@ public record CredentialsIssuer(CaDirectory directory, InstantSource clock) {
 
     /// Checks revocation again under the lock, so that a concurrently revoked component gets no new certificate.
     private Result renewed(RenewalRequest request, X509Certificate current, Identity identity) {
-        if (new TrustedAuthorities(PemFile.certificates(directory.certificates()), directory.revocations()).isRevoked(current)) {
+        if (new TrustedAuthorities(PemFile.certificates(directory.certificates()), directory.revocations())
+                .isRevoked(current)) {
             return new Refused("the certificate was rejected: it is revoked");
         }
         List<X509Certificate> issued = issue(request, current, identity);
@@ -196,7 +199,9 @@ public record CredentialsIssuer(CaDirectory directory, InstantSource clock) {
     }
 
     private byte[] heartbeatKeys(Identity identity, X509Certificate current) {
-        return CredentialsWriter.heartbeatKeys(directory, identity, current).format().getBytes(StandardCharsets.US_ASCII);
+        return CredentialsWriter.heartbeatKeys(directory, identity, current)
+                .format()
+                .getBytes(StandardCharsets.US_ASCII);
     }
 
     private IssuedCredentials response(List<X509Certificate> certificates, byte[] heartbeatKeys) {

@@ -59,19 +59,22 @@ public record CredentialsWriter(CertificateAuthority authority, Duration validit
         try {
             replace(directory.nextDecisions(), identity, KeyPairs.forDecisions(), List.of());
         } catch (IOException e) {
-            throw new CredentialsException("failed to write the credentials in " + directory.path() + ": " + e.getMessage());
+            throw new CredentialsException(
+                    "failed to write the credentials in " + directory.path() + ": " + e.getMessage());
         }
     }
 
     private X509Certificate replace(
-            CredentialsDirectory.KeyFiles files, Identity identity, KeyPair pair, List<String> hosts) throws IOException {
+            CredentialsDirectory.KeyFiles files, Identity identity, KeyPair pair, List<String> hosts)
+            throws IOException {
         X509Certificate issued = authority.issue(identity, pair.getPublic(), hosts, validity);
         files.replace(KeyPairs.toPem(pair.getPrivate()), PemFile.encode(issued));
         return issued;
     }
 
     private static void writeTrust(
-            CaDirectory from, Identity identity, X509Certificate certificate, CredentialsDirectory directory) throws IOException {
+            CaDirectory from, Identity identity, X509Certificate certificate, CredentialsDirectory directory)
+            throws IOException {
         PemFile.write(directory.authorities(), Files.readString(from.certificates()));
         PemFile.write(directory.revoked(), Files.readString(from.revoked()));
         String heartbeats = heartbeatKeys(from, identity, certificate).format();
@@ -87,9 +90,13 @@ public record CredentialsWriter(CertificateAuthority authority, Duration validit
     static void refresh(CaDirectory from, Identity identity, CredentialsDirectory directory) {
         try {
             writeTrust(
-                    from, identity, PemFile.certificates(directory.certificate()).getFirst(), directory);
+                    from,
+                    identity,
+                    PemFile.certificates(directory.certificate()).getFirst(),
+                    directory);
         } catch (IOException e) {
-            throw new CredentialsException("failed to write the credentials in " + directory.path() + ": " + e.getMessage());
+            throw new CredentialsException(
+                    "failed to write the credentials in " + directory.path() + ": " + e.getMessage());
         }
     }
 

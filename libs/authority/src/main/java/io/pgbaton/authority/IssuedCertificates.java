@@ -41,7 +41,8 @@ public record IssuedCertificates(CaDirectory folder) {
     /// had.
     public Map<String, X509Certificate> newest() {
         Map<String, X509Certificate> newest = new TreeMap<>();
-        all().forEach(certificate -> Identity.of(certificate).ifPresent(identity -> newest.put(identity.uri(), certificate)));
+        all().forEach(certificate ->
+                Identity.of(certificate).ifPresent(identity -> newest.put(identity.uri(), certificate)));
         return newest;
     }
 
@@ -66,7 +67,8 @@ public record IssuedCertificates(CaDirectory folder) {
         Set<BigInteger> revoked = revoked();
         return all().stream()
                 .filter(certificate -> !revoked.contains(certificate.getSerialNumber()))
-                .filter(certificate -> Identity.of(certificate).filter(identity::equals).isPresent())
+                .filter(certificate ->
+                        Identity.of(certificate).filter(identity::equals).isPresent())
                 .toList();
     }
 
@@ -79,9 +81,10 @@ public record IssuedCertificates(CaDirectory folder) {
     public void deleteExpired(Instant now) {
         Set<BigInteger> revoked = revoked();
         for (X509Certificate certificate : all()) {
-            boolean heartbeatKeysValid =
-                    Identity.of(certificate).orElse(null) instanceof Identity.Node && !revoked.contains(certificate.getSerialNumber());
-            if (!heartbeatKeysValid && now.isAfter(certificate.getNotAfter().toInstant().plus(RETENTION))) {
+            boolean heartbeatKeysValid = Identity.of(certificate).orElse(null) instanceof Identity.Node
+                    && !revoked.contains(certificate.getSerialNumber());
+            if (!heartbeatKeysValid
+                    && now.isAfter(certificate.getNotAfter().toInstant().plus(RETENTION))) {
                 try {
                     Files.deleteIfExists(folder.issued().resolve(hex(certificate.getSerialNumber()) + ".crt"));
                 } catch (IOException e) {

@@ -58,9 +58,9 @@ public record JoinTokens(CaDirectory directory, InstantSource clock) {
 
     public JoinToken create(ClusterId cluster, NodeId node, List<String> hosts, Duration validity) {
         if (!Files.exists(directory.issuer())) {
-            throw new CredentialsException(
-                    directory.issuer() + " is missing: it must contain the URL at which nodes reach the failover service,"
-                            + " such as https://services:8741");
+            throw new CredentialsException(directory.issuer()
+                    + " is missing: it must contain the URL at which nodes reach the failover service,"
+                    + " such as https://services:8741");
         }
         String id = random(8);
         String secret = random(32);

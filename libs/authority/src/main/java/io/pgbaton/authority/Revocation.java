@@ -17,7 +17,8 @@ public record Revocation(CertificateAuthority authority, SecurityDirectory fleet
     }
 
     /// Evaluates `serials` under the revocation lock.
-    public void run(Supplier<List<BigInteger>> serials, ClusterId cluster, String description, Map<String, String> data) {
+    public void run(
+            Supplier<List<BigInteger>> serials, ClusterId cluster, String description, Map<String, String> data) {
         authority.revoke(serials);
         Map<String, String> facts = new HashMap<>(data);
         facts.put("principal", by);

@@ -45,13 +45,14 @@ public record SecurityDirectory(Path path) {
             return List.of(new CredentialsDirectory(path));
         }
         try (Stream<Path> directories = Files.list(path)) {
-            return directories.map(CredentialsDirectory::new)
+            return directories
+                    .map(CredentialsDirectory::new)
                     .filter(component -> Files.exists(component.certificate()))
                     .sorted((one, other) -> one.path().compareTo(other.path()))
                     .toList();
         } catch (IOException e) {
-            throw new CredentialsException(
-                    "failed to read " + path + ": run `pgbaton security init` to create it, or specify its location with --folder");
+            throw new CredentialsException("failed to read " + path
+                    + ": run `pgbaton security init` to create it, or specify its location with --folder");
         }
     }
 

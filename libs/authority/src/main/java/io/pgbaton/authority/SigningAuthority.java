@@ -66,7 +66,8 @@ record SigningAuthority(X509Certificate certificate, PrivateKey key) {
 
     X509CRL sign(X509v2CRLBuilder builder) throws GeneralSecurityException {
         try {
-            return new JcaX509CRLConverter().getCRL(builder.build(new JcaContentSignerBuilder(SIGNATURE_ALGORITHM).build(key)));
+            return new JcaX509CRLConverter()
+                    .getCRL(builder.build(new JcaContentSignerBuilder(SIGNATURE_ALGORITHM).build(key)));
         } catch (OperatorCreationException e) {
             throw new GeneralSecurityException("signing failed: " + e.getMessage(), e);
         }

@@ -3,10 +3,10 @@ package io.pgbaton.authority;
 import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.credentials.Credentials;
 import io.pgbaton.credentials.CredentialsException;
+import io.pgbaton.credentials.Grant;
 import io.pgbaton.credentials.Identity;
 import io.pgbaton.credentials.PemFile;
 import io.pgbaton.credentials.PrivateFile;
-import io.pgbaton.credentials.Grant;
 import io.pgbaton.credentials.renewal.KeyPairs;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -72,7 +72,8 @@ public final class TokenIssuer {
                     "invalid user name \"" + person + "\": use only A-Z, a-z, 0-9, ., _, @ and -");
         }
         if (validity.isNegative() || validity.isZero() || validity.compareTo(MAX_VALIDITY) > 0) {
-            throw new CredentialsException("the validity of a token must be between 1 second and " + MAX_VALIDITY.toDays() + " days");
+            throw new CredentialsException(
+                    "the validity of a token must be between 1 second and " + MAX_VALIDITY.toDays() + " days");
         }
         Instant now = authority.clock().instant().truncatedTo(ChronoUnit.SECONDS);
         Instant until = now.plus(validity);

@@ -163,8 +163,9 @@ class CertificateAuthorityTest {
     @Test
     void keepsRevocationsWhenListIsLost() throws Exception {
         CredentialsDirectory directory = fleet.credentialsFor(TestCa.FAILOVER);
-        X509Certificate stolen =
-                PemFile.certificates(fleet.credentialsFor(TestCa.node(2)).certificate()).getFirst();
+        X509Certificate stolen = PemFile.certificates(
+                        fleet.credentialsFor(TestCa.node(2)).certificate())
+                .getFirst();
         fleet.authority().revoke(List.of(stolen.getSerialNumber()));
         fleet.directory.refreshComponents();
         LiveCredentials live = new LiveCredentials(directory);
@@ -228,9 +229,12 @@ class CertificateAuthorityTest {
                 })
                 .toList();
         try (ExecutorService operators = Executors.newFixedThreadPool(4)) {
-            assertThat(operators.invokeAll(revocations)).extracting(Future::resultNow).containsOnly(true);
+            assertThat(operators.invokeAll(revocations))
+                    .extracting(Future::resultNow)
+                    .containsOnly(true);
         }
-        assertThat(new IssuedCertificates(fleet.directory.authority()).revoked()).containsAll(stolen);
+        assertThat(new IssuedCertificates(fleet.directory.authority()).revoked())
+                .containsAll(stolen);
     }
 
     @Test

@@ -9,8 +9,8 @@ import io.pgbaton.credentials.Identity;
 import io.pgbaton.credentials.LiveCredentials;
 import io.pgbaton.credentials.PemFile;
 import io.pgbaton.credentials.renewal.CredentialsFetcher;
-import io.pgbaton.credentials.renewal.KeyPairs;
 import io.pgbaton.credentials.renewal.JoinToken;
+import io.pgbaton.credentials.renewal.KeyPairs;
 import io.pgbaton.credentials.renewal.NodeEnrollment;
 import io.pgbaton.credentials.renewal.RenewalRequest;
 import io.pgbaton.credentials.renewal.SigningRequest;
@@ -37,7 +37,8 @@ class IssuerImpersonationTest {
 
     /// The notifier's certificate is valid for the same host name.
     private IssuerServer notifierOnThePort() throws IOException {
-        return new IssuerServer(fleet, fleet.credentialsFor(new Identity.Service("prod", Identity.Kind.NOTIFIER, "s1")));
+        return new IssuerServer(
+                fleet, fleet.credentialsFor(new Identity.Service("prod", Identity.Kind.NOTIFIER, "s1")));
     }
 
     @Test
@@ -47,7 +48,10 @@ class IssuerImpersonationTest {
             JoinToken token = tokens.create(TestCa.ORDERS, new NodeId(1), List.of(), JoinTokens.DEFAULT_VALIDITY);
 
             assertThat(new NodeEnrollment(token)
-                            .join(Optional.empty(), List.of("db1"), new CredentialsDirectory(temporary.resolve("host"))))
+                            .join(
+                                    Optional.empty(),
+                                    List.of("db1"),
+                                    new CredentialsDirectory(temporary.resolve("host"))))
                     .asString()
                     .contains("the server's certificate belongs to pgbaton://prod/service/notifier/s1");
             assertThat(tokens.open()).as("the token is unused").hasSize(1);

@@ -9,9 +9,9 @@ import io.pgbaton.credentials.LiveCredentials;
 import io.pgbaton.credentials.PemFile;
 import io.pgbaton.credentials.renewal.CertificateHosts;
 import io.pgbaton.credentials.renewal.CredentialsFetcher;
-import io.pgbaton.credentials.renewal.KeyPairs;
 import io.pgbaton.credentials.renewal.JoinRequest;
 import io.pgbaton.credentials.renewal.JoinToken;
+import io.pgbaton.credentials.renewal.KeyPairs;
 import io.pgbaton.credentials.renewal.NodeEnrollment;
 import io.pgbaton.credentials.renewal.SigningRequest;
 import java.nio.charset.StandardCharsets;
@@ -169,9 +169,11 @@ class NodeEnrollmentTest {
         assertThat(enroll(token(1), 1, DB1)).isInstanceOf(NodeEnrollment.Enrolled.class);
 
         assertRefused(
-                enroll(token(2), 2, DB1), "db1.example.org is already in the certificate of pgbaton://prod/node/orders/1");
+                enroll(token(2), 2, DB1),
+                "db1.example.org is already in the certificate of pgbaton://prod/node/orders/1");
         assertRefused(
-                enroll(token(3, "*.db.example.org"), 3, DB1), "is valid for *.db.example.org, but not for db1.example.org");
+                enroll(token(3, "*.db.example.org"), 3, DB1),
+                "is valid for *.db.example.org, but not for db1.example.org");
         assertThat(enroll(token(2, "db1.*"), 2, DB1))
                 .as("the token explicitly allows a second node on this host")
                 .isInstanceOf(NodeEnrollment.Enrolled.class);

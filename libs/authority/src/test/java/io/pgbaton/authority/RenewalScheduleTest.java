@@ -31,7 +31,8 @@ class RenewalScheduleTest {
                 .isFalse();
         assertThat(RenewalSchedule.isDue(certificate, credentials.trusted(), issuedAt.plus(Duration.ofDays(61))))
                 .isTrue();
-        assertThat(RenewalSchedule.warning(credentials, issuedAt.plus(Duration.ofDays(79)))).isEmpty();
+        assertThat(RenewalSchedule.warning(credentials, issuedAt.plus(Duration.ofDays(79))))
+                .isEmpty();
         assertThat(RenewalSchedule.warning(credentials, issuedAt.plus(Duration.ofDays(81))))
                 .get()
                 .asString()
@@ -48,11 +49,11 @@ class RenewalScheduleTest {
 
     @Test
     void renewsImmediatelyWhenIssuingCaChanges() throws Exception {
-        X509Certificate certificate = Credentials.read(new TestCa(temporary.resolve("one")).credentialsFor(TestCa.node(1)))
+        X509Certificate certificate = Credentials.read(
+                        new TestCa(temporary.resolve("one")).credentialsFor(TestCa.node(1)))
                 .tls()
                 .certificate();
-        X509Certificate other =
-                new TestCa(temporary.resolve("two")).authority().certificate();
+        X509Certificate other = new TestCa(temporary.resolve("two")).authority().certificate();
 
         assertThat(RenewalSchedule.isDue(certificate, new TrustedAuthorities(List.of(other), List.of()), Instant.now()))
                 .isTrue();

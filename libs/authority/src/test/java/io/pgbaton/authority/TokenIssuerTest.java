@@ -3,11 +3,11 @@ package io.pgbaton.authority;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.pgbaton.credentials.AccessRole;
+import io.pgbaton.credentials.Grant;
 import io.pgbaton.credentials.Identity;
 import io.pgbaton.credentials.PemFile;
 import io.pgbaton.credentials.TrustedAuthorities;
-import io.pgbaton.credentials.AccessRole;
-import io.pgbaton.credentials.Grant;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Duration;

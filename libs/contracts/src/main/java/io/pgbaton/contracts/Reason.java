@@ -42,7 +42,8 @@ public enum Reason {
     WRITE_REFUSED("the server rejects writes with an error"),
     TOO_MANY_CONNECTIONS("the server has no free connection for its agent (this does not trigger a failover)"),
     AGENT_TURNED_AWAY("the server rejects its agent's login (this does not trigger a failover)"),
-    IN_CRASH_RECOVERY("the server has been starting up or in crash recovery for a long time, and the agent is waiting for it"),
+    IN_CRASH_RECOVERY(
+            "the server has been starting up or in crash recovery for a long time, and the agent is waiting for it"),
     STANDBY_DETACHED("the standby's WAL receiver has not been streaming for a long time"),
     REPLICATION_STALLED("the standby is connected, but outstanding WAL is not being received or replayed"),
     PAUSED("automatic failover is paused"),
@@ -53,8 +54,10 @@ public enum Reason {
     LOSS_ACCEPTED("an operator accepted the possible loss of committed transactions"),
     SYNCHRONOUS_SET_CHANGED("the set of synchronous standbys changed"),
     SYNCHRONOUS_SET_EMPTY("no standby is available to acknowledge commits"),
-    SYNCHRONOUS_QUORUM_MISSING("too few synchronous standbys responded to guarantee that no acknowledged commit is lost"),
-    COMMITS_WAIT_FOR_NOBODY("commits are blocked because too few standbys listed in synchronous_standby_names are connected"),
+    SYNCHRONOUS_QUORUM_MISSING(
+            "too few synchronous standbys responded to guarantee that no acknowledged commit is lost"),
+    COMMITS_WAIT_FOR_NOBODY(
+            "commits are blocked because too few standbys listed in synchronous_standby_names are connected"),
     UPSTREAM_CHANGED("a standby was assigned a different upstream node"),
     VIEW_REPEATED("the current view was written to the decision log again, unchanged"),
     STATE_NOT_WRITABLE("the agent cannot write to its state directory"),

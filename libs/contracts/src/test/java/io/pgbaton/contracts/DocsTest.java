@@ -85,7 +85,7 @@ class DocsTest {
     }
 
     private static void matches(String page, String section, String expected) throws IOException {
-        Path file = Path.of("../..", "docs", page);
+        Path file = Path.of("../..", "docs", "reference", page);
         String text = Files.readString(file);
         String begin = "<!-- " + section + ": printed from the code -->\n\n";
         String end = "\n\n<!-- end -->";
@@ -96,7 +96,9 @@ class DocsTest {
             return;
         }
         assertThat(text.substring(from, to))
-                .as("%s differs from the code: run ./mvnw -pl libs/contracts test -Dquick -Dpgbaton.docs.write=true", page)
+                .as(
+                        "%s differs from the code: run ./mvnw -pl libs/contracts test -Dquick -Dpgbaton.docs.write=true",
+                        page)
                 .isEqualTo(expected);
     }
 }

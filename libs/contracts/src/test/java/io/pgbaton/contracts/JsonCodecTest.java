@@ -95,7 +95,13 @@ class JsonCodecTest {
         List<Explanation.Answer> answers =
                 Collections.nCopies(1000, explanation.answers().getFirst());
         var large = new Explanation(
-                explanation.at(), explanation.decided(), observations, List.of(), Map.of(), answers, explanation.waitedFor());
+                explanation.at(),
+                explanation.decided(),
+                observations,
+                List.of(),
+                Map.of(),
+                answers,
+                explanation.waitedFor());
         assertThat(JsonCodec.write(large)).hasSizeLessThan(8_000);
     }
 

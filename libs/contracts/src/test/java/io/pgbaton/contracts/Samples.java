@@ -186,7 +186,12 @@ final class Samples {
                 FreezeAnswer.alive(ORDERS, N2, TERM, 130),
                 FreezeAnswer.ofWitness(
                         ORDERS, N2, TERM, new PrimaryPosition(TERM, new Timeline(4), Lsn.parse("0/5000060"))),
-                new ViewOffer(ORDERS, N1, "a/1/b", new String(JsonCodec.write(viewWithPolicy()), StandardCharsets.UTF_8), true),
+                new ViewOffer(
+                        ORDERS,
+                        N1,
+                        "a/1/b",
+                        new String(JsonCodec.write(viewWithPolicy()), StandardCharsets.UTF_8),
+                        true),
                 new Marker(ORDERS, "writer", 3));
     }
 

@@ -41,7 +41,8 @@ public final class CertificateSignature {
     }
 
     /// Whether `signature` is a valid signature of `content` for `key`.
-    public static boolean verify(PublicKey key, List<byte[]> content, byte[] signature) throws GeneralSecurityException {
+    public static boolean verify(PublicKey key, List<byte[]> content, byte[] signature)
+            throws GeneralSecurityException {
         if (key instanceof EdECPublicKey edwards
                 && edwards.getParams().getName().equals("Ed25519")) {
             if (signature.length != Ed25519.SIGNATURE_SIZE) {

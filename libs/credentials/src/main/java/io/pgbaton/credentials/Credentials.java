@@ -11,7 +11,11 @@ import java.util.List;
 /// @param tls the key and certificate for TLS connections
 /// @param records the key and certificate that sign Kafka records
 public record Credentials(
-        Identity identity, CertifiedKey tls, CertifiedKey records, TrustedAuthorities trusted, HeartbeatKeys heartbeats) {
+        Identity identity,
+        CertifiedKey tls,
+        CertifiedKey records,
+        TrustedAuthorities trusted,
+        HeartbeatKeys heartbeats) {
 
     private static final byte[] PROBE = {'p', 'g', 'b', 'a', 't', 'o', 'n'};
 
@@ -61,16 +65,15 @@ public record Credentials(
         directory.problem().ifPresent(problem -> {
             throw new CredentialsException(problem);
         });
-        CertifiedKey tls = new CertifiedKey(PemFile.certificates(directory.certificate()), PemFile.key(directory.key()));
-        CertifiedKey records =
-                new CertifiedKey(PemFile.certificates(directory.recordCertificate()), PemFile.key(directory.recordKey()));
+        CertifiedKey tls =
+                new CertifiedKey(PemFile.certificates(directory.certificate()), PemFile.key(directory.key()));
+        CertifiedKey records = new CertifiedKey(
+                PemFile.certificates(directory.recordCertificate()), PemFile.key(directory.recordKey()));
         requireMatch(tls, directory.certificate() + " and " + directory.key());
         requireMatch(records, directory.recordCertificate() + " and " + directory.recordKey());
         Identity identity = Identity.of(tls.certificate())
-                .orElseThrow(
-                        () -> new CredentialsException(
-                                directory.certificate()
-                                        + " is not a pgbaton certificate: create one with `pgbaton security` or `pgbaton node enrol`"));
+                .orElseThrow(() -> new CredentialsException(directory.certificate()
+                        + " is not a pgbaton certificate: create one with `pgbaton security` or `pgbaton node enrol`"));
         return new Credentials(
                 identity,
                 tls,

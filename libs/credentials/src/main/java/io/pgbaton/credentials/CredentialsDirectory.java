@@ -130,7 +130,8 @@ public record CredentialsDirectory(Path path) {
         } catch (NoSuchFileException _) {
             // another process completed it concurrently
         } catch (IOException e) {
-            throw new CredentialsException("failed to complete an interrupted renewal in " + path + "; check that this user can write to it: " + e);
+            throw new CredentialsException("failed to complete an interrupted renewal in " + path
+                    + "; check that this user can write to it: " + e);
         }
     }
 
@@ -155,8 +156,9 @@ public record CredentialsDirectory(Path path) {
     public Optional<String> problem() {
         for (Path needed : new Path[] {authorities(), certificate(), key()}) {
             if (!Files.isReadable(needed)) {
-                return Optional.of(needed + (Files.exists(needed) ? " is not readable by this user" : " is missing")
-                        + ": run `pgbaton node enrol` to create a node's credentials, or `pgbaton security init` for the services");
+                return Optional.of(
+                        needed + (Files.exists(needed) ? " is not readable by this user" : " is missing")
+                                + ": run `pgbaton node enrol` to create a node's credentials, or `pgbaton security init` for the services");
             }
         }
         return PrivateFile.problem(key())

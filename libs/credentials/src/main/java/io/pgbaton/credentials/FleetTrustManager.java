@@ -68,7 +68,8 @@ final class FleetTrustManager extends X509ExtendedTrustManager {
         }
         if (now.isAfter(end) && now.isBefore(end.plus(TrustedAuthorities.EXPIRY_GRACE))) {
             warn("The certificate of " + subject + " expired at " + end + " and is accepted only until "
-                    + end.plus(TrustedAuthorities.EXPIRY_GRACE) + ". Run `pgbaton security status` to see which certificates need renewal.");
+                    + end.plus(TrustedAuthorities.EXPIRY_GRACE)
+                    + ". Run `pgbaton security status` to see which certificates need renewal.");
             return trust.authorities().trustManager(Optional.of(end));
         }
         return trust.check();

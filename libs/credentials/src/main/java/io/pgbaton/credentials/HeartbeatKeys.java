@@ -128,8 +128,8 @@ public record HeartbeatKeys(Map<Reader, List<byte[]>> keys, String certificate) 
                 }
             }
         } catch (IOException | IllegalArgumentException | ArrayIndexOutOfBoundsException e) {
-            throw new CredentialsException(
-                    "failed to read " + file + ": each line must be a name such as \"failover\" and 64 hexadecimal digits");
+            throw new CredentialsException("failed to read " + file
+                    + ": each line must be a name such as \"failover\" and 64 hexadecimal digits");
         }
         return new HeartbeatKeys(keys, certificate);
     }

@@ -104,9 +104,9 @@ public sealed interface Identity {
 
     private static void requireName(String name) {
         if (!NAME.matcher(name).matches()) {
-            throw new IllegalArgumentException(
-                    "invalid name \"" + name + "\": use 1 to 100 characters from A-Z, a-z, 0-9, ., _, @ and -, starting with a"
-                            + " letter or digit");
+            throw new IllegalArgumentException("invalid name \"" + name
+                    + "\": use 1 to 100 characters from A-Z, a-z, 0-9, ., _, @ and -, starting with a"
+                    + " letter or digit");
         }
     }
 

@@ -90,7 +90,10 @@ public final class LiveCredentials {
             warnIfRevocationListMissing(read);
             LOG.info("Reloaded the credentials in {}", directory.path());
         } catch (CredentialsException e) {
-            LOG.warn("Failed to load the new credentials from {}; still using the previous ones: {}", directory.path(), e.getMessage());
+            LOG.warn(
+                    "Failed to load the new credentials from {}; still using the previous ones: {}",
+                    directory.path(),
+                    e.getMessage());
         }
     }
 

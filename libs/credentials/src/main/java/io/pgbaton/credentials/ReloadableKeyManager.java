@@ -32,7 +32,10 @@ final class ReloadableKeyManager extends X509ExtendedKeyManager {
     private @Nullable String aliasFor(String... keyTypes) {
         String alias = newestAlias;
         Credentials.CertifiedKey certifiedKey = byAlias.get(alias);
-        return certifiedKey != null && List.of(keyTypes).contains(certifiedKey.key().getAlgorithm()) ? alias : null;
+        return certifiedKey != null
+                        && List.of(keyTypes).contains(certifiedKey.key().getAlgorithm())
+                ? alias
+                : null;
     }
 
     private String @Nullable [] aliasesFor(String keyType) {

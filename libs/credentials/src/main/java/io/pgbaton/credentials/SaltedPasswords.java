@@ -31,12 +31,14 @@ public final class SaltedPasswords extends Provider {
     private SaltedPasswords(Provider delegate) {
         super("pgbaton", "1", "Caches SCRAM salted passwords");
         Map<Derivation, byte[]> cache = new ConcurrentHashMap<>();
-        putService(new Service(this, "SecretKeyFactory", ALGORITHM, CachingKeyFactory.class.getName(), List.of(), Map.of()) {
-            @Override
-            public Object newInstance(@Nullable Object parameter) throws NoSuchAlgorithmException {
-                return new CachingKeyFactory(SecretKeyFactory.getInstance(ALGORITHM, delegate), cache);
-            }
-        });
+        putService(
+                new Service(
+                        this, "SecretKeyFactory", ALGORITHM, CachingKeyFactory.class.getName(), List.of(), Map.of()) {
+                    @Override
+                    public Object newInstance(@Nullable Object parameter) throws NoSuchAlgorithmException {
+                        return new CachingKeyFactory(SecretKeyFactory.getInstance(ALGORITHM, delegate), cache);
+                    }
+                });
     }
 
     /// Installs the provider for the whole process. A JVM that requires signed providers ignores it.

@@ -49,8 +49,10 @@ public record TrustedAuthorities(List<X509Certificate> authorities, List<X509CRL
         }
         Instant end = certificate.getNotAfter().toInstant();
         return now.isAfter(end.plus(grace))
-                        || now.plus(MAX_CLOCK_SKEW).isBefore(certificate.getNotBefore().toInstant())
-                ? Optional.of("it is valid only from " + certificate.getNotBefore().toInstant() + " to " + end)
+                        || now.plus(MAX_CLOCK_SKEW)
+                                .isBefore(certificate.getNotBefore().toInstant())
+                ? Optional.of(
+                        "it is valid only from " + certificate.getNotBefore().toInstant() + " to " + end)
                 : Optional.empty();
     }
 
@@ -89,7 +91,8 @@ public record TrustedAuthorities(List<X509Certificate> authorities, List<X509CRL
                 authorities,
                 Stream.concat(
                                 revocations.stream(),
-                                previous.revocations.stream().filter(list -> !hasRevocationList(list.getIssuerX500Principal())))
+                                previous.revocations.stream()
+                                        .filter(list -> !hasRevocationList(list.getIssuerX500Principal())))
                         .toList());
     }
 

@@ -18,8 +18,8 @@ public final class ClientSettings {
     /// The configuration key under which the interceptors find the [RecordSigning].
     private static final String RECORDS = "pgbaton.records";
 
-    /// The timings that an operator may configure. Kafka's client doubles each from its initial value to its maximum,
-    /// with 20 % jitter.
+    /// The timings that an operator may configure. Kafka's client doubles each from its initial value to its
+    /// maximum, with 20 % jitter.
     private enum Backoff {
         RECONNECT(
                 CommonClientConfigs.RECONNECT_BACKOFF_MS_CONFIG,

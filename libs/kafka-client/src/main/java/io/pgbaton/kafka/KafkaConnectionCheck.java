@@ -49,7 +49,8 @@ public final class KafkaConnectionCheck {
                 : problem(needed, true);
     }
 
-    private Optional<String> problem(Map<String, Set<AclOperation>> needed, boolean firstAttempt) throws InterruptedException {
+    private Optional<String> problem(Map<String, Set<AclOperation>> needed, boolean firstAttempt)
+            throws InterruptedException {
         try (Admin admin = Admin.create(ClientSettings.admin(kafka, "pgbaton-check"))) {
             String _ = admin.describeCluster().clusterId().get();
             Map<String, KafkaFuture<TopicDescription>> topics = admin.describeTopics(
@@ -59,8 +60,9 @@ public final class KafkaConnectionCheck {
                 Set<AclOperation> missing = EnumSet.copyOf(entry.getValue());
                 missing.removeAll(allowed(topics.get(entry.getKey()), entry.getValue()));
                 if (!missing.isEmpty()) {
-                    return Optional.of("Kafka at " + kafka.bootstrapServers() + " authenticated this client but does not authorize "
-                            + missing + " on topic " + entry.getKey() + ": see docs/installation/kafka.md for the required ACLs");
+                    return Optional.of("Kafka at " + kafka.bootstrapServers()
+                            + " authenticated this client but does not authorize " + missing + " on topic "
+                            + entry.getKey() + ": see docs/installation/kafka.md for the required ACLs");
                 }
             }
             return Optional.empty();
@@ -76,10 +78,12 @@ public final class KafkaConnectionCheck {
         }
     }
 
-    private static Set<AclOperation> allowed(@Nullable KafkaFuture<TopicDescription> description, Set<AclOperation> needed)
+    private static Set<AclOperation> allowed(
+            @Nullable KafkaFuture<TopicDescription> description, Set<AclOperation> needed)
             throws ExecutionException, InterruptedException {
         try {
-            Set<AclOperation> found = description == null ? null : description.get().authorizedOperations();
+            Set<AclOperation> found =
+                    description == null ? null : description.get().authorizedOperations();
             return found == null ? needed : found;
         } catch (ExecutionException e) {
             if (KafkaErrors.find(e, TopicAuthorizationException.class).isPresent()) {

@@ -31,9 +31,9 @@ public record KafkaEndpoint(String bootstrapServers, KafkaSecurity security, Opt
     public Optional<String> warning(String prefix) {
         return isLoopback() || security.isEncrypted()
                 ? Optional.empty()
-                : Optional.of(
-                        "The connection to Kafka at " + bootstrapServers + " is not encrypted. Anyone on the network can"
-                                + " read and forge failover decisions. Set " + prefix
-                                + "security.protocol (see docs/installation/kafka.md).");
+                : Optional.of("The connection to Kafka at " + bootstrapServers
+                        + " is not encrypted. Anyone on the network can"
+                        + " read and forge failover decisions. Set " + prefix
+                        + "security.protocol (see docs/installation/kafka.md).");
     }
 }

@@ -34,7 +34,8 @@ public record KafkaSecurity(Map<String, Object> settings) {
     }
 
     /// As [#of(Map, String)], but authenticates with `credentials` if no security settings are configured.
-    public static KafkaSecurity of(Map<String, String> configured, String prefix, Optional<LiveCredentials> credentials) {
+    public static KafkaSecurity of(
+            Map<String, String> configured, String prefix, Optional<LiveCredentials> credentials) {
         Map<String, Object> settings = ClientSettings.backoffs(configured, prefix);
         Map<String, String> security = new TreeMap<>(configured);
         security.keySet().removeAll(settings.keySet());
@@ -91,8 +92,8 @@ public record KafkaSecurity(Map<String, Object> settings) {
             }
             return parsed;
         } catch (ConfigException e) {
-            throw new IllegalArgumentException(
-                    prefix + key.name + ": " + (key.type == ConfigDef.Type.PASSWORD ? "invalid value" : e.getMessage()));
+            throw new IllegalArgumentException(prefix + key.name + ": "
+                    + (key.type == ConfigDef.Type.PASSWORD ? "invalid value" : e.getMessage()));
         }
     }
 

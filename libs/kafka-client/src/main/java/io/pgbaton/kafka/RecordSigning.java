@@ -71,8 +71,8 @@ public final class RecordSigning {
                 new RecordVerifier(credentials, SignatureRules.all(SignatureRules.Mode.REQUIRE), clock, _ -> {});
         for (int round = 0; round < WARM_UP_ROUNDS; round++) {
             byte[] signature = signer.sign(WARM_UP_TOPIC, 0, WARM_UP_RECORD, WARM_UP_RECORD);
-            boolean _ = verifier.accepts(
-                    new SignedRecord(WARM_UP_TOPIC, 0, round, Instant.now(), WARM_UP_RECORD, WARM_UP_RECORD, signature));
+            boolean _ = verifier.accepts(new SignedRecord(
+                    WARM_UP_TOPIC, 0, round, Instant.now(), WARM_UP_RECORD, WARM_UP_RECORD, signature));
         }
         warmUp("Ed25519", DECISION_CURVE);
         warmUp("EC", CLAIM_CURVE);

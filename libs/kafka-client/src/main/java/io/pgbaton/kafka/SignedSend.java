@@ -26,14 +26,17 @@ public final class SignedSend {
 
     /// Calls `callback` exactly once, like a producer callback. Throws what [Producer#send] throws.
     public static void send(
-            KafkaEndpoint kafka, Producer<byte[], byte[]> producer, ProducerRecord<byte[], byte[]> record, Callback callback) {
+            KafkaEndpoint kafka,
+            Producer<byte[], byte[]> producer,
+            ProducerRecord<byte[], byte[]> record,
+            Callback callback) {
         new SignedSend(kafka, producer, record).send(callback, true);
     }
 
     private void send(Callback callback, boolean mayRetry) {
         Optional<KafkaClock> clock = kafka.records().map(RecordSigning::clock);
-        long signed =
-                clock.map(brokerClock -> brokerClock.millis(record.topic(), record.partition())).orElse(0L);
+        long signed = clock.map(brokerClock -> brokerClock.millis(record.topic(), record.partition()))
+                .orElse(0L);
         var _ = producer.send(record, (metadata, failure) -> {
             boolean isFinal = failure != null
                     || clock.isEmpty()

@@ -31,7 +31,8 @@ public final class StartOffsets {
                 longPartitions.put(partition, now.minus(DECISION_LOOKBACK).toEpochMilli());
             }
         });
-        offsetsForTimes(consumer, longPartitions, timeout).forEach((partition, first) -> starts.put(partition, first.offset()));
+        offsetsForTimes(consumer, longPartitions, timeout)
+                .forEach((partition, first) -> starts.put(partition, first.offset()));
         return starts;
     }
 

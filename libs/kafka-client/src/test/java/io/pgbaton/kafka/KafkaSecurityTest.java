@@ -44,7 +44,8 @@ class KafkaSecurityTest {
 
     @Test
     void backoffIsConfigurableAndKeepsJitter() {
-        KafkaEndpoint kafka = new KafkaEndpoint("k:1", KafkaSecurity.of(with("reconnect.backoff.ms", "1000"), "kafka."));
+        KafkaEndpoint kafka =
+                new KafkaEndpoint("k:1", KafkaSecurity.of(with("reconnect.backoff.ms", "1000"), "kafka."));
         assertThat(ClientSettings.producer(kafka, "x"))
                 .containsEntry("security.protocol", "SASL_SSL")
                 .containsEntry("reconnect.backoff.ms", 1000)
@@ -102,7 +103,8 @@ class KafkaSecurityTest {
 
     @Test
     void warnsAboutPlainTextOutsideLoopback() {
-        assertThat(KafkaEndpoint.plain("127.0.0.1:9092, [::1]:9092,localhost:9093").warning("kafka."))
+        assertThat(KafkaEndpoint.plain("127.0.0.1:9092, [::1]:9092,localhost:9093")
+                        .warning("kafka."))
                 .isEmpty();
         assertThat(KafkaEndpoint.plain("127.0.0.1:9092,kafka-2:9092").warning("kafka."))
                 .hasValueSatisfying(line -> assertThat(line).contains("kafka.security.protocol"));

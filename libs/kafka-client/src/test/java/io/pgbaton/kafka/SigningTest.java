@@ -2,8 +2,8 @@ package io.pgbaton.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.authority.CertificateAuthority;
 import io.pgbaton.authority.CaDirectory;
+import io.pgbaton.authority.CertificateAuthority;
 import io.pgbaton.authority.CredentialsWriter;
 import io.pgbaton.contracts.Topic;
 import io.pgbaton.contracts.id.ClusterId;
@@ -13,9 +13,9 @@ import io.pgbaton.credentials.LiveCredentials;
 import io.pgbaton.credentials.signing.KafkaClock;
 import io.pgbaton.credentials.signing.RecordSigner;
 import io.pgbaton.credentials.signing.RecordVerifier;
+import io.pgbaton.credentials.signing.SignatureRules;
 import io.pgbaton.credentials.signing.SignatureViolation;
 import io.pgbaton.credentials.signing.SignatureViolation.Reason;
-import io.pgbaton.credentials.signing.SignatureRules;
 import io.pgbaton.credentials.signing.SignedRecord;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
@@ -54,7 +54,8 @@ class SigningTest {
 
     @BeforeEach
     void create() {
-        authority = CertificateAuthority.create(new CaDirectory(directory.resolve("authority")), "prod", InstantSource.system());
+        authority = CertificateAuthority.create(
+                new CaDirectory(directory.resolve("authority")), "prod", InstantSource.system());
     }
 
     private LiveCredentials credentials(Identity identity) {

@@ -7,9 +7,9 @@ import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.json.CloudEvents;
 import io.pgbaton.contracts.json.JsonCodec;
+import io.pgbaton.kafka.ClientSettings;
 import io.pgbaton.kafka.KafkaEndpoint;
 import io.pgbaton.kafka.KafkaErrors;
-import io.pgbaton.kafka.ClientSettings;
 import io.pgbaton.kafka.Producers;
 import io.quarkus.runtime.ShutdownEvent;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -46,12 +46,15 @@ public class AuditTrail {
             TimeUnit.MINUTES,
             new ArrayBlockingQueue<>(MAX_QUEUED),
             Thread.ofPlatform().daemon().name("pgbaton-audit").factory(),
-            (_, _) -> LOG.error("Failed to queue an audit event: {} events are already waiting for Kafka. The event is recorded only in the service log", MAX_QUEUED));
+            (_, _) -> LOG.error(
+                    "Failed to queue an audit event: {} events are already waiting for Kafka. The event is recorded only in the service log",
+                    MAX_QUEUED));
     private @Nullable KafkaProducer<byte[], byte[]> producer;
 
     AuditTrail(
             ServiceCredentials credentials,
-            @ConfigProperty(name = "pgbaton.bus", defaultValue = ServiceCredentials.DEFAULT_BOOTSTRAP_SERVERS) String servers) {
+            @ConfigProperty(name = "pgbaton.bus", defaultValue = ServiceCredentials.DEFAULT_BOOTSTRAP_SERVERS)
+                    String servers) {
         this.kafka = credentials.kafkaEndpoint(servers);
     }
 
@@ -82,7 +85,8 @@ public class AuditTrail {
         try {
             var _ = open().send(record, (_, failure) -> {
                 if (failure != null) {
-                    LOG.warn("Failed to publish audit event {} to Kafka: {}", event.id(), KafkaErrors.describe(failure));
+                    LOG.warn(
+                            "Failed to publish audit event {} to Kafka: {}", event.id(), KafkaErrors.describe(failure));
                 }
             });
         } catch (KafkaException e) {

@@ -41,7 +41,7 @@ record CrossSiteRules(Set<String> names) {
             return reject(
                     421,
                     "Host name \"" + hostName(host)
-                    + "\" is not allowed. Use the service's IP address, or add the name to pgbaton.http.hosts in its configuration");
+                            + "\" is not allowed. Use the service's IP address, or add the name to pgbaton.http.hosts in its configuration");
         }
         if (SAFE_METHODS.contains(method)) {
             return Optional.empty();

@@ -4,9 +4,9 @@ import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.Topic;
 import io.pgbaton.contracts.json.CloudEvents;
 import io.pgbaton.contracts.json.JsonCodec;
+import io.pgbaton.kafka.ClientSettings;
 import io.pgbaton.kafka.KafkaEndpoint;
 import io.pgbaton.kafka.KafkaErrors;
-import io.pgbaton.kafka.ClientSettings;
 import io.pgbaton.kafka.Producers;
 import io.quarkus.runtime.ShutdownEvent;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -42,7 +42,8 @@ public class EventWriter implements AutoCloseable {
     @Inject
     EventWriter(
             ServiceCredentials credentials,
-            @ConfigProperty(name = "pgbaton.bus", defaultValue = ServiceCredentials.DEFAULT_BOOTSTRAP_SERVERS) String servers) {
+            @ConfigProperty(name = "pgbaton.bus", defaultValue = ServiceCredentials.DEFAULT_BOOTSTRAP_SERVERS)
+                    String servers) {
         this(credentials.kafkaEndpoint(servers));
     }
 
@@ -78,7 +79,10 @@ public class EventWriter implements AutoCloseable {
         }
         Exception failure = firstFailure.get();
         if (failure != null) {
-            LOG.warn("Failed to publish {} events to Kafka; they will be retried: {}", events.size() - written.size(), KafkaErrors.describe(failure));
+            LOG.warn(
+                    "Failed to publish {} events to Kafka; they will be retried: {}",
+                    events.size() - written.size(),
+                    KafkaErrors.describe(failure));
         }
         return new HashSet<>(written);
     }

@@ -6,8 +6,8 @@ import io.pgbaton.credentials.LiveCredentials;
 import io.pgbaton.credentials.signing.SignatureRules;
 import io.pgbaton.kafka.KafkaEndpoint;
 import io.pgbaton.kafka.KafkaSecurity;
-import io.pgbaton.kafka.RecordSigning;
 import io.pgbaton.kafka.PlaintextPortCheck;
+import io.pgbaton.kafka.RecordSigning;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import io.smallrye.config.SmallRyeConfig;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -43,11 +43,12 @@ public class ServiceCredentials {
     @Inject
     ServiceCredentials(SecurityConfig config, SmallRyeConfig all) {
         try {
-            credentials = config.credentials().map(directory -> new LiveCredentials(new CredentialsDirectory(directory)));
+            credentials =
+                    config.credentials().map(directory -> new LiveCredentials(new CredentialsDirectory(directory)));
             SignatureRules rules = SignatureRules.parse(config.signatures());
             records = credentials.map(own -> RecordSigning.of(own, rules));
-            Map<String, String> kafka =
-                    all.getOptionalValues(KAFKA_PREFIX, String.class, String.class).orElse(Map.of());
+            Map<String, String> kafka = all.getOptionalValues(KAFKA_PREFIX, String.class, String.class)
+                    .orElse(Map.of());
             security = KafkaSecurity.of(kafka, KAFKA_PREFIX + ".", credentials);
         } catch (CredentialsException e) {
             throw new ConfigurationException("pgbaton.security.credentials: " + e.getMessage());
@@ -56,9 +57,10 @@ public class ServiceCredentials {
         }
         // Checked here because every Kafka client depends on this bean.
         String servers = all.getOptionalValue("pgbaton.bus", String.class).orElse(DEFAULT_BOOTSTRAP_SERVERS);
-        PlaintextPortCheck.problem(new KafkaEndpoint(servers, security), KAFKA_PREFIX + ".").ifPresent(reason -> {
-            throw new ConfigurationException("pgbaton.bus: cannot use Kafka at " + servers + ": " + reason);
-        });
+        PlaintextPortCheck.problem(new KafkaEndpoint(servers, security), KAFKA_PREFIX + ".")
+                .ifPresent(reason -> {
+                    throw new ConfigurationException("pgbaton.bus: cannot use Kafka at " + servers + ": " + reason);
+                });
     }
 
     /// Returns the credentials, if configured. Without them, records are not signed and pgbaton provides neither

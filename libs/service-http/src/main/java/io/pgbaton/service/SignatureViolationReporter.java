@@ -97,7 +97,7 @@ public class SignatureViolationReporter {
                     EventKind.SIGNATURE_REFUSED,
                     cluster,
                     (record.dropped() ? "Dropped " : "Accepted ") + what + " on " + record.topic()
-                    + (record.dropped() ? "" : " that signatures=require would drop") + ": " + record.details(),
+                            + (record.dropped() ? "" : " that signatures=require would drop") + ": " + record.details(),
                     Map.of(
                             "topic",
                             record.topic(),

@@ -32,7 +32,8 @@ class ServiceCredentialsTest {
 
     private static ServiceCredentials withKafkaAt(String servers) {
         return new ServiceCredentials(
-                new TestSecurityConfig(Optional.empty(), Optional.empty(), "off", true, Choice.OFF, Choice.OFF, Map.of()),
+                new TestSecurityConfig(
+                        Optional.empty(), Optional.empty(), "off", true, Choice.OFF, Choice.OFF, Map.of()),
                 new SmallRyeConfigBuilder()
                         .withDefaultValue("pgbaton.bus", servers)
                         .build());
@@ -46,7 +47,8 @@ class ServiceCredentialsTest {
 
             assertThatThrownBy(() -> withKafkaAt(servers))
                     .isInstanceOf(ConfigurationException.class)
-                    .hasMessage("pgbaton.bus: cannot use Kafka at " + servers + ": the service on this port is not a Kafka broker");
+                    .hasMessage("pgbaton.bus: cannot use Kafka at " + servers
+                            + ": the service on this port is not a Kafka broker");
         }
     }
 

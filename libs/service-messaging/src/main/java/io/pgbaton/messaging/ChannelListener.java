@@ -2,7 +2,8 @@ package io.pgbaton.messaging;
 
 import java.time.Duration;
 
-/// Receives state changes of the channels of [ReconnectingKafkaConnector]. Methods are called on the channels' threads and must
+/// Receives state changes of the channels of [ReconnectingKafkaConnector]. Methods are called on the channels' threads
+/// and must
 /// not block.
 public interface ChannelListener {
 

@@ -74,7 +74,9 @@ final class ChannelSession {
     }
 
     /// Runs a progress check between two polls, unless one is still pending.
-    void checkProgress(KafkaConsumer<byte[], byte[]> consumer, Consumer<org.apache.kafka.clients.consumer.Consumer<?, ?>> extraCheck) {
+    void checkProgress(
+            KafkaConsumer<byte[], byte[]> consumer,
+            Consumer<org.apache.kafka.clients.consumer.Consumer<?, ?>> extraCheck) {
         if (end.get() == null || !checking.compareAndSet(false, true)) {
             return;
         }
@@ -118,7 +120,8 @@ final class ChannelSession {
 
     private void updateProgress(org.apache.kafka.clients.consumer.Consumer<?, ?> consumer) {
         if (!endOffsets.isEmpty()
-                && endOffsets.entrySet().stream().allMatch(partition -> hasReached(consumer, partition.getKey(), partition.getValue()))) {
+                && endOffsets.entrySet().stream()
+                        .allMatch(partition -> hasReached(consumer, partition.getKey(), partition.getValue()))) {
             endOffsets = Map.of();
             targetBatchCount = polled.get();
         }
@@ -126,7 +129,9 @@ final class ChannelSession {
             targetBatchCount = NONE;
             listener.onCaughtUp(channel, Duration.ofNanos(System.nanoTime() - endOffsetsFetchedNanos));
         }
-        if (endOffsets.isEmpty() && targetBatchCount == NONE && System.nanoTime() - endOffsetsFetchedNanos >= END_OFFSET_INTERVAL_NANOS) {
+        if (endOffsets.isEmpty()
+                && targetBatchCount == NONE
+                && System.nanoTime() - endOffsetsFetchedNanos >= END_OFFSET_INTERVAL_NANOS) {
             endOffsetsFetchedNanos = System.nanoTime();
             endOffsets = consumer.endOffsets(consumer.assignment(), OFFSET_TIMEOUT);
         }

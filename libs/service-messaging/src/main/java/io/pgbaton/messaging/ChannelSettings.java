@@ -1,7 +1,7 @@
 package io.pgbaton.messaging;
 
-import io.pgbaton.kafka.KafkaEndpoint;
 import io.pgbaton.kafka.ClientSettings;
+import io.pgbaton.kafka.KafkaEndpoint;
 import io.pgbaton.service.ServiceCredentials;
 import io.smallrye.reactive.messaging.ClientCustomizer;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -63,7 +63,8 @@ public class ChannelSettings implements ClientCustomizer<Map<String, Object>> {
         return application + "-" + channel;
     }
 
-    /// Whether the channel uses [ReconnectingKafkaConnector]. Other channels have no batch counter and no converter to read one.
+    /// Whether the channel uses [ReconnectingKafkaConnector]. Other channels have no batch counter and no converter
+    /// to read one.
     private static boolean usesReconnectingConnector(Config channel) {
         return StreamSupport.stream(channel.getPropertyNames().spliterator(), false)
                 .anyMatch(BatchingInterceptor.COUNT::equals);

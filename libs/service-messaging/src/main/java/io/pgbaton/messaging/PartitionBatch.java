@@ -22,7 +22,9 @@ final class PartitionBatch extends ConsumerRecord<byte[], byte[]> {
 
     static ConsumerRecords<byte[], byte[]> wrap(ConsumerRecords<byte[], byte[]> polled) {
         Map<TopicPartition, List<ConsumerRecord<byte[], byte[]>>> bundles = new HashMap<>();
-        polled.partitions().forEach(partition -> bundles.put(partition, List.of(new PartitionBatch(partition, polled.records(partition)))));
+        polled.partitions()
+                .forEach(partition ->
+                        bundles.put(partition, List.of(new PartitionBatch(partition, polled.records(partition)))));
         return new ConsumerRecords<>(bundles, polled.nextOffsets());
     }
 

@@ -32,13 +32,16 @@ sealed interface ReadFrom {
     }
 
     /// Queries Kafka for the start offsets. Offset 0 means the oldest available record.
-    default Map<TopicPartition, Long> startOffsets(Consumer<?, ?> consumer, Collection<TopicPartition> partitions, Instant now) {
+    default Map<TopicPartition, Long> startOffsets(
+            Consumer<?, ?> consumer, Collection<TopicPartition> partitions, Instant now) {
         return switch (this) {
             case Beginning() -> partitions.stream().collect(Collectors.toMap(partition -> partition, _ -> 0L));
             case Ago(Duration time) -> StartOffsets.since(consumer, partitions, now.minus(time), OFFSET_TIMEOUT);
             case Last(long records) -> {
-                Map<TopicPartition, Long> startOffsets = new HashMap<>(consumer.beginningOffsets(partitions, OFFSET_TIMEOUT));
-                consumer.endOffsets(partitions, OFFSET_TIMEOUT).forEach((partition, end) -> startOffsets.merge(partition, end - records, Math::max));
+                Map<TopicPartition, Long> startOffsets =
+                        new HashMap<>(consumer.beginningOffsets(partitions, OFFSET_TIMEOUT));
+                consumer.endOffsets(partitions, OFFSET_TIMEOUT)
+                        .forEach((partition, end) -> startOffsets.merge(partition, end - records, Math::max));
                 yield startOffsets;
             }
         };

@@ -207,7 +207,8 @@ public class ReconnectingKafkaConnector implements InboundConnector {
             listener.onReading(channel.name(), startOffsets.size());
         }
         ScheduledFuture<?> progressCheck = scheduler.scheduleWithFixedDelay(
-                () -> session.checkProgress(consumer, client -> checkPartitionCount(channel, startOffsets.size(), client)),
+                () -> session.checkProgress(
+                        consumer, client -> checkPartitionCount(channel, startOffsets.size(), client)),
                 CHECK_INTERVAL_MILLIS,
                 CHECK_INTERVAL_MILLIS,
                 TimeUnit.MILLISECONDS);
@@ -254,7 +255,10 @@ public class ReconnectingKafkaConnector implements InboundConnector {
     }
 
     private static void checkPartitionCount(Channel channel, int partitions, Consumer<?, ?> client) {
-        if (partitions > 0 && client.partitionsFor(channel.topic(), PARTITION_CHECK_TIMEOUT).size() != partitions) {
+        if (partitions > 0
+                && client.partitionsFor(channel.topic(), PARTITION_CHECK_TIMEOUT)
+                                .size()
+                        != partitions) {
             throw new PartitionCountChangedException(channel.topic());
         }
     }

@@ -1,7 +1,7 @@
 package io.pgbaton.messaging;
 
-import io.pgbaton.kafka.KafkaEndpoint;
 import io.pgbaton.kafka.ClientSettings;
+import io.pgbaton.kafka.KafkaEndpoint;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

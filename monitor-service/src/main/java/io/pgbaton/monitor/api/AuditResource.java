@@ -42,14 +42,18 @@ public class AuditResource {
             summary = "List audit log entries",
             description =
                     "Requires the admin role on all clusters. Entries are sorted newest first, or oldest first if `after` is"
-                    + " set. Each hash is the SHA-256 of the previous hash, a line feed and the event text.")
+                            + " set. Each hash is the SHA-256 of the previous hash, a line feed and the event text.")
     @APIResponse(
             responseCode = "200",
             description = "Entries",
             content = @Content(schema = @Schema(type = SchemaType.ARRAY, implementation = AuditEntry.class)))
     public Response entries(
-            @Parameter(description = "Return entries after this position; 0 starts at the beginning") @QueryParam("after") @Nullable String after,
-            @Parameter(description = "Maximum number of entries: 1 to 5000") @QueryParam("limit") @Nullable String limit,
+            @Parameter(description = "Return entries after this position; 0 starts at the beginning")
+                    @QueryParam("after")
+                    @Nullable
+                    String after,
+            @Parameter(description = "Maximum number of entries: 1 to 5000") @QueryParam("limit") @Nullable
+                    String limit,
             @Context HttpHeaders headers) {
         try {
             return JsonResponse.of(history.audit(

@@ -46,7 +46,8 @@ public class CleanupResource {
     @Operation(
             operationId = "cleanUpHistory",
             summary = "Delete a cluster's samples that are older than a number of days",
-            description = "Runs for a few seconds at most. Repeat the request while `complete` is false. With `dryRun`, the samples are only counted.")
+            description =
+                    "Runs for a few seconds at most. Repeat the request while `complete` is false. With `dryRun`, the samples are only counted.")
     public HistoryCleanup.Done cleanUp(
             @RequestBody(content = @Content(schema = @Schema(implementation = HistoryCleanup.class))) byte[] body) {
         HistoryCleanup request = parse(body);
@@ -55,7 +56,8 @@ public class CleanupResource {
                 new AccessRequest.Body(request.cluster(), null, request.asked().dryRun()),
                 Map.of("keepDays", Integer.toString(request.keepDays()))));
         try {
-            return history.cleanUp(withAuthenticatedUser(request), status.standing().term(), fleet.instant());
+            return history.cleanUp(
+                    withAuthenticatedUser(request), status.standing().term(), fleet.instant());
         } catch (History.Unavailable e) {
             throw ApiErrors.unavailable(e);
         }

@@ -54,8 +54,9 @@ public class ClustersResource {
     @Operation(
             operationId = "listClusters",
             summary = "List clusters with their current status",
-            description = "Returns the clusters that the caller may view, sorted by name, by lag (highest first) or by readiness"
-                    + " score (lowest first). The Link header points to the next page.")
+            description =
+                    "Returns the clusters that the caller may view, sorted by name, by lag (highest first) or by readiness"
+                            + " score (lowest first). The Link header points to the next page.")
     @APIResponse(
             responseCode = "200",
             description = "A page of clusters",
@@ -69,14 +70,18 @@ public class ClustersResource {
                     @QueryParam("label")
                     @Nullable
                     String label,
-            @Parameter(description = "Return only clusters with a node in this location") @QueryParam("location") @Nullable String location,
+            @Parameter(description = "Return only clusters with a node in this location")
+                    @QueryParam("location")
+                    @Nullable
+                    String location,
             @Parameter(description = "Filter by health (comma-separated): ok, degraded, failing_over, down, halted")
                     @QueryParam("health")
                     @Nullable
                     String health,
             @Parameter(description = "Sort order: name, lag or score") @QueryParam("sort") @Nullable String sort,
             @Parameter(description = "Page size: 1 to 1000, default 100") @QueryParam("limit") @Nullable String limit,
-            @Parameter(description = "Pagination cursor from the Link header") @QueryParam("after") @Nullable String after,
+            @Parameter(description = "Pagination cursor from the Link header") @QueryParam("after") @Nullable
+                    String after,
             @Context UriInfo uri,
             @Context HttpHeaders headers) {
         ClusterSearch search = new ClusterSearch(
@@ -116,14 +121,16 @@ public class ClustersResource {
     @Operation(
             operationId = "getReadiness",
             summary = "Get failover readiness, expected downtime and expected data loss",
-            description = "Assumes the loss of the primary's host. If `expectedMillis` is absent, no automatic failover would"
-                    + " happen, and `reasons` explains why.")
+            description =
+                    "Assumes the loss of the primary's host. If `expectedMillis` is absent, no automatic failover would"
+                            + " happen, and `reasons` explains why.")
     @APIResponse(
             responseCode = "200",
             description = "The cluster's failover readiness",
             content = @Content(schema = @Schema(implementation = ClusterReadiness.class)))
     public Response readiness(@PathParam("cluster") String cluster, @Context HttpHeaders headers) {
-        return JsonResponse.of(ClusterReadiness.of(ClusterLookup.snapshot(fleet, QueryParameters.cluster(cluster)), failoverPolicy))
+        return JsonResponse.of(ClusterReadiness.of(
+                        ClusterLookup.snapshot(fleet, QueryParameters.cluster(cluster)), failoverPolicy))
                 .to(headers);
     }
 }

@@ -52,9 +52,10 @@ public class EventsResource {
     @Operation(
             operationId = "listEvents",
             summary = "List events, newest first",
-            description = "The Link header points to older events. Paging never skips or repeats an event, even while new events"
-                    + " arrive. If the history database is unavailable, only the recent events in memory are searched and"
-                    + " the response has a Warning header.")
+            description =
+                    "The Link header points to older events. Paging never skips or repeats an event, even while new events"
+                            + " arrive. If the history database is unavailable, only the recent events in memory are searched and"
+                            + " the response has a Warning header.")
     @APIResponse(
             responseCode = "200",
             description = "A page of events",
@@ -62,7 +63,9 @@ public class EventsResource {
     public Response events(
             @Parameter(description = "Filter by cluster name") @QueryParam("cluster") @Nullable String cluster,
             @Parameter(description = "Filter by node ID") @QueryParam("node") @Nullable String node,
-            @Parameter(description = "Filter by event type, using the pgbaton or repmgr name") @QueryParam("event") @Nullable
+            @Parameter(description = "Filter by event type, using the pgbaton or repmgr name")
+                    @QueryParam("event")
+                    @Nullable
                     String event,
             @Parameter(description = "Minimum severity: info, notice, warning, error or critical")
                     @QueryParam("severity")
@@ -72,7 +75,9 @@ public class EventsResource {
                     @QueryParam("label")
                     @Nullable
                     String label,
-            @Parameter(description = "Start time (inclusive), by the Kafka broker's clock") @QueryParam("from") @Nullable
+            @Parameter(description = "Start time (inclusive), by the Kafka broker's clock")
+                    @QueryParam("from")
+                    @Nullable
                     String from,
             @Parameter(description = "End time (exclusive)") @QueryParam("to") @Nullable String to,
             @Parameter(description = "Page size: 1 to 10000, default 20") @QueryParam("limit") @Nullable String limit,

@@ -85,8 +85,9 @@ public class FindingsResource {
     @Operation(
             operationId = "listFindings",
             summary = "List open findings, oldest first",
-            description = "Served from memory. The Link header points to the next page. A Warning header indicates that the"
-                    + " findings may be stale because Kafka or the history database is unavailable.")
+            description =
+                    "Served from memory. The Link header points to the next page. A Warning header indicates that the"
+                            + " findings may be stale because Kafka or the history database is unavailable.")
     @APIResponse(
             responseCode = "200",
             description = "A page of findings",
@@ -102,7 +103,8 @@ public class FindingsResource {
                     @Nullable
                     String label,
             @Parameter(description = "Page size: 1 to 10000, default 1000") @QueryParam("limit") @Nullable String limit,
-            @Parameter(description = "Pagination cursor from the Link header") @QueryParam("after") @Nullable String after,
+            @Parameter(description = "Pagination cursor from the Link header") @QueryParam("after") @Nullable
+                    String after,
             @Context UriInfo uri,
             @Context HttpHeaders headers) {
         Optional<ClusterId> clusterId = QueryParameters.optionalCluster(cluster);
@@ -130,7 +132,8 @@ public class FindingsResource {
                 ? Optional.empty()
                 : Optional.of(
                         Pagination.link(uri, "after", cursorOf(shown.getLast()).cursor()));
-        Response response = JsonResponse.of(shown.stream().map(Open::of).toList()).to(headers, next);
+        Response response =
+                JsonResponse.of(shown.stream().map(Open::of).toList()).to(headers, next);
         return monitor.staleWarning()
                 .map(why -> Response.fromResponse(response)
                         .header("Warning", "199 pgbaton \"" + why + '"')

@@ -51,13 +51,15 @@ public class FleetResource {
     @Operation(
             operationId = "getFleet",
             summary = "Get summaries of all clusters, or of those changed since an edition",
-            description = "Views, events and node state changes appear within one second, and lag changes within ten seconds.")
+            description =
+                    "Views, events and node state changes appear within one second, and lag changes within ten seconds.")
     @APIResponse(
             responseCode = "200",
             description = "Summaries, sorted by name",
             content = @Content(schema = @Schema(implementation = Summaries.class)))
     public Response fleet(
-            @Parameter(description = "The `edition` of an earlier response") @QueryParam("since") @Nullable String since,
+            @Parameter(description = "The `edition` of an earlier response") @QueryParam("since") @Nullable
+                    String since,
             @Context HttpHeaders headers) {
         long seen = QueryParameters.position("since", since).orElse(0);
         if (seen == 0 && fleet.caller().sees(ClusterId.FLEET)) {

@@ -57,7 +57,10 @@ public class HistoryResource {
             @Parameter(description = "Filter by the standby's node ID") @QueryParam("node") @Nullable String node,
             @Parameter(description = "Start time; default: 15 minutes ago") @QueryParam("from") @Nullable String from,
             @Parameter(description = "End time; default: the current time") @QueryParam("to") @Nullable String to,
-            @Parameter(description = "Maximum number of samples: 1 to 50000, default 2000") @QueryParam("limit") @Nullable String limit,
+            @Parameter(description = "Maximum number of samples: 1 to 50000, default 2000")
+                    @QueryParam("limit")
+                    @Nullable
+                    String limit,
             @Context HttpHeaders headers) {
         ClusterId clusterId = QueryParameters.optionalCluster(cluster)
                 .orElseThrow(() -> ApiErrors.badRequest("missing query parameter: add ?cluster=NAME"));

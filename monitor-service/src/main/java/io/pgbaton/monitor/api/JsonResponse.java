@@ -67,7 +67,8 @@ public final class JsonResponse {
         if (matchesEtag(whole, requestHeaders.getHeaderString(HttpHeaders.IF_NONE_MATCH))) {
             return Response.notModified().header(HttpHeaders.ETAG, whole).build();
         }
-        boolean compress = text.length >= MIN_GZIP_BYTES && acceptsGzip(requestHeaders.getHeaderString(HttpHeaders.ACCEPT_ENCODING));
+        boolean compress = text.length >= MIN_GZIP_BYTES
+                && acceptsGzip(requestHeaders.getHeaderString(HttpHeaders.ACCEPT_ENCODING));
         Response.ResponseBuilder builder = Response.ok(compress ? gzipped() : text, MediaType.APPLICATION_JSON_TYPE)
                 .header(HttpHeaders.ETAG, whole)
                 .header(HttpHeaders.VARY, HttpHeaders.ACCEPT_ENCODING);
@@ -83,7 +84,8 @@ public final class JsonResponse {
         return tags != null
                 && Arrays.stream(tags.split(",", -1))
                         .map(String::strip)
-                        .anyMatch(known -> known.equals("*") || withoutWeakPrefix(known).equals(withoutWeakPrefix(etag)));
+                        .anyMatch(known ->
+                                known.equals("*") || withoutWeakPrefix(known).equals(withoutWeakPrefix(etag)));
     }
 
     private static String withoutWeakPrefix(String etag) {

@@ -90,7 +90,8 @@ public final class OpenApiFilter implements OASFilter {
                 .type(SecurityScheme.Type.HTTP)
                 .scheme("bearer")
                 .bearerFormat("JWT")
-                .description("Create a token with `pgbaton token create`. A service that runs without credentials requires no token.");
+                .description(
+                        "Create a token with `pgbaton token create`. A service that runs without credentials requires no token.");
     }
 
     private static void add(OpenAPI api, RoutedOperations.Operation routed) {

@@ -78,7 +78,8 @@ public final class QueryParameters {
                 // Reported below, with an example.
             }
             throw ApiErrors.badRequest(
-                    "%s \"%s\" is not a valid timestamp: expected a value such as 2026-01-31T23:59:59Z".formatted(name, nonBlank));
+                    "%s \"%s\" is not a valid timestamp: expected a value such as 2026-01-31T23:59:59Z"
+                            .formatted(name, nonBlank));
         });
     }
 

@@ -49,7 +49,8 @@ class ResponseWarmup {
     }
 
     void start(@Observes StartupEvent started) {
-        Future<?> _ = scheduler.scheduleWithFixedDelay(this::tick, INTERVAL_MILLIS, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+        Future<?> _ =
+                scheduler.scheduleWithFixedDelay(this::tick, INTERVAL_MILLIS, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     void stop(@Observes ShutdownEvent stopping) {

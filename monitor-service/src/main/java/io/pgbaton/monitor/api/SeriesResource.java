@@ -53,17 +53,20 @@ public class SeriesResource {
     @Operation(
             operationId = "getSeries",
             summary = "Get time series of a cluster's lag, WAL rate, disk space and slot retention",
-            description = "Returns approximately the requested number of points, each with the worst value in its interval. All"
-                    + " arrays of a node have the same length and contain null where there is no data.")
+            description =
+                    "Returns approximately the requested number of points, each with the worst value in its interval. All"
+                            + " arrays of a node have the same length and contain null where there is no data.")
     @APIResponse(
             responseCode = "200",
             description = "A series for each node",
             content = @Content(schema = @Schema(implementation = ClusterSeries.class)))
     public Response series(
             @PathParam("cluster") String cluster,
-            @Parameter(description = "Start time; default: one hour before `to`") @QueryParam("from") @Nullable String from,
+            @Parameter(description = "Start time; default: one hour before `to`") @QueryParam("from") @Nullable
+                    String from,
             @Parameter(description = "End time; default: the current time") @QueryParam("to") @Nullable String to,
-            @Parameter(description = "Number of points: 1 to 5000, default 500") @QueryParam("points") @Nullable String points,
+            @Parameter(description = "Number of points: 1 to 5000, default 500") @QueryParam("points") @Nullable
+                    String points,
             @Context HttpHeaders headers) {
         ClusterId clusterId = QueryParameters.cluster(cluster);
         ClusterSnapshot now = ClusterLookup.snapshot(fleet, clusterId);

@@ -69,7 +69,8 @@ public record ClusterReadiness(
                 .forEach(reasons::add);
         reasons.sort(Comparator.comparingInt(Reason::points).reversed());
         int totalPenalty = reasons.stream().mapToInt(Reason::points).sum();
-        boolean automatic = blockers.isEmpty() && !now.isViewMissing() && now.view().phase() instanceof Phase.Steady;
+        boolean automatic =
+                blockers.isEmpty() && !now.isViewMissing() && now.view().phase() instanceof Phase.Steady;
         return new ClusterReadiness(
                 Math.max(0, MAX_SCORE - totalPenalty),
                 List.copyOf(reasons),
@@ -78,7 +79,8 @@ public record ClusterReadiness(
     }
 
     /// Returns the conditions other than findings that block an automatic failover.
-    private static List<Reason> blockers(ClusterSnapshot now, Optional<Successor> successor, FailoverParameters settings) {
+    private static List<Reason> blockers(
+            ClusterSnapshot now, Optional<Successor> successor, FailoverParameters settings) {
         List<Reason> blockers = new ArrayList<>();
         ClusterPolicy policy = now.view().policy();
         policy.paused()

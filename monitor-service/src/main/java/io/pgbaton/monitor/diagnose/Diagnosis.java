@@ -1,43 +1,43 @@
 package io.pgbaton.monitor.diagnose;
 
 import io.pgbaton.contracts.fleet.ClusterStatus.Health;
-import io.pgbaton.monitor.diagnose.check.ClusterHalted;
-import io.pgbaton.monitor.diagnose.check.CommitsUnconfirmed;
-import io.pgbaton.monitor.diagnose.check.FailoverInProgress;
-import io.pgbaton.monitor.diagnose.check.NoElectableStandby;
-import io.pgbaton.monitor.diagnose.check.NoPrimary;
-import io.pgbaton.monitor.diagnose.check.LongPause;
-import io.pgbaton.monitor.diagnose.check.PrimaryAgentSilent;
-import io.pgbaton.monitor.diagnose.check.SynchronousDegraded;
-import io.pgbaton.monitor.diagnose.check.TwoPrimaries;
-import io.pgbaton.monitor.diagnose.check.ViewMissing;
-import io.pgbaton.monitor.diagnose.check.WitnessRecommended;
-import io.pgbaton.monitor.diagnose.check.ClusterCheck;
-import io.pgbaton.monitor.diagnose.check.ClusterFinding;
-import io.pgbaton.monitor.diagnose.check.FindingKind;
 import io.pgbaton.monitor.diagnose.check.AgentReportsProblem;
 import io.pgbaton.monitor.diagnose.check.AgentVersionsDiffer;
+import io.pgbaton.monitor.diagnose.check.ArchiverFailing;
 import io.pgbaton.monitor.diagnose.check.ClockSkew;
+import io.pgbaton.monitor.diagnose.check.ClusterCheck;
+import io.pgbaton.monitor.diagnose.check.ClusterFinding;
+import io.pgbaton.monitor.diagnose.check.ClusterHalted;
+import io.pgbaton.monitor.diagnose.check.CommitsUnconfirmed;
+import io.pgbaton.monitor.diagnose.check.DiskFilling;
 import io.pgbaton.monitor.diagnose.check.DuplicateAgent;
+import io.pgbaton.monitor.diagnose.check.FailoverInProgress;
+import io.pgbaton.monitor.diagnose.check.FindingKind;
+import io.pgbaton.monitor.diagnose.check.LongPause;
+import io.pgbaton.monitor.diagnose.check.NoElectableStandby;
+import io.pgbaton.monitor.diagnose.check.NoPrimary;
 import io.pgbaton.monitor.diagnose.check.NodeSilent;
 import io.pgbaton.monitor.diagnose.check.NotRegistered;
+import io.pgbaton.monitor.diagnose.check.PreparedTransactionOld;
+import io.pgbaton.monitor.diagnose.check.PrimaryAgentSilent;
+import io.pgbaton.monitor.diagnose.check.ReplayDelayed;
+import io.pgbaton.monitor.diagnose.check.ReplayStalled;
+import io.pgbaton.monitor.diagnose.check.RewindImpossible;
 import io.pgbaton.monitor.diagnose.check.RoleDiffers;
 import io.pgbaton.monitor.diagnose.check.ServerDown;
-import io.pgbaton.monitor.diagnose.check.SystemIdDiffers;
-import io.pgbaton.monitor.diagnose.check.ArchiverFailing;
-import io.pgbaton.monitor.diagnose.check.DiskFilling;
-import io.pgbaton.monitor.diagnose.check.PreparedTransactionOld;
-import io.pgbaton.monitor.diagnose.check.RewindImpossible;
 import io.pgbaton.monitor.diagnose.check.SettingsDiffer;
 import io.pgbaton.monitor.diagnose.check.SlotIdle;
 import io.pgbaton.monitor.diagnose.check.SlotRetainsWal;
-import io.pgbaton.monitor.diagnose.check.WraparoundRisk;
-import io.pgbaton.monitor.diagnose.check.ReplayStalled;
 import io.pgbaton.monitor.diagnose.check.SlotUnused;
 import io.pgbaton.monitor.diagnose.check.StandbyDetached;
 import io.pgbaton.monitor.diagnose.check.StandbyLagging;
-import io.pgbaton.monitor.diagnose.check.ReplayDelayed;
+import io.pgbaton.monitor.diagnose.check.SynchronousDegraded;
+import io.pgbaton.monitor.diagnose.check.SystemIdDiffers;
 import io.pgbaton.monitor.diagnose.check.TimelineDiffers;
+import io.pgbaton.monitor.diagnose.check.TwoPrimaries;
+import io.pgbaton.monitor.diagnose.check.ViewMissing;
+import io.pgbaton.monitor.diagnose.check.WitnessRecommended;
+import io.pgbaton.monitor.diagnose.check.WraparoundRisk;
 import io.pgbaton.monitor.fleet.ClusterSnapshot;
 import java.util.List;
 import java.util.Optional;
@@ -99,8 +99,8 @@ public record Diagnosis(List<ClusterFinding> findings) {
     /// Selects the current problems from the result of [#allFindings].
     public static Diagnosis fromFindings(List<ClusterFinding> allFindings) {
         return new Diagnosis(allFindings.stream()
-                .filter(found ->
-                        found.isFound() && HEALTH_CHECK_NAMES.contains(found.kind().name()))
+                .filter(found -> found.isFound()
+                        && HEALTH_CHECK_NAMES.contains(found.kind().name()))
                 .toList());
     }
 

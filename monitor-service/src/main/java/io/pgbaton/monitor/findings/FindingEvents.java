@@ -4,9 +4,9 @@ import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Severity;
 import io.pgbaton.monitor.diagnose.Diagnosis;
-import io.pgbaton.monitor.diagnose.check.ClusterFinding;
 import io.pgbaton.monitor.diagnose.FindingKey;
 import io.pgbaton.monitor.diagnose.OpenFinding;
+import io.pgbaton.monitor.diagnose.check.ClusterFinding;
 import io.pgbaton.monitor.fleet.ClusterSnapshot;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -32,7 +32,8 @@ final class FindingEvents {
     }
 
     /// Builds the resolution event. `figure` is the value measured when the finding opened.
-    static ClusterEvent resolved(ClusterSnapshot now, OpenFinding finding, ClusterFinding.@Nullable Measurement figure) {
+    static ClusterEvent resolved(
+            ClusterSnapshot now, OpenFinding finding, ClusterFinding.@Nullable Measurement figure) {
         long seconds = Duration.between(finding.opened(), now.asOf()).toSeconds();
         Map<String, String> data = data(finding, figure);
         data.put("seconds", Long.toString(seconds));
@@ -60,7 +61,8 @@ final class FindingEvents {
         return data;
     }
 
-    private static ClusterEvent event(ClusterSnapshot now, OpenFinding open, EventKind kind, ClusterEvent.Outcome outcome) {
+    private static ClusterEvent event(
+            ClusterSnapshot now, OpenFinding open, EventKind kind, ClusterEvent.Outcome outcome) {
         return new ClusterEvent(
                         open.id() + "-" + (kind == EventKind.FINDING_OPENED ? "opened" : "resolved"),
                         now.asOf(),

@@ -4,13 +4,13 @@ import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.monitor.diagnose.Diagnosis;
 import io.pgbaton.monitor.diagnose.FindingChange;
-import io.pgbaton.monitor.diagnose.FindingKey;
 import io.pgbaton.monitor.diagnose.FindingDebouncer;
+import io.pgbaton.monitor.diagnose.FindingKey;
 import io.pgbaton.monitor.diagnose.OpenFinding;
 import io.pgbaton.monitor.fleet.ClusterSnapshot;
+import io.pgbaton.monitor.history.table.EventOutbox;
 import io.pgbaton.monitor.history.table.FindingTable;
 import io.pgbaton.monitor.history.table.HistoryDatabase;
-import io.pgbaton.monitor.history.table.EventOutbox;
 import io.pgbaton.service.EventWriter;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -46,7 +46,10 @@ final class FindingReporter {
                 open.stream().collect(Collectors.groupingBy(OpenFinding::cluster));
         List<FindingChange> changes = fleet.get().stream()
                 .flatMap(now ->
-                        debouncer.evaluate(now, byCluster.getOrDefault(now.state().cluster(), List.of())).stream())
+                        debouncer
+                                .evaluate(
+                                        now, byCluster.getOrDefault(now.state().cluster(), List.of()))
+                                .stream())
                 .toList();
         if (changes.isEmpty()) {
             return open;

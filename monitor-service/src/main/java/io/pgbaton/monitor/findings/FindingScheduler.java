@@ -53,7 +53,8 @@ public class FindingScheduler {
     }
 
     void start(@Observes StartupEvent started) {
-        Future<?> _ = scheduler.scheduleWithFixedDelay(this::evaluate, INTERVAL_SECONDS, INTERVAL_SECONDS, TimeUnit.SECONDS);
+        Future<?> _ =
+                scheduler.scheduleWithFixedDelay(this::evaluate, INTERVAL_SECONDS, INTERVAL_SECONDS, TimeUnit.SECONDS);
     }
 
     void stop(@Observes ShutdownEvent stopping) {
@@ -71,8 +72,10 @@ public class FindingScheduler {
         if (Duration.between(last, fleet.instant()).compareTo(STALE_AFTER) < 0) {
             return Optional.empty();
         }
-        String cause = fleet.isCurrent() ? "the history database is unavailable" : "no current data is arriving from Kafka";
-        return Optional.of("findings have not been evaluated since " + last.truncatedTo(ChronoUnit.SECONDS) + ": " + cause);
+        String cause =
+                fleet.isCurrent() ? "the history database is unavailable" : "no current data is arriving from Kafka";
+        return Optional.of(
+                "findings have not been evaluated since " + last.truncatedTo(ChronoUnit.SECONDS) + ": " + cause);
     }
 
     private void evaluate() {

@@ -37,7 +37,8 @@ final class FindingSettings {
                         PREFIX + "." + name + ": unknown finding; see docs/reference/findings.md for the valid names");
             }
             try {
-                rules.put(kind.name(), FindingThresholds.parse(text, kind.limit().map(FindingKind.Threshold::quantity)));
+                rules.put(
+                        kind.name(), FindingThresholds.parse(text, kind.limit().map(FindingKind.Threshold::quantity)));
             } catch (IllegalArgumentException e) {
                 throw new ConfigurationException(PREFIX + "." + name + ": " + e.getMessage());
             }

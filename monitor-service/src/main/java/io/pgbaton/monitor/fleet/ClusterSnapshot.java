@@ -169,7 +169,10 @@ public final class ClusterSnapshot {
     public boolean isForeign(NodeId node) {
         SystemId expected = view().reign().systemId();
         return expected != null
-                && node(node).systemId().filter(actual -> !actual.equals(expected)).isPresent();
+                && node(node)
+                        .systemId()
+                        .filter(actual -> !actual.equals(expected))
+                        .isPresent();
     }
 
     /// Returns the reporting nodes that accept writes. There must never be more than one.

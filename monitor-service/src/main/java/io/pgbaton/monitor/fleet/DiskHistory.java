@@ -26,7 +26,8 @@ public final class DiskHistory {
 
     DiskHistory withSample(Instant at, ServerVitals vitals) {
         long data = free(vitals, 0);
-        if (data < 0 || (samples.length > 0 && at.getEpochSecond() - samples[samples.length - WIDTH] < INTERVAL_SECONDS)) {
+        if (data < 0
+                || (samples.length > 0 && at.getEpochSecond() - samples[samples.length - WIDTH] < INTERVAL_SECONDS)) {
             return this;
         }
         int from = samples.length == MAX_SAMPLES * WIDTH ? WIDTH : 0;

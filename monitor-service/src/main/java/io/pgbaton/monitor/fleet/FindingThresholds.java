@@ -65,8 +65,8 @@ public record FindingThresholds(Map<String, List<Rule>> rules) {
             case "off" -> Double.NaN;
             default ->
                 quantity.map(unit -> unit.parse(text))
-                        .orElseThrow(() -> new IllegalArgumentException(
-                                "\"" + text + "\" is invalid: this finding has no threshold, so the value must be on or off"));
+                        .orElseThrow(() -> new IllegalArgumentException("\"" + text
+                                + "\" is invalid: this finding has no threshold, so the value must be on or off"));
         };
     }
 

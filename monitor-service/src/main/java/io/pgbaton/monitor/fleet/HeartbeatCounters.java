@@ -62,7 +62,8 @@ final class HeartbeatCounters {
         replayed = wal == null ? NONE : plain(wal.replayed());
         lagBytes = replication == null ? NONE : plain(replication.lagBytes());
         lagMillis = replication == null ? NONE : plain(replication.lagMillis());
-        answeredMillisAgo = heartbeat.sight() == null ? NONE : plain(heartbeat.sight().answeredMillisAgo());
+        answeredMillisAgo =
+                heartbeat.sight() == null ? NONE : plain(heartbeat.sight().answeredMillisAgo());
     }
 
     /// Equivalent to [MonitoredNode#isReporting] on the result of [#applyTo(MonitoredNode)].
@@ -76,7 +77,9 @@ final class HeartbeatCounters {
 
     /// Returns the node's state with the latest heartbeat values applied.
     MonitoredNode applyTo(MonitoredNode node) {
-        return updated ? new MonitoredNode(node.node(), node.description(), applyTo(base), receivedAt(), node.described()) : node;
+        return updated
+                ? new MonitoredNode(node.node(), node.description(), applyTo(base), receivedAt(), node.described())
+                : node;
     }
 
     private Heartbeat applyTo(Heartbeat rest) {

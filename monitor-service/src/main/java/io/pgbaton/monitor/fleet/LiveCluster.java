@@ -123,7 +123,11 @@ public final class LiveCluster {
             nodes.set(index, node.applyTo(nodes.get(index)));
         }
         return new MonitoredCluster(
-                cluster, base.view(), new MonitoredNodes(base.nodes().ids(), nodes), base.duplicateAgents(), base.recent());
+                cluster,
+                base.view(),
+                new MonitoredNodes(base.nodes().ids(), nodes),
+                base.duplicateAgents(),
+                base.recent());
     }
 
     private void replaceState(MonitoredCluster next) {
@@ -141,7 +145,8 @@ public final class LiveCluster {
     private static int stateHashOf(MonitoredCluster state) {
         int stateHash = Long.hashCode(state.view().version());
         for (MonitoredNode node : state.nodes().all()) {
-            stateHash = 31 * stateHash + (node.last() == null ? node.node().value() : heartbeatHash(node.last(), state.view()));
+            stateHash = 31 * stateHash
+                    + (node.last() == null ? node.node().value() : heartbeatHash(node.last(), state.view()));
         }
         return stateHash;
     }

@@ -15,7 +15,11 @@ import java.util.stream.Stream;
 /// The immutable state of one cluster: its view, each node's last reports, and its recent events, newest first.
 /// `duplicateAgents` holds the reports of agents that use the ID of a node with another active agent (rule D2).
 public record MonitoredCluster(
-        ClusterId cluster, ClusterView view, MonitoredNodes nodes, MonitoredNodes duplicateAgents, List<ClusterEvent> recent) {
+        ClusterId cluster,
+        ClusterView view,
+        MonitoredNodes nodes,
+        MonitoredNodes duplicateAgents,
+        List<ClusterEvent> recent) {
 
     /// The number of events kept in memory. Older events are in the history database.
     public static final int RECENT_EVENTS = 50;
@@ -25,7 +29,8 @@ public record MonitoredCluster(
     }
 
     public static MonitoredCluster unknown(ClusterId cluster) {
-        return new MonitoredCluster(cluster, ClusterView.empty(cluster), MonitoredNodes.NONE, MonitoredNodes.NONE, List.of());
+        return new MonitoredCluster(
+                cluster, ClusterView.empty(cluster), MonitoredNodes.NONE, MonitoredNodes.NONE, List.of());
     }
 
     public MonitoredCluster with(Heartbeat heartbeat, Instant receivedAt) {
@@ -69,7 +74,8 @@ public record MonitoredCluster(
         List<ClusterEvent> more = new ArrayList<>(recent);
         more.addFirst(event);
         more.sort(ClusterEvent.NEWEST_FIRST);
-        return new MonitoredCluster(cluster, view, nodes, duplicateAgents, more.subList(0, Math.min(more.size(), RECENT_EVENTS)));
+        return new MonitoredCluster(
+                cluster, view, nodes, duplicateAgents, more.subList(0, Math.min(more.size(), RECENT_EVENTS)));
     }
 
     public ClusterSnapshot at(Instant asOf) {
@@ -82,7 +88,9 @@ public record MonitoredCluster(
 
     private MonitoredCluster withNode(NodeId node, String boot, UnaryOperator<MonitoredNode> change) {
         return view.admits(node, boot)
-                ? new MonitoredCluster(cluster, view, nodes.with(change.apply(nodes.get(node))), duplicateAgents, recent)
-                : new MonitoredCluster(cluster, view, nodes, duplicateAgents.with(change.apply(duplicateAgents.get(node))), recent);
+                ? new MonitoredCluster(
+                        cluster, view, nodes.with(change.apply(nodes.get(node))), duplicateAgents, recent)
+                : new MonitoredCluster(
+                        cluster, view, nodes, duplicateAgents.with(change.apply(duplicateAgents.get(node))), recent);
     }
 }

@@ -49,7 +49,8 @@ public enum Quantity {
         Matcher amount = AMOUNT.matcher(text.strip());
         Long factor = amount.matches() ? factor(amount.group(2)) : null;
         if (factor == null) {
-            throw new IllegalArgumentException("\"" + text.strip() + "\" is not a valid amount: expected a value such as " + example);
+            throw new IllegalArgumentException(
+                    "\"" + text.strip() + "\" is not a valid amount: expected a value such as " + example);
         }
         return (double) Long.parseLong(amount.group(1)) * factor;
     }

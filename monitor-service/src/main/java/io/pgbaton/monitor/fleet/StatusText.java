@@ -26,7 +26,8 @@ public final class StatusText {
             case STARTING, STOPPING, HUNG -> "? running";
             case CRASHED, STOPPED -> now.role(node) == Role.WITNESS ? running(now, node) : "- failed";
             case REBUILDING ->
-                monitored.copying()
+                monitored
+                        .copying()
                         .map(copying -> "! cloning, " + copying.percent() + " %")
                         .orElse("! rebuilding");
             case NO_DATA -> now.role(node) == Role.WITNESS ? running(now, node) : "! no data";

@@ -9,12 +9,12 @@ import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.monitor.fleet.EventFilter;
-import io.pgbaton.monitor.history.table.Partitions;
-import io.pgbaton.monitor.history.table.PartitionedTable;
 import io.pgbaton.monitor.history.table.AuditTable;
 import io.pgbaton.monitor.history.table.EventTable;
 import io.pgbaton.monitor.history.table.HistoryDatabase;
 import io.pgbaton.monitor.history.table.NewestSamples;
+import io.pgbaton.monitor.history.table.PartitionedTable;
+import io.pgbaton.monitor.history.table.Partitions;
 import io.pgbaton.monitor.history.table.Sample;
 import io.pgbaton.monitor.history.table.SampleTable;
 import io.pgbaton.monitor.history.table.StoredOffsets;
@@ -46,11 +46,12 @@ public class History {
         this.samples = new HistoryWriter<>(
                 database,
                 partitions,
-                new HistoryWriter.Target<>("monitoring_history", PartitionedTable.SAMPLES, Sample::at, (connection, rows) -> {
-                    long written = SampleTable.write(connection, rows);
-                    newest.write(connection, rows);
-                    return written;
-                }),
+                new HistoryWriter.Target<>(
+                        "monitoring_history", PartitionedTable.SAMPLES, Sample::at, (connection, rows) -> {
+                            long written = SampleTable.write(connection, rows);
+                            newest.write(connection, rows);
+                            return written;
+                        }),
                 metrics);
         this.events = new HistoryWriter<>(
                 database,
@@ -91,8 +92,8 @@ public class History {
     }
 
     /// Returns the key under which the offsets of this topic ID are stored, for [#storedUpTo] and
-    /// [StoredOffsets.Span]. `reaches` checks whether the topic is long enough for offsets that were stored without a
-    /// topic ID.
+    /// [StoredOffsets.Span]. `reaches` checks whether the topic is long enough for offsets that were stored without
+    /// a topic ID.
     public String positionKey(String topic, String topicId, Predicate<Map<Integer, Long>> reaches) throws Unavailable {
         Optional<String> known = read(connection -> TopicLogTable.find(connection, topic, topicId));
         if (known.isPresent()) {

@@ -3,9 +3,9 @@ package io.pgbaton.monitor.history;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
-import io.pgbaton.monitor.history.table.Partitions;
-import io.pgbaton.monitor.history.table.PartitionedTable;
 import io.pgbaton.monitor.history.table.HistoryDatabase;
+import io.pgbaton.monitor.history.table.PartitionedTable;
+import io.pgbaton.monitor.history.table.Partitions;
 import io.pgbaton.monitor.history.table.StoredOffsets;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -140,7 +140,10 @@ public final class HistoryWriter<T> {
             connection.rollback(before);
             if (rows.size() == 1) {
                 refused.increment();
-                LOG.error("Failed to store a row in the history database; skipping {}: {}", truncate(rows.getFirst()), HistoryDatabase.oneLine(e));
+                LOG.error(
+                        "Failed to store a row in the history database; skipping {}: {}",
+                        truncate(rows.getFirst()),
+                        HistoryDatabase.oneLine(e));
                 return 0;
             }
         }

@@ -1,8 +1,8 @@
 package io.pgbaton.monitor.history;
 
+import io.pgbaton.monitor.history.table.HistoryDatabase;
 import io.pgbaton.monitor.history.table.Partitions;
 import io.pgbaton.monitor.history.table.RollUps;
-import io.pgbaton.monitor.history.table.HistoryDatabase;
 import io.pgbaton.monitor.live.LiveFleet;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
@@ -55,7 +55,8 @@ class Housekeeping {
     }
 
     private void every(long time, TimeUnit unit, Task task) {
-        Future<?> _ = scheduler.scheduleWithFixedDelay(() -> runLogged(task), 1, unit.toSeconds(time), TimeUnit.SECONDS);
+        Future<?> _ =
+                scheduler.scheduleWithFixedDelay(() -> runLogged(task), 1, unit.toSeconds(time), TimeUnit.SECONDS);
     }
 
     /// Runs less often for a large fleet, which takes longer to scan.

@@ -2,9 +2,9 @@ package io.pgbaton.monitor.history;
 
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.monitor.fleet.ClusterSnapshot;
-import io.pgbaton.monitor.history.table.Partitions;
-import io.pgbaton.monitor.history.table.PartitionedTable;
 import io.pgbaton.monitor.history.table.HistoryDatabase;
+import io.pgbaton.monitor.history.table.PartitionedTable;
+import io.pgbaton.monitor.history.table.Partitions;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -42,8 +42,8 @@ final class Retention {
                 PartitionedTable.SERVERS, config.keep());
         keep.forEach((table, duration) -> {
             if (duration.compareTo(MIN_RETENTION) < 0) {
-                throw new IllegalArgumentException(
-                        "invalid retention for repmgr." + table.relation() + ": " + duration + " is below the minimum of 2h");
+                throw new IllegalArgumentException("invalid retention for repmgr." + table.relation() + ": " + duration
+                        + " is below the minimum of 2h");
             }
         });
         return keep;

@@ -5,11 +5,11 @@ import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.fleet.HistoryCleanup;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.Term;
-import io.pgbaton.monitor.history.table.Partitions;
+import io.pgbaton.monitor.history.table.EventOutbox;
 import io.pgbaton.monitor.history.table.EventTable;
 import io.pgbaton.monitor.history.table.HistoryDatabase;
+import io.pgbaton.monitor.history.table.Partitions;
 import io.pgbaton.monitor.history.table.SampleTable;
-import io.pgbaton.monitor.history.table.EventOutbox;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -46,8 +46,9 @@ final class SampleCleanup {
     HistoryCleanup.Done run(Term term) throws SQLException {
         if (request.asked().dryRun()) {
             return new HistoryCleanup.Done(
-                    database.transact(connection -> executeOnTable(connection, "SELECT count(*)", LEGACY_TABLE, SampleTable.TIME)
-                            + executeOnAllTables(connection, "SELECT count(*)")),
+                    database.transact(
+                            connection -> executeOnTable(connection, "SELECT count(*)", LEGACY_TABLE, SampleTable.TIME)
+                                    + executeOnAllTables(connection, "SELECT count(*)")),
                     true);
         }
         long deadline = System.nanoTime() + MAX_DURATION.toNanos();
@@ -71,7 +72,9 @@ final class SampleCleanup {
 
     /// Skips unindexed sample partitions, which are dropped within hours anyway.
     private long executeOnAllTables(Connection connection, String verb) throws SQLException {
-        long rows = Partitions.isIndexed(connection, now) ? executeOnTable(connection, verb, "samples", SampleTable.TIME) : 0;
+        long rows = Partitions.isIndexed(connection, now)
+                ? executeOnTable(connection, verb, "samples", SampleTable.TIME)
+                : 0;
         for (Map.Entry<String, String> table : ROLLUP_TABLES.entrySet()) {
             rows += executeOnTable(connection, verb, table.getKey(), table.getValue());
         }

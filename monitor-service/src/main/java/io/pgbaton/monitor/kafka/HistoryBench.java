@@ -157,13 +157,15 @@ public final class HistoryBench {
     }
 
     /// Returns the seconds taken by the monitor's write path, excluding the time to build the Kafka records.
-    private double measureService(HeartbeatSampler sampler, int from, int rows) throws SQLException, InterruptedException {
+    private double measureService(HeartbeatSampler sampler, int from, int rows)
+            throws SQLException, InterruptedException {
         execute("TRUNCATE repmgr.samples, repmgr.rollups_due, repmgr.positions");
-        MeteredDecoder<Report> reports =
-                new MeteredDecoder<>(Topic.HEARTBEATS, "bench", Report.class, new SimpleMeterRegistry(), System.err::println);
+        MeteredDecoder<Report> reports = new MeteredDecoder<>(
+                Topic.HEARTBEATS, "bench", Report.class, new SimpleMeterRegistry(), System.err::println);
         StoredTopic<Sample> topic = new StoredTopic<>(
                 _ -> Map.of(),
-                entry -> reports.map(entry, report -> sampler.sample((Heartbeat) report, MeteredDecoder.timestamp(entry))),
+                entry -> reports.map(
+                        entry, report -> sampler.sample((Heartbeat) report, MeteredDecoder.timestamp(entry))),
                 this::store);
         double seconds = 0;
         for (int first = from; first < from + rows; first += BATCH) {

@@ -61,7 +61,8 @@ class HistoryChannels implements KafkaConsumerRebalanceListener {
             MeterRegistry metrics) {
         this.fleet = fleet;
         this.status = status;
-        MeteredDecoder<Report> reports = new MeteredDecoder<>(Topic.HEARTBEATS, STORED, Report.class, metrics, LOG::warn);
+        MeteredDecoder<Report> reports =
+                new MeteredDecoder<>(Topic.HEARTBEATS, STORED, Report.class, metrics, LOG::warn);
         this.samples = new StoredLog<>(
                 Topic.HEARTBEATS.topicName(),
                 history,
@@ -70,7 +71,8 @@ class HistoryChannels implements KafkaConsumerRebalanceListener {
                         ? Optional.empty()
                         : reports.map(entry, report -> sample(report, entry)),
                 history::storeSamples);
-        MeteredDecoder<ClusterEvent> eventDecoder = new MeteredDecoder<>(Topic.EVENTS, STORED, ClusterEvent.class, metrics, LOG::warn);
+        MeteredDecoder<ClusterEvent> eventDecoder =
+                new MeteredDecoder<>(Topic.EVENTS, STORED, ClusterEvent.class, metrics, LOG::warn);
         this.events = new StoredLog<>(
                 Topic.EVENTS.topicName(),
                 history,

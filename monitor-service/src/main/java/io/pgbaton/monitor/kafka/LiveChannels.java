@@ -44,20 +44,20 @@ class LiveChannels {
 
     @Incoming(VIEWS)
     Uni<Void> views(ConsumerRecords<byte[], byte[]> batch) {
-        return viewsThread.submit(() ->
-                batch.forEach(entry -> views.read(entry, view -> fleet.apply(view, entry.partition(), entry.offset()))));
+        return viewsThread.submit(() -> batch.forEach(
+                entry -> views.read(entry, view -> fleet.apply(view, entry.partition(), entry.offset()))));
     }
 
     @Incoming(HEARTBEATS)
     Uni<Void> heartbeats(ConsumerRecords<byte[], byte[]> batch) {
-        return reportsThread.submit(() ->
-                batch.forEach(entry -> reports.read(entry, report -> fleet.apply(report, MeteredDecoder.timestamp(entry)))));
+        return reportsThread.submit(() -> batch.forEach(
+                entry -> reports.read(entry, report -> fleet.apply(report, MeteredDecoder.timestamp(entry)))));
     }
 
     @Incoming(EVENTS)
     Uni<Void> events(ConsumerRecords<byte[], byte[]> batch) {
-        return eventsThread.submit(() ->
-                batch.forEach(entry -> events.read(entry, event -> fleet.apply(event.loggedAt(MeteredDecoder.timestamp(entry))))));
+        return eventsThread.submit(() -> batch.forEach(
+                entry -> events.read(entry, event -> fleet.apply(event.loggedAt(MeteredDecoder.timestamp(entry))))));
     }
 
     void stop(@Observes ShutdownEvent stopping) {

@@ -94,14 +94,16 @@ final class StoredTopic<T> {
     /// different offset, which restarts the channel.
     void process(ConsumerRecords<byte[], byte[]> batch) throws InterruptedException {
         String topic = batch.partitions().iterator().next().topic();
-        if (!batch.partitions().stream().allMatch(topicPartition -> storedUpTo.containsKey(topicPartition.partition()))) {
+        if (!batch.partitions().stream()
+                .allMatch(topicPartition -> storedUpTo.containsKey(topicPartition.partition()))) {
             reloadOffsets(topic, batch.partitions());
         }
         while (true) {
             List<ConsumerRecord<byte[], byte[]>> fresh = new ArrayList<>(batch.count());
             Map<Integer, Span.Step> steps = new HashMap<>();
             for (TopicPartition topicPartition : batch.partitions()) {
-                collect(batch.records(topicPartition), fresh).ifPresent(step -> steps.put(topicPartition.partition(), step));
+                collect(batch.records(topicPartition), fresh)
+                        .ifPresent(step -> steps.put(topicPartition.partition(), step));
             }
             if (steps.isEmpty()) {
                 return;
@@ -138,8 +140,9 @@ final class StoredTopic<T> {
             long now = known.getOrDefault(topicPartition.partition(), NO_OFFSET);
             Long before = storedUpTo.put(topicPartition.partition(), now);
             if (before != null && now < before) {
-                throw new IllegalStateException("the history database has lost data: " + topicPartition + " was stored up to offset "
-                        + before + " but is at " + now + "; reading again from that offset");
+                throw new IllegalStateException(
+                        "the history database has lost data: " + topicPartition + " was stored up to offset " + before
+                                + " but is at " + now + "; reading again from that offset");
             }
         }
     }

@@ -2,10 +2,10 @@ package io.pgbaton.monitor.live;
 
 import io.pgbaton.contracts.fleet.ClusterStatus.Health;
 import io.pgbaton.contracts.id.ClusterId;
-import io.pgbaton.monitor.diagnose.Diagnosis;
-import io.pgbaton.monitor.diagnose.check.ClusterFinding;
 import io.pgbaton.monitor.diagnose.ClusterReadiness;
+import io.pgbaton.monitor.diagnose.Diagnosis;
 import io.pgbaton.monitor.diagnose.FailoverParameters;
+import io.pgbaton.monitor.diagnose.check.ClusterFinding;
 import io.pgbaton.monitor.fleet.ClusterSnapshot;
 import java.util.List;
 import java.util.Map;

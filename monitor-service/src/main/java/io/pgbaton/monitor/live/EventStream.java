@@ -49,7 +49,11 @@ public final class EventStream implements Consumer<FleetTick> {
         }
         // A token is accepted briefly after it expires, to allow for clock skew.
         return remaining.isPositive()
-                ? stream.select().first(remaining.compareTo(MAX_AUTHENTICATED_DURATION) < 0 ? remaining : MAX_AUTHENTICATED_DURATION)
+                ? stream.select()
+                        .first(
+                                remaining.compareTo(MAX_AUTHENTICATED_DURATION) < 0
+                                        ? remaining
+                                        : MAX_AUTHENTICATED_DURATION)
                 : Multi.createFrom().empty();
     }
 

@@ -21,7 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Maintains a summary of every cluster on a dedicated thread. A cluster is refreshed immediately after a view or
-/// event, and within half a second if its [LiveCluster.ChangeMarker] changes. The others are refreshed in rotation, within
+/// event, and within half a second if its [LiveCluster.ChangeMarker] changes. The others are refreshed in rotation,
+/// within
 /// ten seconds for a large fleet. Each summary records the edition in which it last changed, so that clients can
 /// fetch only the changes.
 @ApplicationScoped
@@ -131,7 +132,8 @@ public class FleetSummaries {
 
     private void publish(long next, boolean anyChanged) {
         if (anyChanged) {
-            current = new Edition(next, known.values().stream().map(Known::entry).toList());
+            current =
+                    new Edition(next, known.values().stream().map(Known::entry).toList());
         }
     }
 

@@ -10,7 +10,6 @@ import io.pgbaton.service.access.Caller;
 import io.pgbaton.service.login.CurrentCaller;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Instant;
-import java.util.stream.Stream;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The fleet restricted to the clusters that the current caller is authorized to view.
 @ApplicationScoped

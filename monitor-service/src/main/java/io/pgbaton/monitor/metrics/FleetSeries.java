@@ -139,11 +139,10 @@ final class FleetSeries {
                             "Clusters in which no node reports accepting writes",
                             withoutPrimary),
                     new GaugeMetricFamily("pgbaton_fleet_nodes", "Nodes known to the monitor", nodes),
-                    new GaugeMetricFamily("pgbaton_fleet_nodes_silent", "Nodes that are not sending heartbeats", silent),
                     new GaugeMetricFamily(
-                            "pgbaton_fleet_lag_max_bytes",
-                            "Highest replication lag of any standby",
-                            maxLagBytes));
+                            "pgbaton_fleet_nodes_silent", "Nodes that are not sending heartbeats", silent),
+                    new GaugeMetricFamily(
+                            "pgbaton_fleet_lag_max_bytes", "Highest replication lag of any standby", maxLagBytes));
         }
     }
 }

@@ -33,12 +33,11 @@ class CertificateExchange {
     }
 
     private void redirect(RoutingContext context) {
-        Optional<String> issuer = credentials.own().map(LiveCredentials::directory).flatMap(CertificateExchange::issuer);
+        Optional<String> issuer =
+                credentials.own().map(LiveCredentials::directory).flatMap(CertificateExchange::issuer);
         String host = context.request().getHeader(HttpHeaders.HOST);
         if (issuer.isEmpty() || host == null || !context.request().isSSL()) {
-            Problem.of(
-                            503,
-                            "this monitor has no token issuer configured; create a token with `pgbaton token create`")
+            Problem.of(503, "this monitor has no token issuer configured; create a token with `pgbaton token create`")
                     .end(context.response());
             return;
         }

@@ -22,8 +22,10 @@ record ProxyTarget(ProxiedService service, List<URI> addresses, boolean requires
         if (requiresLogin && !hasToken) {
             return Optional.of(Problem.of(
                     403,
-                    "the " + service.title() + " requires authentication, and a client certificate cannot be forwarded: open "
-                            + CertificateExchange.PATH + " to exchange the certificate for a token, or send the request directly to "
+                    "the " + service.title()
+                            + " requires authentication, and a client certificate cannot be forwarded: open "
+                            + CertificateExchange.PATH
+                            + " to exchange the certificate for a token, or send the request directly to "
                             + addresses.getFirst()));
         }
         return hasToken && !addresses.stream().allMatch(ProxyTarget::isConfidential)

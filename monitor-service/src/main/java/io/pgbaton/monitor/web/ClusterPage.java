@@ -2,10 +2,10 @@ package io.pgbaton.monitor.web;
 
 import io.pgbaton.contracts.decision.ClusterPolicy;
 import io.pgbaton.contracts.fleet.ClusterStatus;
-import io.pgbaton.monitor.diagnose.Diagnosis;
-import io.pgbaton.monitor.diagnose.StatusReport;
 import io.pgbaton.monitor.diagnose.ClusterReadiness;
+import io.pgbaton.monitor.diagnose.Diagnosis;
 import io.pgbaton.monitor.diagnose.FailoverParameters;
+import io.pgbaton.monitor.diagnose.StatusReport;
 import io.pgbaton.monitor.fleet.ClusterSnapshot;
 import io.pgbaton.monitor.fleet.SizeText;
 import io.pgbaton.service.access.Caller;
@@ -87,9 +87,7 @@ public record ClusterPage(
         if (bytes == null) {
             return "the amount of data loss is unknown";
         }
-        return bytes == 0
-                ? "no data would be lost"
-                : "the last " + SizeText.of(bytes) + " of WAL could be lost";
+        return bytes == 0 ? "no data would be lost" : "the last " + SizeText.of(bytes) + " of WAL could be lost";
     }
 
     private static String synchronous(ClusterPolicy.Synchronous set, ClusterSnapshot now) {

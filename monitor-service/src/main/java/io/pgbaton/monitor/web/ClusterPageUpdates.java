@@ -39,7 +39,8 @@ final class ClusterPageUpdates implements StreamUpdates {
         if (!caller.sees(cluster)) {
             return List.of(); // a label change revoked the caller's access
         }
-        boolean hasNewEvents = messages.stream().anyMatch(message -> message.name().equals("happened"));
+        boolean hasNewEvents =
+                messages.stream().anyMatch(message -> message.name().equals("happened"));
         if (lastSent.isEmpty() || hasNewEvents || snapshot.number() % RENDER_TICKS == 0) {
             snapshot.now(cluster).ifPresent(now -> render(ClusterPage.of(now, settings, caller), messages));
         }

@@ -34,7 +34,12 @@ public class LiveResource {
     private final Assets assets;
     private final FailoverParameters settings;
 
-    LiveResource(VisibleFleet fleet, FleetSummaries summaries, UpdateTicker ticker, Assets assets, FailoverParameters settings) {
+    LiveResource(
+            VisibleFleet fleet,
+            FleetSummaries summaries,
+            UpdateTicker ticker,
+            Assets assets,
+            FailoverParameters settings) {
         this.fleet = fleet;
         this.summaries = summaries;
         this.ticker = ticker;

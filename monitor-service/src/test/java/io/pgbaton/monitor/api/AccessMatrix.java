@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.fleet.postgres.PostgresServer;
-import io.pgbaton.monitor.fixture.TestPublisher;
 import io.pgbaton.monitor.fixture.Node;
+import io.pgbaton.monitor.fixture.TestPublisher;
 import io.pgbaton.monitor.fixture.Views;
 import java.io.IOException;
 import java.net.URI;
@@ -80,7 +80,8 @@ record AccessMatrix(URI baseUri) {
             StringBuilder letters = new StringBuilder();
             for (int each = 0; each < callers.size(); each++) {
                 // Skip permitted streams, because they never end.
-                letters.append(columns[2].charAt(each) == '-' ? '-' : outcome(callers.get(each), columns[0], columns[1]));
+                letters.append(
+                        columns[2].charAt(each) == '-' ? '-' : outcome(callers.get(each), columns[0], columns[1]));
             }
             assertThat(letters.toString()).as(row).isEqualTo(columns[2].replace('P', forwarded));
         });

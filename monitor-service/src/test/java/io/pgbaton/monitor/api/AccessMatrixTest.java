@@ -247,7 +247,8 @@ class AccessMatrixTest {
                         .headers()
                         .firstValue("Location"))
                 .hasValue("/login?to=/events%3Flabel%3Dteam%253Dpay");
-        assertThat(get(anonymous, "/api/v1/clusters", "Authorization", "Bearer x").statusCode())
+        assertThat(get(anonymous, "/api/v1/clusters", "Authorization", "Bearer x")
+                        .statusCode())
                 .isEqualTo(401);
         try (Socket plain = new Socket(baseUri.getHost(), baseUri.getPort())) {
             plain.getOutputStream()

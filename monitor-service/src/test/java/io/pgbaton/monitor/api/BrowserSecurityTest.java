@@ -10,8 +10,8 @@ import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.assertions.LocatorAssertions;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import io.pgbaton.contracts.EventKind;
-import io.pgbaton.monitor.fixture.TestPublisher;
 import io.pgbaton.monitor.fixture.Node;
+import io.pgbaton.monitor.fixture.TestPublisher;
 import io.pgbaton.monitor.fixture.Views;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.common.http.TestHTTPResource;
@@ -118,7 +118,8 @@ class BrowserSecurityTest {
     @Test
     void limitsRequestSize() throws IOException {
         String json = "Content-Type: application/json";
-        assertThat(sendRaw("GET /", "Host: localhost", "X: " + "x".repeat(9_000))).startsWith("HTTP/1.1 431 ");
+        assertThat(sendRaw("GET /", "Host: localhost", "X: " + "x".repeat(9_000)))
+                .startsWith("HTTP/1.1 431 ");
         assertThat(sendRaw("POST /api/v1/history/cleanup", "Host: localhost", json, "Content-Length: 100000"))
                 .startsWith("HTTP/1.1 413 ");
     }

@@ -81,7 +81,8 @@ class ClusterSearchTest {
                     !page.isEmpty();
                     page = search.find(FLEET.stream(), after, 1)) {
                 all.addAll(page);
-                after = ClusterSearch.Cursor.parse(search.cursorOf(page.getLast()).cursor());
+                after = ClusterSearch.Cursor.parse(
+                        search.cursorOf(page.getLast()).cursor());
             }
             assertThat(all).as("%s", order).isEqualTo(search.find(FLEET.stream(), Optional.empty(), 9));
         }

@@ -101,7 +101,8 @@ class HostileClientsTest {
         assertThat(sendRaw("GET /login HTTP/1.1\r\nHost: localhost\r\nX-Long: " + "x".repeat(1 << 20)))
                 .startsWith("HTTP/1.1 431")
                 .contains("application/problem+json", "\"detail\":\"The request headers are too large\"");
-        assertThat(sendRaw("GET /" + "x".repeat(9_000) + close)).matches("(?s)HTTP/1.[01] 414.*The request URI is too long.*");
+        assertThat(sendRaw("GET /" + "x".repeat(9_000) + close))
+                .matches("(?s)HTTP/1.[01] 414.*The request URI is too long.*");
         assertThat(sendRaw("POST /api/v1/session" + close
                         + "\r\nContent-Type: application/json\r\nContent-Length: 9000000"))
                 .startsWith("HTTP/1.1 413");

@@ -101,7 +101,8 @@ final class Keycloak implements QuarkusTestResourceLifecycleManager {
                         .toAbsolutePath();
             }
         }
-        throw new IllegalStateException("Keycloak was not found in " + directory + ": run with -Dtest.long=none to unpack it");
+        throw new IllegalStateException(
+                "Keycloak was not found in " + directory + ": run with -Dtest.long=none to unpack it");
     }
 
     private static boolean isReady(String realm) {

@@ -32,7 +32,8 @@ class OidcTokenTest {
     private final HttpClient client = HttpClient.newHttpClient();
 
     private AccessMatrix.Caller member(String group) throws IOException {
-        return new AccessMatrix.Caller(client, Optional.of(FakeOidcProviderResource.token(group, Duration.ofMinutes(10))));
+        return new AccessMatrix.Caller(
+                client, Optional.of(FakeOidcProviderResource.token(group, Duration.ofMinutes(10))));
     }
 
     @Test

@@ -14,8 +14,8 @@ import io.pgbaton.fleet.access.MetricsLinter;
 import io.pgbaton.fleet.kafka.KafkaTopics;
 import io.pgbaton.fleet.postgres.PostgresServer;
 import io.pgbaton.fleet.postgres.StopMode;
-import io.pgbaton.monitor.fixture.TestPublisher;
 import io.pgbaton.monitor.fixture.Node;
+import io.pgbaton.monitor.fixture.TestPublisher;
 import io.pgbaton.monitor.fixture.Views;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.common.http.TestHTTPResource;
@@ -184,7 +184,8 @@ class RunningMonitorTest {
 
     private void publishEvents(String cluster, int from, int to) {
         for (int i = from; i < to; i++) {
-            publisher.publish(Views.event(cluster, cluster + "-" + i, EventKind.SERVER_UP, "number " + i, Instant.now()));
+            publisher.publish(
+                    Views.event(cluster, cluster + "-" + i, EventKind.SERVER_UP, "number " + i, Instant.now()));
         }
         publisher.flush();
     }

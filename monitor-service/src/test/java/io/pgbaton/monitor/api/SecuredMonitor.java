@@ -1,7 +1,7 @@
 package io.pgbaton.monitor.api;
 
-import io.pgbaton.authority.CertificateAuthority;
 import io.pgbaton.authority.CaDirectory;
+import io.pgbaton.authority.CertificateAuthority;
 import io.pgbaton.authority.CredentialsWriter;
 import io.pgbaton.credentials.CredentialsDirectory;
 import io.pgbaton.credentials.Identity;
@@ -42,7 +42,8 @@ public final class SecuredMonitor implements QuarkusTestResourceLifecycleManager
     public Map<String, String> start() {
         Path directory = TestDirectories.temporary("login");
         System.setProperty(DIRECTORY, directory.toString());
-        CertificateAuthority authority = CertificateAuthority.create(authorityIn(directory), "test", InstantSource.system());
+        CertificateAuthority authority =
+                CertificateAuthority.create(authorityIn(directory), "test", InstantSource.system());
         CredentialsDirectory monitorCredentials = new CredentialsWriter(authority, VALIDITY)
                 .write(MONITOR, List.of("localhost", "127.0.0.1"), directory.resolve("monitor"));
         try {
@@ -79,7 +80,10 @@ public final class SecuredMonitor implements QuarkusTestResourceLifecycleManager
     /// Returns a TLS context with a user's client certificate.
     static SSLContext userTls(String name, String role, String clusters) {
         CredentialsDirectory credentials = new CredentialsWriter(authority(), VALIDITY)
-                .write(new Identity.Person("test", name, role, clusters), List.of(), directory().resolve(name));
+                .write(
+                        new Identity.Person("test", name, role, clusters),
+                        List.of(),
+                        directory().resolve(name));
         return new LiveCredentials(credentials).context();
     }
 
@@ -87,8 +91,9 @@ public final class SecuredMonitor implements QuarkusTestResourceLifecycleManager
     static void revoke(String name) throws IOException {
         CredentialsDirectory credentials = new CredentialsDirectory(directory().resolve(name));
         authority()
-                .revoke(List.of(
-                        PemFile.certificates(credentials.certificate()).getFirst().getSerialNumber()));
+                .revoke(List.of(PemFile.certificates(credentials.certificate())
+                        .getFirst()
+                        .getSerialNumber()));
         PemFile.write(
                 new CredentialsDirectory(directory().resolve("monitor")).revoked(),
                 Files.readString(authorityIn(directory()).revoked()));

@@ -49,7 +49,8 @@ public final class SharedKafkaAndHistory implements QuarkusTestResourceLifecycle
         try {
             HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
             server.createContext("/", exchange -> {
-                String authorization = String.valueOf(exchange.getRequestHeaders().getFirst("Authorization"));
+                String authorization =
+                        String.valueOf(exchange.getRequestHeaders().getFirst("Authorization"));
                 byte[] response = "%s %s %s %s"
                         .formatted(
                                 exchange.getRequestMethod(),

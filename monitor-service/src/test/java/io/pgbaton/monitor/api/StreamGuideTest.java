@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.pgbaton.fleet.process.ExternalCommand;
-import io.pgbaton.monitor.fixture.TestPublisher;
 import io.pgbaton.monitor.fixture.Node;
+import io.pgbaton.monitor.fixture.TestPublisher;
 import io.pgbaton.monitor.fixture.Views;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.common.http.TestHTTPResource;
@@ -34,7 +34,7 @@ class StreamGuideTest {
 
     @Test
     void examplePrintsClusterStatus() throws IOException {
-        Matcher guide = COMMAND.matcher(Files.readString(Path.of("..", "docs", "subscribe.md")));
+        Matcher guide = COMMAND.matcher(Files.readString(Path.of("..", "docs", "monitoring", "consuming-events.md")));
         assertThat(guide.find()).isTrue();
         List<String> command = List.of(
                 "env",

@@ -72,7 +72,8 @@ class UnexpectedInputTest {
                 : Optional.empty();
     }
 
-    private HttpResponse<String> send(String method, String path, String body) throws IOException, InterruptedException {
+    private HttpResponse<String> send(String method, String path, String body)
+            throws IOException, InterruptedException {
         return client.send(
                 HttpRequest.newBuilder(URI.create(baseUri.toString().replaceFirst("/$", "") + path))
                         .timeout(Duration.ofSeconds(60))

@@ -8,8 +8,8 @@ import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.fleet.postgres.PostgresServer;
 import io.pgbaton.monitor.fixture.ApiLinter;
-import io.pgbaton.monitor.fixture.TestPublisher;
 import io.pgbaton.monitor.fixture.Node;
+import io.pgbaton.monitor.fixture.TestPublisher;
 import io.pgbaton.monitor.fixture.Views;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.common.http.TestHTTPResource;
@@ -143,8 +143,8 @@ class WebApiTest {
                         .isEqualTo(names));
         // A cluster whose score changes between requests may appear on two pages.
         await().atMost(TIMEOUT)
-                .untilAsserted(() -> assertThat(
-                                readAllPages("/api/v1/clusters?q=page-&limit=3&sort=score&label=team=payments", "cluster"))
+                .untilAsserted(() -> assertThat(readAllPages(
+                                "/api/v1/clusters?q=page-&limit=3&sort=score&label=team=payments", "cluster"))
                         .containsExactlyInAnyOrderElementsOf(names));
 
         await().atMost(TIMEOUT).untilAsserted(() -> {
@@ -155,11 +155,13 @@ class WebApiTest {
             assertThat(again.body()).isEmpty();
         });
         HttpResponse<byte[]> compressed = send(
-                HttpRequest.newBuilder(baseUri.resolve("/api/v1/clusters?q=page-")).header("Accept-Encoding", "gzip"),
+                HttpRequest.newBuilder(baseUri.resolve("/api/v1/clusters?q=page-"))
+                        .header("Accept-Encoding", "gzip"),
                 HttpResponse.BodyHandlers.ofByteArray());
         assertThat(compressed.headers().allValues("Content-Encoding")).containsExactly("gzip");
         String text = new String(
-                new GZIPInputStream(new ByteArrayInputStream(compressed.body())).readAllBytes(), StandardCharsets.UTF_8);
+                new GZIPInputStream(new ByteArrayInputStream(compressed.body())).readAllBytes(),
+                StandardCharsets.UTF_8);
         assertThat(json(text)).hasSize(names.size());
     }
 
@@ -168,12 +170,13 @@ class WebApiTest {
         publishSteadyCluster("paged");
         List<String> ids =
                 IntStream.range(0, 40).mapToObj(number -> "paged-" + number).toList();
-        ids.forEach(id -> publisher.publish(Views.event("paged", id, EventKind.SERVER_DOWN, "it stopped", Instant.now())));
+        ids.forEach(
+                id -> publisher.publish(Views.event("paged", id, EventKind.SERVER_DOWN, "it stopped", Instant.now())));
         publisher.flush();
 
         await().atMost(TIMEOUT)
-                .untilAsserted(() -> assertThat(
-                                readAllPages("/api/v1/events?cluster=paged&event=server_down&severity=notice&limit=7", "id"))
+                .untilAsserted(() -> assertThat(readAllPages(
+                                "/api/v1/events?cluster=paged&event=server_down&severity=notice&limit=7", "id"))
                         .isEqualTo(ids.reversed()));
         assertThat(json(get("/api/v1/events?cluster=paged&from=2030-01-01T00:00:00Z")
                         .body()))
@@ -185,7 +188,8 @@ class WebApiTest {
         publishSteadyCluster("audited");
         publishEvent("audited", "audited-down", EventKind.SERVER_DOWN);
         // More audit events than the cluster's list of recent events holds.
-        IntStream.range(0, 80).forEach(number -> publishEvent("audited", "audited-" + number, EventKind.ACCESS_GRANTED));
+        IntStream.range(0, 80)
+                .forEach(number -> publishEvent("audited", "audited-" + number, EventKind.ACCESS_GRANTED));
         String events = "/api/v1/events?cluster=audited&limit=100";
         String stored = "SELECT count(*) FROM repmgr.events WHERE cluster = 'audited' AND event = 'access_granted'";
         await().atMost(TIMEOUT)
@@ -302,8 +306,12 @@ class WebApiTest {
     }
 
     private static void assertProblem(HttpResponse<String> response, int status, String description) {
-        assertThat(response.statusCode()).as("%s: %s", description, response.body()).isEqualTo(status);
-        assertThat(response.headers().firstValue("Content-Type")).as(description).hasValue("application/problem+json");
+        assertThat(response.statusCode())
+                .as("%s: %s", description, response.body())
+                .isEqualTo(status);
+        assertThat(response.headers().firstValue("Content-Type"))
+                .as(description)
+                .hasValue("application/problem+json");
         JsonNode problem = json(response.body());
         assertThat(problem.path("status").asInt()).isEqualTo(status);
         assertThat(problem.path("detail").asText())
@@ -318,7 +326,8 @@ class WebApiTest {
                 .matches("HTTP/1\\.[01] [24]\\d\\d");
         assertThat(sendRaw("GET /api/v1/clusters/%zz HTTP/1.1\r\nHost: localhost\r\n\r\n"))
                 .matches("HTTP/1\\.[01] 4\\d\\d");
-        assertThat(sendRaw("GET /api/v1/clusters HTTP/1.1\r\nHost: localhost\r\nX: " + "x".repeat(1 << 20) + "\r\n\r\n"))
+        assertThat(sendRaw(
+                        "GET /api/v1/clusters HTTP/1.1\r\nHost: localhost\r\nX: " + "x".repeat(1 << 20) + "\r\n\r\n"))
                 .endsWith(" 431");
         assertThat(sendRaw("GET /" + "x".repeat(1 << 16) + " HTTP/1.1\r\nHost: localhost\r\n\r\n"))
                 .endsWith(" 414");
@@ -369,14 +378,15 @@ class WebApiTest {
     @Test
     void documentedExamplesMatchResponses() throws IOException {
         publishSteadyCluster("orders");
-        publisher.publish(Views.event("orders", "orders-1", EventKind.FAILOVER_PROMOTE, "n2 was chosen", Instant.now()));
+        publisher.publish(
+                Views.event("orders", "orders-1", EventKind.FAILOVER_PROMOTE, "n2 was chosen", Instant.now()));
         publisher.flush();
         await().atMost(TIMEOUT).untilAsserted(() -> {
             assertThat(get("/api/v1/events?cluster=orders").body()).contains("orders-1");
             assertThat(get("/api/v1/clusters?label=team=payments&q=orders").body())
                     .contains("n1");
         });
-        String page = Files.readString(Path.of("..", "docs", "api.md"));
+        String page = Files.readString(Path.of("..", "docs", "reference", "api.md"));
         List<String[]> examples = Pattern.compile("```\nGET (\\S+)\n(.+?)\n```", Pattern.DOTALL)
                 .matcher(page)
                 .results()

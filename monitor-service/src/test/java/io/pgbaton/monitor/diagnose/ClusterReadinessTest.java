@@ -55,7 +55,8 @@ class ClusterReadinessTest {
                 .with(Views.steady("orders", 1, 3))
                 .with(N2.standby(1, 1, 5, 5), NOW);
 
-        assertThat(ClusterReadiness.of(picture.at(NOW), FailoverParameters.DEFAULTS).expectedLossBytes())
+        assertThat(ClusterReadiness.of(picture.at(NOW), FailoverParameters.DEFAULTS)
+                        .expectedLossBytes())
                 .isNull();
     }
 
@@ -99,7 +100,8 @@ class ClusterReadinessTest {
             assertThat(ready.score()).isEqualTo(50);
             assertThat(ready.expectedMillis()).isNull();
             assertThat(ready.reasons().getFirst().sentence())
-                    .isEqualTo("alice paused automatic failover (new disks). Run `pgbaton service unpause` to resume it.");
+                    .isEqualTo(
+                            "alice paused automatic failover (new disks). Run `pgbaton service unpause` to resume it.");
         });
         assertThat(findings(of(again, 5, 5, 5))).containsExactly("acknowledgement_needed");
     }

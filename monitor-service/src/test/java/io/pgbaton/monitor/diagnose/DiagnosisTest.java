@@ -116,7 +116,8 @@ class DiagnosisTest {
 
     @Test
     void serverOfAnotherClusterIsNotSecondPrimary() {
-        MonitoredCluster mixedUp = healthy.with(Node.of("orders", 9).primaryOf(new SystemId("7309999999999999999"), 1), NOW);
+        MonitoredCluster mixedUp =
+                healthy.with(Node.of("orders", 9).primaryOf(new SystemId("7309999999999999999"), 1), NOW);
 
         assertFound(
                 mixedUp,
@@ -138,7 +139,8 @@ class DiagnosisTest {
 
         assertThat(diagnosis.health()).isEqualTo(Health.DEGRADED);
         assertThat(diagnosis.messages())
-                .contains("The agent of the primary n1 is not sending heartbeats, but a standby is still streaming from its server.");
+                .contains(
+                        "The agent of the primary n1 is not sending heartbeats, but a standby is still streaming from its server.");
     }
 
     @Test
@@ -164,7 +166,10 @@ class DiagnosisTest {
 
     @Test
     void crashedDetachedOrDivergedStandbyDegradesCluster() {
-        assertFound(healthy.with(N2.withState(2, ServerState.CRASHED), NOW), Health.DEGRADED, "The standby n2 has crashed.");
+        assertFound(
+                healthy.with(N2.withState(2, ServerState.CRASHED), NOW),
+                Health.DEGRADED,
+                "The standby n2 has crashed.");
         assertFound(
                 healthy.with(N2.standby(2, new Node.Stream(null, null, 1), 100 * MB, 100 * MB), NOW),
                 Health.DEGRADED,
@@ -239,13 +244,13 @@ class DiagnosisTest {
                 with(freezing),
                 Health.FAILING_OVER,
                 "An election for term 4 is in progress: PostgreSQL on the primary stopped and its agent released the lease.");
-        assertFound(
-                with(halted), Health.HALTED, "The cluster is halted: no node is eligible for promotion. Start n2.");
+        assertFound(with(halted), Health.HALTED, "The cluster is halted: no node is eligible for promotion. Start n2.");
     }
 
     @Test
     void statusListsEveryNodeWithItsLease() {
-        ClusterStatus report = StatusReport.of(healthy.with(N2.fenced(2, 3), NOW).at(NOW));
+        ClusterStatus report =
+                StatusReport.of(healthy.with(N2.fenced(2, 3), NOW).at(NOW));
 
         assertThat(report.standing().phase()).isEqualTo("steady");
         assertThat(report.primary()).isEqualTo(N1.id());

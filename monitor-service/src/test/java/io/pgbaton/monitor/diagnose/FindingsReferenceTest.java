@@ -20,7 +20,7 @@ class FindingsReferenceTest {
 
     @Test
     void referenceMatchesCode() throws IOException {
-        Path file = Path.of("..", "docs", "findings.md");
+        Path file = Path.of("..", "docs", "reference", "findings.md");
         String text = Files.readString(file);
         int from = text.indexOf(BEGIN) + BEGIN.length();
         int to = text.indexOf(END, from);

@@ -71,7 +71,9 @@ class RiskFindingsTest {
                     assertThat(found.kind().name()).isEqualTo(finding);
                     assertThat(found.sentence()).isEqualTo(sentence);
                 });
-        assertThat(Diagnosis.of(picture.at(NOW)).health()).as("a risk does not affect health").isEqualTo(Health.OK);
+        assertThat(Diagnosis.of(picture.at(NOW)).health())
+                .as("a risk does not affect health")
+                .isEqualTo(Health.OK);
     }
 
     @Test
@@ -87,7 +89,8 @@ class RiskFindingsTest {
                 "slot_retains_wal",
                 "The replication slot repmgr_slot_2 on n1 is inactive and retains 12 GB of WAL.");
         assertFound(
-                healthy().with(
+                healthy()
+                        .with(
                                 N1.described(vitals(List.of(new ServerVitals.Slot("reporting", 5, false)), null), NOW),
                                 NOW),
                 "slot_idle",
@@ -161,7 +164,8 @@ class RiskFindingsTest {
     void detectsClockSkewIndependentlyOfMonitorClock() {
         Instant skewed = NOW.plusSeconds(3_600);
         assertFound(
-                healthy().with(N1.described(vitals(List.of(), null), skewed), NOW)
+                healthy()
+                        .with(N1.described(vitals(List.of(), null), skewed), NOW)
                         .with(N2.described(vitals(List.of(), null), skewed.minusSeconds(7)), NOW),
                 "clocks_apart",
                 "The clock of n2 is 7 s behind the primary's.");
@@ -209,7 +213,8 @@ class RiskFindingsTest {
                 .extracting(found -> found.kind().name())
                 .containsExactly("witness_recommended");
         assertThat(Diagnosis.of(healthy().at(NOW)).findings()).isEmpty();
-        assertThat(ClusterReadiness.of(healthy().at(NOW), FailoverParameters.DEFAULTS).score())
+        assertThat(ClusterReadiness.of(healthy().at(NOW), FailoverParameters.DEFAULTS)
+                        .score())
                 .isEqualTo(100);
     }
 

@@ -12,8 +12,8 @@ class FindingThresholdsTest {
     private static final double DEFAULT_THRESHOLD = 7;
 
     private static double limit(String setting, FindingScope site) {
-        FindingThresholds limits =
-                new FindingThresholds(Map.of("standby_lagging", FindingThresholds.parse(setting, Optional.of(Quantity.BYTES))));
+        FindingThresholds limits = new FindingThresholds(
+                Map.of("standby_lagging", FindingThresholds.parse(setting, Optional.of(Quantity.BYTES))));
         return limits.of("standby_lagging", DEFAULT_THRESHOLD, () -> site);
     }
 
@@ -23,11 +23,15 @@ class FindingThresholdsTest {
         FindingScope orders = new FindingScope("orders", "dc1", Map.of("tier", "2"));
 
         assertThat(limit(setting, orders)).isEqualTo(16 << 20);
-        assertThat(limit(setting, new FindingScope("reports-7", "dc1", Map.of()))).isEqualTo(1 << 30);
-        assertThat(limit(setting, new FindingScope("reports-7", "dc2", Map.of()))).isEqualTo(64 << 20);
+        assertThat(limit(setting, new FindingScope("reports-7", "dc1", Map.of())))
+                .isEqualTo(1 << 30);
+        assertThat(limit(setting, new FindingScope("reports-7", "dc2", Map.of())))
+                .isEqualTo(64 << 20);
         assertThat(limit(setting, new FindingScope("reports-7", "dc2", Map.of("tier", "1"))))
                 .isEqualTo(4 << 20);
-        assertThat(limit("old.*=1GB", orders)).as("a glob, not a regular expression").isEqualTo(DEFAULT_THRESHOLD);
+        assertThat(limit("old.*=1GB", orders))
+                .as("a glob, not a regular expression")
+                .isEqualTo(DEFAULT_THRESHOLD);
     }
 
     @Test

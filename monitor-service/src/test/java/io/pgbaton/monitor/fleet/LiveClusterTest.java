@@ -108,7 +108,8 @@ class LiveClusterTest {
         assertThat(live.changeMarker(later)).isEqualTo(healthy);
         for (long millis = 2_990; millis < 3_010; millis++) {
             Instant asOf = later.plusMillis(millis);
-            assertThat(live.changeMarker(asOf).equals(healthy)).isEqualTo(live.at(asOf).isReporting(new NodeId(1)));
+            assertThat(live.changeMarker(asOf).equals(healthy))
+                    .isEqualTo(live.at(asOf).isReporting(new NodeId(1)));
         }
     }
 }

@@ -135,7 +135,8 @@ class MonitoredClusterTest {
     @Test
     void marksUnregisteredNode() {
         Node unregistered = Node.of("orders", 9);
-        ClusterSnapshot now = running.with(unregistered.standby(1, 1, 1, 1), NOW).at(NOW);
+        ClusterSnapshot now =
+                running.with(unregistered.standby(1, 1, 1, 1), NOW).at(NOW);
 
         assertThat(StatusText.of(now, unregistered.id())).isEqualTo("! running");
         assertThat(now.name(new NodeId(9))).isEqualTo("node 9");

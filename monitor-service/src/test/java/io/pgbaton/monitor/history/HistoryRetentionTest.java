@@ -20,12 +20,12 @@ import io.pgbaton.monitor.fixture.Node;
 import io.pgbaton.monitor.fixture.RollupFixture;
 import io.pgbaton.monitor.fixture.Views;
 import io.pgbaton.monitor.fleet.ClusterSnapshot;
-import io.pgbaton.monitor.fleet.MonitoredCluster;
 import io.pgbaton.monitor.fleet.EventFilter;
+import io.pgbaton.monitor.fleet.MonitoredCluster;
+import io.pgbaton.monitor.history.table.HistoryDatabase;
+import io.pgbaton.monitor.history.table.PartitionedTable;
 import io.pgbaton.monitor.history.table.Partitions;
 import io.pgbaton.monitor.history.table.RollUps;
-import io.pgbaton.monitor.history.table.PartitionedTable;
-import io.pgbaton.monitor.history.table.HistoryDatabase;
 import io.pgbaton.monitor.history.table.Sample;
 import io.pgbaton.monitor.history.table.StoredOffsets.Span;
 import java.sql.SQLException;
@@ -171,7 +171,8 @@ class HistoryRetentionTest {
         RollupFixture.rollUp(database);
         assertThat(query("SELECT count(*) FROM repmgr.monitoring_history")).isEqualTo("241");
 
-        Retention retention = new Retention(database, partitions, Map.of(PartitionedTable.SAMPLES, Duration.ofHours(6)));
+        Retention retention =
+                new Retention(database, partitions, Map.of(PartitionedTable.SAMPLES, Duration.ofHours(6)));
         retention.createUpcoming(Instant.now());
         retention.drop(Instant.now());
 
@@ -205,7 +206,8 @@ class HistoryRetentionTest {
     /// Overrides `pg_relation_size` to avoid writing gigabytes.
     @Test
     void precreatedPartitionOfLargeFleetHasNoClusterIndex() throws Exception {
-        String last = PartitionedTable.SAMPLES.at(hour.minus(Duration.ofHours(1))).name();
+        String last =
+                PartitionedTable.SAMPLES.at(hour.minus(Duration.ofHours(1))).name();
         query("SELECT 1");
         try (var connection = source.getConnection();
                 var statement = connection.createStatement()) {
@@ -254,7 +256,8 @@ class HistoryRetentionTest {
     private List<ClusterSnapshot> standbys(int count) {
         Heartbeat.Server server = new Heartbeat.Server(ServerState.RUNNING, Role.STANDBY, null, null, null);
         Heartbeat.Standing standing = new Heartbeat.Standing(Term.NONE, Term.NONE, Term.NONE, 0);
-        Heartbeat heartbeat = new Heartbeat(ORDERS, new NodeId(2), new Heartbeat.Beat("boot", 1, 500), standing, server);
+        Heartbeat heartbeat =
+                new Heartbeat(ORDERS, new NodeId(2), new Heartbeat.Beat("boot", 1, 500), standing, server);
         return Collections.nCopies(
                 count, MonitoredCluster.unknown(ORDERS).with(heartbeat, hour).at(hour));
     }
@@ -325,7 +328,8 @@ class HistoryRetentionTest {
                 .isEqualTo("601");
 
         database.transact(connection -> {
-            Partitions.dropLegacySamples(connection, Duration.ofDays(30), Instant.now().plus(Duration.ofDays(31)));
+            Partitions.dropLegacySamples(
+                    connection, Duration.ofDays(30), Instant.now().plus(Duration.ofDays(31)));
             return 0;
         });
         assertThat(Integer.parseInt(query("SELECT count(*) FROM repmgr.samples_before")))

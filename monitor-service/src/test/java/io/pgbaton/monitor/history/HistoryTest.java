@@ -17,10 +17,10 @@ import io.pgbaton.fleet.postgres.PostgresServer;
 import io.pgbaton.fleet.postgres.StopMode;
 import io.pgbaton.monitor.fixture.Node;
 import io.pgbaton.monitor.fixture.Views;
-import io.pgbaton.monitor.fleet.MonitoredCluster;
 import io.pgbaton.monitor.fleet.EventFilter;
-import io.pgbaton.monitor.history.table.Partitions;
+import io.pgbaton.monitor.fleet.MonitoredCluster;
 import io.pgbaton.monitor.history.table.HistoryDatabase;
+import io.pgbaton.monitor.history.table.Partitions;
 import io.pgbaton.monitor.history.table.Sample;
 import io.pgbaton.monitor.history.table.StoredOffsets.Span;
 import java.time.Duration;
@@ -163,7 +163,8 @@ class HistoryTest {
                 .isEqualTo("1,t,n1,primary,default,100,host=127.0.0.1 port=5431 user=repmgr dbname=repmgr,repmgr, ; "
                         + "2,1,t,n2,standby,default,100,host=127.0.0.1 port=5432 user=repmgr dbname=repmgr,repmgr,");
         assertThat(server.query("SELECT concat_ws(',', node_id, node_name, active, upstream_node_id,"
-                        + " upstream_node_name, type, priority) FROM repmgr.show_nodes" + whereCluster + " AND node_id = 2"))
+                        + " upstream_node_name, type, priority) FROM repmgr.show_nodes" + whereCluster
+                        + " AND node_id = 2"))
                 .isEqualTo("2,n2,t,1,n1,standby,100");
         assertThat(server.query("SELECT concat_ws(',', primary_node_id, standby_node_id, standby_name, node_type,"
                         + " active, last_wal_primary_location, last_wal_standby_location, replication_lag,"

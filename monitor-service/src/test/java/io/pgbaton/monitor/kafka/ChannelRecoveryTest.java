@@ -11,8 +11,8 @@ import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.fleet.kafka.KafkaTopics;
 import io.pgbaton.fleet.postgres.PostgresServer;
 import io.pgbaton.fleet.postgres.StopMode;
-import io.pgbaton.monitor.fixture.TestPublisher;
 import io.pgbaton.monitor.fixture.Node;
+import io.pgbaton.monitor.fixture.TestPublisher;
 import io.pgbaton.monitor.fixture.Views;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.common.http.TestHTTPResource;
@@ -86,7 +86,8 @@ class ChannelRecoveryTest {
     }
 
     private static void sendHeartbeats(int times) {
-        try (TestPublisher bus = new TestPublisher(DedicatedKafkaAndHistory.broker().bootstrapServers())) {
+        try (TestPublisher bus =
+                new TestPublisher(DedicatedKafkaAndHistory.broker().bootstrapServers())) {
             for (int time = 0; time < times; time++) {
                 roundsSent++;
                 for (int cluster = 0; cluster < CLUSTERS; cluster++) {
@@ -149,7 +150,8 @@ class ChannelRecoveryTest {
     void poisonRecordDoesNotBlockPartition() {
         String heartbeat =
                 new String(JsonCodec.write(Node.of("poisoned", 2).standby(1, 1, 8_000, 7_000)), StandardCharsets.UTF_8);
-        try (TestPublisher bus = new TestPublisher(DedicatedKafkaAndHistory.broker().bootstrapServers())) {
+        try (TestPublisher bus =
+                new TestPublisher(DedicatedKafkaAndHistory.broker().bootstrapServers())) {
             for (int cluster = 0; cluster < CLUSTERS; cluster++) {
                 bus.send(Topic.HEARTBEATS, "lasting-" + cluster, new byte[] {'{', 0, 1});
                 // PostgreSQL cannot store a timestamp that far in the past.
@@ -224,7 +226,8 @@ class ChannelRecoveryTest {
     void historyAndViewsResumeAfterKafkaComesBackEmpty() {
         ClusterView restored = Views.steady("restored", 1, 1);
         ClusterEvent resent = event("resent");
-        try (TestPublisher bus = new TestPublisher(DedicatedKafkaAndHistory.broker().bootstrapServers())) {
+        try (TestPublisher bus =
+                new TestPublisher(DedicatedKafkaAndHistory.broker().bootstrapServers())) {
             bus.publish(Views.labelled(restored, Map.of()));
             bus.publish(event("first"));
             bus.publish(resent);
@@ -235,7 +238,8 @@ class ChannelRecoveryTest {
         DedicatedKafkaAndHistory.restartBrokerEmpty();
         KafkaTopics.createAll(DedicatedKafkaAndHistory.broker(), 4);
         awaitStatus("Automatic failover is unavailable");
-        try (TestPublisher bus = new TestPublisher(DedicatedKafkaAndHistory.broker().bootstrapServers())) {
+        try (TestPublisher bus =
+                new TestPublisher(DedicatedKafkaAndHistory.broker().bootstrapServers())) {
             bus.publish(restored);
             bus.publish(event("second"));
             bus.publish(resent);
@@ -262,12 +266,13 @@ class ChannelRecoveryTest {
         sendHeartbeats(30);
 
         await().atMost(TIMEOUT)
-                .untilAsserted(() ->
-                        assertThat(DedicatedKafkaAndHistory.history().query("""
+                .untilAsserted(
+                        () -> assertThat(DedicatedKafkaAndHistory.history().query("""
                         SELECT sum(next_offset) FROM repmgr.positions WHERE topic = (
                             SELECT position_key FROM repmgr.topic_logs
                              WHERE topic = 'pgbaton.heartbeats' ORDER BY first_seen DESC LIMIT 1)
-                        """)).isEqualTo(Integer.toString(30 * CLUSTERS)));
+                        """))
+                                .isEqualTo(Integer.toString(30 * CLUSTERS)));
         awaitAllRows();
     }
 
@@ -281,7 +286,8 @@ class ChannelRecoveryTest {
                         () -> assertThat(DedicatedKafkaAndHistory.history().query("""
                         SELECT string_agg(event_id, ',' ORDER BY event_id) FROM repmgr.events
                          WHERE cluster = 'restored' AND event = 'server_down'
-                        """)).isEqualTo(ids));
+                        """))
+                                .isEqualTo(ids));
     }
 
     private String awaitStatus(String expected) {

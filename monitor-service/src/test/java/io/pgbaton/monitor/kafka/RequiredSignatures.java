@@ -1,7 +1,7 @@
 package io.pgbaton.monitor.kafka;
 
-import io.pgbaton.authority.CertificateAuthority;
 import io.pgbaton.authority.CaDirectory;
+import io.pgbaton.authority.CertificateAuthority;
 import io.pgbaton.authority.CredentialsWriter;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
@@ -31,13 +31,15 @@ public final class RequiredSignatures implements QuarkusTestResourceLifecycleMan
     public Map<String, String> start() {
         Path directory = TestDirectories.temporary("signed");
         System.setProperty(DIRECTORY, directory.toString());
-        CertificateAuthority authority =
-                CertificateAuthority.create(new CaDirectory(directory.resolve("authority")), "test", InstantSource.system());
+        CertificateAuthority authority = CertificateAuthority.create(
+                new CaDirectory(directory.resolve("authority")), "test", InstantSource.system());
         CredentialsWriter credentials = new CredentialsWriter(authority, VALIDITY);
         CredentialsDirectory own = credentials.write(
                 new Identity.Service("test", Identity.Kind.MONITOR, "m1"), List.of(), directory.resolve("monitor"));
         credentials.write(
-                new Identity.Node("test", new ClusterId("signed"), new NodeId(2)), List.of(), directory.resolve("agent"));
+                new Identity.Node("test", new ClusterId("signed"), new NodeId(2)),
+                List.of(),
+                directory.resolve("agent"));
         return Map.of(
                 "pgbaton.security.credentials",
                 own.path().toString(),

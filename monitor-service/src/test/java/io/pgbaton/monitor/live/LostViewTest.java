@@ -9,20 +9,20 @@ import io.pgbaton.contracts.fleet.ClusterStatus.Health;
 import io.pgbaton.contracts.fleet.NodeStatus;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.report.ServerState;
-import io.pgbaton.monitor.diagnose.StatusReport;
-import io.pgbaton.monitor.diagnose.FindingChange;
-import io.pgbaton.monitor.diagnose.FindingKey;
-import io.pgbaton.monitor.diagnose.FindingDebouncer;
-import io.pgbaton.monitor.diagnose.OpenFinding;
 import io.pgbaton.monitor.diagnose.ClusterReadiness;
 import io.pgbaton.monitor.diagnose.FailoverParameters;
+import io.pgbaton.monitor.diagnose.FindingChange;
+import io.pgbaton.monitor.diagnose.FindingDebouncer;
+import io.pgbaton.monitor.diagnose.FindingKey;
+import io.pgbaton.monitor.diagnose.OpenFinding;
+import io.pgbaton.monitor.diagnose.StatusReport;
 import io.pgbaton.monitor.fixture.Node;
 import io.pgbaton.monitor.fixture.Views;
 import io.pgbaton.monitor.fleet.ClusterSnapshot;
-import io.pgbaton.monitor.fleet.MonitoredCluster;
+import io.pgbaton.monitor.fleet.FindingThresholds;
 import io.pgbaton.monitor.fleet.FleetPicture;
 import io.pgbaton.monitor.fleet.LiveCluster;
-import io.pgbaton.monitor.fleet.FindingThresholds;
+import io.pgbaton.monitor.fleet.MonitoredCluster;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -108,7 +108,8 @@ class LostViewTest {
                 "f1", ORDERS, new FindingKey("node_silent", N2.id(), ""), Severity.WARNING, NOW, "n2 is silent"));
         FindingDebouncer ledger = new FindingDebouncer();
         Instant later = NOW.plusSeconds(120);
-        ledger.evaluate(MonitoredCluster.unknown(ORDERS).with(N1.primary(1, 5), NOW).at(NOW), open);
+        ledger.evaluate(
+                MonitoredCluster.unknown(ORDERS).with(N1.primary(1, 5), NOW).at(NOW), open);
 
         assertThat(ledger.evaluate(
                         MonitoredCluster.unknown(ORDERS)

@@ -64,7 +64,8 @@ class TenThousandClustersTest {
 
     private static void report(String label, double[] millis) {
         System.out.printf(
-                "%s: median %.1f ms, p99 %.1f ms%n", label, millis[millis.length / 2], millis[millis.length * 99 / 100]);
+                "%s: median %.1f ms, p99 %.1f ms%n",
+                label, millis[millis.length / 2], millis[millis.length * 99 / 100]);
     }
 
     @Test
@@ -92,7 +93,8 @@ class TenThousandClustersTest {
         report("summary refresh (twice per second)", millis);
 
         assertThat(millis[20]).isLessThan(100);
-        assertThat(SUMMARIES.visibleTo(new ClusterId("c10007")::equals).entries()).hasSize(1);
+        assertThat(SUMMARIES.visibleTo(new ClusterId("c10007")::equals).entries())
+                .hasSize(1);
     }
 
     @Test

@@ -32,8 +32,8 @@ class AlertRulesTest {
     @ParameterizedTest
     @CsvSource({"check, pgbaton.rules.yml", "test, pgbaton.rules.test.yml"})
     void rulesPassPromtool(String command, String file) {
-        ExternalCommand.Result result =
-                Promtool.run("promtool", command, "rules", DIRECTORY.resolve(file).toString());
+        ExternalCommand.Result result = Promtool.run(
+                "promtool", command, "rules", DIRECTORY.resolve(file).toString());
 
         assertThat(result.status()).as(result.output()).isZero();
     }

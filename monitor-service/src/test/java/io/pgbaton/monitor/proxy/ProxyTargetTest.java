@@ -31,8 +31,10 @@ class ProxyTargetTest {
     @Test
     void explainsHowToObtainToken() {
         assertThat(problem(false, "https://s1:8741"))
-                .hasValueSatisfying(why -> assertThat(why).contains("open /login/certificate to exchange", "https://s1:8741"));
-        assertThat(new ProxyTarget(ProxiedService.NOTIFIER, List.of(URI.create("http://n1:8743")), false).problem(false))
+                .hasValueSatisfying(
+                        why -> assertThat(why).contains("open /login/certificate to exchange", "https://s1:8741"));
+        assertThat(new ProxyTarget(ProxiedService.NOTIFIER, List.of(URI.create("http://n1:8743")), false)
+                        .problem(false))
                 .as("authentication is disabled")
                 .isEmpty();
     }

@@ -46,7 +46,8 @@ class PageScriptsTest {
 
     /// Runs the script and returns its output.
     private String run(String script) throws IOException, InterruptedException {
-        for (String name : new String[] {"api.js", "decisions.js", "dom.js", "eventlist.js", "eventtext.js", "login.js"}) {
+        for (String name :
+                new String[] {"api.js", "decisions.js", "dom.js", "eventlist.js", "eventtext.js", "login.js"}) {
             Files.copy(ASSETS.resolve(name), directory.resolve(name));
         }
         Files.writeString(directory.resolve("package.json"), "{\"type\": \"module\"}");

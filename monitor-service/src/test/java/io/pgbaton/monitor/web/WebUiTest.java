@@ -12,9 +12,9 @@ import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.Phase;
-import io.pgbaton.monitor.fixture.TestPublisher;
 import io.pgbaton.monitor.fixture.DemoFleet;
 import io.pgbaton.monitor.fixture.HeadlessBrowser;
+import io.pgbaton.monitor.fixture.TestPublisher;
 import io.pgbaton.monitor.fixture.Views;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.common.http.TestHTTPResource;
@@ -117,7 +117,9 @@ class WebUiTest {
         page.locator("#filter").fill("orders-12");
         eventually(page.locator("#map a")).hasCount(6);
         assertThat(page.url()).endsWith("?q=orders-12");
-        assertThat(page.request().get(baseUri.resolve("/assets/map.js").toString()).headers())
+        assertThat(page.request()
+                        .get(baseUri.resolve("/assets/map.js").toString())
+                        .headers())
                 .as("browsers must revalidate cached scripts")
                 .containsEntry("cache-control", "no-cache");
         page.reload();
@@ -164,7 +166,8 @@ class WebUiTest {
     void hidesAuditEventsUnlessRequested() {
         publisher.publish(Views.event("geo-4", "geo-4-down", EventKind.SERVER_DOWN, "down", Instant.now()));
         for (int number = 0; number < 80; number++) {
-            publisher.publish(Views.event("geo-4", "geo-4-" + number, EventKind.ACCESS_GRANTED, "granted", Instant.now()));
+            publisher.publish(
+                    Views.event("geo-4", "geo-4-" + number, EventKind.ACCESS_GRANTED, "granted", Instant.now()));
         }
         publisher.flush();
         navigate("/");

@@ -1,8 +1,8 @@
 package io.pgbaton.agent.action;
 
 import io.pgbaton.agent.concurrent.Pause;
-import io.pgbaton.agent.state.DurableFiles;
 import io.pgbaton.agent.postgres.Postgres;
+import io.pgbaton.agent.state.DurableFiles;
 import io.pgbaton.contracts.report.ServerState;
 import io.pgbaton.credentials.Credentials;
 import io.pgbaton.credentials.LiveCredentials;
@@ -48,7 +48,9 @@ public final class CertificateReload implements Runnable {
                     loaded = current;
                     loadedRecord(current);
                 } else {
-                    LOG.warn("Failed to reload PostgreSQL after a certificate change; it still uses the previous certificates. Will retry: {}", reloaded.message());
+                    LOG.warn(
+                            "Failed to reload PostgreSQL after a certificate change; it still uses the previous certificates. Will retry: {}",
+                            reloaded.message());
                     Pause.millis(RETRY_MILLIS);
                 }
             }
@@ -79,7 +81,9 @@ public final class CertificateReload implements Runnable {
         try {
             DurableFiles.replace(loadedRecord, loaded);
         } catch (IOException e) {
-            LOG.debug("Failed to record the loaded certificates, so the next agent start reloads PostgreSQL again: {}", ServerContext.oneLine(e));
+            LOG.debug(
+                    "Failed to record the loaded certificates, so the next agent start reloads PostgreSQL again: {}",
+                    ServerContext.oneLine(e));
         }
     }
 }

@@ -1,8 +1,8 @@
 package io.pgbaton.agent.action;
 
 import io.pgbaton.agent.postgres.InheritedSettings;
-import io.pgbaton.agent.postgres.SettingOverride;
 import io.pgbaton.agent.postgres.LocalPostgres;
+import io.pgbaton.agent.postgres.SettingOverride;
 import io.pgbaton.agent.report.Events;
 import io.pgbaton.contracts.EventKind;
 import java.io.IOException;
@@ -96,7 +96,8 @@ public final class InheritedSettingsRepair {
             LOG.warn("{}", setting.message());
             cluster.events()
                     .emit(
-                            EventKind.SETTING_OVERRULED, Events.Content.succeeded(setting.message(), Map.of("setting", setting.name())));
+                            EventKind.SETTING_OVERRULED,
+                            Events.Content.succeeded(setting.message(), Map.of("setting", setting.name())));
         }
     }
 }

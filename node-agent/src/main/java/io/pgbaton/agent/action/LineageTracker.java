@@ -1,11 +1,11 @@
 package io.pgbaton.agent.action;
 
-import io.pgbaton.agent.state.LineageFile;
 import io.pgbaton.agent.decide.DecisionLog;
 import io.pgbaton.agent.decide.Lineage;
 import io.pgbaton.agent.decide.TimelineHistory;
 import io.pgbaton.agent.health.Observation;
 import io.pgbaton.agent.health.ServerStatus;
+import io.pgbaton.agent.state.LineageFile;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.id.Timeline;
@@ -59,7 +59,8 @@ public final class LineageTracker {
         }
     }
 
-    public Lineage.Comparison compare(ClusterView view, TimelineHistory local, TimelineHistory primary, boolean trusting) {
+    public Lineage.Comparison compare(
+            ClusterView view, TimelineHistory local, TimelineHistory primary, boolean trusting) {
         return lineage.compare(view.reign().opened(), local, primary, trusting);
     }
 

@@ -182,7 +182,8 @@ public final class ReplicationSlots implements Runnable {
         return existing;
     }
 
-    private static void executeForEach(Connection connection, List<String> slots, String sql, String verb) throws SQLException {
+    private static void executeForEach(Connection connection, List<String> slots, String sql, String verb)
+            throws SQLException {
         for (String slot : slots) {
             try (PreparedStatement statement = connection.prepareStatement(sql)) {
                 statement.setString(1, slot);

@@ -29,7 +29,8 @@ public final class RequiredSettings {
     private boolean delayed;
     private String lastWarning = "";
 
-    public RequiredSettings(ServerContext server, ClusterContext cluster, InheritedSettingsRepair.SessionSupplier session) {
+    public RequiredSettings(
+            ServerContext server, ClusterContext cluster, InheritedSettingsRepair.SessionSupplier session) {
         this.session = session;
         this.server = server;
         this.cluster = cluster;
@@ -52,7 +53,8 @@ public final class RequiredSettings {
         }
         try {
             server.directory().ensureStandbySignal();
-            boolean responding = (observation.runsAs(Role.PRIMARY) || observation.runsAs(Role.STANDBY)) && observation.status() != null;
+            boolean responding = (observation.runsAs(Role.PRIMARY) || observation.runsAs(Role.STANDBY))
+                    && observation.status() != null;
             if (responding && cluster.decisions().log().view().primary().isPresent()) {
                 apply(observation);
             }

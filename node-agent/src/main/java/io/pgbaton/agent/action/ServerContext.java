@@ -1,10 +1,10 @@
 package io.pgbaton.agent.action;
 
 import io.pgbaton.agent.config.AgentConfig;
-import io.pgbaton.agent.state.StateDirectory;
 import io.pgbaton.agent.health.Observer;
-import io.pgbaton.agent.postgres.Postgres;
 import io.pgbaton.agent.postgres.DataDirectory;
+import io.pgbaton.agent.postgres.Postgres;
+import io.pgbaton.agent.state.StateDirectory;
 import java.io.IOException;
 import java.sql.SQLException;
 

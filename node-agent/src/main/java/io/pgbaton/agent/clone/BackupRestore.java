@@ -1,9 +1,9 @@
 package io.pgbaton.agent.clone;
 
 import io.pgbaton.agent.config.AgentConfig;
-import io.pgbaton.agent.postgres.Postgres.Outcome;
 import io.pgbaton.agent.postgres.ControlFile;
 import io.pgbaton.agent.postgres.DataDirectory;
+import io.pgbaton.agent.postgres.Postgres.Outcome;
 import io.pgbaton.agent.postgres.PostgresPrograms;
 import io.pgbaton.agent.postgres.ProgramLookup;
 import io.pgbaton.agent.postgres.wal.UpstreamQuery;
@@ -23,7 +23,11 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 /// Clones from a backup, using the tool that created it. The backup must belong to this cluster and be part of its
 /// timeline history.
 record BackupRestore(
-        BackupTool tool, Target target, UpstreamQuery.Identity upstream, Cloner.Request order, PostgresPrograms programs)
+        BackupTool tool,
+        Target target,
+        UpstreamQuery.Identity upstream,
+        Cloner.Request order,
+        PostgresPrograms programs)
         implements CloneMethod {
 
     /// The tools reset the permissions of their target directory. They therefore get a subdirectory of the copy,
@@ -81,8 +85,9 @@ record BackupRestore(
 
     /// Returns why the backup cannot become a standby of this upstream, or empty if it can.
     static Optional<String> incompatibility(Backup backup, UpstreamQuery.Identity upstream, String name) {
-        Optional<String> wrongSystem =
-                backup.systemId().filter(id -> !id.equals(upstream.systemId())).map(id -> wrongSystem(id, upstream, name));
+        Optional<String> wrongSystem = backup.systemId()
+                .filter(id -> !id.equals(upstream.systemId()))
+                .map(id -> wrongSystem(id, upstream, name));
         if (wrongSystem.isPresent()) {
             return wrongSystem;
         }
@@ -114,7 +119,9 @@ record BackupRestore(
         Files.createDirectory(restoreDirectory);
         CopySeal.seal(restoreDirectory);
         Optional<List<String>> verification =
-                Boolean.TRUE.equals(order.options().verify()) ? tool.verifyCommandLine(target.backup()) : Optional.empty();
+                Boolean.TRUE.equals(order.options().verify())
+                        ? tool.verifyCommandLine(target.backup())
+                        : Optional.empty();
         if (verification.isPresent()) {
             PostgresPrograms.Result verified = programs.run(ProgramLookup.resolve(verification.get()), timeout);
             if (!verified.succeeded()) {

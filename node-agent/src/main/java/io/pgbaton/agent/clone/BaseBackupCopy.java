@@ -16,7 +16,9 @@ record BaseBackupCopy(BaseBackupCommand backup, SessionSettings settings, Postgr
 
     @Override
     public List<Path> externalDirectories() {
-        return backup.layout().all().stream().map(TargetDirectory::stagingDirectory).toList();
+        return backup.layout().all().stream()
+                .map(TargetDirectory::stagingDirectory)
+                .toList();
     }
 
     @Override

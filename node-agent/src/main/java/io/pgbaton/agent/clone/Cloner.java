@@ -2,14 +2,14 @@ package io.pgbaton.agent.clone;
 
 import io.pgbaton.agent.config.AgentConfig;
 import io.pgbaton.agent.config.Conninfo;
-import io.pgbaton.agent.state.StateDirectory;
-import io.pgbaton.agent.postgres.Postgres.Outcome;
 import io.pgbaton.agent.postgres.DataDirectory;
-import io.pgbaton.agent.postgres.PreservedFiles;
+import io.pgbaton.agent.postgres.Postgres.Outcome;
 import io.pgbaton.agent.postgres.PostgresPrograms;
-import io.pgbaton.agent.postgres.ShellWords;
+import io.pgbaton.agent.postgres.PreservedFiles;
 import io.pgbaton.agent.postgres.Sessions;
+import io.pgbaton.agent.postgres.ShellWords;
 import io.pgbaton.agent.postgres.wal.UpstreamQuery;
+import io.pgbaton.agent.state.StateDirectory;
 import io.pgbaton.contracts.report.Copying;
 import io.pgbaton.contracts.request.CloneOptions;
 import java.io.IOException;
@@ -57,7 +57,8 @@ public final class Cloner {
         try {
             StagingArea site = StagingArea.of(directory.path());
             if (!directory.isEmpty() && !directory.hasServer() && !isPartialCopy(directory)) {
-                return Outcome.failed(directory.path() + " is neither empty nor a PostgreSQL data directory: empty it first");
+                return Outcome.failed(
+                        directory.path() + " is neither empty nor a PostgreSQL data directory: empty it first");
             }
             OrphanedPrograms.kill(site.copy());
             Optional<String> obstacle = obstacle(request.source().server());
@@ -140,7 +141,8 @@ public final class Cloner {
         Map<Path, Long> bytes = new LinkedHashMap<>();
         spaces.bytes().forEach((oid, size) -> {
             Path location = spaces.locations().get(oid);
-            TargetDirectory target = location == null ? null : layout.tablespaces().get(location);
+            TargetDirectory target =
+                    location == null ? null : layout.tablespaces().get(location);
             bytes.merge(target == null ? directory.path() : target.location(), size, Long::sum);
         });
         layout.wal().ifPresent(target -> bytes.merge(target.location(), 0L, Long::sum));
@@ -159,7 +161,8 @@ public final class Cloner {
     private CloneMethod method(Request request, TargetLayout layout) throws IOException, SQLException {
         CloneOptions.Tool configured =
                 cloning.backups().map(AgentConfig.Backups::tool).orElse(CloneOptions.Tool.PG_BASEBACKUP);
-        CloneOptions.Tool requested = Objects.requireNonNullElse(request.options().tool(), configured);
+        CloneOptions.Tool requested =
+                Objects.requireNonNullElse(request.options().tool(), configured);
         if (requested == CloneOptions.Tool.PG_BASEBACKUP) {
             BaseBackupCommand backup =
                     new BaseBackupCommand(request, ShellWords.split(cloning.baseBackupOptions()), layout);

@@ -37,7 +37,8 @@ final class CopyProgressMeter implements AutoCloseable {
             } catch (IOException e) {
                 // Measure it anyway.
             }
-            long bytes = directories.stream().mapToLong(CopyProgressMeter::sizeOf).sum();
+            long bytes =
+                    directories.stream().mapToLong(CopyProgressMeter::sizeOf).sum();
             progress.accept(rate.record(bytes, total, System.nanoTime()));
         });
     }

@@ -32,8 +32,8 @@ public final class DiskSpace {
             long free = disk.getKey().getUsableSpace();
             if (free < disk.getValue()) {
                 return Optional.of("the clone needs " + megabytes(disk.getValue()) + " at " + paths.get(disk.getKey())
-                 + " in addition to the existing data, but only " + megabytes(free)
-                 + " are free; free up disk space, or remove the old data and run `pgbaton standby clone`");
+                        + " in addition to the existing data, but only " + megabytes(free)
+                        + " are free; free up disk space, or remove the old data and run `pgbaton standby clone`");
             }
         }
         return Optional.empty();

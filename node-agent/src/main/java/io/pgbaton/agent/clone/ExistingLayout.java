@@ -32,7 +32,8 @@ public record ExistingLayout(Map<String, Path> tablespaces, Optional<Path> wal) 
     }
 
     boolean contains(Path location) {
-        return tablespaces.containsValue(location) || wal.filter(location::equals).isPresent();
+        return tablespaces.containsValue(location)
+                || wal.filter(location::equals).isPresent();
     }
 
     static List<Path> entries(Path directory) throws IOException {

@@ -23,7 +23,7 @@ public final class ExternalDirectories {
         for (Path directory : directories) {
             if (Files.exists(directory) && !DirectoryTrees.entries(directory).isEmpty()) {
                 throw new IOException("the target directory " + directory + " is not empty; empty it, or choose"
-                 + " another directory with tablespace_mapping");
+                        + " another directory with tablespace_mapping");
             }
         }
         if (!directories.isEmpty()) {

@@ -24,7 +24,10 @@ final class MountPoints {
     static String mountPointOf(String line) {
         String[] fields = line.split(" ", -1);
         return fields.length > MOUNT_POINT_FIELD
-                ? fields[MOUNT_POINT_FIELD].replace("\\040", " ").replace("\\011", "\t").replace("\\134", "\\")
+                ? fields[MOUNT_POINT_FIELD]
+                        .replace("\\040", " ")
+                        .replace("\\011", "\t")
+                        .replace("\\134", "\\")
                 : "";
     }
 }

@@ -103,7 +103,8 @@ record PgBackRest(String stanza, Optional<Path> file) implements BackupTool {
 
     @Override
     public String restoreCommand(Path dataDirectory) {
-        return String.join(" ", command("archive-get", "--pg1-path=" + escapeForRestoreCommand(dataDirectory))) + " %f \"%p\"";
+        return String.join(" ", command("archive-get", "--pg1-path=" + escapeForRestoreCommand(dataDirectory)))
+                + " %f \"%p\"";
     }
 
     /// Quotes a path for the shell and escapes percent signs, which PostgreSQL would expand.

@@ -174,8 +174,9 @@ public sealed interface StagingArea {
 
         private Iterable<Path> dataEntries() throws IOException {
             return DirectoryTrees.entries(directory).stream()
-                    .filter(entry ->
-                            !entry.endsWith(COPY) && !entry.endsWith(REPLACED) && !entry.endsWith(TargetLayout.LOST_AND_FOUND))
+                    .filter(entry -> !entry.endsWith(COPY)
+                            && !entry.endsWith(REPLACED)
+                            && !entry.endsWith(TargetLayout.LOST_AND_FOUND))
                     .toList();
         }
     }

@@ -37,11 +37,12 @@ public record TargetLayout(Map<Path, TargetDirectory> tablespaces, Optional<Targ
             Map<String, Path> sourceTablespaces, Map<Path, Path> mapping, Optional<Path> waldir, ExistingLayout old) {
         Map<Path, TargetDirectory> targets = new LinkedHashMap<>();
         sourceTablespaces.forEach((oid, location) -> {
-            Path target =
-                    Optional.ofNullable(old.tablespaces().get(oid)).orElseGet(() -> mapping.getOrDefault(location, location));
+            Path target = Optional.ofNullable(old.tablespaces().get(oid))
+                    .orElseGet(() -> mapping.getOrDefault(location, location));
             targets.put(location, new TargetDirectory(target, old.contains(target)));
         });
-        return new TargetLayout(targets, waldir.or(old::wal).map(location -> new TargetDirectory(location, old.contains(location))));
+        return new TargetLayout(
+                targets, waldir.or(old::wal).map(location -> new TargetDirectory(location, old.contains(location))));
     }
 
     /// Maps each source tablespace location to the directory to copy it into.

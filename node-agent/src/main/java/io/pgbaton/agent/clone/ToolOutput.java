@@ -45,7 +45,8 @@ public final class ToolOutput {
     static String text(JsonNode node, String name) throws IOException {
         String text = node.path(name).asText("");
         if (text.isEmpty()) {
-            throw new IOException("its output for the latest backup has no \"" + name + "\" field; the tool's version may be too old");
+            throw new IOException("its output for the latest backup has no \"" + name
+                    + "\" field; the tool's version may be too old");
         }
         return text;
     }

@@ -28,8 +28,8 @@ public record AgentConfig(Node node, Server server, Network network, Local local
                 .limit(1)
                 .map(address -> "This agent listens on " + address
                         + " without TLS or authentication: create credentials with `pgbaton node enrol`");
-        Optional<String> password =
-                ConninfoRules.cleartextPasswordWarning(node.login(), server.replication().passfile(), server.dataDirectory());
+        Optional<String> password = ConninfoRules.cleartextPasswordWarning(
+                node.login(), server.replication().passfile(), server.dataDirectory());
         return Stream.of(listening, network.kafka().warning(SettingsReader.KAFKA).stream(), password.stream())
                 .flatMap(some -> some)
                 .toList();

@@ -55,8 +55,9 @@ public final class AgentFile {
         if (config.server().replication().applyDelay().isPresent()
                 && node.election().automatic()
                 && node.election().priority() > 0) {
-            warnings.add("recovery_min_apply_delay is set but priority is not 0. If this node is promoted, it must first"
-                    + " replay all delayed WAL. Set priority = 0.");
+            warnings.add(
+                    "recovery_min_apply_delay is set but priority is not 0. If this node is promoted, it must first"
+                            + " replay all delayed WAL. Set priority = 0.");
         }
         return new AgentConfig.Loaded(config, warnings);
     }
@@ -130,17 +131,20 @@ public final class AgentFile {
         }
         throw settings.invalid(
                 "cluster",
-                "expected 1 to 63 characters from a-z, 0-9, _ and -, starting with a letter or digit, other than " + ClusterId.FLEET);
+                "expected 1 to 63 characters from a-z, 0-9, _ and -, starting with a letter or digit, other than "
+                        + ClusterId.FLEET);
     }
 
     private Conninfo conninfo() {
         if (isWitness() && settings.text("conninfo").isEmpty()) {
             return new Conninfo(Map.of());
         }
-        String text = settings.required("conninfo", "the connection string that all nodes use for this server (host=... port=... user=...)");
+        String text = settings.required(
+                "conninfo", "the connection string that all nodes use for this server (host=... port=... user=...)");
         try {
             Conninfo conninfo = Conninfo.parse(text);
-            Optional<String> problem = isWitness() ? ConninfoRules.loginProblem(conninfo) : ConninfoRules.problem(conninfo);
+            Optional<String> problem =
+                    isWitness() ? ConninfoRules.loginProblem(conninfo) : ConninfoRules.problem(conninfo);
             if (problem.isPresent()) {
                 throw new AgentConfigException(settings.locationOf("conninfo") + "conninfo: " + problem.get());
             }

@@ -79,7 +79,8 @@ final class ConfFile {
 
     private void include(String directive, String value, Path from, int depth, Location location) {
         if (depth >= MAX_INCLUDE_DEPTH) {
-            throw new AgentConfigException(location + ": includes are nested more deeply than the maximum of " + MAX_INCLUDE_DEPTH);
+            throw new AgentConfigException(
+                    location + ": includes are nested more deeply than the maximum of " + MAX_INCLUDE_DEPTH);
         }
         Path target = from.toAbsolutePath().resolveSibling(value);
         if (directive.equals("include_dir")) {

@@ -119,9 +119,10 @@ final class ConninfoRules {
                 && linesOf(dataDirectory.resolve("PG_VERSION")).stream().anyMatch(major -> major.matches("1[0-5]"))
                 && hasPassword(login, passfile);
         return exposed
-                ? Optional.of("PostgreSQL before version 16 would send the password of " + login.user() + " in cleartext to"
-                        + " a server that impersonates a node: set peer_sslmode = 'verify-full' and peer_channel_binding ="
-                        + " 'require', or remove the password from the password file if it is not needed")
+                ? Optional.of(
+                        "PostgreSQL before version 16 would send the password of " + login.user() + " in cleartext to"
+                                + " a server that impersonates a node: set peer_sslmode = 'verify-full' and peer_channel_binding ="
+                                + " 'require', or remove the password from the password file if it is not needed")
                 : Optional.empty();
     }
 
@@ -167,15 +168,15 @@ final class ConninfoRules {
         if (ALLOWED_VALUES.containsKey(keyword)) {
             return value.matches(ALLOWED_VALUES.get(keyword))
                     ? Optional.empty()
-                    : Optional.of(
-                            keyword + "=" + ConfLine.shortened(value) + " is not a value that both libpq and the agent support");
+                    : Optional.of(keyword + "=" + ConfLine.shortened(value)
+                            + " is not a value that both libpq and the agent support");
         }
         String only = DEFAULT_ONLY.get(keyword);
         if (only != null) {
             return value.equals(only)
                     ? Optional.empty()
-                    : Optional.of(keyword + "=" + value + ": conninfo must connect to this node's server in any role; remove "
-                            + keyword);
+                    : Optional.of(keyword + "=" + value
+                            + ": conninfo must connect to this node's server in any role; remove " + keyword);
         }
         return Optional.of(unsupported(keyword));
     }
@@ -189,7 +190,8 @@ final class ConninfoRules {
                         + " and make it readable only by the PostgreSQL user";
             default ->
                 UNENFORCEABLE.contains(keyword)
-                        ? keyword + " is not supported by the agent's connections: remove it, and enforce the requirement in"
+                        ? keyword
+                                + " is not supported by the agent's connections: remove it, and enforce the requirement in"
                                 + " pg_hba.conf or postgresql.conf"
                         : keyword + " is not a libpq connection keyword";
         };

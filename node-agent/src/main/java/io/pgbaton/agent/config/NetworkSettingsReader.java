@@ -55,8 +55,8 @@ final class NetworkSettingsReader {
                     || !id.equals(node.id())) {
                 throw settings.invalid(
                         "credentials",
-                        "expected the credentials of node " + node.id() + " of cluster " + node.cluster() + ", but they belong to "
-                                + identity.uri());
+                        "expected the credentials of node " + node.id() + " of cluster " + node.cluster()
+                                + ", but they belong to " + identity.uri());
             }
         });
     }
@@ -65,11 +65,13 @@ final class NetworkSettingsReader {
         String bootstrap = settings.required("bus", "Kafka's bootstrap servers, host:port[,host:port]");
         String brokers = Endpoints.endpoints(bootstrap)
                 .orElseThrow(() -> settings.invalid(
-                        "bus", "expected host:port[,host:port], with IPv6 addresses in brackets and ports from 1 to 65535"));
+                        "bus",
+                        "expected host:port[,host:port], with IPv6 addresses in brackets and ports from 1 to 65535"));
         KafkaEndpoint kafka = new KafkaEndpoint(brokers, settings.kafkaSecurity(credentials), records());
         if (!insecure) {
             kafka.warning(SettingsReader.KAFKA).ifPresent(warning -> {
-                throw new AgentConfigException(settings.locationOf("bus") + warning + "; or set insecure = yes to start anyway");
+                throw new AgentConfigException(
+                        settings.locationOf("bus") + warning + "; or set insecure = yes to start anyway");
             });
         }
         String url = url("advertised_url", scheme() + http());
@@ -89,7 +91,8 @@ final class NetworkSettingsReader {
     private String url(String name, String defaultValue) {
         String url = settings.text(name, defaultValue);
         if (!Endpoints.isUrl(url)) {
-            throw settings.invalid(name, "expected http://host:port, with an IPv6 address in brackets and a port from 1 to 65535");
+            throw settings.invalid(
+                    name, "expected http://host:port, with an IPv6 address in brackets and a port from 1 to 65535");
         }
         return url;
     }
@@ -121,8 +124,8 @@ final class NetworkSettingsReader {
         AgentConfig.Listen listen = Endpoints.endpoint(settings.text(name, defaultValue))
                 .map(Endpoints.Endpoint::toListenOn)
                 .map(endpoint -> new AgentConfig.Listen(endpoint.urlHost(), endpoint.port()))
-                .orElseThrow(() ->
-                        settings.invalid(name, "expected address:port, with an IPv6 address in brackets and a port from 1 to 65535"));
+                .orElseThrow(() -> settings.invalid(
+                        name, "expected address:port, with an IPv6 address in brackets and a port from 1 to 65535"));
         if (credentials.isEmpty() && !insecure && !listen.isLoopback()) {
             throw settings.invalid(
                     name,
@@ -153,7 +156,8 @@ final class NetworkSettingsReader {
         if (credentials.isPresent() && login.get("sslmode").isEmpty()) {
             login = withFleetTls(login, credentials.get().directory());
         }
-        if (ConninfoRules.supportsChannelBinding(login, settings.text("passfile").map(Path::of))) {
+        if (ConninfoRules.supportsChannelBinding(
+                login, settings.text("passfile").map(Path::of))) {
             login = login.with("channel_binding", login.get("channel_binding").orElse("require"));
         }
         ConninfoRules.loginProblem(login).ifPresent(problem -> {
@@ -189,9 +193,10 @@ final class NetworkSettingsReader {
         warnings.addAll(config.securityWarnings());
         String url = config.network().advertisedUrl();
         if (http().isAny() && settings.text("advertised_url").isEmpty()) {
-            warnings.add("http_listen is a wildcard address and advertised_url is not set. Set advertised_url to the URL"
-                    + " that other hosts use for this agent, such as " + scheme() + "10.0.0.11:"
-                    + http().port());
+            warnings.add(
+                    "http_listen is a wildcard address and advertised_url is not set. Set advertised_url to the URL"
+                            + " that other hosts use for this agent, such as " + scheme() + "10.0.0.11:"
+                            + http().port());
         }
         if (hasCredentials && !url.startsWith(scheme())) {
             warnings.add("advertised_url is " + url + ", but this agent uses TLS. Clients cannot connect unless a proxy"

@@ -66,8 +66,9 @@ final class ServerSettingsReader {
                 backups(CloneOptions.Tool.PGBACKREST, "pgbackrest_stanza", "pgbackrest_config");
         Optional<AgentConfig.Backups> barman = backups(CloneOptions.Tool.BARMAN, "barman_server", "barman_config");
         if (pgbackrest.isPresent() && barman.isPresent()) {
-            throw new AgentConfigException("pgbackrest_stanza and barman_server are both set, but clones can use only one"
-                    + " backup tool: remove one of them");
+            throw new AgentConfigException(
+                    "pgbackrest_stanza and barman_server are both set, but clones can use only one"
+                            + " backup tool: remove one of them");
         }
         return pgbackrest.or(() -> barman);
     }

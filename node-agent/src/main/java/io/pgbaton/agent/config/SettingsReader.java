@@ -154,7 +154,8 @@ final class SettingsReader {
     /// Loads the directory that `pgbaton node enrol` created.
     Optional<LiveCredentials> credentials() {
         try {
-            return text("credentials").map(directory -> new LiveCredentials(new CredentialsDirectory(Path.of(directory))));
+            return text("credentials")
+                    .map(directory -> new LiveCredentials(new CredentialsDirectory(Path.of(directory))));
         } catch (CredentialsException e) {
             throw new AgentConfigException(locationOf("credentials") + "credentials: " + e.getMessage());
         }
@@ -194,7 +195,8 @@ final class SettingsReader {
         return entries.values().stream()
                 .flatMap(entry -> isKnown(entry.name(), others)
                         ? exposedSecretWarning(entry).stream()
-                        : Stream.of(entry.location() + ": " + entry.name() + " is not a pgbaton setting and is ignored"))
+                        : Stream.of(
+                                entry.location() + ": " + entry.name() + " is not a pgbaton setting and is ignored"))
                 .toList();
     }
 

@@ -60,7 +60,8 @@ final class FenceRules {
     /// A server that was writable before it had any lease claims as soon as it is registered, but is fenced if an
     /// election was opened first (rule F9).
     Optional<Move> electionBeforeFirstLease() {
-        boolean superseded = !situation.lease().isValid() && log.orders().openElection().isPresent();
+        boolean superseded =
+                !situation.lease().isValid() && log.orders().openElection().isPresent();
         return superseded ? Optional.of(withoutLease(view.term())) : Optional.empty();
     }
 
@@ -72,7 +73,8 @@ final class FenceRules {
         return log.orders()
                 .pending(Decision.Fence.class)
                 .filter(fence -> state.mayWrite(fence.term()))
-                .map(fence -> new Move.Fence(fence.term(), Move.ShutdownMode.CLEAN, "requested by the failover service"));
+                .map(fence ->
+                        new Move.Fence(fence.term(), Move.ShutdownMode.CLEAN, "requested by the failover service"));
     }
 
     /// Releases the term immediately when the primary's server is down (rule L4).
@@ -90,7 +92,9 @@ final class FenceRules {
                 && view.term().isAbove(state.term());
         return old
                 ? Optional.of(new Move.Fence(
-                        state.term(), Move.ShutdownMode.AT_ONCE, "another node became primary while this node was unavailable"))
+                        state.term(),
+                        Move.ShutdownMode.AT_ONCE,
+                        "another node became primary while this node was unavailable"))
                 : Optional.empty();
     }
 
@@ -98,7 +102,8 @@ final class FenceRules {
     /// L7). A pending promotion could still make it writable, so the server must stop before the release (rule L4).
     private Optional<Move> markStandbyFenced() {
         return actsAsPrimary()
-                ? Optional.of(new Move.Fence(view.term(), Move.ShutdownMode.AT_ONCE, "PostgreSQL restarted as a standby"))
+                ? Optional.of(
+                        new Move.Fence(view.term(), Move.ShutdownMode.AT_ONCE, "PostgreSQL restarted as a standby"))
                 : Optional.empty();
     }
 
@@ -112,7 +117,8 @@ final class FenceRules {
     /// that was already primary must still release it. Otherwise a lease of this or an older term would be renewed
     /// by standbys, which would then never promise.
     private boolean hasElectionBeforeAdoption() {
-        boolean bound = view.reign().timeline() != null || situation.lease().clock().begun();
+        boolean bound =
+                view.reign().timeline() != null || situation.lease().clock().begun();
         return bound && log.orders().openElection().isPresent();
     }
 

@@ -33,8 +33,9 @@ final class IdentityRules {
         return local == null || clusterSystemId == null || local.equals(clusterSystemId)
                 ? Optional.empty()
                 : Optional.of(new Move.Refuse("the data directory has system identifier " + local + ", but cluster "
-                 + view.cluster() + " has " + clusterSystemId + "; the data is left unchanged. Clone the node into an empty"
-                 + " data directory."));
+                        + view.cluster() + " has " + clusterSystemId
+                        + "; the data is left unchanged. Clone the node into an empty"
+                        + " data directory."));
     }
 
     /// Refuses to act if the view registers another agent for this node (rule D2). The failover service reports
@@ -60,10 +61,12 @@ final class IdentityRules {
                 && situation.server().state() == ServerState.RUNNING) {
             // Standbys that still stream from this server consider the primary alive and do not promise (rule F3).
             return Optional.of(new Move.Fence(
-                    view.term(), Move.ShutdownMode.AT_ONCE, "an election is open to replace this node's previous agent"));
+                    view.term(),
+                    Move.ShutdownMode.AT_ONCE,
+                    "an election is open to replace this node's previous agent"));
         }
-        boolean writable =
-                situation.server().state() == ServerState.RUNNING && situation.server().is(Role.PRIMARY);
+        boolean writable = situation.server().state() == ServerState.RUNNING
+                && situation.server().is(Role.PRIMARY);
         boolean mayBeManagedByOther = log.isSelfPrimary()
                 && log.orders().openElection().isEmpty()
                 && !situation.lease().isValid();
@@ -75,7 +78,7 @@ final class IdentityRules {
                                                 member.profile().address().url())
                                         .orElse("?")
                                 + ". Stop this agent or give it a unique node_id. If the other agent is permanently gone,"
-                                 + " this agent takes over automatically once it is reachable at its advertised_peer_url.",
+                                + " this agent takes over automatically once it is reachable at its advertised_peer_url.",
                         false))
                 : Optional.empty();
     }

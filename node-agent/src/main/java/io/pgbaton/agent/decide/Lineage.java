@@ -41,7 +41,9 @@ public record Lineage(
         if (attempt == null) {
             return this;
         }
-        return current.compareTo(attempt.from()) > 0 ? opened(current, attempt.term()) : new Lineage(opened, null, reached);
+        return current.compareTo(attempt.from()) > 0
+                ? opened(current, attempt.term())
+                : new Lineage(opened, null, reached);
     }
 
     /// Records that the server is writable on a timeline that this agent did not create.
@@ -80,7 +82,8 @@ public record Lineage(
         record Different(ClusterView.Opened local) implements Comparison {}
 
         /// Both servers have this timeline ID, and only the WAL contents can show whether they match. `unexplained`
-        /// means that the agent should have observed how the server reached the timeline but did not; if the WAL
+        /// means that the agent should have observed how the server reached the timeline but did not; if the
+        WAL
         /// cannot be compared, the timelines are then treated as different.
         record Undetermined(ClusterView.Opened local, boolean unexplained) implements Comparison {
 
@@ -102,9 +105,11 @@ public record Lineage(
         if (!theirs.has(current) || (trusting && isAccounted(current))) {
             return new Comparison.Same();
         }
-        Comparison.Undetermined undetermined = new Comparison.Undetermined(openingOf(current), exceedsWhatIsKnown(current));
+        Comparison.Undetermined undetermined =
+                new Comparison.Undetermined(openingOf(current), exceedsWhatIsKnown(current));
         Optional<Lsn> begin = ours.beginOf(current);
-        boolean differs = begin.isPresent() && theirs.beginOf(current).isPresent() && !begin.equals(theirs.beginOf(current));
+        boolean differs =
+                begin.isPresent() && theirs.beginOf(current).isPresent() && !begin.equals(theirs.beginOf(current));
         return differs ? undetermined.resolve(false) : undetermined;
     }
 
@@ -132,7 +137,8 @@ public record Lineage(
         return opened.stream()
                 .filter(local -> has.test(local.timeline()))
                 .filter(local -> !known.contains(local))
-                .filter(local -> known.stream().anyMatch(entry -> entry.timeline().compareTo(local.timeline()) >= 0))
+                .filter(local ->
+                        known.stream().anyMatch(entry -> entry.timeline().compareTo(local.timeline()) >= 0))
                 .findFirst();
     }
 }

@@ -75,7 +75,12 @@ public record MoveSituation(DecisionLog log, NodeState state, Lease lease, Serve
             @Nullable RequestId cloned,
             @Nullable String installation) {
 
-        public AgentHistory(boolean caughtUp, boolean rebuildIncomplete, long answeredFreezes, boolean cloneAllowed, long fencedMillisAgo) {
+        public AgentHistory(
+                boolean caughtUp,
+                boolean rebuildIncomplete,
+                long answeredFreezes,
+                boolean cloneAllowed,
+                long fencedMillisAgo) {
             this(caughtUp, rebuildIncomplete, answeredFreezes, cloneAllowed, fencedMillisAgo, null);
         }
 

@@ -36,9 +36,12 @@ public record PendingCommands(
         return switch (received) {
             case Decision.Stop _ -> new PendingCommands(freeze, freezeCount, null, DesiredState.STOPPED, null);
             case Decision.Start _ -> new PendingCommands(freeze, freezeCount, null, DesiredState.RUNNING, serve);
-            case Decision.Promote promote -> new PendingCommands(freeze, freezeCount, withTail(promote), DesiredState.RUNNING, serve);
-            case Decision.Rejoin _, Decision.Clone _ -> new PendingCommands(freeze, freezeCount, received, DesiredState.RUNNING, serve);
-            case Decision.Follow _, Decision.Fence _ -> new PendingCommands(freeze, freezeCount, received, desiredState, serve);
+            case Decision.Promote promote ->
+                new PendingCommands(freeze, freezeCount, withTail(promote), DesiredState.RUNNING, serve);
+            case Decision.Rejoin _, Decision.Clone _ ->
+                new PendingCommands(freeze, freezeCount, received, DesiredState.RUNNING, serve);
+            case Decision.Follow _, Decision.Fence _ ->
+                new PendingCommands(freeze, freezeCount, received, desiredState, serve);
             case Decision.Serve once -> new PendingCommands(freeze, freezeCount, command, desiredState, once);
         };
     }

@@ -50,7 +50,9 @@ public sealed interface PoolerPlan {
                 : switch (view.phase()) {
                     // Clients are never paused twice for the same switchover.
                     case Phase.Stopping(Phase.Switchover switchover) ->
-                        switchover.request().equals(history.lastResumed()) ? route : new PauseClients(switchover.request());
+                        switchover.request().equals(history.lastResumed())
+                                ? route
+                                : new PauseClients(switchover.request());
                     case Phase.Freezing freezing -> freezing.switchover() == null ? route : unchanged;
                     case Phase.Promoting promoting -> promoting.switchover() == null ? new Unchanged() : unchanged;
                     case Phase.Steady _, Phase.Halted _ -> route;

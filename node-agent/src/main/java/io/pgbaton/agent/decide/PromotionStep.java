@@ -86,8 +86,8 @@ public sealed interface PromotionStep {
         LeaseClock lease = snapshot.lease();
         boolean leads = lease.term().equals(term);
         if (!leads && !snapshot.state().mayPromote(term)) {
-            return new Refuse("this node has promised term " + snapshot.state().promised() + " and is fenced up to term "
-             + snapshot.state().fenced());
+            return new Refuse("this node has promised term " + snapshot.state().promised()
+                    + " and is fenced up to term " + snapshot.state().fenced());
         }
         boolean begun = leads && lease.begun();
         if (begun && lease.fenceDue(snapshot.now())) {
@@ -137,6 +137,8 @@ public sealed interface PromotionStep {
         if (snapshot.log().supersedes(command.term())) {
             return new Abandon("a newer election superseded the promotion");
         }
-        return progress.timedOut() ? new Abandon("the promotion did not complete within promote_check_timeout") : new Await();
+        return progress.timedOut()
+                ? new Abandon("the promotion did not complete within promote_check_timeout")
+                : new Await();
     }
 }

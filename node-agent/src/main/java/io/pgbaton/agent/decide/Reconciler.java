@@ -108,7 +108,8 @@ public final class Reconciler {
             return stopOrResume.get();
         }
         Optional<NodeId> upstream = mayFollow() ? log.upstream() : Optional.empty();
-        if (upstream.isPresent() && (situation.history().rebuildIncomplete() || standing.wasFencedBefore(view.term()))) {
+        if (upstream.isPresent()
+                && (situation.history().rebuildIncomplete() || standing.wasFencedBefore(view.term()))) {
             return new Move.Rejoin(upstream.get(), cloneAllowed());
         }
         if (situation.history().rebuildIncomplete()) {
@@ -190,9 +191,12 @@ public final class Reconciler {
             }
             return promote.filter(command -> standing.mayPromote(command.term()))
                     .<Move>map(Move.Promote::new)
-                    .orElse(new Move.Stay("fenced in term " + view.term() + "; waiting to be promoted or assigned an upstream"));
+                    .orElse(new Move.Stay(
+                            "fenced in term " + view.term() + "; waiting to be promoted or assigned an upstream"));
         }
-        return mayFollow() ? following() : new Move.Stay("no primary to follow: the cluster is in phase " + phaseName());
+        return mayFollow()
+                ? following()
+                : new Move.Stay("no primary to follow: the cluster is in phase " + phaseName());
     }
 
     /// Whether a grant to another primary may still be active (rule F7). An elected node has normally promised the
@@ -235,7 +239,9 @@ public final class Reconciler {
             return new Move.Follow(upstream.get());
         }
         if (current.attached()) {
-            return adoptIfBehind().or(this::pendingServiceAction).orElse(new Move.Stay("following " + view.nameOf(upstream.get())));
+            return adoptIfBehind()
+                    .or(this::pendingServiceAction)
+                    .orElse(new Move.Stay("following " + view.nameOf(upstream.get())));
         }
         // A node that has adopted the command's view has streamed since, so this is a new loss of its upstream.
         boolean requested = log.orders()
@@ -250,7 +256,8 @@ public final class Reconciler {
     private Optional<Move> adoptIfBehind() {
         LeaseClock lease = situation.lease().clock();
         // A lease that was resumed after a restart (rule L7) has no view yet.
-        boolean leadsOlder = lease.leads() && view.version() > lease.leadership().view();
+        boolean leadsOlder =
+                lease.leads() && view.version() > lease.leadership().view();
         boolean behind = view.term().isAbove(standing.term()) || view.version() != standing.view() || leadsOlder;
         return behind ? Optional.of(new Move.Adopt(view.term(), view.version())) : Optional.empty();
     }

@@ -71,8 +71,8 @@ public record RejoinRecord(
                 return "its WAL had not diverged";
             }
             return "discarded " + facts.get(BYTES) + " bytes of timeline " + facts.get("diverged_timeline") + " from "
-             + facts.get("diverged_at") + ", containing "
-             + facts.getOrDefault(TRANSACTIONS, "an unknown number of") + " committed transactions"
+                    + facts.get("diverged_at") + ", containing "
+                    + facts.getOrDefault(TRANSACTIONS, "an unknown number of") + " committed transactions"
                     + (facts.containsKey("discarded_kept_in")
                             ? "; the WAL is kept in " + facts.get("discarded_kept_in")
                             : "");

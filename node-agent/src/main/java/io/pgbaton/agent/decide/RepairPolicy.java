@@ -22,7 +22,8 @@ public final class RepairPolicy {
             case StandbyDiagnosis.Compatible _ -> new Repair.Follow();
             case StandbyDiagnosis.Diverged diverged -> ofDiverged(diverged, tried, options);
             case StandbyDiagnosis.Lost lost -> clone(lost.reason(), tried, options);
-            case StandbyDiagnosis.OnlyOnPrimary(var primary, String reason) -> new Repair.FollowPrimaryFirst(primary, reason);
+            case StandbyDiagnosis.OnlyOnPrimary(var primary, String reason) ->
+                new Repair.FollowPrimaryFirst(primary, reason);
             case StandbyDiagnosis.InArchive waiting -> ofArchive(waiting, tried, options);
             case StandbyDiagnosis.Inconclusive(String reason) -> new Repair.Wait(0, reason);
         };
@@ -30,13 +31,14 @@ public final class RepairPolicy {
 
     private static Repair ofArchive(StandbyDiagnosis.InArchive waiting, RepairAttempts tried, Options options) {
         long remaining = ARCHIVE_TIMEOUT_MILLIS - waiting.waitedMillis();
-        String reason = waiting.lost().reason() + ", and restore_command has not fetched it for " + waiting.waitedMillis() / 1_000
-                + " s";
+        String reason = waiting.lost().reason() + ", and restore_command has not fetched it for "
+                + waiting.waitedMillis() / 1_000 + " s";
         return remaining > 0
                 ? new Repair.Wait(
                         remaining,
-                        reason + "; check that the archive is available and contains it (the WAL is considered lost after "
-                         + ARCHIVE_TIMEOUT_MILLIS / 60_000 + " minutes, or if restore_command is removed)")
+                        reason
+                                + "; check that the archive is available and contains it (the WAL is considered lost after "
+                                + ARCHIVE_TIMEOUT_MILLIS / 60_000 + " minutes, or if restore_command is removed)")
                 : clone(reason, tried, options);
     }
 
@@ -56,12 +58,13 @@ public final class RepairPolicy {
 
     private static Repair clone(String reason, RepairAttempts tried, Options options) {
         if (!options.cloneAllowed()) {
-            return new Repair.NeedsOperator(
-                    reason + "; rejoin_by_clone is off, so empty " + options.directory() + " and run `pgbaton standby clone`");
+            return new Repair.NeedsOperator(reason + "; rejoin_by_clone is off, so empty " + options.directory()
+                    + " and run `pgbaton standby clone`");
         }
         long remaining = backoffMillis(tried, options.millisSinceClone());
         return remaining > 0
-                ? new Repair.Wait(remaining, reason + "; " + tried.clones() + " base backups have failed to repair this standby")
+                ? new Repair.Wait(
+                        remaining, reason + "; " + tried.clones() + " base backups have failed to repair this standby")
                 : new Repair.Reclone(reason);
     }
 

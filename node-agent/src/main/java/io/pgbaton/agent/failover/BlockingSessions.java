@@ -1,8 +1,8 @@
 package io.pgbaton.agent.failover;
 
-import io.pgbaton.agent.postgres.ServerProcesses;
 import io.pgbaton.agent.health.ServerStatus;
 import io.pgbaton.agent.health.StatusQuery;
+import io.pgbaton.agent.postgres.ServerProcesses;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;

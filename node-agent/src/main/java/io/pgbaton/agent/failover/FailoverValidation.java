@@ -48,12 +48,15 @@ final class FailoverValidation {
     Verdict validate(Decision.Freeze election) {
         String command = node.election().validation().command();
         ClusterView view = decisions.log().view();
-        if (command.isEmpty() || allowedTerm.equals(election.term()) || ValidationCommand.isOperatorRequested(view.phase())) {
+        if (command.isEmpty()
+                || allowedTerm.equals(election.term())
+                || ValidationCommand.isOperatorRequested(view.phase())) {
             return new Verdict.Allowed();
         }
         try {
             int visible = command.contains("%v") ? visibleNodes.visible(view, node.id()) : 0;
-            Verdict verdict = run(new ValidationCommand(command, node.id(), node.name()).expand(view, visible), election);
+            Verdict verdict =
+                    run(new ValidationCommand(command, node.id(), node.name()).expand(view, visible), election);
             allowedTerm = verdict instanceof Verdict.Allowed ? election.term() : allowedTerm;
             return verdict;
         } catch (IOException e) {

@@ -2,9 +2,9 @@ package io.pgbaton.agent.failover;
 
 import io.pgbaton.agent.concurrent.Pause;
 import io.pgbaton.agent.health.Observation;
-import io.pgbaton.agent.postgres.Postgres;
 import io.pgbaton.agent.health.ServerStatus;
 import io.pgbaton.agent.health.StatusQuery;
+import io.pgbaton.agent.postgres.Postgres;
 import io.pgbaton.contracts.report.ServerState;
 import java.sql.Connection;
 import java.sql.SQLException;

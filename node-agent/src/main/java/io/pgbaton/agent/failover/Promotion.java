@@ -5,11 +5,11 @@ import io.pgbaton.agent.action.LineageTracker;
 import io.pgbaton.agent.action.MoveResult;
 import io.pgbaton.agent.action.ServerContext;
 import io.pgbaton.agent.concurrent.Pause;
-import io.pgbaton.agent.lease.LeaseClock;
-import io.pgbaton.agent.lease.Voters;
 import io.pgbaton.agent.decide.PromotionStep;
 import io.pgbaton.agent.health.Observation;
 import io.pgbaton.agent.health.ServerStatus;
+import io.pgbaton.agent.lease.LeaseClock;
+import io.pgbaton.agent.lease.Voters;
 import io.pgbaton.agent.report.Events;
 import io.pgbaton.agent.state.LeaseState;
 import io.pgbaton.contracts.EventKind;
@@ -189,11 +189,13 @@ public final class Promotion {
         private void arm() {
             boolean alreadyPrimary = progress.writable();
             if (!alreadyPrimary) {
-                lineage.recordAttempt(command.term(), promotionSession.initialStatus().wal().timeline());
+                lineage.recordAttempt(
+                        command.term(), promotionSession.initialStatus().wal().timeline());
             }
             // Commits may still wait for the standbys of the older view (rule F10).
             cluster.durable()
-                    .change(standing -> standing.adopt(command.term(), alreadyPrimary ? standing.view() : command.basedOn()));
+                    .change(standing ->
+                            standing.adopt(command.term(), alreadyPrimary ? standing.view() : command.basedOn()));
             cluster.leases().write();
             cluster.heartbeats().publish();
             progress = progress.armedFor(command.term());
@@ -203,11 +205,12 @@ public final class Promotion {
             // Each query takes a millisecond of CPU time away from the promotion.
             Pause.millis(progress.called() ? 10 : 2);
             if (progress.called()) {
-                boolean timedOut =
-                        System.nanoTime() - calledAtNanos > server.timeouts().promote().toNanos();
+                boolean timedOut = System.nanoTime() - calledAtNanos
+                        > server.timeouts().promote().toNanos();
                 progress = progress.withObservation(isPrimary(promotionSession.poll(calledAtNanos)), timedOut);
             } else {
-                progress = progress.withObservation(progress.writable(), cluster.leases().now() > claimDeadline);
+                progress = progress.withObservation(
+                        progress.writable(), cluster.leases().now() > claimDeadline);
             }
         }
 
@@ -257,7 +260,8 @@ public final class Promotion {
             // release is published (rule L5).
             server.directory().ensureStandbySignal();
         } catch (IOException e) {
-            return failed(command, reason + "; cannot release the term: failed to write standby.signal: " + e.getMessage());
+            return failed(
+                    command, reason + "; cannot release the term: failed to write standby.signal: " + e.getMessage());
         }
         cluster.durable().change(standing -> standing.fence(command.term()));
         cluster.leases().end(command.term());

@@ -1,8 +1,8 @@
 package io.pgbaton.agent.failover;
 
 import io.pgbaton.agent.action.ServerContext;
-import io.pgbaton.agent.postgres.ServerProcesses;
 import io.pgbaton.agent.health.ServerStatus;
+import io.pgbaton.agent.postgres.ServerProcesses;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ServerState;
 import java.io.IOException;
@@ -74,7 +74,8 @@ final class PromotionSession {
     private PreopenedSession.Open reconnect(long calledAtNanos, SQLException cause) throws SQLException {
         SQLException last = cause;
         while (server.observer().observe().state() == ServerState.RUNNING
-                && System.nanoTime() - calledAtNanos < server.timeouts().promote().toNanos()) {
+                && System.nanoTime() - calledAtNanos
+                        < server.timeouts().promote().toNanos()) {
             try {
                 return session.acquire();
             } catch (SQLException e) {

@@ -1,8 +1,8 @@
 package io.pgbaton.agent.failover;
 
 import io.pgbaton.agent.action.ClusterContext;
-import io.pgbaton.agent.action.ServerContext;
 import io.pgbaton.agent.action.InheritedSettingsRepair;
+import io.pgbaton.agent.action.ServerContext;
 import io.pgbaton.agent.postgres.Postgres;
 import java.io.IOException;
 import java.sql.SQLException;

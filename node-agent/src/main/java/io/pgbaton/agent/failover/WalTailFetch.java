@@ -73,13 +73,15 @@ public final class WalTailFetch {
     }
 
     /// Writes nothing to `pg_wal` until the download is complete and verified, because recovery would replay it.
-    private Result verifyAndAppend(InputStream body, HttpURLConnection connection, String query, FreezeAnswer.Position position)
+    private Result verifyAndAppend(
+            InputStream body, HttpURLConnection connection, String query, FreezeAnswer.Position position)
             throws IOException {
         long expectedBytes = Math.max(0, connection.getContentLengthLong());
         Path staged = local.stateDirectory().resolve("tail");
         long freeBytes = Files.getFileStore(local.stateDirectory()).getUsableSpace();
         if (expectedBytes > freeBytes / 2) {
-            return failed("not enough disk space: two copies of " + expectedBytes + " bytes are needed, and " + freeBytes + " bytes are free");
+            return failed("not enough disk space: two copies of " + expectedBytes + " bytes are needed, and "
+                    + freeBytes + " bytes are free");
         }
         MessageDigest digest = WalTailRequest.digest();
         try {
@@ -117,7 +119,9 @@ public final class WalTailFetch {
     public static void warmUp(PeerHttp http) {
         try {
             HttpURLConnection connection = http.open(
-                    http.localEndpoint(WalTailRequest.PATH + "?from=0/1"), Duration.ofSeconds(1), Duration.ofSeconds(1));
+                    http.localEndpoint(WalTailRequest.PATH + "?from=0/1"),
+                    Duration.ofSeconds(1),
+                    Duration.ofSeconds(1));
             connection.getResponseCode();
             connection.disconnect();
         } catch (IOException | IllegalArgumentException e) {

@@ -1,9 +1,9 @@
 package io.pgbaton.agent.guard;
 
 import io.pgbaton.agent.config.AgentConfigException;
-import io.pgbaton.agent.state.DurableFiles;
 import io.pgbaton.agent.postgres.PostgresPrograms;
 import io.pgbaton.agent.postgres.ServerStarter;
+import io.pgbaton.agent.state.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,10 +38,11 @@ public final class Guard implements ServerStarter {
     public static Guard requireRunning(Path stateDirectory, Path dataDirectory, PostgresPrograms programs) {
         GuardProcess process = GuardProcess.of(stateDirectory)
                 .orElseThrow(() -> new AgentConfigException("guard is on, but no guard is running for " + stateDirectory
-                 + ". Start the agent with bin/pgbaton-agent, which starts the guard, or set guard = off."));
+                        + ". Start the agent with bin/pgbaton-agent, which starts the guard, or set guard = off."));
         if (!process.dataDirectory().normalize().equals(dataDirectory)) {
-            throw new AgentConfigException("The guard (pid " + process.pid() + ") is watching " + process.dataDirectory()
-             + ", but data_directory is " + dataDirectory + ". Stop the guard and the agent, then start them again.");
+            throw new AgentConfigException("The guard (pid " + process.pid() + ") is watching "
+                    + process.dataDirectory() + ", but data_directory is " + dataDirectory
+                    + ". Stop the guard and the agent, then start them again.");
         }
         return new Guard(stateDirectory, programs);
     }

@@ -25,7 +25,8 @@ record StartRequest(long id, String boot, long deadline, Map<String, String> env
 
     private static void line(StringBuilder text, String name, String value) {
         if (value.indexOf('\n') >= 0) {
-            throw new IllegalArgumentException("\"" + value + "\" contains a line break, which the guard does not support");
+            throw new IllegalArgumentException(
+                    "\"" + value + "\" contains a line break, which the guard does not support");
         }
         text.append(name).append('=').append(value).append('\n');
     }

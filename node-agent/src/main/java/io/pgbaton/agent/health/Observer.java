@@ -1,8 +1,8 @@
 package io.pgbaton.agent.health;
 
-import io.pgbaton.agent.postgres.Postgres;
 import io.pgbaton.agent.postgres.ControlFile;
 import io.pgbaton.agent.postgres.DataDirectory;
+import io.pgbaton.agent.postgres.Postgres;
 import io.pgbaton.agent.postgres.ServerProcesses;
 import io.pgbaton.contracts.id.SystemId;
 import io.pgbaton.contracts.report.Copying;
@@ -149,7 +149,8 @@ public final class Observer {
                         postmaster.status().equals("stopping") ? ServerState.STOPPING : ServerState.STARTING;
                 yield new Observation(state, roleOnDisk(), systemId(), null, null);
             }
-            case StatusProbe.Rejected rejection when !rejection.fromServer() && unresponsiveSince != null -> noResponse(rejection.reason());
+            case StatusProbe.Rejected rejection
+            when !rejection.fromServer() && unresponsiveSince != null -> noResponse(rejection.reason());
             case StatusProbe.Rejected rejection -> rejected(rejection);
             case StatusProbe.NoResponse(String reason) -> noResponse(reason);
         };
@@ -168,7 +169,8 @@ public final class Observer {
         Long since = unresponsiveSince;
         boolean timedOut = since != null && System.nanoTime() - since >= hangTimeout.toNanos();
         return timedOut && last.role() == Role.PRIMARY && writeProbe != null && writeProbe.hasWrittenWithin(hangTimeout)
-                ? aliveButRejecting(new StatusProbe.Rejected("", "commits succeed, but new connections get no response: " + reason, false))
+                ? aliveButRejecting(new StatusProbe.Rejected(
+                        "", "commits succeed, but new connections get no response: " + reason, false))
                 : unresponsive(reason);
     }
 
@@ -212,7 +214,9 @@ public final class Observer {
         unresponsiveSince = since;
         boolean hung = current - since >= hangTimeout.toNanos() || last.state() == ServerState.HUNG;
         if (hung && last.state() != ServerState.HUNG) {
-            LOG.error("PostgreSQL is hung: the postmaster is running but did not respond within the hang timeout: {}", reason);
+            LOG.error(
+                    "PostgreSQL is hung: the postmaster is running but did not respond within the hang timeout: {}",
+                    reason);
         }
         ServerState state = hung ? ServerState.HUNG : last.state();
         boolean fresh = state == ServerState.NO_DATA || state == ServerState.STOPPED || state == ServerState.CRASHED;

@@ -68,10 +68,12 @@ public final class ServerProblemDetector {
     /// Returns the most important current problem, if any. `nowMillis` is monotonic.
     public Optional<ServerProblem> detect(Observation observation, long nowMillis) {
         stall = stall.update(observation, nowMillis);
-        startingSince = observation.state() != ServerState.STARTING ? -1 : startingSince < 0 ? nowMillis : startingSince;
+        startingSince =
+                observation.state() != ServerState.STARTING ? -1 : startingSince < 0 ? nowMillis : startingSince;
         return switch (observation.state()) {
             case NO_DATA, STOPPED, STOPPING, REBUILDING -> Optional.empty();
-            case CRASHED -> storage(true, nowMillis).or(() -> problem(Reason.SERVER_CRASHED, "The postmaster is not running."));
+            case CRASHED ->
+                storage(true, nowMillis).or(() -> problem(Reason.SERVER_CRASHED, "The postmaster is not running."));
             case HUNG -> Optional.of(hung(nowMillis));
             case STARTING -> starting(nowMillis);
             case RUNNING -> running(observation, nowMillis);
@@ -102,7 +104,9 @@ public final class ServerProblemDetector {
                 .map(ServerProblemDetector::refusal)
                 .or(() -> storage(sources.refused().get().isPresent(), nowMillis))
                 .or(() -> sources.refused().get().map(error -> new ServerProblem(Reason.WRITE_REFUSED, error.reason())))
-                .or(() -> sources.state().apply(nowMillis).map(message -> new ServerProblem(Reason.STATE_NOT_WRITABLE, message)))
+                .or(() -> sources.state()
+                        .apply(nowMillis)
+                        .map(message -> new ServerProblem(Reason.STATE_NOT_WRITABLE, message)))
                 .or(() -> sources.unconfirmed().get().map(ServerProblemDetector::unconfirmed))
                 .or(() -> sources.conninfoRejection().get().map(ServerProblemDetector::conninfoRejection))
                 .or(() -> readOnly(observation))
@@ -112,8 +116,8 @@ public final class ServerProblemDetector {
     /// Reports canceled queries only if they persist, because a busy server cancels one occasionally.
     private Optional<StatusProbe.Rejected> refusal(long nowMillis) {
         Optional<StatusProbe.Rejected> refusal = sources.refusal().get();
-        boolean cancelled =
-                refusal.filter(rejection -> rejection.sqlState().equals("57014")).isPresent();
+        boolean cancelled = refusal.filter(rejection -> rejection.sqlState().equals("57014"))
+                .isPresent();
         cancelledSince = !cancelled ? -1 : cancelledSince < 0 ? nowMillis : cancelledSince;
         return refusal.filter(_ -> !cancelled || nowMillis - cancelledSince >= CANCELLED_MILLIS);
     }
@@ -127,8 +131,8 @@ public final class ServerProblemDetector {
                                 + "). Raise max_connections or superuser_reserved_connections, or check which clients hold the connections.")
                 : new ServerProblem(
                         Reason.AGENT_TURNED_AWAY,
-                        "PostgreSQL is running but rejects the agent's connections (" + rejection.reason() + "). To fix this, "
-                                + AccessAdvice.of(rejection.sqlState(), rejection.reason()));
+                        "PostgreSQL is running but rejects the agent's connections (" + rejection.reason()
+                                + "). To fix this, " + AccessAdvice.of(rejection.sqlState(), rejection.reason()));
     }
 
     private static ServerProblem conninfoRejection(StatusProbe.Rejected rejection) {
@@ -153,7 +157,8 @@ public final class ServerProblemDetector {
     private static ServerProblem unconfirmed(Readiness.Unconfirmed found) {
         return new ServerProblem(
                 Reason.COMMITS_WAIT_FOR_NOBODY,
-                found.words() + ". Restore the standbys, or correct the setting (pg_stat_replication lists the connected"
+                found.words()
+                        + ". Restore the standbys, or correct the setting (pg_stat_replication lists the connected"
                         + " standbys).");
     }
 
@@ -162,7 +167,8 @@ public final class ServerProblemDetector {
             return Optional.empty();
         }
         Long since = observation.detachedSince();
-        boolean shouldStream = !observation.status().receiver().primaryConninfo().isEmpty();
+        boolean shouldStream =
+                !observation.status().receiver().primaryConninfo().isEmpty();
         if (shouldStream && since != null && nowMillis - since / 1_000_000 >= DETACHED_MILLIS) {
             return problem(
                     Reason.STANDBY_DETACHED,
@@ -179,13 +185,14 @@ public final class ServerProblemDetector {
         if (stall.isStalled(nowMillis) && blocked != null) {
             return problem(
                     Reason.REPLICATION_STALLED,
-                    "The standby is streaming but has replayed nothing for " + ReplicationStall.TIMEOUT_MILLIS / 1000 + " s: "
-                            + blocked + ". Until replay resumes, it is the last choice in a failover.");
+                    "The standby is streaming but has replayed nothing for " + ReplicationStall.TIMEOUT_MILLIS / 1000
+                            + " s: " + blocked + ". Until replay resumes, it is the last choice in a failover.");
         }
         return stall.isStalled(nowMillis)
                 ? problem(
                         Reason.REPLICATION_STALLED,
-                        "The standby is streaming and lagging, but has made no progress for " + ReplicationStall.TIMEOUT_MILLIS / 1000
+                        "The standby is streaming and lagging, but has made no progress for "
+                                + ReplicationStall.TIMEOUT_MILLIS / 1000
                                 + " s. Check whether replay is paused, or whether its disk or network has stalled.")
                 : Optional.empty();
     }

@@ -36,8 +36,9 @@ public final class StateDirectoryCheck {
             Files.delete(probe);
             return Optional.empty();
         } catch (IOException e) {
-            return Optional.of("Cannot write to the agent's state_directory " + directory + " (" + describe(e)
-             + "), so this node cannot hold a lease or promise a term. Free up disk space, or correct the directory's owner and mode.");
+            return Optional.of(
+                    "Cannot write to the agent's state_directory " + directory + " (" + describe(e)
+                            + "), so this node cannot hold a lease or promise a term. Free up disk space, or correct the directory's owner and mode.");
         }
     }
 

@@ -1,7 +1,7 @@
 package io.pgbaton.agent.health;
 
-import io.pgbaton.agent.postgres.Postgres;
 import io.pgbaton.agent.postgres.Ping;
+import io.pgbaton.agent.postgres.Postgres;
 import io.pgbaton.agent.postgres.SessionFailure;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -40,8 +40,8 @@ public final class StorageCheck {
                 ? Optional.of(new ServerProblem(
                         Reason.WAL_DISK_FULL,
                         "pg_wal in " + dataDirectory + " has " + (usable >> 10) + " KiB free, less than one 16 MiB"
-                         + " segment. Free up disk space, or check whether a replication slot or a failing archive_command"
-                         + " is retaining old segments."))
+                                + " segment. Free up disk space, or check whether a replication slot or a failing archive_command"
+                                + " is retaining old segments."))
                 : Optional.empty();
     }
 }

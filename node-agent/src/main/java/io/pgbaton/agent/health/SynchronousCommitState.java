@@ -17,7 +17,8 @@ import java.util.TreeSet;
 ///
 /// @param setting `synchronous_standby_names` as a new session sees it, which shows that the postmaster has
 ///   signaled all processes
-/// @param checkpointerReady whether the checkpointer is at a point where it processes a reload. Commits start waiting only after
+/// @param checkpointerReady whether the checkpointer is at a point where it processes a reload. Commits start waiting
+/// only after
 ///   it has.
 public record SynchronousCommitState(String setting, boolean checkpointerReady, Lsn end, List<Sender> senders) {
 
@@ -115,8 +116,10 @@ public record SynchronousCommitState(String setting, boolean checkpointerReady, 
             try (ResultSet row = statement.executeQuery(SQL)) {
                 row.next();
                 String waitEvent = row.getString(3);
-                boolean checkpointerReady = "CheckpointerMain".equals(waitEvent) || "CheckpointWriteDelay".equals(waitEvent);
-                return new SynchronousCommitState(row.getString(1), checkpointerReady, Lsn.parse(row.getString(2)), senders);
+                boolean checkpointerReady =
+                        "CheckpointerMain".equals(waitEvent) || "CheckpointWriteDelay".equals(waitEvent);
+                return new SynchronousCommitState(
+                        row.getString(1), checkpointerReady, Lsn.parse(row.getString(2)), senders);
             }
         }
     }

@@ -50,10 +50,13 @@ public final class AgentHttp implements AutoCloseable {
         listeners.add(listener("http_listen", local.http(), false, publicRoutes));
     }
 
-    private HttpListener listener(String setting, AgentConfig.Listen address, boolean requireClientCertificate, WebRoutes routes) {
+    private HttpListener listener(
+            String setting, AgentConfig.Listen address, boolean requireClientCertificate, WebRoutes routes) {
         try {
             return HttpListener.start(
-                    new InetSocketAddress(address.host(), address.port()), new HttpListener.Access(tls, requireClientCertificate), routes);
+                    new InetSocketAddress(address.host(), address.port()),
+                    new HttpListener.Access(tls, requireClientCertificate),
+                    routes);
         } catch (IOException e) {
             throw new AgentConfigException("Cannot listen on " + setting + " '" + address + "': " + e.getMessage());
         }

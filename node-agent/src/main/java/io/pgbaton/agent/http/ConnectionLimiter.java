@@ -33,7 +33,9 @@ final class ConnectionLimiter {
 
     /// Registers a new connection, or returns false to reject it. Evicted connections stay open briefly.
     synchronized boolean admit(Channel channel) {
-        boolean hasCapacity = awaitingFirstRequest.size() + established.size() < limit || evictOldest(awaitingFirstRequest) || evictOldest(established);
+        boolean hasCapacity = awaitingFirstRequest.size() + established.size() < limit
+                || evictOldest(awaitingFirstRequest)
+                || evictOldest(established);
         if (!hasCapacity || open >= 2 * limit) {
             return false;
         }
@@ -72,7 +74,8 @@ final class ConnectionLimiter {
     }
 
     private synchronized void extend(Channel channel, Duration time) {
-        if (Stream.of(awaitingFirstRequest.remove(channel), established.remove(channel)).anyMatch(known -> known != null)) {
+        if (Stream.of(awaitingFirstRequest.remove(channel), established.remove(channel))
+                .anyMatch(known -> known != null)) {
             established.put(channel, deadline(time));
         }
     }

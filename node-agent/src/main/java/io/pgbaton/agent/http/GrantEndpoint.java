@@ -28,7 +28,8 @@ final class GrantEndpoint {
     }
 
     WebResponse handle(WebRequest request) {
-        PeerAuthentication proof = new PeerAuthentication(config, request.caller(), request.header(GrantMessage.SIGNATURE));
+        PeerAuthentication proof =
+                new PeerAuthentication(config, request.caller(), request.header(GrantMessage.SIGNATURE));
         Optional<String> problem = proof.problem(GrantMessage.PATH, request.body());
         if (problem.isPresent()) {
             return refuse(403, problem.get());
@@ -44,7 +45,8 @@ final class GrantEndpoint {
 
     private WebResponse grant(String body, GrantMessage.Request grantRequest) {
         AgentConfig.Node self = config.node();
-        if (!grantRequest.cluster().equals(self.cluster()) || grantRequest.from().equals(self.id())) {
+        if (!grantRequest.cluster().equals(self.cluster())
+                || grantRequest.from().equals(self.id())) {
             return refuse(409, "this is node " + self.id() + " of cluster " + self.cluster());
         }
         if (!requests.isNew(grantRequest)) {
@@ -53,9 +55,13 @@ final class GrantEndpoint {
         if (grantRequest.position() != null) {
             leases.facts().notePosition(grantRequest.position());
         }
-        Grants.Response handle = leases.grant(new Grants.Request(grantRequest.term(), grantRequest.view(), grantRequest.from()));
+        Grants.Response handle =
+                leases.grant(new Grants.Request(grantRequest.term(), grantRequest.view(), grantRequest.from()));
         GrantMessage.Response response = new GrantMessage.Response(
-                handle.granted(), handle.promised(), handle.reason(), handle.granted() && votesFor.test(grantRequest.term()));
+                handle.granted(),
+                handle.promised(),
+                handle.reason(),
+                handle.granted() && votesFor.test(grantRequest.term()));
         String json = new String(JsonCodec.write(response), StandardCharsets.UTF_8);
         return WebResponse.json(200, response)
                 .withHeaders(

@@ -110,7 +110,8 @@ public final class HttpListener implements AutoCloseable {
                 .ifPresent(tls -> options.setSsl(true)
                         .setKeyCertOptions(KeyCertOptions.wrap(tls.keys()))
                         .setSslEngineOptions(new DirectSslEngineOptions(
-                                tls.context(), access.requireClientCertificate() ? ClientAuth.REQUIRE : ClientAuth.OPTIONAL)));
+                                tls.context(),
+                                access.requireClientCertificate() ? ClientAuth.REQUIRE : ClientAuth.OPTIONAL)));
         return options;
     }
 

@@ -83,7 +83,10 @@ final class Metrics {
         gauge("up", "1 if PostgreSQL is running", server.state() == ServerState.RUNNING ? 1 : 0);
         gauge("primary", "1 if PostgreSQL accepts writes", heartbeat.servesAs(Role.PRIMARY) ? 1 : 0);
         if (server.wal() != null) {
-            gauge("timeline", "Current timeline of the server", server.wal().timeline().value());
+            gauge(
+                    "timeline",
+                    "Current timeline of the server",
+                    server.wal().timeline().value());
         }
         Heartbeat.Replication replication = server.replication();
         if (replication != null) {

@@ -29,9 +29,8 @@ record PeerAuthentication(AgentConfig config, Optional<Identity> caller, Optiona
         }
         return hasCredentials || local.peers().isLoopback()
                 ? Optional.empty()
-                : Optional.of(
-                        "this node rejects remote requests because neither credentials nor cluster_secret is set;"
-                                + " configure one of them on every node");
+                : Optional.of("this node rejects remote requests because neither credentials nor cluster_secret is set;"
+                        + " configure one of them on every node");
     }
 
     /// Whether the certificate belongs to `node`. Always true without credentials.

@@ -46,7 +46,8 @@ final class PeerRoutes implements WebRoutes {
             return WebResponse.text(405, "");
         }
         boolean unauthorized = request.caller()
-                .filter(identity -> !PublicRoutes.canView(identity, config.node().cluster()))
+                .filter(identity ->
+                        !PublicRoutes.canView(identity, config.node().cluster()))
                 .isPresent();
         if (unauthorized && !request.path().equals(PublicRoutes.LIVENESS)) {
             return WebResponse.json(403, Map.of("error", PublicRoutes.CERTIFICATE_REQUIRED));

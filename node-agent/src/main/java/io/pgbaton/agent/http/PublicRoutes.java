@@ -2,9 +2,9 @@ package io.pgbaton.agent.http;
 
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.metric.MetricDialect;
-import io.pgbaton.credentials.Identity;
 import io.pgbaton.credentials.AccessRole;
 import io.pgbaton.credentials.Grant;
+import io.pgbaton.credentials.Identity;
 import io.vertx.core.buffer.Buffer;
 import java.util.Map;
 import java.util.Set;
@@ -50,7 +50,8 @@ final class PublicRoutes implements WebRoutes {
                         .filter(identity -> canView(identity, status.heartbeat().cluster()))
                         .isPresent();
         return switch (request.path()) {
-            case "/", "/primary", "/master", "/leader", "/read-write" -> health(status, PatroniHealth.isPrimary(status), authorized);
+            case "/", "/primary", "/master", "/leader", "/read-write" ->
+                health(status, PatroniHealth.isPrimary(status), authorized);
             case "/replica" ->
                 health(
                         status,
@@ -93,6 +94,7 @@ final class PublicRoutes implements WebRoutes {
     }
 
     private static WebResponse health(AgentNodeStatus status, boolean healthy, boolean authorized) {
-        return WebResponse.json(healthy ? 200 : 503, authorized ? PatroniResponses.patroni(status) : PatroniResponses.brief(status));
+        return WebResponse.json(
+                healthy ? 200 : 503, authorized ? PatroniResponses.patroni(status) : PatroniResponses.brief(status));
     }
 }

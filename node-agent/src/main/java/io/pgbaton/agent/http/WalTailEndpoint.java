@@ -35,7 +35,8 @@ final class WalTailEndpoint {
     }
 
     WebResponse handle(WebRequest request, Heartbeat heartbeat) throws IOException {
-        Optional<String> problem = new PeerAuthentication(config, request.caller(), request.header(GrantMessage.SIGNATURE))
+        Optional<String> problem = new PeerAuthentication(
+                        config, request.caller(), request.header(GrantMessage.SIGNATURE))
                 .problem(WalTailRequest.PATH, request.query());
         if (problem.isPresent()) {
             return WebResponse.text(403, problem.get() + "\n");

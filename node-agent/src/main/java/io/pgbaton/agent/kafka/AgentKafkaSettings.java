@@ -1,7 +1,7 @@
 package io.pgbaton.agent.kafka;
 
-import io.pgbaton.kafka.KafkaEndpoint;
 import io.pgbaton.kafka.ClientSettings;
+import io.pgbaton.kafka.KafkaEndpoint;
 import io.pgbaton.kafka.PlaintextPortCheck;
 import java.time.Duration;
 import java.util.Map;

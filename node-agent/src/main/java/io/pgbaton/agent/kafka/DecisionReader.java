@@ -151,7 +151,8 @@ public final class DecisionReader implements Runnable {
         consumer.assign(List.of(partition));
         Map<TopicPartition, Long> ends = consumer.endOffsets(List.of(partition));
         long end = Objects.requireNonNull(ends.get(partition), "no end of " + partition);
-        StartOffsets.ofDecisions(consumer, ends, clock.instant(), REQUEST_TIMEOUT).forEach(consumer::seek);
+        StartOffsets.ofDecisions(consumer, ends, clock.instant(), REQUEST_TIMEOUT)
+                .forEach(consumer::seek);
         long checkedAt = System.nanoTime();
         while (!Thread.currentThread().isInterrupted()) {
             if (replaced) {

@@ -92,13 +92,19 @@ final class EventSender implements Events, Runnable {
                         new ClusterEvent.Subject(
                                 kind.wireName(), node.id(), durable.current().term(), null),
                         new ClusterEvent.Outcome(
-                                content.successful(), content.severity(kind), content.details(), dataWithTrace(kind, content, currentView)))
+                                content.successful(),
+                                content.severity(kind),
+                                content.details(),
+                                dataWithTrace(kind, content, currentView)))
                 .labelled(Labels.merged(List.of(node.labels(), currentView.labels())));
         if (backlog.offerLast(event)) {
             unacknowledged++;
         } else {
             if (dropped == 0) {
-                LOG.error("The event queue is full ({} events are waiting for Kafka); dropping further events, starting with {}", BACKLOG, kind);
+                LOG.error(
+                        "The event queue is full ({} events are waiting for Kafka); dropping further events, starting with {}",
+                        BACKLOG,
+                        kind);
             }
             dropped = dropped + 1;
         }

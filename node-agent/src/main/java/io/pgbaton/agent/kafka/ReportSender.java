@@ -88,7 +88,8 @@ final class ReportSender implements Reports, Runnable {
     /// Renews the lease for every acknowledged heartbeat of the current term, in any order (rule L1).
     private void renew(Report report, long sentAt) {
         if (report instanceof Heartbeat heartbeat) {
-            leases.acknowledged(new LeaseClock.SentHeartbeat(heartbeat.standing().term(), sentAt));
+            leases.acknowledged(
+                    new LeaseClock.SentHeartbeat(heartbeat.standing().term(), sentAt));
         }
     }
 

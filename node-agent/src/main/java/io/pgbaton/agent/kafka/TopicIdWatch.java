@@ -1,9 +1,9 @@
 package io.pgbaton.agent.kafka;
 
 import io.pgbaton.contracts.Topic;
+import io.pgbaton.kafka.ClientSettings;
 import io.pgbaton.kafka.KafkaEndpoint;
 import io.pgbaton.kafka.KafkaErrors;
-import io.pgbaton.kafka.ClientSettings;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.ExecutionException;

@@ -20,7 +20,11 @@ public sealed interface FreezeReply {
     /// Decides the response. `receivedMillisAgo` is the time since the WAL receiver last received data, as reported
     /// by PostgreSQL. It is null if there is no receiver or its upstream is not the view's primary.
     static FreezeReply to(
-            Decision.Freeze freeze, NodeState standing, LeaseContext leases, @Nullable Long receivedMillisAgo, long now) {
+            Decision.Freeze freeze,
+            NodeState standing,
+            LeaseContext leases,
+            @Nullable Long receivedMillisAgo,
+            long now) {
         if (!standing.mayPromise(freeze.term()) || leases.ownLease().begun()) {
             return new Ignore();
         }

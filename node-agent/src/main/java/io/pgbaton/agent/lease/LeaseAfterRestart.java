@@ -45,7 +45,7 @@ public sealed interface LeaseAfterRestart {
             return new Fence(
                     highestTerm,
                     "the lease is for term " + lease.term() + ", but this node is in term " + state.term()
-                     + " and is fenced up to term " + state.fenced());
+                            + " and is fenced up to term " + state.fenced());
         }
         if (now >= lease.until()) {
             return new Fence(

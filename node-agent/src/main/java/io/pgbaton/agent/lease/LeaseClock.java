@@ -56,7 +56,11 @@ public final class LeaseClock {
     public record SentGrantRequest(NodeId from, Term term, long sentAt) {}
 
     private LeaseClock(
-            LeaseRules rules, Leadership leadership, Deadlines deadlines, Map<String, Long> claims, ReceivedGrants granted) {
+            LeaseRules rules,
+            Leadership leadership,
+            Deadlines deadlines,
+            Map<String, Long> claims,
+            ReceivedGrants granted) {
         this.rules = rules;
         this.leadership = leadership;
         this.begun = deadlines.begun();
@@ -82,7 +86,8 @@ public final class LeaseClock {
     /// again from the decision log.
     public static LeaseClock resumed(LeaseRules rules, LeaseRecord stored) {
         Deadlines deadlines = new Deadlines(true, stored.bus(), stored.peer(), stored.extended());
-        return new LeaseClock(rules, new Leadership(stored.term(), 0, Voters.NONE), deadlines, Map.of(), ReceivedGrants.NONE);
+        return new LeaseClock(
+                rules, new Leadership(stored.term(), 0, Voters.NONE), deadlines, Map.of(), ReceivedGrants.NONE);
     }
 
     /// Switches to `next` after a promotion (rule F7), a newer term for the same primary (rule F10) or a newer view
@@ -163,7 +168,8 @@ public final class LeaseClock {
         long majority = voters.majoritySince(all.votes())
                 .map(since -> Math.min(since + rules.length(), limit))
                 .orElse(NEVER);
-        return new LeaseClock(rules, leadership, new Deadlines(begun, kafka, full, Math.max(extended, majority)), claims, all);
+        return new LeaseClock(
+                rules, leadership, new Deadlines(begun, kafka, full, Math.max(extended, majority)), claims, all);
     }
 
     /// Extends a standalone primary's lease without grants (rule L9). `from` is the current time, rounded down.
@@ -282,6 +288,8 @@ public final class LeaseClock {
 
     @Override
     public String toString() {
-        return begun ? "term " + leadership.term() + ", Kafka route until " + kafka + ", peer route until " + peer : "none";
+        return begun
+                ? "term " + leadership.term() + ", Kafka route until " + kafka + ", peer route until " + peer
+                : "none";
     }
 }

@@ -17,9 +17,8 @@ public record LeaseRules(long length, long heartbeat, double drift, long actBefo
 
     public LeaseRules {
         if (heartbeat <= 0 || drift < 0 || killBefore <= 0 || killBefore >= actBefore || actBefore >= length) {
-            throw new IllegalArgumentException(
-                    "invalid lease timing: length " + length + " ms, heartbeat " + heartbeat + " ms, drift " + drift
-                            + " and margins of " + actBefore + " and " + killBefore + " ms");
+            throw new IllegalArgumentException("invalid lease timing: length " + length + " ms, heartbeat " + heartbeat
+                    + " ms, drift " + drift + " and margins of " + actBefore + " and " + killBefore + " ms");
         }
     }
 

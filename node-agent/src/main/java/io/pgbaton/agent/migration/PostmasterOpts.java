@@ -1,7 +1,7 @@
 package io.pgbaton.agent.migration;
 
-import io.pgbaton.agent.migration.assess.AdoptionFacts;
 import io.pgbaton.agent.config.RepmgrFile;
+import io.pgbaton.agent.migration.assess.AdoptionFacts;
 import io.pgbaton.agent.postgres.ShellWords;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;

@@ -1,7 +1,7 @@
 package io.pgbaton.agent.migration;
 
-import io.pgbaton.agent.migration.assess.AdoptionFacts;
 import io.pgbaton.agent.config.Conninfo;
+import io.pgbaton.agent.migration.assess.AdoptionFacts;
 import io.pgbaton.contracts.adopt.Survey;
 import io.pgbaton.contracts.id.NodeId;
 import java.sql.Connection;
@@ -35,8 +35,8 @@ public final class RepmgrQuery {
     record Row(NodeId id, String name, Survey.Kind type, Registration registration, Conninfo conninfo) {
 
         AdoptionFacts.Node node(Survey.@Nullable Found status, @Nullable String problem) {
-            Survey.Registered registered =
-                    new Survey.Registered(id, name, type, registration.active(), registration.upstream(), conninfo.host(), status);
+            Survey.Registered registered = new Survey.Registered(
+                    id, name, type, registration.active(), registration.upstream(), conninfo.host(), status);
             return new AdoptionFacts.Node(
                     registered,
                     registration.location(),
@@ -68,7 +68,11 @@ public final class RepmgrQuery {
                         row.getString(6),
                         row.getInt(7));
                 nodes.add(new Row(
-                        new NodeId(row.getInt(1)), row.getString(2), kind(row.getString(3)), registration, parsed(row)));
+                        new NodeId(row.getInt(1)),
+                        row.getString(2),
+                        kind(row.getString(3)),
+                        registration,
+                        parsed(row)));
             }
         }
         return nodes;

@@ -2,11 +2,11 @@ package io.pgbaton.agent.migration;
 
 import io.pgbaton.agent.config.AgentConfig;
 import io.pgbaton.agent.config.AgentConfigException;
-import io.pgbaton.agent.state.NodeStateFile;
 import io.pgbaton.agent.lease.NodeState;
 import io.pgbaton.agent.postgres.DataDirectory;
 import io.pgbaton.agent.postgres.ServerProcesses;
 import io.pgbaton.agent.postgres.Sessions;
+import io.pgbaton.agent.state.NodeStateFile;
 import io.pgbaton.contracts.adopt.Survey;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -30,8 +30,8 @@ public final class RepmgrdCheck {
             String node = "node " + config.node().id() + " (" + config.node().name() + ")";
             if (daemon.acts()) {
                 throw new AgentConfigException("repmgrd (pid " + daemon.pid() + ") is managing the server of " + node
-                 + ". Stop repmgrd on every node first (kill " + daemon.pid()
-                 + ", or use your service manager). Nothing was changed.");
+                        + ". Stop repmgrd on every node first (kill " + daemon.pid()
+                        + ", or use your service manager). Nothing was changed.");
             }
             LOG.warn("A paused repmgrd (pid {}) is running for {}. Stop it.", daemon.pid(), node);
         });

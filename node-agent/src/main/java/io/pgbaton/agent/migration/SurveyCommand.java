@@ -22,10 +22,11 @@ public final class SurveyCommand {
             System.out.println(new String(JsonCodec.write(survey), StandardCharsets.UTF_8));
             return 0;
         } catch (SQLException e) {
-            System.err.println("pgbaton-agent: Failed to query " + conf.conninfo().host() + " port "
-             + conf.conninfo().port()
-             + ": " + Surveyor.oneLine(e) + ". Check that the server in " + file + " is running and that user "
-             + conf.conninfo().user() + " can connect.");
+            System.err.println("pgbaton-agent: Failed to query "
+                    + conf.conninfo().host() + " port "
+                    + conf.conninfo().port()
+                    + ": " + Surveyor.oneLine(e) + ". Check that the server in " + file + " is running and that user "
+                    + conf.conninfo().user() + " can connect.");
             return NO_CONNECTION;
         }
     }

@@ -1,11 +1,11 @@
 package io.pgbaton.agent.migration;
 
-import io.pgbaton.agent.migration.assess.AdoptionFacts;
-import io.pgbaton.agent.migration.assess.AdoptionAssessment;
-import io.pgbaton.agent.migration.assess.SettingsTranslator;
 import io.pgbaton.agent.config.AgentConfigException;
 import io.pgbaton.agent.config.Conninfo;
 import io.pgbaton.agent.config.RepmgrFile;
+import io.pgbaton.agent.migration.assess.AdoptionAssessment;
+import io.pgbaton.agent.migration.assess.AdoptionFacts;
+import io.pgbaton.agent.migration.assess.SettingsTranslator;
 import io.pgbaton.agent.postgres.Sessions;
 import io.pgbaton.contracts.adopt.Survey;
 import io.pgbaton.contracts.id.NodeId;
@@ -29,8 +29,8 @@ public final class Surveyor {
         this.sessions = new Sessions(conf.get("passfile").map(Path::of));
     }
 
-    /// Runs the survey. Throws a [AgentConfigException] if repmgr is not installed, and an [SQLException] if the server
-    /// cannot be queried.
+    /// Runs the survey. Throws a [AgentConfigException] if repmgr is not installed, and an [SQLException] if the
+    /// server cannot be queried.
     public static Survey survey(RepmgrFile conf) throws SQLException {
         AdoptionFacts facts = new Surveyor(conf).facts();
         List<Survey.Registered> nodes =
@@ -41,9 +41,10 @@ public final class Surveyor {
     private AdoptionFacts facts() throws SQLException {
         try (Connection local = sessions.openReader(conf.conninfo(), TIMEOUT)) {
             if (!RepmgrQuery.isInstalled(local)) {
-                throw new AgentConfigException("The repmgr extension is not installed in database " + conf.conninfo().database() + " on "
-                 + conf.conninfo().host() + ". Check that " + conf.file()
-                 + " is this node's repmgr.conf.");
+                throw new AgentConfigException("The repmgr extension is not installed in database "
+                        + conf.conninfo().database() + " on "
+                        + conf.conninfo().host() + ". Check that " + conf.file()
+                        + " is this node's repmgr.conf.");
             }
             List<AdoptionFacts.Node> nodes =
                     RepmgrQuery.nodes(local).stream().map(this::inspect).toList();

@@ -30,7 +30,8 @@ public final class ActiveAgentCheck implements Runnable {
     private volatile boolean takeoverAllowed;
 
     /// `onChange` runs whenever this agent gains or loses the right to take over.
-    public ActiveAgentCheck(PeerHttp http, DecisionLogState decisions, LeaseState leases, String boot, Runnable onChange) {
+    public ActiveAgentCheck(
+            PeerHttp http, DecisionLogState decisions, LeaseState leases, String boot, Runnable onChange) {
         this.http = http;
         this.decisions = decisions;
         this.leases = leases;
@@ -77,7 +78,8 @@ public final class ActiveAgentCheck implements Runnable {
         try {
             PeerHttp.Response response = http.get(http.advertisedEndpoint("/api/v1/node"), REQUEST_TIMEOUT);
             return response.status() == 200
-                    && response.as(NodeResponse.class) instanceof JsonCodec.Known<NodeResponse>(NodeResponse(NodeDescribed found))
+                    && response.as(NodeResponse.class)
+                            instanceof JsonCodec.Known<NodeResponse>(NodeResponse(NodeDescribed found))
                     && found.boot().equals(boot);
         } catch (IOException | IllegalArgumentException e) {
             return false;

@@ -20,7 +20,8 @@ public final class GrantMessage {
     /// @param nonce unique per request and covered by the response's signature, so that responses cannot be
     ///   replayed
     /// @param boot identifies the requesting agent process ([Boot#written]); omitted by older agents
-    /// @param number increases with each request, so that a follower can detect replays ([GrantReplayFilter]); omitted
+    /// @param number increases with each request, so that a follower can detect replays ([GrantReplayFilter]);
+    /// omitted
     ///   by older agents
     /// @param position the end of the primary's WAL (rule F5b)
     public record Request(

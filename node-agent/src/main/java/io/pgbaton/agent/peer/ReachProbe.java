@@ -67,7 +67,8 @@ final class ReachProbe {
         if (response.status() != 200) {
             return Reach.Way.blocked(base + " returned HTTP status " + response.status());
         }
-        if (!(response.as(NodeResponse.class) instanceof JsonCodec.Known<NodeResponse>(NodeResponse(NodeDescribed found)))) {
+        if (!(response.as(NodeResponse.class)
+                instanceof JsonCodec.Known<NodeResponse>(NodeResponse(NodeDescribed found)))) {
             return Reach.Way.blocked(base + " is not a pgbaton agent");
         }
         boolean matches = found.cluster().equals(self.cluster()) && found.node().equals(member.node());

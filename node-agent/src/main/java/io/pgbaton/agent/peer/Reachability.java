@@ -66,7 +66,8 @@ public final class Reachability {
         try {
             return new Success(reports.get(REPORT_TIMEOUT, () -> probeAll(view)));
         } catch (TimeoutException e) {
-            return new Unavailable("the agent of node " + self.id() + " is too busy to test connectivity; try again shortly");
+            return new Unavailable(
+                    "the agent of node " + self.id() + " is too busy to test connectivity; try again shortly");
         }
     }
 
@@ -78,7 +79,7 @@ public final class Reachability {
         return view().member(node)
                 .map(relay::fetch)
                 .orElseGet(() -> new NoSuchNode("node " + node + " is not a member of cluster " + self.cluster()
-                 + " according to the agent of node " + self.id()));
+                        + " according to the agent of node " + self.id()));
     }
 
     private ClusterView view() {

@@ -48,7 +48,8 @@ public final class AutoConf {
         List<String> kept = new ArrayList<>(lines().stream()
                 .filter(line -> !settings.containsKey(nameOf(line)))
                 .toList());
-        new LinkedHashMap<>(settings).forEach((name, value) -> kept.add(name + " = '" + bytes(escapeForFile(value)) + "'"));
+        new LinkedHashMap<>(settings)
+                .forEach((name, value) -> kept.add(name + " = '" + bytes(escapeForFile(value)) + "'"));
         replace(kept);
     }
 

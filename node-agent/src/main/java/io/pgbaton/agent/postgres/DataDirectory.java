@@ -1,7 +1,7 @@
 package io.pgbaton.agent.postgres;
 
-import io.pgbaton.agent.state.DurableFiles;
 import io.pgbaton.agent.decide.TimelineHistory;
+import io.pgbaton.agent.state.DurableFiles;
 import io.pgbaton.contracts.id.Timeline;
 import io.pgbaton.contracts.vitals.ServerVitals;
 import java.io.IOException;

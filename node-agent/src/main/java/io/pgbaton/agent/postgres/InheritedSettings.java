@@ -23,7 +23,8 @@ public final class InheritedSettings {
     private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(10);
     private static final int DEFAULT_MAJOR_VERSION = 13;
     private static final List<String> LOG_PREFIXES = List.of("LOG:  ", "WARNING:  ", "HINT:  ", "DETAIL:  ");
-    private static final String SETTINGS_QUERY = "SELECT name, setting FROM pg_catalog.pg_settings WHERE name = ANY (?)";
+    private static final String SETTINGS_QUERY =
+            "SELECT name, setting FROM pg_catalog.pg_settings WHERE name = ANY (?)";
 
     private final AgentConfig config;
     private final DataDirectory directory;
@@ -47,7 +48,7 @@ public final class InheritedSettings {
             return Optional.empty();
         }
         return Optional.of("data_directory is '" + configuredDirectory + "' in the PostgreSQL configuration but '"
-         + directory.path() + "' in agent.conf; correct one of them");
+                + directory.path() + "' in agent.conf; correct one of them");
     }
 
     private static boolean isSame(Path one, Path other) {
@@ -88,7 +89,8 @@ public final class InheritedSettings {
         Map<String, String> current = new HashMap<>();
         try (PreparedStatement statement = connection.prepareStatement(SETTINGS_QUERY)) {
             statement.setArray(
-                    1, connection.createArrayOf("text", new ArrayList<>(SettingOverrideRules.names(context)).toArray()));
+                    1,
+                    connection.createArrayOf("text", new ArrayList<>(SettingOverrideRules.names(context)).toArray()));
             try (ResultSet row = statement.executeQuery()) {
                 while (row.next()) {
                     current.put(row.getString(1), String.valueOf(row.getString(2)));

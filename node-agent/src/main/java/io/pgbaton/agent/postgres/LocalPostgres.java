@@ -83,7 +83,9 @@ public final class LocalPostgres implements Postgres {
         if (raisedOptions.isEmpty()) {
             return first;
         }
-        LOG.warn("Starting PostgreSQL with {}, because these settings must be at least as high as on the primary", raisedOptions);
+        LOG.warn(
+                "Starting PostgreSQL with {}, because these settings must be at least as high as on the primary",
+                raisedOptions);
         return startWith(raisedOptions, timeout);
     }
 
@@ -110,8 +112,8 @@ public final class LocalPostgres implements Postgres {
                 ShellWords.split(config.server().ctlOptions()));
         String seconds = Long.toString(Math.max(1, timeout.toSeconds()));
         List<String> command = new ArrayList<>(List.of("pg_ctl", "start", "-w", "-t", seconds));
-        command.addAll(
-                List.of("-D", directory.path().toString(), "-l", log.defaultFile().toString()));
+        command.addAll(List.of(
+                "-D", directory.path().toString(), "-l", log.defaultFile().toString()));
         command.addAll(ShellWords.split(config.server().ctlOptions()));
         if (!options.isEmpty()) {
             command.addAll(List.of("-o", options));
@@ -145,8 +147,7 @@ public final class LocalPostgres implements Postgres {
     private boolean fastShutdown(Duration timeout) {
         long started = System.nanoTime();
         Optional<DataDirectory.Postmaster> running = processes.postmaster();
-        running.ifPresent(
-                found -> programs.run(List.of("pg_ctl", "kill", "INT", Long.toString(found.pid())), timeout));
+        running.ifPresent(found -> programs.run(List.of("pg_ctl", "kill", "INT", Long.toString(found.pid())), timeout));
         return Pause.until(() -> processes.postmaster().isEmpty(), timeout.minusNanos(System.nanoTime() - started), 5);
     }
 

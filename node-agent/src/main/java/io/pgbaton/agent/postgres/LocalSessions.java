@@ -102,8 +102,9 @@ public final class LocalSessions {
         DataDirectory.Postmaster postmaster = processes
                 .postmaster()
                 .orElseThrow(() -> new SQLException("the server exited during the connection attempt", "08006"));
-        throw new WrongServerException(route.describe() + " is a different server; according to postmaster.pid, the local server listens on port "
-         + postmaster.port());
+        throw new WrongServerException(route.describe()
+                + " is a different server; according to postmaster.pid, the local server listens on port "
+                + postmaster.port());
     }
 
     /// Whether another route cannot help, because the server itself failed or did not respond. Authentication

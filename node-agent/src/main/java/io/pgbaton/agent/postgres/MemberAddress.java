@@ -22,7 +22,8 @@ public final class MemberAddress {
         if (member.profile().kind() == NodeProfile.Kind.WITNESS) {
             return Optional.empty();
         }
-        Optional<Conninfo> address = parsed(member.profile().address().conninfo()).flatMap(Conninfo::address);
+        Optional<Conninfo> address =
+                parsed(member.profile().address().conninfo()).flatMap(Conninfo::address);
         if (address.isEmpty() && WARNINGS.isDue()) {
             LOG.warn(
                     "Cannot connect to the server of node {}: its address in Kafka has no valid host and port."

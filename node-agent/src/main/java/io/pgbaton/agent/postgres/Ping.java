@@ -74,7 +74,9 @@ public final class Ping {
             return Result.SILENT;
         }
         boolean authenticationRequest = response.remaining() == RESPONSE_BYTES && response.get() == 'R';
-        return authenticationRequest && EXTERNAL_METHODS.contains(response.getInt(5)) ? Result.ASKS_OTHERS : Result.LIVES;
+        return authenticationRequest && EXTERNAL_METHODS.contains(response.getInt(5))
+                ? Result.ASKS_OTHERS
+                : Result.LIVES;
     }
 
     /// Cleartext password, GSSAPI and SSPI.

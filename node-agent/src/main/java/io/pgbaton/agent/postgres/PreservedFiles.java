@@ -93,8 +93,8 @@ public final class PreservedFiles {
         String limit = total > MAX_BYTES
                 ? "at most " + (MAX_BYTES >> 20) + " MB can be preserved"
                 : "state_directory has only " + (Math.max(0, free) >> 20) + " MB available";
-        return "a rewind or clone would delete " + (total >> 20) + " MB of node-specific files in " + data
-         + ", and " + limit + "; move " + largest + " (" + (size >> 20) + " MB) out of the data directory";
+        return "a rewind or clone would delete " + (total >> 20) + " MB of node-specific files in " + data + ", and "
+                + limit + "; move " + largest + " (" + (size >> 20) + " MB) out of the data directory";
     }
 
     /// Files that were saved and not restored yet must not be overwritten.

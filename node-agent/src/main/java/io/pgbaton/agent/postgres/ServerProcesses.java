@@ -67,7 +67,8 @@ public final class ServerProcesses {
     /// Returns the device and inode of a relocated postmaster's directory, which may have been renamed or deleted.
     private @Nullable Object relocatedDirectory() {
         return relocated()
-                .map(last -> workingDirectoryKey(PROC.resolve(Long.toString(last.pidFile().pid()))))
+                .map(last -> workingDirectoryKey(
+                        PROC.resolve(Long.toString(last.pidFile().pid()))))
                 .orElse(null);
     }
 
@@ -150,8 +151,7 @@ public final class ServerProcesses {
                 }
             }
         } catch (IOException e) {
-            throw new IllegalStateException(
-                    "cannot list the processes of " + directory.path() + ": " + e.getMessage());
+            throw new IllegalStateException("cannot list the processes of " + directory.path() + ": " + e.getMessage());
         }
         return pids;
     }

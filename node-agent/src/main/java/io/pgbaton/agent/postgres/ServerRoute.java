@@ -26,7 +26,8 @@ record ServerRoute(Conninfo server, boolean local) {
                 .without("sslcrl")
                 .with("port", Integer.toString(port));
         return new ServerRoute(
-                (mustEncrypt ? localConninfo.with("sslmode", "require") : localConninfo).with("hostaddr", address), true);
+                (mustEncrypt ? localConninfo.with("sslmode", "require") : localConninfo).with("hostaddr", address),
+                true);
     }
 
     static ServerRoute of(Conninfo conninfo) {

@@ -68,7 +68,8 @@ public enum SessionSettings {
 
     private Conninfo applyTo(Conninfo server, Predicate<String> wanted) {
         String existing = server.get(OPTIONS).map(options -> options + " ").orElse("");
-        String added = Stream.concat(ALWAYS.stream(), Stream.of(versionSpecific.split(" ")).filter(setting -> !setting.isEmpty()))
+        String added = Stream.concat(
+                        ALWAYS.stream(), Stream.of(versionSpecific.split(" ")).filter(setting -> !setting.isEmpty()))
                 .filter(wanted)
                 .map(setting -> "-c " + setting)
                 .collect(Collectors.joining(" "));

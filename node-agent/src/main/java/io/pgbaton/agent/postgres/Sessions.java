@@ -80,7 +80,10 @@ public final class Sessions {
         SaltedPasswords.install();
         SessionSettings tried = settings;
         while (true) {
-            applySettings.apply(tried, server).get("options").ifPresent(options -> properties.setProperty("options", options));
+            applySettings
+                    .apply(tried, server)
+                    .get("options")
+                    .ifPresent(options -> properties.setProperty("options", options));
             try {
                 Connection connection = DriverManager.getConnection(DriverSettings.URL, properties);
                 settings = tried;

@@ -10,6 +10,6 @@ public record SettingOverride(String name, String found, String set, String reas
     public String message() {
         String shown = found.length() <= MAX_SHOWN_LENGTH ? found : found.substring(0, MAX_SHOWN_LENGTH) + "...";
         return name + " = '" + shown + "' in the PostgreSQL configuration is overridden with '" + set + "' because "
-         + reason;
+                + reason;
     }
 }

@@ -36,8 +36,8 @@ record StandbyMinimums(PostgresPrograms programs, Path directory, List<String> s
     Optional<String> describeTooLow(Map<String, Integer> running) {
         String text = needed().entrySet().stream()
                 .filter(entry -> running.getOrDefault(entry.getKey(), Integer.MAX_VALUE) < entry.getValue())
-                .map(entry -> entry.getKey() + " is " + running.get(entry.getKey()) + " on this standby but " + entry.getValue()
-                        + " on its primary")
+                .map(entry -> entry.getKey() + " is " + running.get(entry.getKey()) + " on this standby but "
+                        + entry.getValue() + " on its primary")
                 .collect(Collectors.joining("; "));
         return text.isEmpty() ? Optional.empty() : Optional.of(text);
     }

@@ -3,12 +3,12 @@ package io.pgbaton.agent.rejoin;
 import io.pgbaton.agent.action.MoveScope;
 import io.pgbaton.agent.action.ServerContext;
 import io.pgbaton.agent.config.Conninfo;
+import io.pgbaton.agent.decide.StandbyDiagnosis;
 import io.pgbaton.agent.decide.TimelineHistory;
 import io.pgbaton.agent.postgres.ControlFile;
 import io.pgbaton.agent.postgres.SessionFailure;
 import io.pgbaton.agent.postgres.Sessions;
 import io.pgbaton.agent.postgres.wal.SourceTimeline;
-import io.pgbaton.agent.decide.StandbyDiagnosis;
 import io.pgbaton.contracts.id.Timeline;
 import java.io.IOException;
 import java.sql.SQLException;
@@ -53,7 +53,8 @@ final class CheckpointWait {
         return finished || controlFileTimeline.equals(localTimeline)
                 ? new StandbyDiagnosis.Diverged(divergence, controlFileTimeline)
                 : new StandbyDiagnosis.Inconclusive(
-                        "waiting for a restartpoint on this server, which pg_rewind needs to detect timeline " + localTimeline);
+                        "waiting for a restartpoint on this server, which pg_rewind needs to detect timeline "
+                                + localTimeline);
     }
 
     private Timeline controlFileTimeline(Timeline fallback) {

@@ -1,18 +1,18 @@
 package io.pgbaton.agent.rejoin;
 
 import io.pgbaton.agent.action.LineageTracker;
-import io.pgbaton.agent.action.ServerContext;
 import io.pgbaton.agent.action.ReplicationSettings;
-import io.pgbaton.agent.config.Conninfo;
+import io.pgbaton.agent.action.ServerContext;
 import io.pgbaton.agent.clone.Cloner;
+import io.pgbaton.agent.config.Conninfo;
+import io.pgbaton.agent.decide.RejoinRecord.Rebuild;
+import io.pgbaton.agent.decide.RepairAttempts;
 import io.pgbaton.agent.postgres.LocalPostgres;
 import io.pgbaton.agent.postgres.Postgres;
 import io.pgbaton.agent.postgres.PreservedFiles;
 import io.pgbaton.agent.postgres.Sessions;
 import io.pgbaton.agent.postgres.wal.RewindEffect;
 import io.pgbaton.agent.postgres.wal.UpstreamQuery;
-import io.pgbaton.agent.decide.RejoinRecord.Rebuild;
-import io.pgbaton.agent.decide.RepairAttempts;
 import io.pgbaton.contracts.id.Timeline;
 import io.pgbaton.contracts.report.Copying;
 import io.pgbaton.contracts.request.CloneOptions;
@@ -54,7 +54,8 @@ final class DataDirectoryRebuild {
         this.copier = new Cloner(
                 server.config(), server.directory(), server.state(), LocalPostgres.programs(server.config()));
         this.effects = new RewindEffect(LocalPostgres.programs(server.config()), server.directory());
-        this.preservedFiles = new PreservedFiles(server.directory().path(), server.state().path());
+        this.preservedFiles =
+                new PreservedFiles(server.directory().path(), server.state().path());
         this.upstreams = new UpstreamQuery(Sessions.of(server.config()));
         this.attempts = attempts;
         this.report = report;

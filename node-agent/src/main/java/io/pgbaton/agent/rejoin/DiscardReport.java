@@ -1,10 +1,10 @@
 package io.pgbaton.agent.rejoin;
 
 import io.pgbaton.agent.action.ServerContext;
+import io.pgbaton.agent.decide.RejoinRecord;
 import io.pgbaton.agent.decide.TimelineHistory;
 import io.pgbaton.agent.postgres.PostgresPrograms;
 import io.pgbaton.agent.postgres.wal.DiscardedWal;
-import io.pgbaton.agent.decide.RejoinRecord;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -33,7 +33,8 @@ final class DiscardReport {
             data.put("discarded_bytes", Long.toString(divergence.bytes()));
             data.put("diverged_at", fork.toString());
             try {
-                DiscardedWal.Discarded discarded = discardedWal.preserve(divergence.timeline(), fork, divergence.bytes());
+                DiscardedWal.Discarded discarded =
+                        discardedWal.preserve(divergence.timeline(), fork, divergence.bytes());
                 data.put("discarded_to", discarded.to().toString());
                 discarded
                         .transactions()

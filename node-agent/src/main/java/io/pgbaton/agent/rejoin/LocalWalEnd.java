@@ -1,7 +1,7 @@
 package io.pgbaton.agent.rejoin;
 
-import io.pgbaton.agent.failover.ElectionResponder;
 import io.pgbaton.agent.concurrent.Pause;
+import io.pgbaton.agent.failover.ElectionResponder;
 import io.pgbaton.agent.health.Observation;
 import io.pgbaton.agent.health.Observer;
 import io.pgbaton.contracts.id.Lsn;
@@ -34,7 +34,9 @@ final class LocalWalEnd {
 
     private boolean isReplayFinished(Observation observation) {
         Optional<FreezeAnswer.Position> position = ElectionResponder.position(observation);
-        if (position.isEmpty() || !observation.runsAs(Role.STANDBY) || (observation.isDelayed() && !observation.streams())) {
+        if (position.isEmpty()
+                || !observation.runsAs(Role.STANDBY)
+                || (observation.isDelayed() && !observation.streams())) {
             since = System.nanoTime();
             return false;
         }

@@ -1,9 +1,9 @@
 package io.pgbaton.agent.rejoin;
 
 import io.pgbaton.agent.action.ServerContext;
-import io.pgbaton.agent.state.RepairAttemptsFile;
-import io.pgbaton.agent.decide.StandbyDiagnosis;
 import io.pgbaton.agent.decide.RepairAttempts;
+import io.pgbaton.agent.decide.StandbyDiagnosis;
+import io.pgbaton.agent.state.RepairAttemptsFile;
 import io.pgbaton.contracts.id.RequestId;
 import io.pgbaton.contracts.id.Term;
 import java.io.IOException;
@@ -55,7 +55,8 @@ final class RejoinAttempts {
     /// before the last base backup does not skip it, even after an agent restart.
     synchronized void requested(RequestId request) {
         requestId = request.toString();
-        backoffSkipped = stored.last().filter(last -> last.request().equals(requestId)).isEmpty();
+        backoffSkipped =
+                stored.last().filter(last -> last.request().equals(requestId)).isEmpty();
     }
 
     synchronized void rewinding(StandbyDiagnosis diagnosis) {
@@ -85,7 +86,9 @@ final class RejoinAttempts {
         lastAt = System.nanoTime();
         backoffSkipped = false;
         store(new RepairAttemptsFile.Entry(
-                now, Optional.of(new RepairAttemptsFile.LastClone(currentTerm.get(), System.currentTimeMillis(), requestId))));
+                now,
+                Optional.of(
+                        new RepairAttemptsFile.LastClone(currentTerm.get(), System.currentTimeMillis(), requestId))));
     }
 
     /// Returns `Long.MAX_VALUE` if no backoff applies.

@@ -3,16 +3,16 @@ package io.pgbaton.agent.rejoin;
 import io.pgbaton.agent.action.ClusterContext;
 import io.pgbaton.agent.action.MoveResult;
 import io.pgbaton.agent.action.MoveScope;
-import io.pgbaton.agent.action.ServerContext;
 import io.pgbaton.agent.action.ReplicationSettings;
+import io.pgbaton.agent.action.ServerContext;
 import io.pgbaton.agent.config.Conninfo;
 import io.pgbaton.agent.decide.Move;
+import io.pgbaton.agent.decide.RejoinRecord;
+import io.pgbaton.agent.decide.Repair;
+import io.pgbaton.agent.decide.RepairPolicy;
+import io.pgbaton.agent.decide.StandbyDiagnosis;
 import io.pgbaton.agent.health.Observation;
 import io.pgbaton.agent.postgres.Postgres;
-import io.pgbaton.agent.decide.RejoinRecord;
-import io.pgbaton.agent.decide.RepairPolicy;
-import io.pgbaton.agent.decide.Repair;
-import io.pgbaton.agent.decide.StandbyDiagnosis;
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Decision;
@@ -76,7 +76,8 @@ final class RejoinProcedure {
     MoveResult rejoin(Move.Rejoin move, MoveScope scope) throws SQLException, IOException {
         Attempt attempt = new Attempt(move, Optional.empty(), scope);
         if (server.state().halfRebuilt()) {
-            return applyRemedy(new StandbyDiagnosis.Lost(HALF_REBUILT, "the data directory is only partially rebuilt"), attempt);
+            return applyRemedy(
+                    new StandbyDiagnosis.Lost(HALF_REBUILT, "the data directory is only partially rebuilt"), attempt);
         }
         if (server.observer().last().state() == ServerState.STARTING) {
             Optional<StandbyDiagnosis> missing = steps.attachment().missingWalAtStartup(move.upstream(), scope);
@@ -108,12 +109,15 @@ final class RejoinProcedure {
     MoveResult rejoin(Move.Rejoin move, TimelineComparison.Plan plan, MoveScope scope)
             throws SQLException, IOException {
         StandbyDiagnosis diagnosis = steps.inspection().inspect(plan, scope);
-        return scope.isCancelled() ? MoveResult.PREEMPTED : applyRemedy(diagnosis, new Attempt(move, Optional.of(plan), scope));
+        return scope.isCancelled()
+                ? MoveResult.PREEMPTED
+                : applyRemedy(diagnosis, new Attempt(move, Optional.of(plan), scope));
     }
 
     /// Called when the server failed to stream from the plan's upstream. Applies a remedy if the upstream lacks the
     /// required WAL.
-    MoveResult diagnoseFailedAttach(Move.Rejoin move, TimelineComparison.Plan plan, MoveResult notAttached, MoveScope scope)
+    MoveResult diagnoseFailedAttach(
+            Move.Rejoin move, TimelineComparison.Plan plan, MoveResult notAttached, MoveScope scope)
             throws SQLException, IOException {
         Optional<StandbyDiagnosis> missing = steps.attachment().missingWalAfterAttempt(plan, scope);
         return missing.isPresent() && !scope.isCancelled()
@@ -121,7 +125,8 @@ final class RejoinProcedure {
                 : notAttached;
     }
 
-    MoveResult applyRemedy(StandbyDiagnosis diagnosis, Move.Rejoin move, MoveScope scope) throws SQLException, IOException {
+    MoveResult applyRemedy(StandbyDiagnosis diagnosis, Move.Rejoin move, MoveScope scope)
+            throws SQLException, IOException {
         return applyRemedy(diagnosis, new Attempt(move, Optional.empty(), scope));
     }
 
@@ -130,11 +135,13 @@ final class RejoinProcedure {
                 attempt.move().cloneAllowed(), server.directory().path().toString(), attempts.millisSinceClone());
         return switch (RepairPolicy.next(diagnosis, attempts.tried(), options)) {
             case Repair.Follow _ -> follow(attempt);
-            case Repair.FollowPrimaryFirst(NodeId primary, String reason) -> followPrimaryFirst(primary, reason, attempt);
+            case Repair.FollowPrimaryFirst(NodeId primary, String reason) ->
+                followPrimaryFirst(primary, reason, attempt);
             case Repair.Rewind _ -> rewound((StandbyDiagnosis.Diverged) diagnosis, attempt);
             case Repair.Reclone(String reason) -> clone(reason, diagnosis, attempt);
             case Repair.Wait(long _, String reason) ->
-                MoveResult.failed(diagnosis instanceof StandbyDiagnosis.Lost ? reason + attempts.lastFailure() : reason);
+                MoveResult.failed(
+                        diagnosis instanceof StandbyDiagnosis.Lost ? reason + attempts.lastFailure() : reason);
             case Repair.NeedsOperator(String reason) -> MoveResult.failed(reason);
         };
     }
@@ -149,11 +156,14 @@ final class RejoinProcedure {
 
     /// Streams from the primary until the upstream can provide the next WAL, which is rechecked periodically (see
     /// [StandbyMoves#follow]).
-    private MoveResult followPrimaryFirst(NodeId primary, String reason, Attempt attempt) throws SQLException, IOException {
+    private MoveResult followPrimaryFirst(NodeId primary, String reason, Attempt attempt)
+            throws SQLException, IOException {
         ClusterView view = cluster.decisions().log().view();
         Observation observation = server.observer().observe();
         if (observation.streams()
-                && StandbyMoves.upstreamOf(observation, view).filter(primary::equals).isPresent()) {
+                && StandbyMoves.upstreamOf(observation, view)
+                        .filter(primary::equals)
+                        .isPresent()) {
             return new MoveResult.Retry(UPSTREAM_RECHECK_MILLIS);
         }
         MoveResult attached = attempt.plan().isPresent()
@@ -206,7 +216,8 @@ final class RejoinProcedure {
         return stopped;
     }
 
-    private MoveResult clone(String reason, StandbyDiagnosis diagnosis, Attempt attempt) throws SQLException, IOException {
+    private MoveResult clone(String reason, StandbyDiagnosis diagnosis, Attempt attempt)
+            throws SQLException, IOException {
         Conninfo upstream = conninfo(attempt.upstream());
         Optional<String> obstacle = steps.rebuild().obstacle(upstream);
         if (obstacle.isPresent()) {

@@ -1,13 +1,13 @@
 package io.pgbaton.agent.rejoin;
 
 import io.pgbaton.agent.action.ServerContext;
-import io.pgbaton.agent.state.DurableFiles;
-import io.pgbaton.agent.decide.TimelineHistory;
 import io.pgbaton.agent.decide.RejoinRecord;
 import io.pgbaton.agent.decide.RejoinRecord.Discard;
 import io.pgbaton.agent.decide.RejoinRecord.Method;
 import io.pgbaton.agent.decide.RejoinRecord.Rebuild;
+import io.pgbaton.agent.decide.TimelineHistory;
 import io.pgbaton.agent.report.Events;
+import io.pgbaton.agent.state.DurableFiles;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.json.JsonCodec;
 import java.io.IOException;
@@ -168,7 +168,9 @@ final class RejoinReport {
         RejoinRecord record = sent.record();
         if (!record.pendingClone().isEmpty()) {
             events.emit(
-                    EventKind.STANDBY_CLONE, sent.id(), Events.Content.succeeded(record.pendingClone() + "; the standby is streaming"));
+                    EventKind.STANDBY_CLONE,
+                    sent.id(),
+                    Events.Content.succeeded(record.pendingClone() + "; the standby is streaming"));
         }
         if (record.wasRebuilt()) {
             events.emit(

@@ -1,22 +1,22 @@
 package io.pgbaton.agent.rejoin;
 
 import io.pgbaton.agent.action.ClusterContext;
+import io.pgbaton.agent.action.InheritedSettingsRepair;
 import io.pgbaton.agent.action.LineageTracker;
 import io.pgbaton.agent.action.MoveResult;
 import io.pgbaton.agent.action.MoveScope;
-import io.pgbaton.agent.action.ServerContext;
-import io.pgbaton.agent.action.InheritedSettingsRepair;
 import io.pgbaton.agent.action.ReplicationSettings;
+import io.pgbaton.agent.action.ServerContext;
 import io.pgbaton.agent.config.Conninfo;
 import io.pgbaton.agent.decide.Move;
+import io.pgbaton.agent.decide.RejoinRecord;
+import io.pgbaton.agent.decide.RepairPolicy;
+import io.pgbaton.agent.decide.StandbyDiagnosis;
 import io.pgbaton.agent.health.Observation;
 import io.pgbaton.agent.health.UpstreamNode;
 import io.pgbaton.agent.postgres.Postgres;
 import io.pgbaton.agent.postgres.Sessions;
 import io.pgbaton.agent.postgres.wal.UpstreamQuery;
-import io.pgbaton.agent.decide.RejoinRecord;
-import io.pgbaton.agent.decide.RepairPolicy;
-import io.pgbaton.agent.decide.StandbyDiagnosis;
 import io.pgbaton.agent.report.Events;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.decision.ClusterView;
@@ -173,7 +173,8 @@ public final class StandbyMoves {
             if (!plan.get().isCompatible()) {
                 return procedure.rejoin(rejoin, scope);
             }
-            if (!plan.get().isDirect() && attachment.missingWal(plan.get(), scope).isPresent()) {
+            if (!plan.get().isDirect()
+                    && attachment.missingWal(plan.get(), scope).isPresent()) {
                 return procedure.rejoin(rejoin, plan.get(), scope);
             }
             Term previousTerm = cluster.durable().current().term();
@@ -199,7 +200,8 @@ public final class StandbyMoves {
         if (lineage.isInDoubt(
                 cluster.decisions().log().view(), server.directory().highestTimeline())) {
             return MoveResult.failed(
-                    "this server rejects the agent's connections, and its timeline may have diverged from that of " + name(upstream));
+                    "this server rejects the agent's connections, and its timeline may have diverged from that of "
+                            + name(upstream));
         }
         try {
             server.directory().autoConf().set(replicationSettings.toFollow(conninfo(upstream)));
@@ -225,8 +227,8 @@ public final class StandbyMoves {
     public MoveResult copy(Move.Clone move) {
         long backoffMillis = RepairPolicy.backoffMillis(attempts.tried(), attempts.millisSinceClone());
         if (backoffMillis > 0) {
-            return MoveResult.failed(
-                    "waiting before the next base backup, after " + attempts.tried().clones() + " failed" + attempts.lastFailure());
+            return MoveResult.failed("waiting before the next base backup, after "
+                    + attempts.tried().clones() + " failed" + attempts.lastFailure());
         }
         try {
             Conninfo source = conninfo(move.upstream());
@@ -256,7 +258,8 @@ public final class StandbyMoves {
         EventKind kind = view.isPrimary(upstream) && failedOver && wasMember
                 ? EventKind.FAILOVER_FOLLOW
                 : EventKind.STANDBY_FOLLOW;
-        cluster.events().emit(kind, Events.Content.succeeded("Streaming from " + name(upstream), facts(view, upstream)));
+        cluster.events()
+                .emit(kind, Events.Content.succeeded("Streaming from " + name(upstream), facts(view, upstream)));
     }
 
     private static Map<String, String> facts(ClusterView view, NodeId upstream) {

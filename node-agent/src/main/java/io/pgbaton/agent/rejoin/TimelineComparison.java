@@ -3,11 +3,11 @@ package io.pgbaton.agent.rejoin;
 import io.pgbaton.agent.action.ClusterContext;
 import io.pgbaton.agent.action.LineageTracker;
 import io.pgbaton.agent.action.MoveScope;
-import io.pgbaton.agent.action.ServerContext;
-import io.pgbaton.agent.failover.ElectionResponder;
 import io.pgbaton.agent.action.ReplicationSettings;
+import io.pgbaton.agent.action.ServerContext;
 import io.pgbaton.agent.decide.Lineage;
 import io.pgbaton.agent.decide.TimelineHistory;
+import io.pgbaton.agent.failover.ElectionResponder;
 import io.pgbaton.agent.health.Observation;
 import io.pgbaton.agent.postgres.Sessions;
 import io.pgbaton.agent.postgres.wal.UpstreamQuery;
@@ -105,7 +105,8 @@ final class TimelineComparison {
             throw new IOException(view.nameOf(source) + " has system identifier " + remote.systemId()
                     + ", but the local data directory has " + observation.systemId());
         }
-        return ElectionResponder.position(observation).orElseThrow(() -> new IOException("the local server is not responding"));
+        return ElectionResponder.position(observation)
+                .orElseThrow(() -> new IOException("the local server is not responding"));
     }
 
     private Optional<Lineage.Comparison> relation(

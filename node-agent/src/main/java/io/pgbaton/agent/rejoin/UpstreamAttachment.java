@@ -3,23 +3,23 @@ package io.pgbaton.agent.rejoin;
 import io.pgbaton.agent.action.ClusterContext;
 import io.pgbaton.agent.action.MoveResult;
 import io.pgbaton.agent.action.MoveScope;
-import io.pgbaton.agent.action.ServerContext;
-import io.pgbaton.agent.failover.ElectionResponder;
 import io.pgbaton.agent.action.ReplicationSettings;
+import io.pgbaton.agent.action.ServerContext;
 import io.pgbaton.agent.concurrent.Pause;
 import io.pgbaton.agent.config.Conninfo;
-import io.pgbaton.agent.postgres.InheritedSettings;
+import io.pgbaton.agent.decide.StandbyDiagnosis;
+import io.pgbaton.agent.failover.ElectionResponder;
 import io.pgbaton.agent.health.Observation;
+import io.pgbaton.agent.health.ServerStatus;
+import io.pgbaton.agent.postgres.InheritedSettings;
 import io.pgbaton.agent.postgres.LocalPostgres;
 import io.pgbaton.agent.postgres.Postgres;
 import io.pgbaton.agent.postgres.PostgresPrograms;
 import io.pgbaton.agent.postgres.Sessions;
-import io.pgbaton.agent.health.ServerStatus;
 import io.pgbaton.agent.postgres.wal.StartupProcess;
 import io.pgbaton.agent.postgres.wal.UpstreamQuery;
 import io.pgbaton.agent.postgres.wal.WalAvailability;
 import io.pgbaton.agent.postgres.wal.WalFiles;
-import io.pgbaton.agent.decide.StandbyDiagnosis;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.NodeId;
@@ -90,7 +90,8 @@ final class UpstreamAttachment {
         server.directory().autoConf().set(replicationSettings.toFollow(upstream));
         Postgres.Outcome read = server.postgres().reload();
         return read.done()
-                ? awaitStreaming(Optional.empty(), upstream, scope, server.timeouts().rejoin())
+                ? awaitStreaming(
+                        Optional.empty(), upstream, scope, server.timeouts().rejoin())
                 : MoveResult.failed(read.message());
     }
 
@@ -98,7 +99,9 @@ final class UpstreamAttachment {
     MoveResult awaitStreaming(Optional<Timeline> timeline, Conninfo upstream, MoveScope scope, Duration timeout) {
         Optional<Lsn> before = replayed(server.observer().observe());
         boolean attached = Pause.until(
-                () -> scope.isCancelled() || isReceivingFrom(server.observer().observe(), upstream, timeline), timeout, 20);
+                () -> scope.isCancelled() || isReceivingFrom(server.observer().observe(), upstream, timeline),
+                timeout,
+                20);
         if (scope.isCancelled()) {
             return MoveResult.PREEMPTED;
         }
@@ -128,7 +131,8 @@ final class UpstreamAttachment {
 
     /// Checks, before attaching, whether the upstream has the WAL that follows the local WAL. Reports nothing if an
     /// archive may have it.
-    Optional<StandbyDiagnosis> missingWal(TimelineComparison.Plan plan, MoveScope scope) throws SQLException, IOException {
+    Optional<StandbyDiagnosis> missingWal(TimelineComparison.Plan plan, MoveScope scope)
+            throws SQLException, IOException {
         FreezeAnswer.Position position = plan.positions().local();
         return plan.isDirect() && usesArchive()
                 ? Optional.empty()
@@ -163,7 +167,8 @@ final class UpstreamAttachment {
         boolean noUpstream =
                 server.directory().autoConf().get("primary_conninfo").orElse("").isEmpty();
         return noUpstream
-                ? Optional.of(lost(need.get(), "recovery needs WAL from " + need.get() + " onward, which is not available"))
+                ? Optional.of(
+                        lost(need.get(), "recovery needs WAL from " + need.get() + " onward, which is not available"))
                 : missingWal(upstream, need.get(), scope);
     }
 
@@ -173,7 +178,8 @@ final class UpstreamAttachment {
     }
 
     /// Rounds down to the start of the segment, because a WAL receiver requests whole segments.
-    private Optional<StandbyDiagnosis> missingWal(NodeId upstream, FreezeAnswer.Position position, Lsn from, MoveScope scope)
+    private Optional<StandbyDiagnosis> missingWal(
+            NodeId upstream, FreezeAnswer.Position position, Lsn from, MoveScope scope)
             throws SQLException, IOException {
         WalFiles files = WalFiles.of(server.directory(), position.timeline());
         return missingWal(
@@ -189,7 +195,8 @@ final class UpstreamAttachment {
         if (whyUnavailable.isEmpty()) {
             return Optional.empty();
         }
-        String reason = view.nameOf(upstream) + " has already removed the WAL from " + need + " onward: " + whyUnavailable.get();
+        String reason = view.nameOf(upstream) + " has already removed the WAL from " + need + " onward: "
+                + whyUnavailable.get();
         // A standby that was itself cloned has no WAL from before its clone.
         Optional<NodeId> primary = view.primary().filter(node -> !node.equals(upstream));
         return primary.isPresent() && whyUnavailable(primary.get(), need, scope).isEmpty()
@@ -201,7 +208,8 @@ final class UpstreamAttachment {
     private Optional<String> whyUnavailable(NodeId node, WalAvailability.Position need, MoveScope scope)
             throws SQLException, IOException {
         Conninfo streaming = replicationSettings.forBackup(conninfo(node));
-        return scope.call(() -> walAvailability.unavailableReason(streaming, need)).flatMap(whyUnavailable -> whyUnavailable);
+        return scope.call(() -> walAvailability.unavailableReason(streaming, need))
+                .flatMap(whyUnavailable -> whyUnavailable);
     }
 
     /// If an archive is configured, its grace period starts when this WAL is first found to be missing.

@@ -46,7 +46,9 @@ public final class ChildNodes {
         }
         Set<String> current = new TreeSet<>();
         for (String child : observation.status().attached()) {
-            String name = child.endsWith(STREAMING_SUFFIX) ? child.substring(0, child.length() - STREAMING_SUFFIX.length()) : "";
+            String name = child.endsWith(STREAMING_SUFFIX)
+                    ? child.substring(0, child.length() - STREAMING_SUFFIX.length())
+                    : "";
             if (members.containsKey(name)) {
                 current.add(name);
             }

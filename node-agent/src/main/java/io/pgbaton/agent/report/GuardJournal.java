@@ -76,7 +76,8 @@ public final class GuardJournal {
         Matcher matcher = LINE.matcher(line);
         // A line that does not match was truncated by a full disk.
         if (matcher.matches()) {
-            publisher.accept(new Entry(matcher.group(1), Long.parseLong(matcher.group(2)), "The guard " + matcher.group(3)));
+            publisher.accept(
+                    new Entry(matcher.group(1), Long.parseLong(matcher.group(2)), "The guard " + matcher.group(3)));
         }
     }
 }

@@ -2,11 +2,11 @@ package io.pgbaton.agent.report;
 
 import io.pgbaton.agent.concurrent.Pause;
 import io.pgbaton.agent.config.AgentConfig;
-import io.pgbaton.agent.lease.NodeState;
 import io.pgbaton.agent.health.Observation;
 import io.pgbaton.agent.health.Observer;
-import io.pgbaton.agent.health.UpstreamNode;
 import io.pgbaton.agent.health.ServerStatus;
+import io.pgbaton.agent.health.UpstreamNode;
+import io.pgbaton.agent.lease.NodeState;
 import io.pgbaton.agent.state.DecisionLogState;
 import io.pgbaton.agent.state.DurableNodeState;
 import io.pgbaton.contracts.report.Heartbeat;
@@ -162,7 +162,13 @@ public final class HeartbeatPublisher implements Runnable {
                         status.attached(),
                         receiver.replayBlockedBy());
         return new Heartbeat.Server(
-                observation.state(), status.role(), observation.systemId(), status.wal(), replication, null, unresponsiveMillis);
+                observation.state(),
+                status.role(),
+                observation.systemId(),
+                status.wal(),
+                replication,
+                null,
+                unresponsiveMillis);
     }
 
     /// Includes the last known WAL position of a server that is down, because the failover service measures a
@@ -170,7 +176,8 @@ public final class HeartbeatPublisher implements Runnable {
     /// data directory is replaced.
     private Heartbeat.Server withoutStatus(Observation observation, @Nullable Long unresponsiveMillis) {
         boolean alive = observation.state() == ServerState.RUNNING;
-        boolean dataReplaced = observation.state() == ServerState.NO_DATA || observation.state() == ServerState.REBUILDING;
+        boolean dataReplaced =
+                observation.state() == ServerState.NO_DATA || observation.state() == ServerState.REBUILDING;
         lastWal = dataReplaced ? null : lastWal;
         return new Heartbeat.Server(
                 observation.state(),

@@ -25,8 +25,9 @@ final class NodeDescription {
 
     NodeDescribed of(Observation observation) {
         AgentConfig.Node node = config.node();
-        Integer postgres =
-                observation.status() == null ? null : Integer.valueOf(observation.status().version());
+        Integer postgres = observation.status() == null
+                ? null
+                : Integer.valueOf(observation.status().version());
         NodeProfile profile = new NodeProfile(
                 node.name(),
                 node.witness() ? NodeProfile.Kind.WITNESS : NodeProfile.Kind.SERVER,

@@ -1,9 +1,9 @@
 package io.pgbaton.agent.report;
 
 import io.pgbaton.agent.health.Observation;
-import io.pgbaton.agent.health.StateDirectoryCheck;
 import io.pgbaton.agent.health.ServerProblem;
 import io.pgbaton.agent.health.ServerProblemDetector;
+import io.pgbaton.agent.health.StateDirectoryCheck;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.id.NodeId;
@@ -11,7 +11,6 @@ import io.pgbaton.contracts.report.NodeDescribed;
 import io.pgbaton.contracts.report.ServerState;
 import java.nio.file.Path;
 import java.util.EnumSet;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -76,7 +75,8 @@ public final class ServerEvents {
         if (sources.enabled().getAsBoolean()) {
             sources.guard().publish(this::publishGuardAction);
             publishState(observation, found);
-            ReportedState next = reported.with(stableState(state)).withTroubles(publishProblems(problem, degrades, nowMillis));
+            ReportedState next =
+                    reported.with(stableState(state)).withTroubles(publishProblems(problem, degrades, nowMillis));
             save(next.withSlots(slots.publish(unused, reported.slots())));
             children.compare(observation, sources.members().get())
                     .forEach(child -> events.emit(child.kind(), child.content()));
@@ -88,7 +88,8 @@ public final class ServerEvents {
         ServerState state = observation.state();
         boolean wasUp = reported.state() == ServerState.RUNNING;
         if (state == ServerState.RUNNING && !wasUp) {
-            events.emit(EventKind.SERVER_UP, Events.Content.succeeded("PostgreSQL is running as " + observation.role()));
+            events.emit(
+                    EventKind.SERVER_UP, Events.Content.succeeded("PostgreSQL is running as " + observation.role()));
         } else if (wasUp && (state == ServerState.CRASHED || state == ServerState.HUNG)) {
             publishDown(state, found);
         }
@@ -97,7 +98,9 @@ public final class ServerEvents {
     /// Keeps the previous state while the server is starting or stopping. A restart between two observations
     /// therefore emits neither a down nor an up event.
     private ServerState stableState(ServerState observation) {
-        return observation == ServerState.STARTING || observation == ServerState.STOPPING ? reported.state() : observation;
+        return observation == ServerState.STARTING || observation == ServerState.STOPPING
+                ? reported.state()
+                : observation;
     }
 
     private void save(ReportedState next) {

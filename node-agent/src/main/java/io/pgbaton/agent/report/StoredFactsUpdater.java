@@ -1,10 +1,10 @@
 package io.pgbaton.agent.report;
 
 import io.pgbaton.agent.concurrent.Pause;
-import io.pgbaton.agent.state.StateFileException;
 import io.pgbaton.agent.decide.DecisionLog;
 import io.pgbaton.agent.state.DecisionLogState;
 import io.pgbaton.agent.state.LeaseState;
+import io.pgbaton.agent.state.StateFileException;
 import io.pgbaton.contracts.report.ViewOffer;
 import java.util.Optional;
 import org.slf4j.Logger;

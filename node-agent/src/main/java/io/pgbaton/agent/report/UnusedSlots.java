@@ -48,8 +48,8 @@ final class UnusedSlots {
 
     private static String message(String slot, long bytes) {
         return "Unused replication slot " + slot + " retains " + bytes
-         + " bytes of WAL on this standby."
-         + " Connect its consumer to a new slot on the primary, then run this on the standby: SELECT"
-         + " pg_drop_replication_slot('" + slot.replace("'", "''") + "')";
+                + " bytes of WAL on this standby."
+                + " Connect its consumer to a new slot on the primary, then run this on the standby: SELECT"
+                + " pg_drop_replication_slot('" + slot.replace("'", "''") + "')";
     }
 }

@@ -33,8 +33,9 @@ public final class GuardFence {
         }
         Matcher matcher = CONTENT.matcher(text);
         if (!matcher.matches()) {
-            throw new StateFileException(file + " is corrupt (expected term=NUMBER). It records the term that this node has released."
-                    + " Restore it, or remove it only if no other node of the cluster can be primary.");
+            throw new StateFileException(
+                    file + " is corrupt (expected term=NUMBER). It records the term that this node has released."
+                            + " Restore it, or remove it only if no other node of the cluster can be primary.");
         }
         return new Term(Long.parseLong(matcher.group(1)));
     }

@@ -46,7 +46,8 @@ final class InstallationFile {
 
     private static Start read(Path file) {
         try {
-            String[] fields = Files.exists(file) ? Files.readString(file).strip().split(" ") : new String[0];
+            String[] fields =
+                    Files.exists(file) ? Files.readString(file).strip().split(" ") : new String[0];
             if (fields.length == 2 && fields[0].matches("[0-9a-f]{16}") && fields[1].matches("[0-9]{1,18}")) {
                 return new Start(fields[0], Long.parseLong(fields[1]));
             }

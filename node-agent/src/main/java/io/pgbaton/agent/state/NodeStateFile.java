@@ -29,8 +29,8 @@ public final class NodeStateFile implements NodeStateStore {
             return NodeState.NEW;
         } catch (IOException | IllegalArgumentException e) {
             throw new StateFileException("Failed to read " + file + ": " + e.getMessage()
-             + ". The file records the terms that this node has promised. Restore it, or remove it only when"
-             + " no other node of the cluster can be primary.");
+                    + ". The file records the terms that this node has promised. Restore it, or remove it only when"
+                    + " no other node of the cluster can be primary.");
         }
     }
 
@@ -51,8 +51,7 @@ public final class NodeStateFile implements NodeStateStore {
                 view=%d
                 at_rest=%s
                 end
-                """.formatted(
-                        state.promised(), state.fenced(), state.term(), state.view(), state.atRest());
+                """.formatted(state.promised(), state.fenced(), state.term(), state.view(), state.atRest());
     }
 
     private static NodeState parse(String format) {

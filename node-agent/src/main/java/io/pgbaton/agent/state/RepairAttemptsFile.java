@@ -35,8 +35,8 @@ public final class RepairAttemptsFile {
     public Entry read() {
         try {
             List<String> lines = Files.readAllLines(file);
-            RepairAttempts tried =
-                    new RepairAttempts(lines.size() > 1 ? lines.get(1).strip() : "", Integer.parseInt(lines.getFirst()));
+            RepairAttempts tried = new RepairAttempts(
+                    lines.size() > 1 ? lines.get(1).strip() : "", Integer.parseInt(lines.getFirst()));
             return new Entry(tried, lines.size() > 2 ? last(lines.get(2)) : Optional.empty());
         } catch (NoSuchFileException e) {
             return Entry.NOTHING;

@@ -55,7 +55,8 @@ public final class StateDirectory implements AutoCloseable {
             while (!locked(channel)) {
                 if (!keepWaiting.getAsBoolean()) {
                     channel.close();
-                    throw new StateFileException("Another agent is already running for " + node + " (pid " + holder(path)[0] + ")");
+                    throw new StateFileException(
+                            "Another agent is already running for " + node + " (pid " + holder(path)[0] + ")");
                 }
             }
             write(channel, Long.toString(ProcessHandle.current().pid()));
@@ -77,8 +78,9 @@ public final class StateDirectory implements AutoCloseable {
                 Files.setPosixFilePermissions(path, FileModes.PRIVATE_DIRECTORY);
             }
         } catch (IOException e) {
-            throw new StateFileException("state_directory " + path + " belongs to another user and is accessible to others."
-             + " Change its owner to the agent's user and its mode to 0700.");
+            throw new StateFileException(
+                    "state_directory " + path + " belongs to another user and is accessible to others."
+                            + " Change its owner to the agent's user and its mode to 0700.");
         }
     }
 

@@ -26,7 +26,7 @@ public record ClientKey(Path file) {
         return pem().map(found -> found.group(1))
                 .filter(form -> !form.equals(PKCS_8))
                 .map(form -> file + " contains \"" + form + "\", but the agent requires \"" + PKCS_8
-                 + "\"; convert it with: openssl pkcs8 -topk8 -nodes -in " + file);
+                        + "\"; convert it with: openssl pkcs8 -topk8 -nodes -in " + file);
     }
 
     /// Returns the JCA name of the key's algorithm, or empty if the file is not PKCS #8 PEM.

@@ -38,7 +38,9 @@ public final class FleetTls {
     /// State derived from one version of the credentials. Socket factories are replaced with it, so that pooled
     /// connections from before a revocation are not reused.
     private record TrustState(
-            Credentials credentials, Map<X509Certificate, Identity> known, Map<NodeId, SSLSocketFactory> socketFactories) {
+            Credentials credentials,
+            Map<X509Certificate, Identity> known,
+            Map<NodeId, SSLSocketFactory> socketFactories) {
 
         static TrustState by(Credentials credentials) {
             return new TrustState(credentials, new ConcurrentHashMap<>(), new ConcurrentHashMap<>());
@@ -48,12 +50,13 @@ public final class FleetTls {
         /// revocation. Node certificates have a grace period after expiry, so that leases survive it and clock
         /// errors.
         Optional<Identity> identity(X509Certificate certificate) {
-            Optional<Identity> found = Optional.ofNullable(known.get(certificate)).or(() -> verify(certificate));
+            Optional<Identity> found =
+                    Optional.ofNullable(known.get(certificate)).or(() -> verify(certificate));
             found.ifPresent(identity -> known.put(certificate, identity));
             Instant notAfter = certificate.getNotAfter().toInstant();
             Instant now = Instant.now();
-            return found.filter(identity ->
-                    now.isBefore(identity instanceof Identity.Node ? notAfter.plus(TrustedAuthorities.EXPIRY_GRACE) : notAfter));
+            return found.filter(identity -> now.isBefore(
+                    identity instanceof Identity.Node ? notAfter.plus(TrustedAuthorities.EXPIRY_GRACE) : notAfter));
         }
 
         private Optional<Identity> verify(X509Certificate certificate) {

@@ -25,7 +25,7 @@ final class PinnedIdentityTrustManager extends X509ExtendedTrustManager {
         Optional<Identity> actual = Identity.of(chain[0]);
         if (actual.filter(expected::equals).isEmpty()) {
             throw new CertificateException("the peer's certificate belongs to "
-             + actual.map(Identity::uri).orElse("no fleet component") + ", expected " + expected.uri());
+                    + actual.map(Identity::uri).orElse("no fleet component") + ", expected " + expected.uri());
         }
     }
 

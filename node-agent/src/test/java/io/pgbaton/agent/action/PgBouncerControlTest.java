@@ -52,8 +52,8 @@ class PgBouncerControlTest {
                 Conninfo.parse("host=127.0.0.1 port=6432 password=SECRET dbname=pgbouncer"),
                 directory.resolve("databases.ini"),
                 List.of("shop"));
-        PgBouncerControl control =
-                new PgBouncerControl(pooler, new PostgresPrograms(Optional.of(directory), Map.of()), decisions, () -> {});
+        PgBouncerControl control = new PgBouncerControl(
+                pooler, new PostgresPrograms(Optional.of(directory), Map.of()), decisions, () -> {});
         view(1, new Phase.Steady());
         decisions.caughtUp();
         Thread thread = Thread.ofPlatform().daemon().start(control);

@@ -35,9 +35,8 @@ class BackupRestoreTest {
     @Test
     void rejectsBackupOutsideUpstreamHistory() {
         assertThat(problem(SYSTEM_ID, 1, "0/3000028").orElseThrow())
-                .isEqualTo(
-                        "backup b1 ends at 0/3000028 on timeline 1, which is not in the history of the upstream"
-                                + " (timeline 3): take a new backup, or clone with --from pg_basebackup");
+                .isEqualTo("backup b1 ends at 0/3000028 on timeline 1, which is not in the history of the upstream"
+                        + " (timeline 3): take a new backup, or clone with --from pg_basebackup");
         assertThat(problem(SYSTEM_ID, 2, "0/2000000")).isPresent();
     }
 

@@ -36,7 +36,8 @@ class TargetLayoutTest {
     }
 
     private TargetLayout plan(Map<Path, Path> mapping) throws IOException {
-        return TargetLayout.plan(Map.of("16384", UPSTREAM_TABLESPACE), mapping, Optional.empty(), ExistingLayout.of(data));
+        return TargetLayout.plan(
+                Map.of("16384", UPSTREAM_TABLESPACE), mapping, Optional.empty(), ExistingLayout.of(data));
     }
 
     @Test
@@ -110,7 +111,8 @@ class TargetLayoutTest {
         assertThat(DiskSpace.shortage(Map.of(data, 1L << 20))).isEmpty();
         assertThat(DiskSpace.shortage(Map.of(data.resolve("not/there/yet"), 1L << 60))
                         .orElseThrow())
-                .startsWith("the clone needs 1099511627841 MB at " + data + " in addition to the existing data, but only ")
+                .startsWith(
+                        "the clone needs 1099511627841 MB at " + data + " in addition to the existing data, but only ")
                 .contains("pgbaton standby clone");
     }
 

@@ -186,7 +186,8 @@ class AgentFileTest {
         String remote = MINIMAL.replace("127.0.0.1", "kafka1");
         assertThatThrownBy(() -> AgentFile.load(file("far.conf", remote)))
                 .isInstanceOf(AgentConfigException.class)
-                .hasMessageStartingWith("far.conf line 6: The connection to Kafka at kafka1:9092,localhost:9093 is not encrypted")
+                .hasMessageStartingWith(
+                        "far.conf line 6: The connection to Kafka at kafka1:9092,localhost:9093 is not encrypted")
                 .hasMessageContaining("insecure = yes");
         assertThat(AgentFile.load(file("far.conf", remote + "insecure = yes\n")).warnings())
                 .singleElement()
@@ -425,7 +426,8 @@ class AgentFileTest {
         assertThat(load("http_listen = '10.0.0.1:8008'", "insecure = yes").warnings())
                 .first()
                 .asString()
-                .startsWith("peer_listen is reachable from the network, but neither credentials nor cluster_secret is set");
+                .startsWith(
+                        "peer_listen is reachable from the network, but neither credentials nor cluster_secret is set");
         AgentConfig.Loaded secret =
                 load("http_listen = '10.0.0.1:8008'", "cluster_secret = 'sixteen-or-more-x'", "insecure = yes");
         assertThat(secret.warnings()).isEqualTo(secret.config().securityWarnings());

@@ -140,7 +140,8 @@ class FenceRulesTest {
     void l3FencesWritableServerWithoutLease() {
         Situations writable = Situations.atTerm(5).steady(5, 2).serverIs(ServerState.RUNNING, Role.PRIMARY);
         assertThat(writable.next())
-                .isEqualTo(new Move.Fence(new Term(5), Move.ShutdownMode.AT_ONCE, "the server is writable without a lease"));
+                .isEqualTo(new Move.Fence(
+                        new Term(5), Move.ShutdownMode.AT_ONCE, "the server is writable without a lease"));
     }
 
     @Test
@@ -166,7 +167,8 @@ class FenceRulesTest {
 
     @Test
     void switchoverStopsPrimaryCleanlyOnce() {
-        Situations asked = Situations.atTerm(5).steady(5, 2).leased(5, 2_000).serverIs(ServerState.RUNNING, Role.PRIMARY);
+        Situations asked =
+                Situations.atTerm(5).steady(5, 2).leased(5, 2_000).serverIs(ServerState.RUNNING, Role.PRIMARY);
         asked = asked.withDecision(new Decision.Fence(Situations.CLUSTER, 1, new Term(5), Situations.ME));
         assertThat(asked.next())
                 .isInstanceOfSatisfying(

@@ -74,7 +74,9 @@ class LineageTest {
     void ownPromotionOrUnknownHistoryIsNotManual() {
         Lineage begun = promoted(2, 5).attempting(new Term(7), new Timeline(2));
         assertThat(begun.writableOn(new Timeline(3))).isEqualTo(begun);
-        assertThat(begun.resolveAttempt(new Timeline(3)).writableOn(new Timeline(3)).opened())
+        assertThat(begun.resolveAttempt(new Timeline(3))
+                        .writableOn(new Timeline(3))
+                        .opened())
                 .containsExactly(opened(2, 5), opened(3, 7));
         assertThat(Lineage.UNKNOWN.writableOn(new Timeline(3))).isEqualTo(Lineage.UNKNOWN);
     }

@@ -16,9 +16,11 @@ class PromotionStepTest {
     private static final long NOW = Situations.NOW;
     private static final DecisionLog CHOSEN =
             Situations.atTerm(5).promoting(6, 2).promoteMe(6).log();
-    private static final NodeState PROMISED = NodeState.NEW.adopt(new Term(5), 1).promise(new Term(6));
+    private static final NodeState PROMISED =
+            NodeState.NEW.adopt(new Term(5), 1).promise(new Term(6));
     private static final LeaseClock NO_LEASE = LeaseClock.none(Situations.RULES);
-    private static final LeaseClock CANDIDATE = NO_LEASE.lead(LeaseClock.Leadership.of(CHOSEN.view(), Situations.ME), NOW);
+    private static final LeaseClock CANDIDATE =
+            NO_LEASE.lead(LeaseClock.Leadership.of(CHOSEN.view(), Situations.ME), NOW);
     private static final LeaseClock BEGUN = CANDIDATE.claimSent("a", NOW).claimRead("a", true, NOW + 5);
 
     private static Decision.Promote command(boolean tail) {
@@ -43,12 +45,14 @@ class PromotionStepTest {
         PromotionStep.Progress armed = NONE.armedFor(new Term(6));
         assertThat(next(BEGUN, NOW + 6, armed)).isEqualTo(new PromotionStep.Call());
         assertThat(next(BEGUN, NOW + 7, armed.withCall())).isEqualTo(new PromotionStep.Await());
-        assertThat(next(BEGUN, NOW + 90, armed.withCall().withObservation(true, false))).isEqualTo(new PromotionStep.Done());
+        assertThat(next(BEGUN, NOW + 90, armed.withCall().withObservation(true, false)))
+                .isEqualTo(new PromotionStep.Done());
     }
 
     @Test
     void f7RefusesPromotionBelowPromiseOrFence() {
-        PromotionStep.Snapshot promised = new PromotionStep.Snapshot(CHOSEN, PROMISED.promise(new Term(7)), NO_LEASE, NOW);
+        PromotionStep.Snapshot promised =
+                new PromotionStep.Snapshot(CHOSEN, PROMISED.promise(new Term(7)), NO_LEASE, NOW);
         PromotionStep.Snapshot fenced = new PromotionStep.Snapshot(CHOSEN, PROMISED.fence(new Term(6)), NO_LEASE, NOW);
         assertThat(PromotionStep.next(command(false), promised, NONE)).isInstanceOf(PromotionStep.Refuse.class);
         assertThat(PromotionStep.next(command(false), fenced, NONE)).isInstanceOf(PromotionStep.Refuse.class);
@@ -83,7 +87,8 @@ class PromotionStepTest {
         assertThat(next(overtaken, BEGUN, NOW + 5, NONE)).isInstanceOf(PromotionStep.Abandon.class);
         PromotionStep.Progress called = NONE.armedFor(new Term(6)).withCall();
         assertThat(next(overtaken, BEGUN, NOW + 5, called)).isInstanceOf(PromotionStep.Abandon.class);
-        assertThat(next(overtaken, BEGUN, NOW + 5, called.withObservation(true, false))).isEqualTo(new PromotionStep.Done());
+        assertThat(next(overtaken, BEGUN, NOW + 5, called.withObservation(true, false)))
+                .isEqualTo(new PromotionStep.Done());
     }
 
     @Test
@@ -98,7 +103,8 @@ class PromotionStepTest {
     @Test
     void l1cDoesNotPromoteWithoutConfirmedClaim() {
         LeaseClock claimed = CANDIDATE.claimSent("a", NOW);
-        assertThat(next(claimed, NOW + Situations.RULES.claimRetryInterval(), NONE)).isEqualTo(new PromotionStep.Claim());
+        assertThat(next(claimed, NOW + Situations.RULES.claimRetryInterval(), NONE))
+                .isEqualTo(new PromotionStep.Claim());
         assertThat(next(claimed, NOW + 1, NONE.withObservation(false, true))).isInstanceOf(PromotionStep.Fail.class);
     }
 

@@ -48,20 +48,25 @@ class ReconcilerTest {
     /// D2: a duplicate agent leaves its data directory alone, regardless of the commands for the node.
     @Test
     void duplicateAgentRefusesAllMoves() {
-        MoveSituation.AgentHistory second = new MoveSituation.AgentHistory(true, false, 0, true, Long.MAX_VALUE, null, "copy");
+        MoveSituation.AgentHistory second =
+                new MoveSituation.AgentHistory(true, false, 0, true, Long.MAX_VALUE, null, "copy");
         Situations copy = Situations.atTerm(0).withInstallation("own", 5, 1).past(second);
 
         assertThat(copy.serverIs(ServerState.NO_DATA, Role.STANDBY).next()).isInstanceOf(Move.Refuse.class);
         assertThat(copy.serverIs(ServerState.CRASHED, Role.PRIMARY).next()).isInstanceOf(Move.Refuse.class);
         assertThat(copy.serverIs(ServerState.RUNNING, Role.STANDBY).next()).isInstanceOf(Move.Refuse.class);
-        assertThat(Situations.atTerm(0).withInstallation("copy", 5, 1).past(second).next())
+        assertThat(Situations.atTerm(0)
+                        .withInstallation("copy", 5, 1)
+                        .past(second)
+                        .next())
                 .isNotInstanceOf(Move.Refuse.class);
     }
 
     /// F8: a duplicate agent must still prevent a second writable server.
     @Test
     void duplicateAgentFencesWritableNonPrimary() {
-        MoveSituation.AgentHistory second = new MoveSituation.AgentHistory(true, false, 0, true, Long.MAX_VALUE, null, "copy");
+        MoveSituation.AgentHistory second =
+                new MoveSituation.AgentHistory(true, false, 0, true, Long.MAX_VALUE, null, "copy");
         Situations other = Situations.atTerm(0).withInstallation("own", 5, 1).past(second);
         Situations same = Situations.atTerm(0).withInstallation("own", 5, 2).past(second);
 
@@ -73,7 +78,8 @@ class ReconcilerTest {
     /// not wait for its lease to expire.
     @Test
     void duplicateAgentReleasesInheritedLease() {
-        MoveSituation.AgentHistory second = new MoveSituation.AgentHistory(true, false, 0, true, Long.MAX_VALUE, null, "copy");
+        MoveSituation.AgentHistory second =
+                new MoveSituation.AgentHistory(true, false, 0, true, Long.MAX_VALUE, null, "copy");
         Situations holds =
                 Situations.atTerm(5).withInstallation("own", 5, 2).past(second).leased(5, 2_000);
 
@@ -83,7 +89,8 @@ class ReconcilerTest {
     /// F3: a standby that keeps streaming from this former primary would never promise a new term.
     @Test
     void duplicateAgentFencesFormerPrimaryDuringElection() {
-        MoveSituation.AgentHistory second = new MoveSituation.AgentHistory(true, false, 0, true, Long.MAX_VALUE, null, "copy");
+        MoveSituation.AgentHistory second =
+                new MoveSituation.AgentHistory(true, false, 0, true, Long.MAX_VALUE, null, "copy");
         Situations elected =
                 Situations.atTerm(0).withInstallation("own", 5, 2).past(second).electedAgain(6);
 
@@ -135,7 +142,10 @@ class ReconcilerTest {
                 .server(new MoveSituation.Server(ServerState.RUNNING, Role.STANDBY, Situations.SYSTEM, first, false));
         assertThat(rejectingAgent.next()).isInstanceOf(Move.Stay.class);
         assertThat(rejectingAgent.steady(6, 3).next()).isEqualTo(new Move.Follow(new NodeId(3)));
-        assertThat(rejectingAgent.withDecision(serve(rejectingAgent, ServiceAction.RELOAD)).next()).isInstanceOf(Move.Serve.class);
+        assertThat(rejectingAgent
+                        .withDecision(serve(rejectingAgent, ServiceAction.RELOAD))
+                        .next())
+                .isInstanceOf(Move.Serve.class);
     }
 
     private static Decision.Serve serve(Situations of, ServiceAction action) {
@@ -150,10 +160,13 @@ class ReconcilerTest {
     @Test
     void fencedPrimaryRestartsAsCandidateWithoutUpstream() {
         NodeState fenced = NodeState.NEW.adopt(new Term(5), 1).fence(new Term(5));
-        Situations down = Situations.atTerm(5).withState(fenced).steady(5, 2).serverIs(ServerState.CRASHED, Role.PRIMARY);
+        Situations down =
+                Situations.atTerm(5).withState(fenced).steady(5, 2).serverIs(ServerState.CRASHED, Role.PRIMARY);
         assertThat(down.next()).isEqualTo(new Move.Start(new Move.NoUpstream()));
         assertThat(down.serverIs(ServerState.RUNNING, Role.STANDBY).next()).isInstanceOf(Move.Stay.class);
-        assertThat(down.serverIs(ServerState.RUNNING, Role.STANDBY).freezing(5, 2, 6).next())
+        assertThat(down.serverIs(ServerState.RUNNING, Role.STANDBY)
+                        .freezing(5, 2, 6)
+                        .next())
                 .isInstanceOf(Move.Freeze.class);
     }
 
@@ -225,7 +238,8 @@ class ReconcilerTest {
             Situations down = open.serverIs(state, Role.STANDBY);
             assertThat(down.next()).isInstanceOf(Move.Freeze.class);
             assertThat(down.granted().next()).isNotInstanceOf(Move.Freeze.class);
-            assertThat(down.withState(down.standing().promise(new Term(6))).next()).isNotInstanceOf(Move.Freeze.class);
+            assertThat(down.withState(down.standing().promise(new Term(6))).next())
+                    .isNotInstanceOf(Move.Freeze.class);
         }
     }
 
@@ -294,7 +308,8 @@ class ReconcilerTest {
     void attachedStandbyAdoptsTerm() {
         Situations attached = Situations.atTerm(5).steady(6, 3).following(3, true, 0);
         assertThat(attached.next()).isEqualTo(new Move.Adopt(new Term(6), 1));
-        assertThat(attached.withState(NodeState.NEW.adopt(new Term(6), 1)).next()).isInstanceOf(Move.Stay.class);
+        assertThat(attached.withState(NodeState.NEW.adopt(new Term(6), 1)).next())
+                .isInstanceOf(Move.Stay.class);
     }
 
     @Test
@@ -341,7 +356,8 @@ class ReconcilerTest {
                 .steady(5, 1)
                 .withDecision(new Decision.Stop(Situations.CLUSTER, 1, new Term(5), Situations.ME));
         assertThat(stopped.next()).isEqualTo(new Move.Stop());
-        Situations resting = stopped.withState(stopped.standing().withStopped(true)).serverIs(ServerState.STOPPED, Role.STANDBY);
+        Situations resting =
+                stopped.withState(stopped.standing().withStopped(true)).serverIs(ServerState.STOPPED, Role.STANDBY);
         assertThat(resting.next()).isInstanceOf(Move.Stay.class);
         assertThat(resting.withDecision(new Decision.Start(Situations.CLUSTER, 1, new Term(5), Situations.ME))
                         .next())
@@ -389,13 +405,17 @@ class ReconcilerTest {
 
     @Test
     void startsUnregisteredServerAsConfigured() {
-        assertThat(Situations.atTerm(0).serverIs(ServerState.STOPPED, Role.PRIMARY).next())
+        assertThat(Situations.atTerm(0)
+                        .serverIs(ServerState.STOPPED, Role.PRIMARY)
+                        .next())
                 .isEqualTo(new Move.Start(new Move.AsConfigured()));
     }
 
     @Test
     void leavesWritableServerRunningBeforeRegistration() {
-        assertThat(Situations.atTerm(0).serverIs(ServerState.RUNNING, Role.PRIMARY).next())
+        assertThat(Situations.atTerm(0)
+                        .serverIs(ServerState.RUNNING, Role.PRIMARY)
+                        .next())
                 .isInstanceOf(Move.Stay.class);
     }
 }

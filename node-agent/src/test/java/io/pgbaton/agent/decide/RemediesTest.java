@@ -71,7 +71,8 @@ class RemediesTest {
 
     @Test
     void backsOffAfterInterruptedBaseBackupsAndKeepsRewindHistory() {
-        RepairAttempts broken = new RepairAttempts("diverged", 0).withFailedClone().withFailedClone();
+        RepairAttempts broken =
+                new RepairAttempts("diverged", 0).withFailedClone().withFailedClone();
         assertThat(broken).isEqualTo(new RepairAttempts("diverged", 2));
         assertThat(RepairPolicy.next(GONE, broken, ago(59_000))).isInstanceOf(Repair.Wait.class);
     }

@@ -116,7 +116,8 @@ public record Situations(
         Phase phase = new Phase.Freezing(new Term(next), Reason.PRIMARY_SILENT, false, null);
         Situations opened =
                 withView(onTimeline(view(nextVersion(), log.view().term().value(), ME.value(), phase)));
-        return opened.withDecision(new Decision.Freeze(CLUSTER, opened.log.view().version(), new Term(next), false));
+        return opened.withDecision(
+                new Decision.Freeze(CLUSTER, opened.log.view().version(), new Term(next), false));
     }
 
     /// Opens the election of term `next`, keeping the current view's members.
@@ -141,7 +142,8 @@ public record Situations(
     Situations freezing(long term, int primary, long next) {
         Situations opened =
                 withView(term, primary, new Phase.Freezing(new Term(next), Reason.PRIMARY_RELEASED, true, null));
-        return opened.withDecision(new Decision.Freeze(CLUSTER, opened.log.view().version(), new Term(next), true));
+        return opened.withDecision(
+                new Decision.Freeze(CLUSTER, opened.log.view().version(), new Term(next), true));
     }
 
     Situations promoting(long term, int primary, int former) {
@@ -204,8 +206,8 @@ public record Situations(
 
     /// This node holds the lease of `term` through Kafka for another `leftMillis`.
     Situations leased(long term, long leftMillis) {
-        LeaseClock candidate =
-                LeaseClock.none(RULES).lead(new LeaseClock.Leadership(new Term(term), 0, Set.of()), NOW - RULES.length());
+        LeaseClock candidate = LeaseClock.none(RULES)
+                .lead(new LeaseClock.Leadership(new Term(term), 0, Set.of()), NOW - RULES.length());
         long sentAt = NOW + leftMillis - RULES.length();
         LeaseClock clock = candidate.claimSent("own", sentAt).claimRead("own", true, sentAt + 1);
         return new Situations(log, standing, new MoveSituation.Lease(clock, NOW), server, past);

@@ -84,8 +84,8 @@ class FailoverValidationTest {
         FailoverValidation.Verdict verdict =
                 validation("sleep 600 & echo $! > " + pid + "; wait", "300ms").validate(election);
         assertThat(verdict)
-                .isEqualTo(new FailoverValidation.Verdict.Refused(
-                        "failover_validation_command timed out after 300 ms"));
+                .isEqualTo(
+                        new FailoverValidation.Verdict.Refused("failover_validation_command timed out after 300 ms"));
         long child = Long.parseLong(Files.readString(pid).strip());
         Awaitility.await("the child process to exit")
                 .atMost(Duration.ofSeconds(10))

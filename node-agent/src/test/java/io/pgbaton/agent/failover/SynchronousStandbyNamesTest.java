@@ -33,7 +33,8 @@ class SynchronousStandbyNamesTest {
         SynchronousStandbyNames before = new SynchronousStandbyNames(2, Map.of(N1, "n1", N2, "n2"));
         SynchronousStandbyNames after = new SynchronousStandbyNames(2, Map.of(N1, "alpha", N2, "n2"));
         assertThat(after.transitionFrom(before, Set.of("n1", "n2")::contains)).containsExactlyInAnyOrder("n1", "n2");
-        assertThat(after.transitionFrom(before, Set.of("n1", "alpha", "n2")::contains)).containsExactlyInAnyOrder("alpha", "n2");
+        assertThat(after.transitionFrom(before, Set.of("n1", "alpha", "n2")::contains))
+                .containsExactlyInAnyOrder("alpha", "n2");
     }
 
     @Test

@@ -4,15 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.agent.config.AgentConfig;
 import io.pgbaton.agent.config.AgentFile;
+import io.pgbaton.agent.http.HttpListener;
+import io.pgbaton.agent.http.WebRequest;
+import io.pgbaton.agent.http.WebResponse;
+import io.pgbaton.agent.http.WebRoutes;
 import io.pgbaton.agent.peer.GrantMessage;
 import io.pgbaton.agent.peer.PeerHttp;
 import io.pgbaton.agent.peer.WalTailRequest;
 import io.pgbaton.agent.postgres.DataDirectory;
 import io.pgbaton.agent.tls.ClusterSecret;
-import io.pgbaton.agent.http.HttpListener;
-import io.pgbaton.agent.http.WebResponse;
-import io.pgbaton.agent.http.WebRequest;
-import io.pgbaton.agent.http.WebRoutes;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.NodeId;
@@ -116,7 +116,8 @@ class WalTailFetchTest {
 
             @Override
             public WebResponse handle(WebRequest request) {
-                return WebResponse.streamed(tail.length, out -> out.write(tail)).withHeaders(headers.apply(request.query()));
+                return WebResponse.streamed(tail.length, out -> out.write(tail))
+                        .withHeaders(headers.apply(request.query()));
             }
         };
         AgentConfig config = config();

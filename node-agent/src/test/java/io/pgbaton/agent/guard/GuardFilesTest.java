@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pgbaton.agent.config.AgentConfigException;
+import io.pgbaton.agent.postgres.PostgresPrograms;
 import io.pgbaton.agent.state.GuardFence;
 import io.pgbaton.agent.state.StateFileException;
-import io.pgbaton.agent.postgres.PostgresPrograms;
 import io.pgbaton.contracts.id.Term;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -5,10 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import io.pgbaton.agent.state.GuardFence;
 import io.pgbaton.fleet.process.ExternalCommand;
-import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.process.OsUser;
 import io.pgbaton.fleet.process.ProcessId;
 import io.pgbaton.fleet.process.Signal;
+import io.pgbaton.fleet.process.TestDirectories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -128,8 +128,8 @@ class GuardTest {
         assertThat(second.waitFor(60, TimeUnit.SECONDS)).isTrue();
         assertThat(second.exitValue()).isEqualTo(1);
         assertThat(guard.logged().substring((int) before))
-                .isEqualTo("pgbaton-guard: another guard is already running for state_directory " + guard.state() + " (pid "
-                        + guard.pid() + ")\n");
+                .isEqualTo("pgbaton-guard: another guard is already running for state_directory " + guard.state()
+                        + " (pid " + guard.pid() + ")\n");
     }
 
     @Test
@@ -150,10 +150,11 @@ class GuardTest {
         assertThat(guard.data().resolve("standby.signal")).exists();
         // the agent later publishes this line as an event
         await().atMost(TIMEOUT)
-                .untilAsserted(() -> assertThat(guard.state().resolve("facts"))
-                        .content()
-                        .matches(
-                                "\\S+ 7 gave up term 7: the lease expired \\d+ ms ago, .*; no postmaster was running\n"));
+                .untilAsserted(
+                        () -> assertThat(guard.state().resolve("facts"))
+                                .content()
+                                .matches(
+                                        "\\S+ 7 gave up term 7: the lease expired \\d+ ms ago, .*; no postmaster was running\n"));
         // the fenced term never decreases
         guard.lease(5, 1_000, 0);
         await().atMost(TIMEOUT).until(() -> !Files.exists(guard.state().resolve("lease")));

@@ -3,12 +3,12 @@ package io.pgbaton.agent.guard;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.pgbaton.agent.state.GuardFence;
 import io.pgbaton.agent.postgres.PostgresPrograms;
+import io.pgbaton.agent.state.GuardFence;
 import io.pgbaton.fleet.postgres.PostgresServer;
-import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.process.ProcessId;
 import io.pgbaton.fleet.process.Signal;
+import io.pgbaton.fleet.process.TestDirectories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

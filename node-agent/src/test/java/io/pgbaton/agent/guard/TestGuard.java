@@ -3,10 +3,10 @@ package io.pgbaton.agent.guard;
 import static org.awaitility.Awaitility.await;
 
 import io.pgbaton.agent.state.GuardFence;
-import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.process.OsUser;
 import io.pgbaton.fleet.process.ProcessId;
 import io.pgbaton.fleet.process.Signal;
+import io.pgbaton.fleet.process.TestDirectories;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -2,10 +2,10 @@ package io.pgbaton.agent.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.agent.postgres.Postgres;
 import io.pgbaton.agent.postgres.DataDirectory;
-import io.pgbaton.agent.postgres.ServerProcesses;
 import io.pgbaton.agent.postgres.Ping;
+import io.pgbaton.agent.postgres.Postgres;
+import io.pgbaton.agent.postgres.ServerProcesses;
 import io.pgbaton.contracts.report.ServerState;
 import java.io.IOException;
 import java.lang.reflect.Proxy;

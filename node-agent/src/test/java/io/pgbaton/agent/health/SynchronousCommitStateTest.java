@@ -29,10 +29,14 @@ class SynchronousCommitStateTest {
 
     @Test
     void waitsForProcessThatHasNotAppliedSetting() {
-        assertThat(found(false, sender("n2", "quorum", 10)).pendingReason(1, BOTH)).isPresent();
-        assertThat(found(true, sender("n2", "async", 10)).pendingReason(1, BOTH)).isPresent();
-        assertThat(found(true, sender("n4", "quorum", 10)).pendingReason(1, BOTH)).isPresent();
-        assertThat(found(true, sender("n4", "async", 10)).pendingReason(1, BOTH)).isEmpty();
+        assertThat(found(false, sender("n2", "quorum", 10)).pendingReason(1, BOTH))
+                .isPresent();
+        assertThat(found(true, sender("n2", "async", 10)).pendingReason(1, BOTH))
+                .isPresent();
+        assertThat(found(true, sender("n4", "quorum", 10)).pendingReason(1, BOTH))
+                .isPresent();
+        assertThat(found(true, sender("n4", "async", 10)).pendingReason(1, BOTH))
+                .isEmpty();
     }
 
     @Test

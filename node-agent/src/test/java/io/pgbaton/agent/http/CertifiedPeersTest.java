@@ -128,7 +128,8 @@ class CertifiedPeersTest {
         assertThat(requestGrant(notYetValid, 7).body()).contains("\"granted\":true");
 
         SSLContext longExpired = contextOf(fleet.node("orders", 8, Duration.ofDays(-15)));
-        assertThatThrownBy(() -> requestGrant(ServedNode.client(longExpired), 8)).isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> requestGrant(ServedNode.client(longExpired), 8))
+                .isInstanceOf(IOException.class);
         SSLContext person =
                 contextOf(fleet.of(new Identity.Person("prod", "carol", "admin", "*"), Duration.ofDays(-1)));
         assertThat(ServedNode.get(ServedNode.client(person), node().front("/metrics"))
@@ -144,7 +145,8 @@ class CertifiedPeersTest {
         SSLContext ofAnotherFleet = trusting(Optional.of(new LiveCredentials(forged)));
 
         for (SSLContext context : new SSLContext[] {withoutCertificate, ofAnotherFleet}) {
-            assertThatThrownBy(() -> requestGrant(ServedNode.client(context), 1)).isInstanceOf(IOException.class);
+            assertThatThrownBy(() -> requestGrant(ServedNode.client(context), 1))
+                    .isInstanceOf(IOException.class);
         }
     }
 
@@ -152,7 +154,8 @@ class CertifiedPeersTest {
     private SSLContext trusting(Optional<LiveCredentials> clientCredentials) throws GeneralSecurityException {
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(
-                clientCredentials.map(live -> new javax.net.ssl.KeyManager[] {live.keyManager()})
+                clientCredentials
+                        .map(live -> new javax.net.ssl.KeyManager[] {live.keyManager()})
                         .orElse(null),
                 new TrustManager[] {new LiveCredentials(own).trustManager()},
                 null);
@@ -168,7 +171,8 @@ class CertifiedPeersTest {
         fleet.revoke(stolen, own);
 
         await().atMost(TIMEOUT).until(() -> requestGrant(thief, 5).statusCode() == 403);
-        assertThatThrownBy(() -> requestGrant(ServedNode.client(contextOf(stolen)), 5)).isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> requestGrant(ServedNode.client(contextOf(stolen)), 5))
+                .isInstanceOf(IOException.class);
         assertThat(requestGrant(first, 1).statusCode()).isEqualTo(200);
     }
 
@@ -226,8 +230,8 @@ class CertifiedPeersTest {
     @Test
     void requiresClusterSecretInAdditionToCertificate() throws Exception {
         Path secretDirectory = java.nio.file.Files.createDirectories(directory.resolve("secret"));
-        try (ServedNode both =
-                new ServedNode(secretDirectory, "credentials = '" + own.path() + "'", "cluster_secret = '" + SECRET + "'")) {
+        try (ServedNode both = new ServedNode(
+                secretDirectory, "credentials = '" + own.path() + "'", "cluster_secret = '" + SECRET + "'")) {
             String body = ServedNode.grantRequest(1, 1);
             String signature = both.config.local().secret().sign(GrantMessage.PATH, body);
             assertThat(ServedNode.post(first, both.peers(GrantMessage.PATH), body)

@@ -34,7 +34,8 @@ class SlowCrowdTest {
     void slowClientsUseLittleHeapAndBlockNoGrantsWithoutTls() throws Exception {
         Path directory = TestDirectories.temporary("crowd");
         try (ServedNode node = new ServedNode(directory, "insecure = yes")) {
-            assertStaysUsable(node, HttpClient.newHttpClient(), "GET / HTTP/1.1\r\nX-Slow: " + "x".repeat(HEADER_BYTES));
+            assertStaysUsable(
+                    node, HttpClient.newHttpClient(), "GET / HTTP/1.1\r\nX-Slow: " + "x".repeat(HEADER_BYTES));
             assertStaysUsable(node, HttpClient.newHttpClient(), "GET / HTTP/1.1\r\nX-Slow: ");
         } finally {
             cleanUp(directory);

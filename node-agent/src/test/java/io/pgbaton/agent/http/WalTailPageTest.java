@@ -53,7 +53,8 @@ class WalTailPageTest {
             }
         };
         InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-        try (HttpListener listener = HttpListener.start(address, new HttpListener.Access(Optional.empty(), false), site);
+        try (HttpListener listener =
+                        HttpListener.start(address, new HttpListener.Access(Optional.empty(), false), site);
                 HttpClient client = HttpClient.newHttpClient()) {
             URI page = URI.create("http://127.0.0.1:" + listener.port() + "/wal");
             return client.send(HttpRequest.newBuilder(page).build(), HttpResponse.BodyHandlers.ofByteArray());

@@ -34,8 +34,10 @@ class TracedEventsTest {
         assertThat(EventSender.dataWithTrace(EventKind.STANDBY_PROMOTE, CONTENT, view(trace)))
                 .containsEntry(Traceparent.NAME, trace.toString())
                 .containsEntry("millis", "40");
-        assertThat(EventSender.dataWithTrace(EventKind.AGENT_START, CONTENT, view(trace))).isEqualTo(CONTENT.data());
-        assertThat(EventSender.dataWithTrace(EventKind.STANDBY_PROMOTE, CONTENT, ClusterView.empty(new ClusterId("orders"))))
+        assertThat(EventSender.dataWithTrace(EventKind.AGENT_START, CONTENT, view(trace)))
+                .isEqualTo(CONTENT.data());
+        assertThat(EventSender.dataWithTrace(
+                        EventKind.STANDBY_PROMOTE, CONTENT, ClusterView.empty(new ClusterId("orders"))))
                 .isEqualTo(CONTENT.data());
     }
 }

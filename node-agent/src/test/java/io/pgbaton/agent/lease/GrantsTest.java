@@ -17,7 +17,8 @@ class GrantsTest {
     private static final LeaseClock NO_LEASE = LeaseClock.none(RULES);
 
     private static Grants.Response ask(NodeState standing, long term, boolean leads) {
-        return Grants.NONE.evaluate(new Grants.Request(new Term(term), 4, new NodeId(1)), standing, leads, RULES, 10_000);
+        return Grants.NONE.evaluate(
+                new Grants.Request(new Term(term), 4, new NodeId(1)), standing, leads, RULES, 10_000);
     }
 
     private static FreezeReply freeze(long term, boolean released, Grants grants, @Nullable Long received, long now) {

@@ -124,7 +124,8 @@ class LeaseClockTest {
         assertThat(one.peerRouteValid(10_610)).isFalse();
         LeaseClock both = one.granted(grantRequest(THREE, 10_500), true, 10_700);
         assertThat(both.peerUntil()).isEqualTo(13_500);
-        assertThat(both.granted(grantRequest(TWO, 11_000), true, 11_010).peerUntil()).isEqualTo(13_500);
+        assertThat(both.granted(grantRequest(TWO, 11_000), true, 11_010).peerUntil())
+                .isEqualTo(13_500);
         assertThat(both.granted(grantRequest(TWO, 11_000), true, 11_010)
                         .granted(grantRequest(THREE, 11_100), true, 11_110)
                         .peerUntil())
@@ -148,19 +149,23 @@ class LeaseClockTest {
         assertThat(BEGUN.grantsWanted(10_100)).containsExactlyInAnyOrder(TWO, THREE);
         assertThat(BEGUN.grantsWanted(13_000)).isEmpty();
         LeaseClock alone = BEGUN.lead(reign(7, 5), 10_100);
-        assertThat(alone.granted(grantRequest(TWO, 10_100), true, 10_110).peerUntil()).isEqualTo(LeaseClock.NEVER);
+        assertThat(alone.granted(grantRequest(TWO, 10_100), true, 10_110).peerUntil())
+                .isEqualTo(LeaseClock.NEVER);
     }
 
     @Test
     void m1NewerViewRequiresGrantsFromAllItsStandbys() {
         NodeId four = new NodeId(4);
         LeaseClock one = BEGUN.granted(grantRequest(TWO, 10_500), true, 10_510);
-        LeaseClock more = one.lead(reign(7, 5, TWO, THREE, four), 10_520).granted(grantRequest(THREE, 10_500), true, 10_530);
+        LeaseClock more =
+                one.lead(reign(7, 5, TWO, THREE, four), 10_520).granted(grantRequest(THREE, 10_500), true, 10_530);
         assertThat(more.peerRouteValid(10_530)).isFalse();
         // the earlier grant of node 2 still applies
-        assertThat(more.granted(grantRequest(four, 10_540), true, 10_550).peerUntil()).isEqualTo(13_500);
+        assertThat(more.granted(grantRequest(four, 10_540), true, 10_550).peerUntil())
+                .isEqualTo(13_500);
         LeaseClock fewer = one.lead(reign(7, 5, THREE), 10_520);
-        assertThat(fewer.granted(grantRequest(TWO, 10_540), true, 10_550).peerUntil()).isEqualTo(LeaseClock.NEVER);
+        assertThat(fewer.granted(grantRequest(TWO, 10_540), true, 10_550).peerUntil())
+                .isEqualTo(LeaseClock.NEVER);
         assertThat(fewer.granted(grantRequest(THREE, 10_540), true, 10_550).peerUntil())
                 .isEqualTo(13_540);
         // a node that left and rejoined must grant again
@@ -249,6 +254,7 @@ class LeaseClockTest {
     }
 
     private static LeaseClock peers(LeaseClock clock, long sentAt) {
-        return clock.granted(grantRequest(TWO, sentAt), true, sentAt + 1).granted(grantRequest(THREE, sentAt), true, sentAt + 2);
+        return clock.granted(grantRequest(TWO, sentAt), true, sentAt + 1)
+                .granted(grantRequest(THREE, sentAt), true, sentAt + 2);
     }
 }

@@ -2,9 +2,9 @@ package io.pgbaton.agent.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pgbaton.agent.config.Conninfo;
 import io.pgbaton.agent.migration.assess.AdoptionFacts;
 import io.pgbaton.agent.migration.assess.RequiredPrivilege;
-import io.pgbaton.agent.config.Conninfo;
 import io.pgbaton.agent.postgres.Sessions;
 import io.pgbaton.fleet.junit.RealPostgres;
 import io.pgbaton.fleet.postgres.PostgresBinaries;
@@ -95,7 +95,8 @@ class PrivilegeQueryTest {
     @Test
     void readsServerSettings(PostgresServer server) throws SQLException {
         try (Connection connection = DriverManager.getConnection(server.jdbcUrl())) {
-            AdoptionFacts.Server found = ServerQuery.run(connection, new AdoptionFacts.StartCommand("", List.of(), null));
+            AdoptionFacts.Server found =
+                    ServerQuery.run(connection, new AdoptionFacts.StartCommand("", List.of(), null));
 
             assertThat(found.standby()).isFalse();
             assertThat(found.settings())

@@ -37,7 +37,8 @@ class PeerConnectionReuseTest {
     private final AtomicInteger connections = new AtomicInteger();
 
     private PeerHttp http(CredentialsDirectory own) throws IOException {
-        AgentConfig config = AgentFile.load(Files.writeString(directory.resolve("agent.conf"), """
+        AgentConfig config = AgentFile.load(
+                        Files.writeString(directory.resolve("agent.conf"), """
                         node_id=1
                         node_name=n1
                         conninfo='host=db1 user=pgbaton'
@@ -67,9 +68,12 @@ class PeerConnectionReuseTest {
             }
             assertThat(connections).hasValue(1);
             assertThat(http.get(page, TIMEOUT).status()).isEqualTo(200);
-            assertThat(connections).as("a connectivity check opens a new connection").hasValueGreaterThan(1);
+            assertThat(connections)
+                    .as("a connectivity check opens a new connection")
+                    .hasValueGreaterThan(1);
 
-            assertThatThrownBy(() -> http.get(new PeerHttp.Endpoint(new NodeId(2), URI.create("http:" + location)), TIMEOUT))
+            assertThatThrownBy(() ->
+                            http.get(new PeerHttp.Endpoint(new NodeId(2), URI.create("http:" + location)), TIMEOUT))
                     .hasMessageContaining("the peer does not use TLS");
         }
     }

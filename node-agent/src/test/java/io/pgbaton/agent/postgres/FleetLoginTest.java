@@ -12,8 +12,8 @@ import io.pgbaton.fleet.postgres.PostgresBinaries;
 import io.pgbaton.fleet.postgres.PostgresServer;
 import io.pgbaton.fleet.postgres.StopMode;
 import io.pgbaton.fleet.process.ExternalCommand;
-import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.process.OsUser;
+import io.pgbaton.fleet.process.TestDirectories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -107,7 +107,9 @@ class FleetLoginTest {
                 .as("the certificate is valid only for localhost")
                 .hasMessageContaining("127.0.0.1");
 
-        assertThat(psql(config)).as("PostgreSQL client programs use the same settings").isEqualTo("pgbaton");
+        assertThat(psql(config))
+                .as("PostgreSQL client programs use the same settings")
+                .isEqualTo("pgbaton");
     }
 
     private static String psql(AgentConfig config) {

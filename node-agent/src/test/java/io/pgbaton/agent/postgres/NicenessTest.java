@@ -19,7 +19,8 @@ class NicenessTest {
     @Test
     void runsChildProcessesWithoutAgentsRaisedPriority() {
         List<String> command = List.of("pg_rewind", "-D", "data");
-        assertThat(Niceness.atNormalPriority(-5, command)).containsExactly("nice", "-n", "5", "pg_rewind", "-D", "data");
+        assertThat(Niceness.atNormalPriority(-5, command))
+                .containsExactly("nice", "-n", "5", "pg_rewind", "-D", "data");
         assertThat(Niceness.atNormalPriority(0, command)).isEqualTo(command);
         assertThat(Niceness.atNormalPriority(10, command)).isEqualTo(command);
     }

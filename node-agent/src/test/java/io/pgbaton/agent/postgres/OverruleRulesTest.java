@@ -32,7 +32,8 @@ class OverruleRulesTest {
     void overridesAndReportsUnsafeStandbySettings(String name, String value, String expected) {
         assertThat(of(ELECTABLE, Map.of(name, value))).singleElement().satisfies(overruled -> {
             assertThat(overruled.set()).isEqualTo(expected);
-            assertThat(overruled.message()).startsWith(name + " = '" + value + "' in the PostgreSQL configuration is overridden");
+            assertThat(overruled.message())
+                    .startsWith(name + " = '" + value + "' in the PostgreSQL configuration is overridden");
         });
     }
 

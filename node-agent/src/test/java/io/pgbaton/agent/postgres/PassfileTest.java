@@ -30,6 +30,8 @@ class PassfileTest {
         assertThat(Passfile.lookUp(directory.resolve("none"), first, "x")).isEmpty();
 
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r-----"));
-        assertThat(Passfile.lookUp(file, first, "x")).as("the file is readable by other users").isEmpty();
+        assertThat(Passfile.lookUp(file, first, "x"))
+                .as("the file is readable by other users")
+                .isEmpty();
     }
 }

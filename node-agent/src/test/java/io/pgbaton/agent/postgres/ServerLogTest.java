@@ -43,7 +43,8 @@ class ServerLogTest {
                 2026-12-18 05:16:50 UTC [10] app@app FATAL:  the database system is starting up
                 2026-12-18 05:16:50 UTC [8] LOG:  startup process (PID 9) exited with exit code 1
                 """);
-        assertThat(startupError(logFile)).contains("WAL was generated with wal_level=minimal, cannot continue recovering");
+        assertThat(startupError(logFile))
+                .contains("WAL was generated with wal_level=minimal, cannot continue recovering");
 
         Path collected = Files.createDirectory(directory.resolve("log"));
         Files.writeString(logFile, "HINT:  Future log output will appear in directory \"" + collected + "\".\n");

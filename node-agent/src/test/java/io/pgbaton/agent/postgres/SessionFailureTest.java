@@ -23,7 +23,8 @@ class SessionFailureTest {
         for (String state : new String[] {"57014", "55P03", "25006", "22003", "42883", "XX000", "53300", "28P01"}) {
             SQLException serverError = new PSQLException(new ServerErrorMessage("SFATAL\0C" + state + "\0Mno\0"));
             assertThat(SessionFailure.of(serverError)).as(state).isEqualTo(SessionFailure.ANSWERED);
-            assertThat(SessionFailure.sqlState(new SQLException("outer", serverError))).isEqualTo(state);
+            assertThat(SessionFailure.sqlState(new SQLException("outer", serverError)))
+                    .isEqualTo(state);
         }
     }
 

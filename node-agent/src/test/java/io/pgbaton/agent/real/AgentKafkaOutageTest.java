@@ -7,8 +7,8 @@ import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.fleet.kafka.KafkaBroker;
-import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.process.FreePort;
+import io.pgbaton.fleet.process.TestDirectories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,7 +36,9 @@ class AgentKafkaOutageTest {
             await().atMost(Duration.ofSeconds(60))
                     .until(() -> peerDeadline(Files.readString(lease)) > peerDeadline(before) + 13_000);
             first.server.execute("CREATE TABLE t AS SELECT 1 AS n");
-            assertThat(first.log()).contains("Resuming the lease of term 1").doesNotContain("Fencing this node up to term 1");
+            assertThat(first.log())
+                    .contains("Resuming the lease of term 1")
+                    .doesNotContain("Fencing this node up to term 1");
         }
     }
 

@@ -46,7 +46,10 @@ class BlockedLoginsTest {
             TestNode node = cluster.primary(1, "write_timeout = 2s");
             // the status probe cannot reconnect, so only the write probe's session is left
             staysPrimaryWhileLocked(
-                    cluster, node, "SELECT pg_terminate_backend(pid)" + AGENT_SESSIONS + " AND NOT " + IS_WRITE_PROBE, LONG_SLEEP);
+                    cluster,
+                    node,
+                    "SELECT pg_terminate_backend(pid)" + AGENT_SESSIONS + " AND NOT " + IS_WRITE_PROBE,
+                    LONG_SLEEP);
         }
     }
 

@@ -95,7 +95,8 @@ class BlockedReplayTest {
                 first.server.execute("ALTER TABLE t ADD COLUMN m integer");
                 first.server.execute("INSERT INTO t VALUES (2001, 1)");
                 Heartbeat heartbeat = cluster.await(2, beat -> blocked(beat) != null);
-                assertThat(blocked(heartbeat)).isEqualTo("a session holds a lock that replay needs (pid " + holder + ")");
+                assertThat(blocked(heartbeat))
+                        .isEqualTo("a session holds a lock that replay needs (pid " + holder + ")");
                 first.server.killPostmaster();
                 cluster.await(1, beat -> beat.releases(new Term(1)));
 

@@ -182,7 +182,8 @@ class HostLossTest {
             awaitFollowing(cluster, 2, 3);
             ClusterEvent.Outcome rejoin =
                     cluster.awaitEvent(2, EventKind.NODE_REJOIN).outcome();
-            assertThat(rejoin.details()).contains("cloned again: timeline " + taken + " was created in term 2 on this node");
+            assertThat(rejoin.details())
+                    .contains("cloned again: timeline " + taken + " was created in term 2 on this node");
             assertThat(rejoin.data()).containsEntry("reason", Reason.TIMELINE_TAKEN.name());
             assertThat(second.server.query("SELECT string_agg(n::text, ',') FROM t"))
                     .isEqualTo("2");

@@ -66,7 +66,8 @@ class LeaseTest {
     private static void assertKafkaRouteResumesWithClaim(KafkaBroker broker, TestNode first) {
         broker.start();
         awaitNodeStatus(first, "\"busMillis\":[1-9]");
-        await().atMost(TIMEOUT).until(() -> first.log().contains("The Kafka route for renewing the lease of term 1 is available"));
+        await().atMost(TIMEOUT)
+                .until(() -> first.log().contains("The Kafka route for renewing the lease of term 1 is available"));
     }
 
     /// Rule L3.
@@ -83,7 +84,8 @@ class LeaseTest {
         assertThat(Duration.ofNanos(System.nanoTime() - cut)).isLessThan(LEASE);
         await().atMost(TIMEOUT).until(() -> first.log().contains("the lease of term 1 expires in "));
         await().atMost(TIMEOUT).until(() -> first.get("/primary").statusCode() == 503);
-        await().atMost(TIMEOUT).until(() -> Files.notExists(first.stateDirectory().resolve("lease")));
+        await().atMost(TIMEOUT)
+                .until(() -> Files.notExists(first.stateDirectory().resolve("lease")));
         await().atMost(TIMEOUT)
                 .until(() -> Files.readString(first.stateDirectory().resolve("standing"))
                         .contains("fenced=1"));
@@ -116,7 +118,8 @@ class LeaseTest {
             await().atMost(TIMEOUT).until(() -> !cluster.alive(next).isEmpty());
 
             cluster.promote(1, null);
-            awaitNodeStatus(first, "\"lease\":\\{\"term\":2,\"held\":true,\"busMillis\":[1-9]\\d*,\"peerMillis\":[1-9]");
+            awaitNodeStatus(
+                    first, "\"lease\":\\{\"term\":2,\"held\":true,\"busMillis\":[1-9]\\d*,\"peerMillis\":[1-9]");
             assertThat(first.server.query("SELECT pg_postmaster_start_time()")).isEqualTo(started);
             assertThat(first.server.query("SELECT pg_is_in_recovery()")).isEqualTo("f");
             assertThat(cluster.promises(next)).isEmpty();

@@ -11,8 +11,8 @@ import io.pgbaton.contracts.report.ViewOffer;
 import io.pgbaton.fleet.kafka.BrokerSettings;
 import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.fleet.kafka.KafkaTopics;
-import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.process.FreePort;
+import io.pgbaton.fleet.process.TestDirectories;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -73,8 +73,8 @@ class LostLogTest {
                 KafkaTopics.createAll(hidden, PARTITIONS);
                 try (TestKafkaClient kafka = new TestKafkaClient(hidden.bootstrapServers(), cluster.id)) {
                     IntStream.range(0, 50)
-                            .forEach(_ ->
-                                    kafka.send(Topic.DECISIONS, new Decision.Freeze(cluster.id, 99, new Term(9), false)));
+                            .forEach(_ -> kafka.send(
+                                    Topic.DECISIONS, new Decision.Freeze(cluster.id, 99, new Term(9), false)));
                 }
             } finally {
                 hidden.stop();

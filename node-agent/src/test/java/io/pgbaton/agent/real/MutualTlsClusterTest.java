@@ -11,8 +11,8 @@ import io.pgbaton.credentials.CredentialsDirectory;
 import io.pgbaton.credentials.LiveCredentials;
 import io.pgbaton.fleet.junit.RealKafka;
 import io.pgbaton.fleet.kafka.KafkaBroker;
-import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.process.OsUser;
+import io.pgbaton.fleet.process.TestDirectories;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -83,8 +83,7 @@ class MutualTlsClusterTest {
     }
 
     /// The stalled connections must also fit in the agent's heap.
-    private static void assertLeaseSurvivesStalledHandshakes(TestCluster cluster, TestNode node)
-            throws IOException {
+    private static void assertLeaseSurvivesStalledHandshakes(TestCluster cluster, TestNode node) throws IOException {
         String boot = cluster.last(1).beat().boot();
         List<Socket> sockets = new ArrayList<>();
         try {

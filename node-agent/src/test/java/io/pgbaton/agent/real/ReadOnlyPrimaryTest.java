@@ -20,8 +20,10 @@ class ReadOnlyPrimaryTest {
             cluster.firstPrimary(node);
 
             assertThat(cluster.awaitEvent(1, EventKind.SERVER_DEGRADED).outcome())
-                    .satisfies(outcome -> assertThat(outcome.data()).containsEntry("reason", Reason.WRITE_REFUSED.name()))
-                    .satisfies(outcome -> assertThat(outcome.details()).contains("default_transaction_read_only is on"));
+                    .satisfies(
+                            outcome -> assertThat(outcome.data()).containsEntry("reason", Reason.WRITE_REFUSED.name()))
+                    .satisfies(
+                            outcome -> assertThat(outcome.details()).contains("default_transaction_read_only is on"));
 
             node.server.execute("ALTER SYSTEM SET default_transaction_read_only = off");
             node.server.execute("SELECT pg_reload_conf()");

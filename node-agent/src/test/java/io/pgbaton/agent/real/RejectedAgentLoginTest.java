@@ -46,7 +46,9 @@ class RejectedAgentLoginTest {
 
             Files.copy(certificates.foreign(), trusted, StandardCopyOption.REPLACE_EXISTING);
             Operator.terminateAgentSessions(node);
-            assertThat(awaitRejectionDetails(cluster, 1)).containsIgnoringCase("certificat").contains("sslrootcert");
+            assertThat(awaitRejectionDetails(cluster, 1))
+                    .containsIgnoringCase("certificat")
+                    .contains("sslrootcert");
             Files.copy(certificates.own(), trusted, StandardCopyOption.REPLACE_EXISTING);
             awaitRestored(cluster, 1);
 
@@ -62,7 +64,9 @@ class RejectedAgentLoginTest {
                     .until(() ->
                             !Operator.query(node, "SELECT pg_conf_load_time()").equals(loaded));
             Operator.terminateAgentSessions(node);
-            assertThat(awaitRejectionDetails(cluster, 2)).contains("rejects the agent's connections").contains("pg_hba.conf");
+            assertThat(awaitRejectionDetails(cluster, 2))
+                    .contains("rejects the agent's connections")
+                    .contains("pg_hba.conf");
             cluster.await(
                     1, beat -> beat.servesAs(Role.PRIMARY) && beat.server().wal() == null);
             node.replaceAgent();
@@ -120,13 +124,16 @@ class RejectedAgentLoginTest {
             second.server.pause();
             cluster.await(2, beat -> beat.server().state() == ServerState.HUNG);
             serve(cluster, second, ServiceAction.RESTART);
-            assertThat(awaitServiceDetails(cluster, 1)).contains("server restarted (it was unresponsive and was killed)");
+            assertThat(awaitServiceDetails(cluster, 1))
+                    .contains("server restarted (it was unresponsive and was killed)");
             cluster.await(2, TestCluster::streams);
 
             Signal.STOP.sendTo(second.postmasterPid());
             cluster.await(2, beat -> beat.server().state() == ServerState.HUNG);
             cluster.decide(new Decision.Stop(cluster.id, cluster.version(), new Term(1), second.id));
-            assertThat(awaitServiceDetails(cluster, 2)).contains("server stopped until an operator starts it").contains("killed");
+            assertThat(awaitServiceDetails(cluster, 2))
+                    .contains("server stopped until an operator starts it")
+                    .contains("killed");
             assertThat(second.server.processes().all()).isEmpty();
             assertThat(cluster.events(2, EventKind.NODE_SERVICE)).hasSize(2);
         }

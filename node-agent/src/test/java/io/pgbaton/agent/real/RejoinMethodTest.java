@@ -51,7 +51,8 @@ class RejoinMethodTest {
 
     /// The node's checkpointer is stopped, as if on a busy machine. `pg_rewind` would see a single timeline and do
     /// nothing.
-    private static void rejoinAfterManualPromotionWithoutCheckpoint(TestCluster cluster, TestNode first, TestNode second) {
+    private static void rejoinAfterManualPromotionWithoutCheckpoint(
+            TestCluster cluster, TestNode first, TestNode second) {
         Signal.STOP.sendTo(checkpointerOf(second));
         second.server.execute("SELECT pg_promote(wait => false)");
         awaitRejoins(cluster, 2, 2);
@@ -73,9 +74,7 @@ class RejoinMethodTest {
         long checkpointer = checkpointerOf(second);
         Signal.STOP.sendTo(checkpointer);
         cluster.promote(2, null);
-        await("the wait")
-                .atMost(TIMEOUT)
-                .until(() -> first.log().contains("on timeline 3, which pg_rewind needs"));
+        await("the wait").atMost(TIMEOUT).until(() -> first.log().contains("on timeline 3, which pg_rewind needs"));
         Signal.CONT.sendTo(checkpointer);
         awaitRejoins(cluster, 1, 1);
         assertThat(cluster.events(1, EventKind.NODE_REJOIN).getLast().outcome().details())

@@ -45,7 +45,8 @@ class ReloadTest {
                                     && beat.server().wal() != null);
                     await().atMost(TIMEOUT)
                             .until(() -> cluster.described(1)
-                                    .filter(described -> described.profile().name().equals(name))
+                                    .filter(described ->
+                                            described.profile().name().equals(name))
                                     .isPresent());
                 }
             } finally {

@@ -9,8 +9,8 @@ import io.pgbaton.credentials.CredentialsDirectory;
 import io.pgbaton.fleet.junit.RealKafka;
 import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.fleet.process.ExternalCommand;
-import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.process.OsUser;
+import io.pgbaton.fleet.process.TestDirectories;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -56,7 +56,8 @@ class RenewedCertificateTest {
                     "ssl = on", "ssl_cert_file = '" + own.certificate() + "'", "ssl_key_file = '" + own.key() + "'");
             node.startAgent();
             cluster.await(1, beat -> beat.servesAs(Role.STANDBY));
-            await().atMost(TIMEOUT).until(() -> Files.exists(node.stateDirectory().resolve("certificates")));
+            await().atMost(TIMEOUT)
+                    .until(() -> Files.exists(node.stateDirectory().resolve("certificates")));
             long postmaster = node.postmasterPid();
 
             awaitPresented(node, renew(cluster));

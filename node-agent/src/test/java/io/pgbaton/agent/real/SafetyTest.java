@@ -47,8 +47,7 @@ class SafetyTest {
     }
 
     @Test
-    void primaryWritesWhileAgentIsKilledOrStoppedAndIsFencedWhenReplaced(KafkaBroker broker)
-            throws IOException {
+    void primaryWritesWhileAgentIsKilledOrStoppedAndIsFencedWhenReplaced(KafkaBroker broker) throws IOException {
         try (TestCluster cluster = new TestCluster(broker)) {
             TestNode first = cluster.primary(1, "lease = 20s");
             cluster.standby(2, "lease = 20s");

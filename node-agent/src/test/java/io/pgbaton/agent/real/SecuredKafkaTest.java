@@ -13,9 +13,9 @@ import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.fleet.kafka.KafkaTopics;
 import io.pgbaton.fleet.kafka.SecuredKafka;
 import io.pgbaton.fleet.process.ExternalCommand;
-import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.process.FreePort;
 import io.pgbaton.fleet.process.OsUser;
+import io.pgbaton.fleet.process.TestDirectories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,7 +61,8 @@ class SecuredKafkaTest {
     }
 
     private Path configuration(String kafkaServers, Map<String, String> login) throws IOException {
-        StringBuilder text = new StringBuilder("""
+        StringBuilder text =
+                new StringBuilder("""
                 node_id=3
                 node_name=n3
                 cluster=secured

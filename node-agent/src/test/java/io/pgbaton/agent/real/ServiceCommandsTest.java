@@ -79,14 +79,16 @@ class ServiceCommandsTest {
             TestNode second = cluster.standby(2);
 
             cluster.decide(new Decision.Stop(cluster.id, cluster.version(), TERM, second.id));
-            assertThat(awaitServiceEvents(cluster, 2, 1).getFirst().outcome().details()).contains("server stopped until an operator starts it");
+            assertThat(awaitServiceEvents(cluster, 2, 1).getFirst().outcome().details())
+                    .contains("server stopped until an operator starts it");
             second.killAgent();
             second.startAgent();
             cluster.firstOfRun(2);
             cluster.await(2, beat -> beat.server().state() == ServerState.STOPPED);
 
             cluster.decide(new Decision.Start(cluster.id, cluster.version(), TERM, second.id));
-            assertThat(awaitServiceEvents(cluster, 2, 2).getLast().outcome().details()).contains("server started");
+            assertThat(awaitServiceEvents(cluster, 2, 2).getLast().outcome().details())
+                    .contains("server started");
             cluster.await(2, TestCluster::streams);
         }
     }

@@ -208,7 +208,9 @@ final class TestCluster implements AutoCloseable {
     void repeatFreeze(boolean released, int answers) {
         Term next = view.term().next();
         decide(new Decision.Freeze(id, version(), next, released));
-        await("the repeated responses").atMost(TIMEOUT).until(() -> promises(next).size() >= 2 * answers);
+        await("the repeated responses")
+                .atMost(TIMEOUT)
+                .until(() -> promises(next).size() >= 2 * answers);
     }
 
     /// Promotes `number` under the next term, with the tail of `from` when given, and waits until it is primary.
@@ -295,7 +297,10 @@ final class TestCluster implements AutoCloseable {
                     .until(() -> kafka.last(node).filter(condition).isPresent()
                             && kafka.described(node).isPresent());
         } catch (ConditionTimeoutException e) {
-            throw new AssertionError("Timed out waiting for node " + number + "; last heartbeat: " + kafka.last(node) + "\n" + lastLogs(), e);
+            throw new AssertionError(
+                    "Timed out waiting for node " + number + "; last heartbeat: " + kafka.last(node) + "\n"
+                            + lastLogs(),
+                    e);
         }
         return kafka.last(node).orElseThrow();
     }

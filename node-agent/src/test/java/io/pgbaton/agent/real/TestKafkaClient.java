@@ -121,7 +121,8 @@ final class TestKafkaClient implements AutoCloseable {
                 events.add(event);
             }
         } else if (record.topic().equals(Topic.DECISIONS.topicName())) {
-            if (JsonCodec.read(record.value(), Decision.class) instanceof JsonCodec.Known<Decision>(Decision decision)) {
+            if (JsonCodec.read(record.value(), Decision.class)
+                    instanceof JsonCodec.Known<Decision>(Decision decision)) {
                 decisions.add(decision);
             }
         } else if (JsonCodec.read(record.value(), Report.class) instanceof JsonCodec.Known<Report>(Report report)) {

@@ -2,8 +2,8 @@ package io.pgbaton.agent.rejoin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.agent.state.RepairAttemptsFile;
 import io.pgbaton.agent.decide.RepairAttempts;
+import io.pgbaton.agent.state.RepairAttemptsFile;
 import io.pgbaton.contracts.id.RequestId;
 import io.pgbaton.contracts.id.Term;
 import java.io.IOException;

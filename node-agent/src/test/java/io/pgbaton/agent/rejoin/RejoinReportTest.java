@@ -2,10 +2,10 @@ package io.pgbaton.agent.rejoin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.agent.decide.TimelineHistory.Divergence;
 import io.pgbaton.agent.decide.RejoinRecord.Discard;
 import io.pgbaton.agent.decide.RejoinRecord.Method;
 import io.pgbaton.agent.decide.RejoinRecord.Rebuild;
+import io.pgbaton.agent.decide.TimelineHistory.Divergence;
 import io.pgbaton.agent.report.Events;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.id.Lsn;
@@ -85,7 +85,8 @@ class RejoinReportTest {
         report.rejoined(STANDBY, "");
         restarted().healthy(STANDBY);
 
-        assertThat(onlyEvent().details()).contains("rewound: discarded 100 bytes of timeline 1", "5 committed transactions");
+        assertThat(onlyEvent().details())
+                .contains("rewound: discarded 100 bytes of timeline 1", "5 committed transactions");
         assertThat(state).isEmptyDirectory();
     }
 

@@ -40,7 +40,8 @@ class ReportedStateTest {
     void toleratesUnwritableDirectory() {
         ReportedState.storeIn(state.resolve("missing")).save(ReportedState.NOTHING);
 
-        assertThat(ReportedState.storeIn(state.resolve("missing")).lastSavedMillis()).isZero();
+        assertThat(ReportedState.storeIn(state.resolve("missing")).lastSavedMillis())
+                .isZero();
         assertThat(new StateDirectoryCheck(state.resolve("missing")).check(0).orElseThrow())
                 .contains(state.resolve("missing").toString())
                 .contains("Cannot write");

@@ -3,9 +3,9 @@ package io.pgbaton.agent.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.agent.health.Observation;
-import io.pgbaton.agent.health.WriteProbe;
-import io.pgbaton.agent.health.ServerStatus;
 import io.pgbaton.agent.health.ServerProblemDetector;
+import io.pgbaton.agent.health.ServerStatus;
+import io.pgbaton.agent.health.WriteProbe;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.id.Lsn;
@@ -208,7 +208,8 @@ class ServerEventsTest {
         assertThat(observe(serverEvents, primary()))
                 .singleElement()
                 .asString()
-                .startsWith("server_degraded Unused replication slot sub1 retains 50331648 bytes of WAL on this standby")
+                .startsWith(
+                        "server_degraded Unused replication slot sub1 retains 50331648 bytes of WAL on this standby")
                 .contains("SELECT pg_drop_replication_slot('sub1')");
         assertThat(described).isEqualTo(1);
         unused = Map.of("sub1", 64L << 20);

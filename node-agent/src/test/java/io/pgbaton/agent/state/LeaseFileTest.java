@@ -36,7 +36,9 @@ class LeaseFileTest {
         Files.writeString(directory.resolve("fenced"), "term=7\n");
         assertThat(file.fencedByGuard()).isEqualTo(new Term(7));
         Files.writeString(directory.resolve("fenced"), "term=x\n");
-        assertThatThrownBy(file::fencedByGuard).isInstanceOf(StateFileException.class).hasMessageContaining("fenced");
+        assertThatThrownBy(file::fencedByGuard)
+                .isInstanceOf(StateFileException.class)
+                .hasMessageContaining("fenced");
     }
 
     @Test

@@ -3,8 +3,8 @@ package io.pgbaton.agent.state;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.pgbaton.agent.lease.NodeState;
 import io.pgbaton.agent.decide.Lineage;
+import io.pgbaton.agent.lease.NodeState;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.id.Timeline;
 import java.io.IOException;
@@ -109,7 +109,8 @@ class StateDirectoryTest {
             assertThat(held.reclaim(() -> standing.write(NodeState.NEW.promise(new Term(5)))))
                     .isTrue();
             assertThat(held.isWhole()).isTrue();
-            assertThatThrownBy(() -> StateDirectory.acquire(directory, "node 3")).isInstanceOf(StateFileException.class);
+            assertThatThrownBy(() -> StateDirectory.acquire(directory, "node 3"))
+                    .isInstanceOf(StateFileException.class);
         }
         try (StateDirectory next = StateDirectory.acquire(directory, "node 3")) {
             assertThat(next.installation()).isEqualTo(installation);

@@ -1,7 +1,7 @@
 package io.pgbaton.agent.tls;
 
-import io.pgbaton.authority.CertificateAuthority;
 import io.pgbaton.authority.CaDirectory;
+import io.pgbaton.authority.CertificateAuthority;
 import io.pgbaton.authority.CredentialsWriter;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
@@ -58,8 +58,8 @@ public record FleetCertificates(Path directory, CertificateAuthority authority) 
 
     /// Revokes a certificate and copies the revocation list to `verifier`.
     public void revoke(CredentialsDirectory credentials, CredentialsDirectory verifier) throws IOException {
-        authority.revoke(
-                List.of(PemFile.certificates(credentials.certificate()).getFirst().getSerialNumber()));
+        authority.revoke(List.of(
+                PemFile.certificates(credentials.certificate()).getFirst().getSerialNumber()));
         Files.copy(authority.directory().revoked(), verifier.revoked(), StandardCopyOption.REPLACE_EXISTING);
     }
 }

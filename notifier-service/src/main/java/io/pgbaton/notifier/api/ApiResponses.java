@@ -2,10 +2,10 @@ package io.pgbaton.notifier.api;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.pgbaton.contracts.json.JsonCodec;
+import io.pgbaton.notifier.NotifierOperations;
 import io.pgbaton.notifier.NotifierService;
 import io.pgbaton.notifier.config.section.InvalidSubscriptionsException;
 import io.pgbaton.notifier.deliverylog.DeliveryLogException;
-import io.pgbaton.notifier.NotifierOperations;
 import io.pgbaton.service.problem.Problem;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
@@ -49,8 +49,8 @@ final class ApiResponses {
     /// Builds a 400 response that includes the line and field of the error.
     private static Response invalid(InvalidSubscriptionsException badRequest) {
         ObjectNode problem = JsonCodec.mapper()
-                .valueToTree(
-                        Problem.of(Response.Status.BAD_REQUEST.getStatusCode(), String.valueOf(badRequest.getMessage())));
+                .valueToTree(Problem.of(
+                        Response.Status.BAD_REQUEST.getStatusCode(), String.valueOf(badRequest.getMessage())));
         if (badRequest.line() > 0) {
             problem.put("line", badRequest.line());
         }

@@ -1,10 +1,10 @@
 package io.pgbaton.notifier.api;
 
 import io.pgbaton.contracts.json.JsonCodec;
-import io.pgbaton.notifier.deliverylog.DeliveryLogReader;
 import io.pgbaton.notifier.deliverylog.DeliveryLogException;
-import io.pgbaton.notifier.deliverylog.PagedResponses;
+import io.pgbaton.notifier.deliverylog.DeliveryLogReader;
 import io.pgbaton.notifier.deliverylog.PageQuery;
+import io.pgbaton.notifier.deliverylog.PagedResponses;
 import io.smallrye.common.annotation.Blocking;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
@@ -37,7 +37,9 @@ public class DeliveriesResource {
     public Response deliveries(@Context UriInfo uri, @Context HttpHeaders headers) {
         String state = PagedResponses.parameter(uri, "state");
         if (!state.isEmpty() && !STATES.contains(state)) {
-            return error(Response.Status.BAD_REQUEST, "Invalid state=" + state + "; allowed values are " + String.join(", ", STATES));
+            return error(
+                    Response.Status.BAD_REQUEST,
+                    "Invalid state=" + state + "; allowed values are " + String.join(", ", STATES));
         }
         PageQuery page;
         try {

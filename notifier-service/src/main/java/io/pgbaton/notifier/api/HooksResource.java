@@ -1,8 +1,8 @@
 package io.pgbaton.notifier.api;
 
+import io.pgbaton.notifier.IncidentAcknowledger;
 import io.pgbaton.notifier.NotifierService;
 import io.pgbaton.notifier.receiver.AcknowledgementWebhook;
-import io.pgbaton.notifier.IncidentAcknowledger;
 import io.smallrye.common.annotation.Blocking;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
@@ -58,13 +58,14 @@ public class HooksResource {
         AcknowledgementWebhook.Callback call = new AcknowledgementWebhook.Callback(
                 name -> Objects.requireNonNullElse(headers.getHeaderString(name), ""),
                 new String(body, StandardCharsets.UTF_8));
-        return ApiResponses.of(service, operations -> switch (new IncidentAcknowledger(operations).handleCallback(kind, call, Instant.now())) {
+        return ApiResponses.of(service, operations -> switch (new IncidentAcknowledger(operations)
+                .handleCallback(kind, call, Instant.now())) {
             case IncidentAcknowledger.InvalidSignature _ -> {
-                LOG.debug(
-                        "Rejected a request to hooks/{} ({} bytes): invalid or expired signature", kind, body.length);
+                LOG.debug("Rejected a request to hooks/{} ({} bytes): invalid or expired signature", kind, body.length);
                 yield ApiResponses.error(Response.Status.UNAUTHORIZED, "Invalid or expired signature");
             }
-            case IncidentAcknowledger.Acknowledged(List<String> incidents) -> ApiResponses.ok(Map.of("acknowledged", incidents));
+            case IncidentAcknowledger.Acknowledged(List<String> incidents) ->
+                ApiResponses.ok(Map.of("acknowledged", incidents));
             case IncidentAcknowledger.TemporaryFailure(String why) ->
                 ApiResponses.error(Response.Status.SERVICE_UNAVAILABLE, "Failed to publish to Kafka: " + why);
         });

@@ -2,13 +2,13 @@ package io.pgbaton.notifier.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.pgbaton.contracts.json.JsonCodec;
+import io.pgbaton.notifier.IncidentAcknowledger;
+import io.pgbaton.notifier.NotifierOperations;
 import io.pgbaton.notifier.NotifierService;
 import io.pgbaton.notifier.delivery.AttemptOutcome;
-import io.pgbaton.notifier.incident.Incident;
-import io.pgbaton.notifier.deliverylog.PagedResponses;
 import io.pgbaton.notifier.deliverylog.PageQuery;
-import io.pgbaton.notifier.NotifierOperations;
-import io.pgbaton.notifier.IncidentAcknowledger;
+import io.pgbaton.notifier.deliverylog.PagedResponses;
+import io.pgbaton.notifier.incident.Incident;
 import io.pgbaton.service.login.CurrentCaller;
 import io.smallrye.common.annotation.Blocking;
 import jakarta.ws.rs.Consumes;
@@ -73,9 +73,7 @@ public class IncidentsResource {
 
     @GET
     public Response list(
-            @QueryParam("all") @DefaultValue("false") boolean all,
-            @Context UriInfo uri,
-            @Context HttpHeaders headers) {
+            @QueryParam("all") @DefaultValue("false") boolean all, @Context UriInfo uri, @Context HttpHeaders headers) {
         PageQuery page;
         try {
             page = PagedResponses.pageQuery(uri, PageQuery.MAX_LIMIT);
@@ -109,7 +107,8 @@ public class IncidentsResource {
     }
 
     private Response act(String id, byte[] body, String done, Function<NotifierOperations, IncidentAction> action) {
-        if (!(JsonCodec.read(body, ActionRequest.class) instanceof JsonCodec.Known<ActionRequest>(ActionRequest request))
+        if (!(JsonCodec.read(body, ActionRequest.class)
+                        instanceof JsonCodec.Known<ActionRequest>(ActionRequest request))
                 || !ApiResponses.isValidUserName(request.by())) {
             return ApiResponses.badRequest("The request body must name the user: {\"by\":\"…\"}");
         }
@@ -123,7 +122,8 @@ public class IncidentsResource {
                 case AttemptOutcome.Delivered _ -> ApiResponses.ok(Map.of(done, id));
                 case AttemptOutcome.Refused refused -> ApiResponses.error(Response.Status.CONFLICT, refused.reply());
                 case AttemptOutcome other ->
-                    ApiResponses.error(Response.Status.SERVICE_UNAVAILABLE, "Failed to publish to Kafka: " + other.reply());
+                    ApiResponses.error(
+                            Response.Status.SERVICE_UNAVAILABLE, "Failed to publish to Kafka: " + other.reply());
             };
         });
     }

@@ -3,9 +3,9 @@ package io.pgbaton.notifier.api;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.contracts.text.PrintableText;
+import io.pgbaton.notifier.NotifierOperations;
 import io.pgbaton.notifier.NotifierService;
 import io.pgbaton.notifier.delivery.AttemptOutcome;
-import io.pgbaton.notifier.NotifierOperations;
 import io.pgbaton.service.login.CurrentCaller;
 import io.smallrye.common.annotation.Blocking;
 import jakarta.ws.rs.Consumes;
@@ -49,7 +49,8 @@ public class ReceiversResource {
             @QueryParam("event") @DefaultValue("failover_promote") String event) {
         Optional<EventKind> kind = EventKind.named(event);
         if (kind.isEmpty()) {
-            return ApiResponses.badRequest("\"" + PrintableText.of(event) + "\" is not an event type; see docs/reference/events.md");
+            return ApiResponses.badRequest(
+                    "\"" + PrintableText.of(event) + "\" is not an event type; see docs/reference/events.md");
         }
         return ApiResponses.of(
                 service,
@@ -70,7 +71,8 @@ public class ReceiversResource {
     public Response test(byte[] body) {
         if (!(JsonCodec.read(body, TestRequest.class) instanceof JsonCodec.Known<TestRequest>(TestRequest request))
                 || !ApiResponses.isValidUserName(request.by())) {
-            return ApiResponses.badRequest("The request body must name the receiver and the user: {\"target\":\"…\",\"by\":\"…\"}");
+            return ApiResponses.badRequest(
+                    "The request body must name the receiver and the user: {\"target\":\"…\",\"by\":\"…\"}");
         }
         String user = callers.get().nameWithRemark(request.by());
         return ApiResponses.of(service, operations -> {
@@ -78,7 +80,8 @@ public class ReceiversResource {
             try {
                 Optional<AttemptOutcome> outcome = operations.test(request.target(), user);
                 long millis = (System.nanoTime() - startNanos) / 1_000_000;
-                return outcome.map(one -> ApiResponses.ok(new TestResult(request.target(), one.label(), one.reply(), millis)))
+                return outcome.map(one ->
+                                ApiResponses.ok(new TestResult(request.target(), one.label(), one.reply(), millis)))
                         .orElseGet(() -> unknown(request.target(), operations));
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();

@@ -49,13 +49,15 @@ public class ReplayResource {
     @POST
     @Consumes(MediaType.APPLICATION_JSON)
     public Response replay(byte[] body) {
-        if (!(JsonCodec.read(body, ReplayRequest.class) instanceof JsonCodec.Known<ReplayRequest>(ReplayRequest request))
+        if (!(JsonCodec.read(body, ReplayRequest.class)
+                        instanceof JsonCodec.Known<ReplayRequest>(ReplayRequest request))
                 || !request.hasFilter()) {
-            return ApiResponses.badRequest("Specify the deliveries to replay: {\"id\":\"…\"}, or any of \"target\", \"cluster\" and \"since\"");
+            return ApiResponses.badRequest(
+                    "Specify the deliveries to replay: {\"id\":\"…\"}, or any of \"target\", \"cluster\" and \"since\"");
         }
         return ApiResponses.of(
                 service,
-                operations ->
-                        ApiResponses.ok(Map.of("replayed", operations.deliveryLog().replay(request.filter()))));
+                operations -> ApiResponses.ok(
+                        Map.of("replayed", operations.deliveryLog().replay(request.filter()))));
     }
 }

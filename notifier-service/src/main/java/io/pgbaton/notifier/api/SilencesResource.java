@@ -90,17 +90,20 @@ public class SilencesResource {
         String what = request.what() == null ? Glob.ANY.pattern() : request.what();
         Instant from = request.from() == null ? now : request.from();
         if (!request.clusters().matches(PATTERN) || !what.matches(PATTERN)) {
-            return ApiResponses.badRequest("\"clusters\" and \"what\" must be name patterns consisting of a-z, 0-9, _, -, * and ?");
+            return ApiResponses.badRequest(
+                    "\"clusters\" and \"what\" must be name patterns consisting of a-z, 0-9, _, -, * and ?");
         }
         if (!ApiResponses.isValidUserName(request.by())
                 || request.reason().isBlank()
                 || request.reason().length() > MAX_REASON_LENGTH) {
-            return ApiResponses.badRequest("A silence requires a user name in \"by\" and a \"reason\" of at most 500 characters");
+            return ApiResponses.badRequest(
+                    "A silence requires a user name in \"by\" and a \"reason\" of at most 500 characters");
         }
         if (!request.until().isAfter(now)
                 || !request.until().isAfter(from)
                 || request.until().isAfter(now.plus(MAX_DURATION))) {
-            return ApiResponses.badRequest("\"until\" " + request.until() + " is out of range: it must be in the future, after \"from\", and at most " + MAX_DURATION.toDays()
+            return ApiResponses.badRequest("\"until\" " + request.until()
+                    + " is out of range: it must be in the future, after \"from\", and at most " + MAX_DURATION.toDays()
                     + " days from now");
         }
         Silence silence = new Silence(

@@ -6,13 +6,13 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.json.JsonCodec;
+import io.pgbaton.notifier.MessagePreviews;
+import io.pgbaton.notifier.NotifierOperations;
 import io.pgbaton.notifier.config.ManagedSubscriptions;
 import io.pgbaton.notifier.config.SubmittedSubscriptions;
+import io.pgbaton.notifier.config.SubscriptionStore;
 import io.pgbaton.notifier.config.section.InvalidSubscriptionsException;
 import io.pgbaton.notifier.deliverylog.DeliveryLogException;
-import io.pgbaton.notifier.NotifierOperations;
-import io.pgbaton.notifier.MessagePreviews;
-import io.pgbaton.notifier.config.SubscriptionStore;
 import io.pgbaton.service.access.AccessRequest;
 import io.pgbaton.service.access.AccessVerdict;
 import io.pgbaton.service.login.CurrentCaller;
@@ -65,7 +65,8 @@ class SubscriptionUpdater {
 
     /// `edition` includes this change. `previews` is filled only in a dry run.
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
-    record UpdateResponse(long edition, List<String> subscriptions, boolean dryRun, List<MessagePreviews.ReceiverPreview> previews) {}
+    record UpdateResponse(
+            long edition, List<String> subscriptions, boolean dryRun, List<MessagePreviews.ReceiverPreview> previews) {}
 
     /// Parses the body without sanitizing it, because line breaks are significant in YAML and in templates.
     static JsonNode tree(byte[] body) {
@@ -82,11 +83,16 @@ class SubscriptionUpdater {
         return yaml.isTextual() ? yaml.textValue() : new String(body, StandardCharsets.UTF_8);
     }
 
-    Response update(NotifierOperations operations, UpdateParameters parameters, SubmittedSubscriptions submitted, UnaryOperator<ManagedSubscriptions> change)
+    Response update(
+            NotifierOperations operations,
+            UpdateParameters parameters,
+            SubmittedSubscriptions submitted,
+            UnaryOperator<ManagedSubscriptions> change)
             throws DeliveryLogException, InvalidSubscriptionsException {
         Optional<EventKind> event = EventKind.named(parameters.event);
         if (event.isEmpty() || !ApiResponses.isValidUserName(parameters.by)) {
-            return ApiResponses.badRequest("\"event\" must be an event type (see docs/reference/events.md) and \"by\" must be a user name");
+            return ApiResponses.badRequest(
+                    "\"event\" must be an event type (see docs/reference/events.md) and \"by\" must be a user name");
         }
         String tag = parameters.tag == null && parameters.dryRun ? "*" : parameters.tag;
         if (tag == null) {
@@ -102,7 +108,11 @@ class SubscriptionUpdater {
         Optional<Response> denied = checkAccess(parameters, submitted);
         return denied.isPresent()
                 ? denied.get()
-                : apply(operations, new SubscriptionStore.ChangeRequest(edition.get(), change, parameters.dryRun), submitted, parameters);
+                : apply(
+                        operations,
+                        new SubscriptionStore.ChangeRequest(edition.get(), change, parameters.dryRun),
+                        submitted,
+                        parameters);
     }
 
     private Optional<Response> checkAccess(UpdateParameters parameters, SubmittedSubscriptions submitted) {
@@ -118,7 +128,11 @@ class SubscriptionUpdater {
         };
     }
 
-    private Response apply(NotifierOperations operations, SubscriptionStore.ChangeRequest request, SubmittedSubscriptions submitted, UpdateParameters parameters)
+    private Response apply(
+            NotifierOperations operations,
+            SubscriptionStore.ChangeRequest request,
+            SubmittedSubscriptions submitted,
+            UpdateParameters parameters)
             throws DeliveryLogException, InvalidSubscriptionsException {
         try {
             return switch (operations.shared().change(request, callers.get().nameWithRemark(parameters.by))) {
@@ -138,7 +152,10 @@ class SubscriptionUpdater {
                             : List.of();
                     long edition = changed.managed().edition();
                     yield ApiResponses.ok(new UpdateResponse(
-                            edition, List.copyOf(new TreeSet<>(submitted.paths().keySet())), parameters.dryRun, previews));
+                            edition,
+                            List.copyOf(new TreeSet<>(submitted.paths().keySet())),
+                            parameters.dryRun,
+                            previews));
                 }
             };
         } catch (InvalidSubscriptionsException e) {

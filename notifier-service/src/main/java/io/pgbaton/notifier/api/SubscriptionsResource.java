@@ -4,13 +4,13 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.pgbaton.contracts.json.JsonCodec;
+import io.pgbaton.notifier.NotifierOperations;
 import io.pgbaton.notifier.NotifierService;
 import io.pgbaton.notifier.config.ManagedSubscriptions;
 import io.pgbaton.notifier.config.SubmittedSubscriptions;
 import io.pgbaton.notifier.config.Subscriptions;
 import io.pgbaton.notifier.config.SubscriptionsSchema;
 import io.pgbaton.notifier.delivery.ReceiverId;
-import io.pgbaton.notifier.NotifierOperations;
 import io.smallrye.common.annotation.Blocking;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
@@ -107,7 +107,8 @@ public class SubscriptionsResource {
     public Response replace(@BeanParam SubscriptionUpdater.UpdateParameters terms, byte[] body) {
         return ApiResponses.of(service, operations -> {
             SubmittedSubscriptions submitted = SubmittedSubscriptions.all(SubscriptionUpdater.textIn(body));
-            return changes.update(operations, terms, submitted, existing -> existing.replaced(submitted.subscriptions()));
+            return changes.update(
+                    operations, terms, submitted, existing -> existing.replaced(submitted.subscriptions()));
         });
     }
 
@@ -115,7 +116,8 @@ public class SubscriptionsResource {
     @PUT
     @Path("{name}")
     @Consumes(MediaType.APPLICATION_JSON)
-    public Response write(@PathParam("name") String name, @BeanParam SubscriptionUpdater.UpdateParameters terms, byte[] body) {
+    public Response write(
+            @PathParam("name") String name, @BeanParam SubscriptionUpdater.UpdateParameters terms, byte[] body) {
         return ApiResponses.of(service, operations -> {
             SubmittedSubscriptions submitted = SubmittedSubscriptions.one(SubscriptionUpdater.textIn(body), name);
             return changes.update(
@@ -131,8 +133,9 @@ public class SubscriptionsResource {
     public Response remove(@PathParam("name") String name, @BeanParam SubscriptionUpdater.UpdateParameters terms) {
         return ApiResponses.of(service, operations -> {
             if (!operations.shared().reloader().shared().has(name)) {
-                return ApiResponses.notFound("No API-managed subscription has this name. To remove a subscription that is defined in the"
-                        + " subscriptions file, edit that file");
+                return ApiResponses.notFound(
+                        "No API-managed subscription has this name. To remove a subscription that is defined in the"
+                                + " subscriptions file, edit that file");
             }
             SubmittedSubscriptions removed = new SubmittedSubscriptions("", Map.of(name, ""), List.of());
             return changes.update(operations, terms, removed, existing -> existing.without(name));

@@ -1,8 +1,8 @@
 package io.pgbaton.notifier.config;
 
+import io.pgbaton.notifier.config.section.ConfigNode;
 import io.pgbaton.notifier.config.section.InvalidSubscriptionsException;
 import io.pgbaton.notifier.config.section.KeyDefinition;
-import io.pgbaton.notifier.config.section.ConfigNode;
 import io.pgbaton.notifier.route.ActiveHours;
 import java.time.DateTimeException;
 import java.time.DayOfWeek;
@@ -22,7 +22,8 @@ final class HoursReader {
 
     static final List<KeyDefinition> KEYS = List.of(
             KeyDefinition.texts("days", "days of the week, such as mon-fri or [sat, sun] (default: every day)"),
-            KeyDefinition.text("hours", "time range, such as 08:00-18:00; 22:00-06:00 spans midnight (default: all day)"),
+            KeyDefinition.text(
+                    "hours", "time range, such as 08:00-18:00; 22:00-06:00 spans midnight (default: all day)"),
             KeyDefinition.text("zone", "time zone, such as Europe/Berlin (default UTC)"));
 
     private static final Pattern HOURS = Pattern.compile("(\\d\\d:\\d\\d)\\s*-\\s*(\\d\\d:\\d\\d)");

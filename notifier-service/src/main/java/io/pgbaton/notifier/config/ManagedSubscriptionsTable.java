@@ -29,8 +29,7 @@ final class ManagedSubscriptionsTable {
 
     private static ManagedSubscriptions read(String document) throws SQLException {
         return ManagedSubscriptionsJson.read(document)
-                .orElseThrow(
-                        () -> new SQLException("Invalid subscriptions document in notifier.subscriptions"));
+                .orElseThrow(() -> new SQLException("Invalid subscriptions document in notifier.subscriptions"));
     }
 
     /// Stores an edition. Returns false if the same or a later edition already exists.

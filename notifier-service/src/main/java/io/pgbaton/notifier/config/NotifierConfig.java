@@ -96,7 +96,8 @@ public interface NotifierConfig {
         @WithDefault("5")
         int breakerFailures();
 
-        /// How long the circuit breaker initially stays open. The pause doubles after each failure, up to 5 minutes.
+        /// How long the circuit breaker initially stays open. The pause doubles after each failure, up to 5
+        /// minutes.
         @WithDefault("15s")
         Duration breakerPause();
 

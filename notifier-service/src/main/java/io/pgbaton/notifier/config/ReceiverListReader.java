@@ -1,9 +1,9 @@
 package io.pgbaton.notifier.config;
 
-import io.pgbaton.notifier.config.section.ReceiverReader;
+import io.pgbaton.notifier.config.section.ConfigNode;
 import io.pgbaton.notifier.config.section.InvalidSubscriptionsException;
 import io.pgbaton.notifier.config.section.KeyDefinition;
-import io.pgbaton.notifier.config.section.ConfigNode;
+import io.pgbaton.notifier.config.section.ReceiverReader;
 import io.pgbaton.notifier.delivery.ReceiverId;
 import io.pgbaton.notifier.receiver.NotificationReceiver;
 import java.util.LinkedHashSet;
@@ -17,7 +17,8 @@ import java.util.stream.Collectors;
 record ReceiverListReader(List<ReceiverReader> readers) {
 
     /// Returns the receiver IDs and adds the receivers to `endpoints`.
-    List<ReceiverId> read(ConfigNode to, Map<ReceiverId, NotificationReceiver> endpoints) throws InvalidSubscriptionsException {
+    List<ReceiverId> read(ConfigNode to, Map<ReceiverId, NotificationReceiver> endpoints)
+            throws InvalidSubscriptionsException {
         Set<ReceiverId> targets = new LinkedHashSet<>();
         for (ConfigNode each : to.elements()) {
             for (NotificationReceiver endpoint : endpoints(each)) {

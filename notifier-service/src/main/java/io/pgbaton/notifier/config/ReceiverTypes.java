@@ -1,16 +1,16 @@
 package io.pgbaton.notifier.config;
 
-import io.pgbaton.notifier.receiver.alertmanager.AlertmanagerReader;
-import io.pgbaton.notifier.receiver.integration.LocalCommandReader;
 import io.pgbaton.notifier.config.section.ReceiverReader;
 import io.pgbaton.notifier.config.section.SecretReader;
+import io.pgbaton.notifier.receiver.alertmanager.AlertmanagerReader;
 import io.pgbaton.notifier.receiver.email.EmailReceiverReader;
+import io.pgbaton.notifier.receiver.integration.KafkaTopicReader;
+import io.pgbaton.notifier.receiver.integration.LocalCommandReader;
 import io.pgbaton.notifier.receiver.integration.OpsgenieReader;
 import io.pgbaton.notifier.receiver.integration.PagerDutyReader;
 import io.pgbaton.notifier.receiver.integration.SlackReader;
 import io.pgbaton.notifier.receiver.integration.TeamsReader;
 import io.pgbaton.notifier.receiver.integration.TemplatedPostReader;
-import io.pgbaton.notifier.receiver.integration.KafkaTopicReader;
 import io.pgbaton.notifier.receiver.integration.WebhookReader;
 import java.util.List;
 

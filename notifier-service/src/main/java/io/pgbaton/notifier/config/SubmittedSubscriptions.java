@@ -2,8 +2,8 @@ package io.pgbaton.notifier.config;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.pgbaton.notifier.config.section.InvalidSubscriptionsException;
 import io.pgbaton.notifier.config.section.ConfigNode;
+import io.pgbaton.notifier.config.section.InvalidSubscriptionsException;
 import io.pgbaton.notifier.config.section.YamlText;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -35,11 +35,13 @@ public record SubmittedSubscriptions(String text, Map<String, String> paths, Lis
         }
         List<ObjectNode> found = new ArrayList<>();
         Map<String, String> paths = new LinkedHashMap<>();
-        for (ConfigNode each : root.node().isArray() ? root.elements() : root.at(ALL).elements()) {
+        for (ConfigNode each :
+                root.node().isArray() ? root.elements() : root.at(ALL).elements()) {
             String name = each.at(ManagedSubscriptions.NAME).text();
             found.add(named(each, name));
             if (paths.putIfAbsent(name, each.path()) != null) {
-                throw each.at(ManagedSubscriptions.NAME).invalid("\"" + name + "\" is already the name of another subscription");
+                throw each.at(ManagedSubscriptions.NAME)
+                        .invalid("\"" + name + "\" is already the name of another subscription");
             }
         }
         return new SubmittedSubscriptions(text, paths, found);
@@ -54,7 +56,8 @@ public record SubmittedSubscriptions(String text, Map<String, String> paths, Lis
             throw nameField.invalid("\"" + nameField.text() + "\" does not match the name \"" + name + "\" in the URL");
         }
         if (!name.matches(NAME)) {
-            throw nameField.invalid("\"" + name + "\" is not a valid name for an API-managed subscription: use letters, digits, ., _ and -");
+            throw nameField.invalid("\"" + name
+                    + "\" is not a valid name for an API-managed subscription: use letters, digits, ., _ and -");
         }
         ObjectNode subscription = given.objectNode();
         subscription.put(ManagedSubscriptions.NAME, name);

@@ -1,8 +1,8 @@
 package io.pgbaton.notifier.config;
 
+import io.pgbaton.notifier.config.section.ConfigNode;
 import io.pgbaton.notifier.config.section.InvalidSubscriptionsException;
 import io.pgbaton.notifier.config.section.KeyDefinition;
-import io.pgbaton.notifier.config.section.ConfigNode;
 import io.pgbaton.notifier.delivery.ReceiverId;
 import io.pgbaton.notifier.receiver.NotificationReceiver;
 import io.pgbaton.notifier.route.ClusterLabels;
@@ -22,22 +22,33 @@ record SubscriptionReader(ReceiverListReader targets, ClusterLabels labels) {
             KeyDefinition.text("name", "name shown in logs and messages"),
             new KeyDefinition("match", KeyDefinition.ValueType.TREE, "events to match (default: all)"),
             new KeyDefinition("to", KeyDefinition.ValueType.TREE, "receivers to notify"),
-            new KeyDefinition("when", KeyDefinition.ValueType.TREE, "days and hours during which notifications are sent to users (default: always)"),
-            KeyDefinition.text("digest", "send one summary at this interval instead of single messages, such as 1h or 1d (default: none)"),
-            new KeyDefinition("escalate", KeyDefinition.ValueType.TREE, "receivers to notify if an incident is not acknowledged"),
-            new KeyDefinition("fallback", KeyDefinition.ValueType.TREE, "receivers to notify if deliveries keep failing"));
+            new KeyDefinition(
+                    "when",
+                    KeyDefinition.ValueType.TREE,
+                    "days and hours during which notifications are sent to users (default: always)"),
+            KeyDefinition.text(
+                    "digest",
+                    "send one summary at this interval instead of single messages, such as 1h or 1d (default: none)"),
+            new KeyDefinition(
+                    "escalate", KeyDefinition.ValueType.TREE, "receivers to notify if an incident is not acknowledged"),
+            new KeyDefinition(
+                    "fallback", KeyDefinition.ValueType.TREE, "receivers to notify if deliveries keep failing"));
     static final List<KeyDefinition> ESCALATE = List.of(
             KeyDefinition.text("after", "how long to wait for an acknowledgment, such as 15m"),
             new KeyDefinition("to", KeyDefinition.ValueType.TREE, "receivers of the escalation"));
     static final List<KeyDefinition> FALLBACK = List.of(
-            new KeyDefinition("after", KeyDefinition.ValueType.NUMBER, "number of failed attempts that triggers the fallback (default: 3)"),
+            new KeyDefinition(
+                    "after",
+                    KeyDefinition.ValueType.NUMBER,
+                    "number of failed attempts that triggers the fallback (default: 3)"),
             new KeyDefinition("to", KeyDefinition.ValueType.TREE, "fallback receivers"));
 
     private static final int DEFAULT_FAILURES = 3;
     private static final int MAX_FAILURES = 100;
     private static final Pattern DURATION = Pattern.compile("([1-9]\\d{0,3})(s|m|h|d)");
 
-    Subscription read(ConfigNode section, Map<ReceiverId, NotificationReceiver> endpoints) throws InvalidSubscriptionsException {
+    Subscription read(ConfigNode section, Map<ReceiverId, NotificationReceiver> endpoints)
+            throws InvalidSubscriptionsException {
         section.allowOnly(KEYS);
         String name = section.at("name").text();
         List<ReceiverId> to = targets.read(section.at("to"), endpoints);
@@ -51,7 +62,8 @@ record SubscriptionReader(ReceiverListReader targets, ClusterLabels labels) {
                 digest(section.at("digest"), to));
     }
 
-    private static Optional<Duration> digest(ConfigNode section, List<ReceiverId> to) throws InvalidSubscriptionsException {
+    private static Optional<Duration> digest(ConfigNode section, List<ReceiverId> to)
+            throws InvalidSubscriptionsException {
         if (!section.isPresent()) {
             return Optional.empty();
         }
@@ -63,8 +75,8 @@ record SubscriptionReader(ReceiverListReader targets, ClusterLabels labels) {
         return Optional.of(duration(section));
     }
 
-    private Optional<Subscription.Fallback> fallback(ConfigNode section, Map<ReceiverId, NotificationReceiver> endpoints)
-            throws InvalidSubscriptionsException {
+    private Optional<Subscription.Fallback> fallback(
+            ConfigNode section, Map<ReceiverId, NotificationReceiver> endpoints) throws InvalidSubscriptionsException {
         if (!section.isPresent()) {
             return Optional.empty();
         }
@@ -82,7 +94,9 @@ record SubscriptionReader(ReceiverListReader targets, ClusterLabels labels) {
         List<ReceiverId> to = targets.read(section.at("to"), endpoints);
         for (ReceiverId target : to) {
             if (!target.isForPeople()) {
-                throw section.at("to").invalid(target + " is an automated receiver and cannot be used for escalation; subscribe it directly");
+                throw section.at("to")
+                        .invalid(target
+                                + " is an automated receiver and cannot be used for escalation; subscribe it directly");
             }
         }
         return Optional.of(new Escalation(duration(section.at("after")), to));

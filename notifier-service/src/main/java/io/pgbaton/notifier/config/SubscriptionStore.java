@@ -22,7 +22,8 @@ public final class SubscriptionStore {
     private final ManagedSubscriptionsFile copy;
 
     /// Creates the store and activates the local copy in `directory`, if there is one.
-    public SubscriptionStore(Database database, BufferedDeliveryLog deliveryLog, SubscriptionsReloader reloader, Path directory) {
+    public SubscriptionStore(
+            Database database, BufferedDeliveryLog deliveryLog, SubscriptionsReloader reloader, Path directory) {
         this.table = new ManagedSubscriptionsTable(database);
         this.deliveryLog = deliveryLog;
         this.reloader = reloader;
@@ -51,7 +52,8 @@ public final class SubscriptionStore {
     public record ChangeRequest(OptionalLong edition, UnaryOperator<ManagedSubscriptions> change, boolean dryRun) {}
 
     /// Validates the change together with this instance's file and applies it atomically.
-    public synchronized Result change(ChangeRequest request, String by) throws DeliveryLogException, InvalidSubscriptionsException {
+    public synchronized Result change(ChangeRequest request, String by)
+            throws DeliveryLogException, InvalidSubscriptionsException {
         ManagedSubscriptions existing = table.latest();
         if (request.edition().isPresent() && request.edition().getAsLong() != existing.edition()) {
             return new Conflict(existing.edition());

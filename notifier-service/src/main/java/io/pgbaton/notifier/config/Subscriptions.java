@@ -2,9 +2,9 @@ package io.pgbaton.notifier.config;
 
 import io.pgbaton.notifier.delivery.AttemptOutcome;
 import io.pgbaton.notifier.delivery.Delivery;
+import io.pgbaton.notifier.receiver.DeliveryTransport;
 import io.pgbaton.notifier.receiver.ReceiverRegistry;
 import io.pgbaton.notifier.receiver.SecretMasker;
-import io.pgbaton.notifier.receiver.DeliveryTransport;
 import io.pgbaton.notifier.route.Glob;
 import io.pgbaton.notifier.route.Routing;
 import java.util.List;

@@ -1,18 +1,18 @@
 package io.pgbaton.notifier.config;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.pgbaton.notifier.config.section.ReceiverReader;
+import io.pgbaton.notifier.config.section.ConfigNode;
 import io.pgbaton.notifier.config.section.InvalidSubscriptionsException;
 import io.pgbaton.notifier.config.section.KeyDefinition;
+import io.pgbaton.notifier.config.section.ReceiverReader;
 import io.pgbaton.notifier.config.section.SecretReader;
-import io.pgbaton.notifier.config.section.ConfigNode;
 import io.pgbaton.notifier.config.section.YamlText;
 import io.pgbaton.notifier.delivery.ReceiverId;
-import io.pgbaton.notifier.receiver.email.EmailReceiver;
-import io.pgbaton.notifier.receiver.email.SmtpReader;
 import io.pgbaton.notifier.receiver.NotificationReceiver;
 import io.pgbaton.notifier.receiver.ReceiverRegistry;
 import io.pgbaton.notifier.receiver.SmtpConfig;
+import io.pgbaton.notifier.receiver.email.EmailReceiver;
+import io.pgbaton.notifier.receiver.email.SmtpReader;
 import io.pgbaton.notifier.route.Glob;
 import io.pgbaton.notifier.route.Routing;
 import io.pgbaton.notifier.route.Subscription;
@@ -109,9 +109,11 @@ public final class SubscriptionsFile {
         for (ConfigNode section : root.at("subscriptions").elements()) {
             add(reader.read(section, endpoints), section, subscriptions);
         }
-        SubscriptionReader managedReader = new SubscriptionReader(new ReceiverListReader(managedReceiverReaders(root)), reader.labels());
+        SubscriptionReader managedReader =
+                new SubscriptionReader(new ReceiverListReader(managedReceiverReaders(root)), reader.labels());
         for (ObjectNode each : shared.subscriptions()) {
-            ConfigNode section = new ConfigNode(file, ManagedSubscriptions.pathOf(ManagedSubscriptions.nameOf(each)), each);
+            ConfigNode section =
+                    new ConfigNode(file, ManagedSubscriptions.pathOf(ManagedSubscriptions.nameOf(each)), each);
             add(managedReader.read(section, endpoints), section, subscriptions);
         }
         if (server.isEmpty() && endpoints.values().stream().anyMatch(EmailReceiver.class::isInstance)) {
@@ -144,8 +146,8 @@ public final class SubscriptionsFile {
     private static Optional<URI> page(ConfigNode page) throws InvalidSubscriptionsException {
         Optional<String> address = page.optionalText();
         if (address.isPresent() && !address.get().matches("https?://[^\\s/?#]+[^\\s?#]*")) {
-            throw page.invalid("\"" + address.get() + "\" is not a valid web UI URL, such as"
-                    + " https://pgbaton.example.com");
+            throw page.invalid(
+                    "\"" + address.get() + "\" is not a valid web UI URL, such as" + " https://pgbaton.example.com");
         }
         return address.map(URI::create);
     }

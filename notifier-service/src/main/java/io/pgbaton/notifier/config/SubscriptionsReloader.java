@@ -91,7 +91,8 @@ public final class SubscriptionsReloader {
                 if (invalid.isEmpty()) {
                     throw e;
                 }
-                problems.add("Skipping an API-managed subscription that is invalid on this instance: " + e.getMessage());
+                problems.add(
+                        "Skipping an API-managed subscription that is invalid on this instance: " + e.getMessage());
                 usable = usable.excluding(invalid.get());
             }
         }

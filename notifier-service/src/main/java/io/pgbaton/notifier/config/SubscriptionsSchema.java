@@ -2,8 +2,8 @@ package io.pgbaton.notifier.config;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.pgbaton.contracts.json.JsonCodec;
-import io.pgbaton.notifier.config.section.ReceiverReader;
 import io.pgbaton.notifier.config.section.KeyDefinition;
+import io.pgbaton.notifier.config.section.ReceiverReader;
 import io.pgbaton.notifier.config.section.SecretReader;
 import io.pgbaton.notifier.receiver.email.SmtpReader;
 import java.io.UncheckedIOException;

@@ -28,7 +28,8 @@ public record RetrySchedule(List<Duration> waits, double jitter) {
     public RetrySchedule {
         waits = List.copyOf(waits);
         if (waits.isEmpty() || waits.stream().anyMatch(Duration::isNegative)) {
-            throw new IllegalArgumentException("The retry schedule must have at least one delay and none may be negative: " + waits);
+            throw new IllegalArgumentException(
+                    "The retry schedule must have at least one delay and none may be negative: " + waits);
         }
         if (jitter < 0 || jitter > 1) {
             throw new IllegalArgumentException("Retry jitter " + jitter + " must be between 0 and 1");

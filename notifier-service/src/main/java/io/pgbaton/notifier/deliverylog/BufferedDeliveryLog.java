@@ -279,7 +279,9 @@ public final class BufferedDeliveryLog {
         available = false;
         if (!outageLogged) {
             outageLogged = true;
-            LOG.warn("Cannot reach the history database; delivering from memory until it is available: {}", cause.getMessage());
+            LOG.warn(
+                    "Cannot reach the history database; delivering from memory until it is available: {}",
+                    cause.getMessage());
         }
     }
 }

@@ -74,7 +74,8 @@ public final class DeliveryLog {
     }
 
     /// Atomically inserts new deliveries. Existing rows are left unchanged.
-    public void open(Collection<QueuedDelivery> claimed, Collection<QueuedDelivery> unclaimed) throws DeliveryLogException {
+    public void open(Collection<QueuedDelivery> claimed, Collection<QueuedDelivery> unclaimed)
+            throws DeliveryLogException {
         List<DeliveryRows.Row> rows = new ArrayList<>(claimed.size() + unclaimed.size());
         claimed.forEach(queued -> rows.add(new DeliveryRows.Row(queued, DeliveryStatus.HERE)));
         unclaimed.forEach(queued -> rows.add(new DeliveryRows.Row(queued, DeliveryStatus.ANYWHERE)));
@@ -105,7 +106,8 @@ public final class DeliveryLog {
                 claim.setArray(
                         2,
                         connection.createArrayOf(
-                                "text", except.stream().map(ReceiverId::toString).toArray()));
+                                "text",
+                                except.stream().map(ReceiverId::toString).toArray()));
                 claim.setObject(3, DeliveryRows.utc(horizon));
                 claim.setString(4, instance);
                 claim.setInt(5, limit);
@@ -130,7 +132,8 @@ public final class DeliveryLog {
                 Set<PendingNotification> pendingElsewhere = new HashSet<>();
                 try (ResultSet row = select.executeQuery()) {
                     while (row.next()) {
-                        pendingElsewhere.add(new PendingNotification(row.getString(1), new ReceiverId(row.getString(2), row.getString(3))));
+                        pendingElsewhere.add(new PendingNotification(
+                                row.getString(1), new ReceiverId(row.getString(2), row.getString(3))));
                     }
                 }
                 return pendingElsewhere;

@@ -41,7 +41,8 @@ public final class DeliveryLogReader {
         // Filter through the events table, which is smaller and indexed.
         addCondition.accept(
                 "event_id IN (SELECT ?::text UNION ALL SELECT id FROM notifier.events WHERE kind = ?)", filter.event());
-        addCondition.accept("event_id IN (SELECT id FROM notifier.events WHERE event ->> 'cluster' = ?)", filter.cluster());
+        addCondition.accept(
+                "event_id IN (SELECT id FROM notifier.events WHERE event ->> 'cluster' = ?)", filter.cluster());
         addCondition.accept("state = ?", filter.state());
         addCondition.accept("? IN (target_kind || ':' || target, target)", filter.target());
         return database.inTransaction(connection -> read(connection, page, select.toString(), values));

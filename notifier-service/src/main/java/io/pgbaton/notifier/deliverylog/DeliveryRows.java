@@ -4,13 +4,13 @@ import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.notifier.delivery.Attempt;
 import io.pgbaton.notifier.delivery.Delivery;
-import io.pgbaton.notifier.delivery.DeliveryStatus;
 import io.pgbaton.notifier.delivery.DeliveryProgress;
+import io.pgbaton.notifier.delivery.DeliveryStatus;
 import io.pgbaton.notifier.delivery.QueuedDelivery;
 import io.pgbaton.notifier.delivery.ReceiverId;
 import io.pgbaton.notifier.incident.EventPosition;
-import io.pgbaton.notifier.incident.Notice;
 import io.pgbaton.notifier.incident.IncidentTransition;
+import io.pgbaton.notifier.incident.Notice;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -41,7 +41,8 @@ final class DeliveryRows {
             Columns.text(positioned -> positioned.notice.event().id()),
             Columns.text(positioned -> positioned.notice.event().subject().kind()),
             Columns.text(positioned -> positioned.notice.event().cluster().name()),
-            Columns.text(positioned -> positioned.notice.event().outcome().severity().name()),
+            Columns.text(
+                    positioned -> positioned.notice.event().outcome().severity().name()),
             Columns.time(positioned -> positioned.notice.event().at()),
             Columns.text(positioned -> positioned.notice.incident()),
             Columns.text(positioned -> positioned.notice.transition().wireName()),
@@ -65,12 +66,18 @@ final class DeliveryRows {
             Columns.time(each -> each.row.finishedAt()),
             Columns.text(each -> each.row.queued.progress().abandoned()),
             Columns.text(each -> each.row.status == DeliveryStatus.HERE ? each.instance : null),
-            Columns.text(
-                    each -> each.row.inlineAttempt().map(inlineAttempt -> inlineAttempt.outcome().label()).orElse(null)),
-            Columns.text(
-                    each -> each.row.inlineAttempt().map(inlineAttempt -> inlineAttempt.outcome().reply()).orElse(null)),
-            Columns.number(
-                    each -> each.row.inlineAttempt().map(inlineAttempt -> inlineAttempt.duration().toMillis()).orElse(null)));
+            Columns.text(each -> each.row
+                    .inlineAttempt()
+                    .map(inlineAttempt -> inlineAttempt.outcome().label())
+                    .orElse(null)),
+            Columns.text(each -> each.row
+                    .inlineAttempt()
+                    .map(inlineAttempt -> inlineAttempt.outcome().reply())
+                    .orElse(null)),
+            Columns.number(each -> each.row
+                    .inlineAttempt()
+                    .map(inlineAttempt -> inlineAttempt.duration().toMillis())
+                    .orElse(null)));
 
     private static final Columns<AttemptRow> ATTEMPT = Columns.of(
             Columns.text(each -> each.row.queued.id()),
@@ -117,7 +124,8 @@ final class DeliveryRows {
                     time("v.finished_at"),
                     DELIVERY.placeholders());
 
-    private static final String INSERT_ATTEMPTS = """
+    private static final String INSERT_ATTEMPTS =
+            """
             INSERT INTO notifier.attempts (delivery_id, replay, number, at, result, reply, millis, next_at)
             SELECT d.id, d.replays, v.number::integer, %s, v.result, v.reply, v.millis, %s
             FROM unnest(%s) AS v (id, number, at, result, reply, millis, next_at)
@@ -216,7 +224,8 @@ final class DeliveryRows {
             return Optional.empty();
         }
         ReceiverId target = new ReceiverId(row.getString("target_kind"), row.getString("target"));
-        Notice notice = Notice.of(event).withTransition(IncidentTransition.named(row.getString("turn")), row.getString("incident"));
+        Notice notice = Notice.of(event)
+                .withTransition(IncidentTransition.named(row.getString("turn")), row.getString("incident"));
         Delivery delivery = new Delivery(row.getString("id"), notice, row.getString("subscription"), target);
         EventPosition position = new EventPosition(row.getInt("bus_partition"), row.getLong("bus_offset"));
         return Optional.of(new QueuedDelivery(

@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
 
 /// One row of `GET /api/v1/deliveries`.
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
-public record LoggedDelivery(String id, EventInfo about, RecipientInfo addressed, State state, List<AttemptInfo> attempts) {
+public record LoggedDelivery(
+        String id, EventInfo about, RecipientInfo addressed, State state, List<AttemptInfo> attempts) {
 
     /// `incident` is the ID of the related incident and `turn` is the transition that the event caused.
     @JsonInclude(JsonInclude.Include.NON_EMPTY)

@@ -27,7 +27,8 @@ public record PageQuery(int limit, ListCursor before, Instant since) {
     /// Parses request parameters. Throws `IllegalArgumentException` with a message for the client.
     public static PageQuery of(String limit, String before, String since) {
         if (!limit.matches("[1-9]\\d{0,3}") || Integer.parseInt(limit) > MAX_LIMIT) {
-            throw new IllegalArgumentException("limit=" + PrintableText.of(limit) + " must be between 1 and " + MAX_LIMIT);
+            throw new IllegalArgumentException(
+                    "limit=" + PrintableText.of(limit) + " must be between 1 and " + MAX_LIMIT);
         }
         ListCursor cursor = before.isEmpty()
                 ? ListCursor.TOP

@@ -32,7 +32,9 @@ public final class PagedResponses {
     public static PageQuery pageQuery(UriInfo uri, int defaultLimit) {
         String limit = parameter(uri, "limit");
         return PageQuery.of(
-                limit.isEmpty() ? Integer.toString(defaultLimit) : limit, parameter(uri, BEFORE), parameter(uri, "since"));
+                limit.isEmpty() ? Integer.toString(defaultLimit) : limit,
+                parameter(uri, BEFORE),
+                parameter(uri, "since"));
     }
 
     public static Response of(ListPage<?> page, UriInfo uri, HttpHeaders headers) {

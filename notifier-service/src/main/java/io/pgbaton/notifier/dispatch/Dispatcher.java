@@ -95,7 +95,8 @@ public final class Dispatcher {
         started.ifPresent(stage -> {
             asyncInFlight++;
             var _ = stage.whenComplete((outcome, fault) -> {
-                completions.add(new CompletedAttempt(queued, attempt.apply(fault == null ? outcome : internalError(queued, fault))));
+                completions.add(new CompletedAttempt(
+                        queued, attempt.apply(fault == null ? outcome : internalError(queued, fault))));
                 queue.signal();
             });
         });
@@ -139,7 +140,12 @@ public final class Dispatcher {
 
     /// Converts a bug to a failed attempt, so that it neither stops other deliveries nor blocks the lane forever.
     private static AttemptOutcome internalError(QueuedDelivery queued, Throwable fault) {
-        LOG.error("Failed to process delivery {} to {}: {}", queued.id(), queued.delivery().target(), fault, fault);
+        LOG.error(
+                "Failed to process delivery {} to {}: {}",
+                queued.id(),
+                queued.delivery().target(),
+                fault,
+                fault);
         return AttemptOutcome.Failed.because("internal error: " + fault);
     }
 
@@ -156,8 +162,8 @@ public final class Dispatcher {
     private Function<AttemptOutcome, Attempt> timed(QueuedDelivery queued) {
         Instant at = clock.instant();
         long started = System.nanoTime();
-        return outcome ->
-                new Attempt(queued.progress().attempts() + 1, at, outcome, Duration.ofNanos(System.nanoTime() - started));
+        return outcome -> new Attempt(
+                queued.progress().attempts() + 1, at, outcome, Duration.ofNanos(System.nanoTime() - started));
     }
 
     private void complete(QueuedDelivery queued, Attempt attempt) {
@@ -182,7 +188,8 @@ public final class Dispatcher {
         RetrySchedule.Failed history =
                 new RetrySchedule.Failed(attempt.number(), queued.progress().since(), failed.pause());
         switch (schedule.after(history, now, RandomGenerator.getDefault().nextDouble())) {
-            case RetrySchedule.Retry again -> recorder.scheduleRetry(withAttempt(queued, attempt, now.plus(again.in())));
+            case RetrySchedule.Retry again ->
+                recorder.scheduleRetry(withAttempt(queued, attempt, now.plus(again.in())));
             case RetrySchedule.GiveUp never ->
                 recorder.giveUp(withAttempt(queued, attempt, now), never.reason() + "; last error: " + failed.reply());
         }

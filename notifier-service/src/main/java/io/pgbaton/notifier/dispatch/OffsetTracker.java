@@ -68,8 +68,8 @@ public final class OffsetTracker {
     /// Returns the offset at which a new consumer can safely start, for each partition.
     public synchronized Map<Integer, Long> committableOffsets() {
         Map<Integer, Long> committableOffsets = new HashMap<>();
-        partitions.forEach(
-                (partition, state) -> committableOffsets.put(partition, state.open.isEmpty() ? state.next : state.open.firstKey()));
+        partitions.forEach((partition, state) ->
+                committableOffsets.put(partition, state.open.isEmpty() ? state.next : state.open.firstKey()));
         return committableOffsets;
     }
 }

@@ -109,24 +109,29 @@ public final class Outbox {
     /// Whether events have waited in Kafka too long because of a slow receiver or a lack of progress, not merely
     /// load.
     private boolean isStalled(Instant now) {
-        return fullSince.filter(since -> since.isBefore(now.minus(MAX_BACKPRESSURE))).isPresent()
+        return fullSince
+                        .filter(since -> since.isBefore(now.minus(MAX_BACKPRESSURE)))
+                        .isPresent()
                 && (lastTaken.isBefore(now.minus(STALL_THRESHOLD))
-                        || !queue.receiversOver(limits.perReceiverShare(), false).isEmpty());
+                        || !queue.receiversOver(limits.perReceiverShare(), false)
+                                .isEmpty());
     }
 
     private int take(List<ReceivedRecord> records, List<List<QueuedDelivery>> planned, boolean stalled) {
         if (stalled) {
             queue.receiversOver(limits.perReceiverShare(), false).forEach(this::spillToLog);
         }
-        Set<String> elsewhere =
-                deliveryLog.blockedByOtherInstance(planned.stream().flatMap(List::stream).toList());
+        Set<String> elsewhere = deliveryLog.blockedByOtherInstance(
+                planned.stream().flatMap(List::stream).toList());
         Instant now = limits.clock.instant();
         List<QueuedDelivery> immediate = new ArrayList<>();
         List<QueuedDelivery> deferred = new ArrayList<>();
         int taken = 0;
         while (taken < records.size() && (stalled || hasCapacity(immediate))) {
             for (QueuedDelivery queued : planned.get(taken)) {
-                boolean mine = (!stalled || hasCapacity(immediate)) && canSendNow(queued, now) && !elsewhere.contains(queued.id());
+                boolean mine = (!stalled || hasCapacity(immediate))
+                        && canSendNow(queued, now)
+                        && !elsewhere.contains(queued.id());
                 (mine ? immediate : deferred).add(queued);
             }
             taken++;

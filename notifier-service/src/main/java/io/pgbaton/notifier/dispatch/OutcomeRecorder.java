@@ -1,8 +1,8 @@
 package io.pgbaton.notifier.dispatch;
 
 import io.pgbaton.notifier.delivery.Delivery;
-import io.pgbaton.notifier.delivery.DeliveryStatus;
 import io.pgbaton.notifier.delivery.DeliveryProgress;
+import io.pgbaton.notifier.delivery.DeliveryStatus;
 import io.pgbaton.notifier.delivery.QueuedDelivery;
 import io.pgbaton.notifier.delivery.ReceiverId;
 import io.pgbaton.notifier.deliverylog.BufferedDeliveryLog;
@@ -32,7 +32,8 @@ public final class OutcomeRecorder {
     private final FailureRouting failureRouting;
     private final DeliveryMetrics counters;
 
-    public OutcomeRecorder(Stores stores, DeliveryQueue queue, FailureRouting failureRouting, DeliveryMetrics counters) {
+    public OutcomeRecorder(
+            Stores stores, DeliveryQueue queue, FailureRouting failureRouting, DeliveryMetrics counters) {
         this.stores = stores;
         this.queue = queue;
         this.failureRouting = failureRouting;
@@ -101,7 +102,8 @@ public final class OutcomeRecorder {
         if (breakerOpen) {
             queue.older().mark(target);
         }
-        boolean recorded = stores.deliveryLog.note(queued, beyondHorizon || breakerOpen ? DeliveryStatus.ANYWHERE : DeliveryStatus.HERE);
+        boolean recorded = stores.deliveryLog.note(
+                queued, beyondHorizon || breakerOpen ? DeliveryStatus.ANYWHERE : DeliveryStatus.HERE);
         if (recorded && (beyondHorizon || breakerOpen)) {
             done(queued);
         } else {
@@ -161,7 +163,8 @@ public final class OutcomeRecorder {
         if (queued.progress().attempts() <= failureRouting.routing.get().fallbackThreshold(queued.delivery())) {
             notifyFallbacks(queued);
         }
-        deadLetter(queued.with(queued.progress().abandoned(reason, stores.clock.instant().plus(DEAD_LETTER_RETRY_DELAY))));
+        deadLetter(queued.with(
+                queued.progress().abandoned(reason, stores.clock.instant().plus(DEAD_LETTER_RETRY_DELAY))));
     }
 
     void gone(QueuedDelivery queued, String reply) {
@@ -179,7 +182,8 @@ public final class OutcomeRecorder {
     /// Writes the delivery to the dead-letter topic, retrying indefinitely while Kafka is unavailable.
     void deadLetter(QueuedDelivery queued) {
         boolean hasReason = queued.progress().abandoned() != null;
-        String reason = hasReason ? String.valueOf(queued.progress().abandoned()) : "the receiver is disabled (410 Gone)";
+        String reason =
+                hasReason ? String.valueOf(queued.progress().abandoned()) : "the receiver is disabled (410 Gone)";
         if (!hasReason) {
             notifyFallbacks(queued);
         }

@@ -6,18 +6,18 @@ import io.pgbaton.notifier.delivery.Delivery;
 import io.pgbaton.notifier.delivery.ReceiverId;
 import io.pgbaton.notifier.dispatch.DeliverySender;
 import io.pgbaton.notifier.incident.IncidentKind;
-import io.pgbaton.notifier.incident.Notice;
-import io.pgbaton.notifier.incident.InitialIncidentState;
 import io.pgbaton.notifier.incident.IncidentTransition;
-import io.pgbaton.notifier.incidentlog.IncidentTracker;
+import io.pgbaton.notifier.incident.InitialIncidentState;
+import io.pgbaton.notifier.incident.Notice;
 import io.pgbaton.notifier.incidentlog.GroupedAlertStore;
+import io.pgbaton.notifier.incidentlog.IncidentTracker;
 import io.pgbaton.notifier.incidentlog.SilenceTracker;
 import io.pgbaton.notifier.route.Escalation;
-import io.pgbaton.notifier.route.IncidentFacts;
-import io.pgbaton.notifier.route.SuppressionPolicy;
 import io.pgbaton.notifier.route.GroupingWindow;
-import io.pgbaton.notifier.route.Routing;
+import io.pgbaton.notifier.route.IncidentFacts;
 import io.pgbaton.notifier.route.NotificationVerdict;
+import io.pgbaton.notifier.route.Routing;
+import io.pgbaton.notifier.route.SuppressionPolicy;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -78,7 +78,8 @@ public final class AlertGrouper implements DeliverySender {
         }
         Evaluated evaluated = evaluated(delivery);
         return switch (evaluated.verdict) {
-            case NotificationVerdict.Send _ when belongsInDigest(delivery) -> new AttemptOutcome.Withheld(DigestRows.WAITING_REASON);
+            case NotificationVerdict.Send _
+            when belongsInDigest(delivery) -> new AttemptOutcome.Withheld(DigestRows.WAITING_REASON);
             case NotificationVerdict.Send _ ->
                 delivery.target().isForPeople() ? send(evaluated.delivery) : sender.deliver(evaluated.delivery);
             case NotificationVerdict.Postpone(Instant at, String reason) -> new AttemptOutcome.Postponed(at, reason);
@@ -103,42 +104,49 @@ public final class AlertGrouper implements DeliverySender {
     /// The delivery log stores only the event, so take the initial state from the incident.
     private Delivery withInitialState(Delivery due, IncidentTracker.IncidentContext context) {
         Notice notice = due.notice();
-        if (isDigest(due) || (notice.initialState() != null && context.incident().isEmpty())) {
+        if (isDigest(due)
+                || (notice.initialState() != null && context.incident().isEmpty())) {
             return due;
         }
         InitialIncidentState initialState = context.incident()
                 .map(incident -> incident.timeline().initialState())
-                .orElseGet(() -> InitialIncidentState.of(due.event(), routing.get().labels().of(due.event())));
+                .orElseGet(() -> InitialIncidentState.of(
+                        due.event(), routing.get().labels().of(due.event())));
         return new Delivery(due.id(), notice.withInitialState(initialState), due.subscription(), due.target());
     }
 
     private NotificationVerdict evaluate(Delivery delivery, IncidentTracker.IncidentContext context) {
         Instant now = clock.instant();
         // A periodic resend may have fired the alert, and resolving an alert that is not firing is harmless.
-        boolean reminded = delivery.target().isReminded() && delivery.notice().transition() == IncidentTransition.RESOLVES;
+        boolean reminded =
+                delivery.target().isReminded() && delivery.notice().transition() == IncidentTransition.RESOLVES;
         IncidentFacts.NotificationState notificationState = context.notified() || reminded
                 ? IncidentFacts.NotificationState.HEARD
                 : routing.get().stateIfNotNotified(delivery);
-        IncidentFacts facts = new IncidentFacts(context.incident(), context.others(), notificationState, silences.active());
+        IncidentFacts facts =
+                new IncidentFacts(context.incident(), context.others(), notificationState, silences.active());
         if (belongsInDigest(delivery)) {
             return new SuppressionPolicy(facts, now).ofDigestLine(delivery.notice());
         }
         Instant activeFrom = routing.get().nextActiveTime(delivery, now);
-        boolean pages =
-                !(delivery.target().keepsAlerts() && delivery.notice().transition().isAcknowledgedOrResolved());
+        boolean pages = !(delivery.target().keepsAlerts()
+                && delivery.notice().transition().isAcknowledgedOrResolved());
         if (activeFrom.isAfter(now) && delivery.target().isForPeople() && pages) {
-            return new NotificationVerdict.Postpone(activeFrom, "outside the active hours of " + delivery.subscription());
+            return new NotificationVerdict.Postpone(
+                    activeFrom, "outside the active hours of " + delivery.subscription());
         }
         if (isDigest(delivery)) {
             // Its lines were evaluated when they occurred, so later silences do not apply.
             return new NotificationVerdict.Send();
         }
         NotificationVerdict verdict = new SuppressionPolicy(facts, now).of(delivery.notice());
-        return verdict instanceof NotificationVerdict.Send && delivery.notice().transition() == IncidentTransition.ESCALATES
+        return verdict instanceof NotificationVerdict.Send
+                        && delivery.notice().transition() == IncidentTransition.ESCALATES
                 ? incidents
                         .firstNotifiedAt(delivery)
                         .or(() -> routing.get().matchesDirectly(delivery) ? Optional.empty() : Optional.of(Instant.MAX))
-                        .map(notifiedAt -> Escalation.due(notifiedAt, routing.get().delay(delivery), now))
+                        .map(notifiedAt ->
+                                Escalation.due(notifiedAt, routing.get().delay(delivery), now))
                         .orElse(verdict)
                 : verdict;
     }
@@ -148,7 +156,8 @@ public final class AlertGrouper implements DeliverySender {
         try {
             return evaluate(delivery);
         } finally {
-            evaluating.computeIfAbsent(delivery.target(), _ -> new AtomicInteger())
+            evaluating
+                    .computeIfAbsent(delivery.target(), _ -> new AtomicInteger())
                     .decrementAndGet();
         }
     }
@@ -221,12 +230,14 @@ public final class AlertGrouper implements DeliverySender {
                 members -> sendGroup(members, target));
     }
 
-    private Map<String, AttemptOutcome> sendGroup(List<Delivery> members, ReceiverId target) throws InterruptedException {
+    private Map<String, AttemptOutcome> sendGroup(List<Delivery> members, ReceiverId target)
+            throws InterruptedException {
         return switch (route(members, target)) {
             case GroupingWindow.SendAlone _ -> {
                 // Incidents in the grouped alert are always updated through a grouped message, however few they
                 // are.
-                List<Delivery> shared = members.stream().filter(this::isInGroupedAlert).toList();
+                List<Delivery> shared =
+                        members.stream().filter(this::isInGroupedAlert).toList();
                 Map<String, AttemptOutcome> outcomes = new HashMap<>();
                 if (!shared.isEmpty()) {
                     outcomes.putAll(all(shared, sendGroupedMessage(shared, target)));

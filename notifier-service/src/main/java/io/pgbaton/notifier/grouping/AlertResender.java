@@ -2,13 +2,13 @@ package io.pgbaton.notifier.grouping;
 
 import io.pgbaton.notifier.config.Subscriptions;
 import io.pgbaton.notifier.delivery.ReceiverId;
-import io.pgbaton.notifier.receiver.DeliveryTransport;
-import io.pgbaton.notifier.incident.InhibitionRules;
 import io.pgbaton.notifier.incident.Incident;
-import io.pgbaton.notifier.incident.Notice;
 import io.pgbaton.notifier.incident.IncidentTransition;
+import io.pgbaton.notifier.incident.InhibitionRules;
+import io.pgbaton.notifier.incident.Notice;
 import io.pgbaton.notifier.incidentlog.IncidentTracker;
 import io.pgbaton.notifier.incidentlog.SilenceTracker;
+import io.pgbaton.notifier.receiver.DeliveryTransport;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -27,7 +27,10 @@ public final class AlertResender {
     private final AtomicBoolean running = new AtomicBoolean();
 
     public AlertResender(
-            IncidentTracker incidents, SilenceTracker silences, Supplier<Subscriptions> subscriptions, DeliveryTransport transport) {
+            IncidentTracker incidents,
+            SilenceTracker silences,
+            Supplier<Subscriptions> subscriptions,
+            DeliveryTransport transport) {
         this.incidents = incidents;
         this.silences = silences;
         this.subscriptions = subscriptions;
@@ -61,7 +64,8 @@ public final class AlertResender {
                 .flatMap(context -> context
                         .incident()
                         .filter(incident -> context.notified()
-                                || InhibitionRules.findInhibitor(incident, context.others(), now).isEmpty())
+                                || InhibitionRules.findInhibitor(incident, context.others(), now)
+                                        .isEmpty())
                         .stream())
                 .map(AlertResender::notice)
                 .filter(notice -> silences.active().stream().noneMatch(silence -> silence.covers(notice, now)))

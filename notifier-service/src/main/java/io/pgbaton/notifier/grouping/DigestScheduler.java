@@ -55,7 +55,8 @@ public final class DigestScheduler {
                 List<Delivery> waiting = rows.waiting(subscription.name(), target, end);
                 if (!waiting.isEmpty()) {
                     Delivery digest = SummaryMessages.ofPeriod(waiting, end);
-                    QueuedDelivery queued = new QueuedDelivery(digest, new EventPosition(0, 0), DeliveryProgress.initial(end));
+                    QueuedDelivery queued =
+                            new QueuedDelivery(digest, new EventPosition(0, 0), DeliveryProgress.initial(end));
                     if (!deliveryLog.open(List.of(), List.of(queued))) {
                         return false;
                     }

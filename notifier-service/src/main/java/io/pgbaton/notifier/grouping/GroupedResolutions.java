@@ -2,8 +2,8 @@ package io.pgbaton.notifier.grouping;
 
 import io.pgbaton.notifier.delivery.Delivery;
 import io.pgbaton.notifier.incident.IncidentKind;
-import io.pgbaton.notifier.incident.Notice;
 import io.pgbaton.notifier.incident.IncidentTransition;
+import io.pgbaton.notifier.incident.Notice;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -58,7 +58,8 @@ final class GroupedResolutions {
         Map<String, Boolean> openByIncident = new HashMap<>();
         for (Delivery each : all) {
             switch (each.notice().transition()) {
-                case OPENS, UPDATES, ESCALATES -> openByIncident.put(each.notice().incident(), true);
+                case OPENS, UPDATES, ESCALATES ->
+                    openByIncident.put(each.notice().incident(), true);
                 case RESOLVES -> openByIncident.put(each.notice().incident(), false);
                 case ACKNOWLEDGES, PASSES -> {}
             }

@@ -8,9 +8,9 @@ import io.pgbaton.contracts.id.Term;
 import io.pgbaton.notifier.delivery.Delivery;
 import io.pgbaton.notifier.incident.IncidentKey;
 import io.pgbaton.notifier.incident.IncidentKind;
+import io.pgbaton.notifier.incident.IncidentTransition;
 import io.pgbaton.notifier.incident.Notice;
 import io.pgbaton.notifier.incident.StableId;
-import io.pgbaton.notifier.incident.IncidentTransition;
 import io.pgbaton.notifier.message.EventMessage;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -46,7 +46,8 @@ final class SummaryMessages {
         Delivery first = all.getFirst();
         String id = StableId.of("many_", all.stream().map(Delivery::id).sorted().toArray(String[]::new));
         Map<String, Set<String>> byDescription = new TreeMap<>();
-        all.forEach(each -> byDescription.computeIfAbsent(describe(each.notice()), _ -> new TreeSet<>())
+        all.forEach(each -> byDescription
+                .computeIfAbsent(describe(each.notice()), _ -> new TreeSet<>())
                 .add(each.event().cluster().name()));
         ClusterEvent event = new ClusterEvent(
                 id,
@@ -64,9 +65,12 @@ final class SummaryMessages {
         Map<String, String> lines = new TreeMap<>();
         for (Delivery each : all) {
             ClusterEvent event = each.event();
-            byDescription.computeIfAbsent(describe(each.notice()), _ -> new TreeSet<>()).add(event.id());
+            byDescription
+                    .computeIfAbsent(describe(each.notice()), _ -> new TreeSet<>())
+                    .add(event.id());
             if (lines.size() < MAX_LINES) {
-                String when = TIME_FORMAT.format(event.at()) + " " + event.cluster().name();
+                String when =
+                        TIME_FORMAT.format(event.at()) + " " + event.cluster().name();
                 lines.merge(when, EventMessage.of(event).sentence(), (one, other) -> one + " " + other);
             }
         }

@@ -97,7 +97,8 @@ public final class HttpSender implements AutoCloseable {
                     "the host resolves to a private address; set allow-private: true in the subscription to allow it"));
         }
         int loop = Math.floorMod(sent.getAndIncrement(), LOOPS);
-        var shared = clients.acquire(new ClientKey(post.to().isSecure(), post.to().tls(), loop));
+        var shared =
+                clients.acquire(new ClientKey(post.to().isSecure(), post.to().tls(), loop));
         InFlightRequest inFlight = new InFlightRequest(post, vertx);
         // Start on the event loop. Otherwise the response could arrive before its handler is set.
         loops.get(loop).runOnContext(_ -> inFlight.start(shared.client(), addresses, timeout));

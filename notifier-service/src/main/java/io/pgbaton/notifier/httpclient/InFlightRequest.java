@@ -47,8 +47,8 @@ final class InFlightRequest {
         long timer = vertx.setTimer(Math.max(1, timeout.toMillis()), _ -> abort());
         Future<HttpResponse<Void>> sent = send(client, addresses.getFirst());
         for (InetAddress next : addresses.subList(1, addresses.size())) {
-            sent = sent.recover(
-                    failure -> request != null || responseFuture.isDone() ? Future.failedFuture(failure) : send(client, next));
+            sent = sent.recover(failure ->
+                    request != null || responseFuture.isDone() ? Future.failedFuture(failure) : send(client, next));
         }
         sent.onComplete(result -> {
             vertx.cancelTimer(timer);
@@ -120,7 +120,8 @@ final class InFlightRequest {
         HttpClientResponse response = head;
         if (response != null) {
             String retryAfter = response.getHeader(HttpHeaders.RETRY_AFTER);
-            responseFuture.complete(new ReceiverResponse(response.statusCode(), body.text(), retryAfter == null ? "" : retryAfter));
+            responseFuture.complete(
+                    new ReceiverResponse(response.statusCode(), body.text(), retryAfter == null ? "" : retryAfter));
         }
         return response != null;
     }

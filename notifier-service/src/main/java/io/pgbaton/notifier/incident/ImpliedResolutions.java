@@ -12,7 +12,8 @@ import java.util.Set;
 /// synthetic, deterministic resolution event that is not published to Kafka.
 public final class ImpliedResolutions {
 
-    private static final Set<EventKind> UNREGISTRATIONS = Set.of(EventKind.STANDBY_UNREGISTER, EventKind.WITNESS_UNREGISTER);
+    private static final Set<EventKind> UNREGISTRATIONS =
+            Set.of(EventKind.STANDBY_UNREGISTER, EventKind.WITNESS_UNREGISTER);
 
     /// After these events the former upstream never reports a reconnect: the standby follows another node or is the
     /// primary.
@@ -23,8 +24,10 @@ public final class ImpliedResolutions {
 
     /// Returns the resolutions. `known` holds the latest incident for each key and may span clusters.
     public static List<Notice> of(ClusterEvent event, EventPosition position, Collection<Incident> known) {
-        boolean unregisters = event.knownKind().filter(UNREGISTRATIONS::contains).isPresent();
-        boolean changesUpstream = event.knownKind().filter(UPSTREAM_CHANGES::contains).isPresent();
+        boolean unregisters =
+                event.knownKind().filter(UNREGISTRATIONS::contains).isPresent();
+        boolean changesUpstream =
+                event.knownKind().filter(UPSTREAM_CHANGES::contains).isPresent();
         String node = IncidentKey.node(event);
         if (!(unregisters || changesUpstream) || !event.outcome().successful() || node.isEmpty()) {
             return List.of();

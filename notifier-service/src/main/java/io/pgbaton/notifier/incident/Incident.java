@@ -27,7 +27,12 @@ public record Incident(String id, IncidentKey key, Status status, Timeline timel
 
     /// When the incident started and was last resolved, how often it occurred, its initial state, and the position
     /// of the last event applied to it.
-    public record Timeline(Instant since, @Nullable Instant resolvedAt, int occurrences, InitialIncidentState initialState, EventPosition lastPosition) {}
+    public record Timeline(
+            Instant since,
+            @Nullable Instant resolvedAt,
+            int occurrences,
+            InitialIncidentState initialState,
+            EventPosition lastPosition) {}
 
     public boolean isResolved() {
         return status == Status.RESOLVED;

@@ -19,7 +19,8 @@ public record IncidentRules(Duration grace, Duration settle) {
         Notice notice = incident == null || (incident.isResolved() && isSettled(incident, now))
                 ? incoming
                 : incoming.withLabels(incident.latest().labels());
-        if (notice.transition() == IncidentTransition.PASSES || notice.key().what().isEmpty()) {
+        if (notice.transition() == IncidentTransition.PASSES
+                || notice.key().what().isEmpty()) {
             return new Step(notice.withTransition(IncidentTransition.PASSES, ""), Optional.empty());
         }
         if (incident != null && isAlreadyApplied(position, incident)) {
@@ -43,22 +44,33 @@ public record IncidentRules(Duration grace, Duration settle) {
         if (notice.transition() != IncidentTransition.OPENS) {
             return notice.transition();
         }
-        return notice.event().id().equals(incident.timeline().initialState().event()) ? IncidentTransition.OPENS : IncidentTransition.UPDATES;
+        return notice.event().id().equals(incident.timeline().initialState().event())
+                ? IncidentTransition.OPENS
+                : IncidentTransition.UPDATES;
     }
 
     private Step open(Notice notice, @Nullable Incident known, EventPosition position, Instant now) {
         if (known == null || (known.isResolved() && isSettled(known, now))) {
             String id = StableId.of("inc_", notice.key().text(), notice.event().id());
-            Incident.Timeline timeline =
-                    new Incident.Timeline(now, null, 1, InitialIncidentState.of(notice.event(), notice.labels()), position);
+            Incident.Timeline timeline = new Incident.Timeline(
+                    now, null, 1, InitialIncidentState.of(notice.event(), notice.labels()), position);
             return step(
-                    notice, IncidentTransition.OPENS, new Incident(id, notice.key(), Incident.Status.OPEN, timeline, notice.event()));
+                    notice,
+                    IncidentTransition.OPENS,
+                    new Incident(id, notice.key(), Incident.Status.OPEN, timeline, notice.event()));
         }
         Incident.Timeline before = known.timeline();
         Incident.Timeline timeline = new Incident.Timeline(
-                before.since(), null, before.occurrences() + (known.isResolved() ? 1 : 0), before.initialState(), position);
+                before.since(),
+                null,
+                before.occurrences() + (known.isResolved() ? 1 : 0),
+                before.initialState(),
+                position);
         Incident.Status status = known.isResolved() ? Incident.Status.OPEN : known.status();
-        return step(notice, IncidentTransition.UPDATES, new Incident(known.id(), known.key(), status, timeline, notice.event()));
+        return step(
+                notice,
+                IncidentTransition.UPDATES,
+                new Incident(known.id(), known.key(), status, timeline, notice.event()));
     }
 
     private static Step resolve(Notice notice, @Nullable Incident known, EventPosition position, Instant now) {
@@ -66,7 +78,8 @@ public record IncidentRules(Duration grace, Duration settle) {
             return new Step(notice.withTransition(IncidentTransition.PASSES, ""), Optional.empty());
         }
         Incident.Timeline before = known.timeline();
-        Incident.Timeline timeline = new Incident.Timeline(before.since(), now, before.occurrences(), before.initialState(), position);
+        Incident.Timeline timeline =
+                new Incident.Timeline(before.since(), now, before.occurrences(), before.initialState(), position);
         return step(
                 notice,
                 IncidentTransition.RESOLVES,
@@ -79,8 +92,8 @@ public record IncidentRules(Duration grace, Duration settle) {
             return new Step(notice.withTransition(IncidentTransition.PASSES, ""), Optional.empty());
         }
         Incident.Timeline before = known.timeline();
-        Incident.Timeline timeline =
-                new Incident.Timeline(before.since(), before.resolvedAt(), before.occurrences(), before.initialState(), position);
+        Incident.Timeline timeline = new Incident.Timeline(
+                before.since(), before.resolvedAt(), before.occurrences(), before.initialState(), position);
         // Keep the previous event, which describes the problem.
         return step(
                 notice,
@@ -93,12 +106,14 @@ public record IncidentRules(Duration grace, Duration settle) {
     }
 
     private static Notice linkTo(Notice notice, IncidentTransition transition, Incident incident) {
-        return notice.withTransition(transition, incident.id()).withInitialState(incident.timeline().initialState());
+        return notice.withTransition(transition, incident.id())
+                .withInitialState(incident.timeline().initialState());
     }
 
     private boolean isSettled(Incident incident, Instant now) {
         Instant resolvedAt = incident.timeline().resolvedAt();
-        return resolvedAt == null || !now.isBefore(resolvedAt.plus(settlePeriod(incident.key().what())));
+        return resolvedAt == null
+                || !now.isBefore(resolvedAt.plus(settlePeriod(incident.key().what())));
     }
 
     private Duration settlePeriod(String what) {

@@ -35,14 +35,17 @@ public final class InhibitionRules {
     /// Returns the first of `others` that is active, started at about the same time and inhibits the incident.
     public static Optional<Incident> findInhibitor(Incident target, List<Incident> others, Instant now) {
         return others.stream()
-                .filter(source -> isActive(source, target, now) && startedTogether(source, target) && inhibits(source, target))
+                .filter(source ->
+                        isActive(source, target, now) && startedTogether(source, target) && inhibits(source, target))
                 .findFirst();
     }
 
     private static boolean isActive(Incident source, Incident target, Instant now) {
         Instant resolvedAt = source.timeline().resolvedAt();
         return !source.isResolved()
-                || (target.is(IncidentKind.FINDING) && resolvedAt != null && now.isBefore(resolvedAt.plus(FINDING_RESOLUTION_LAG)));
+                || (target.is(IncidentKind.FINDING)
+                        && resolvedAt != null
+                        && now.isBefore(resolvedAt.plus(FINDING_RESOLUTION_LAG)));
     }
 
     private static boolean startedTogether(Incident source, Incident target) {

@@ -34,7 +34,8 @@ public record Notice(
             return new Notice(event, IncidentTransition.RESOLVES, IncidentKey.named(event), "");
         }
         if (kind == EventKind.FAILOVER_ACKNOWLEDGED) {
-            return new Notice(event, IncidentTransition.ACKNOWLEDGES, IncidentKey.of(IncidentKind.PRIMARY_LOST, event), "");
+            return new Notice(
+                    event, IncidentTransition.ACKNOWLEDGES, IncidentKey.of(IncidentKind.PRIMARY_LOST, event), "");
         }
         if (kind == EventKind.NODE_REJOIN && !event.outcome().successful()) {
             // A failed rejoin leaves the node down.
@@ -43,7 +44,8 @@ public record Notice(
         return IncidentKind.openedBy(kind)
                 .map(opened -> new Notice(event, IncidentTransition.OPENS, IncidentKey.of(opened, event), ""))
                 .or(() -> IncidentKind.resolvedBy(kind)
-                        .map(resolved -> new Notice(event, IncidentTransition.RESOLVES, IncidentKey.of(resolved, event), "")))
+                        .map(resolved ->
+                                new Notice(event, IncidentTransition.RESOLVES, IncidentKey.of(resolved, event), "")))
                 .orElseGet(() -> oneOff(event));
     }
 

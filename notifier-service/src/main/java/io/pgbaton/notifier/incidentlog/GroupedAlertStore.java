@@ -118,7 +118,8 @@ public final class GroupedAlertStore {
         }
     }
 
-    private static int save(Connection connection, ReceiverId target, Map<String, Boolean> changes) throws SQLException {
+    private static int save(Connection connection, ReceiverId target, Map<String, Boolean> changes)
+            throws SQLException {
         return write(connection, target, changes, true, """
                         INSERT INTO notifier.shared_alerts (target_kind, target, incident)
                         SELECT ?, ?, unnest(?) ON CONFLICT DO NOTHING

@@ -18,7 +18,8 @@ import java.util.stream.Stream;
 
 /// Plans deliveries from events and their incidents. Automated receivers are notified immediately, and people after
 /// the grace or settle period.
-public record IncidentDeliveryPlanner(IncidentTracker incidents, SilenceTracker silences, IncidentRules rules, Supplier<Routing> routing)
+public record IncidentDeliveryPlanner(
+        IncidentTracker incidents, SilenceTracker silences, IncidentRules rules, Supplier<Routing> routing)
         implements Outbox.DeliveryPlanner {
 
     @Override
@@ -36,13 +37,15 @@ public record IncidentDeliveryPlanner(IncidentTracker incidents, SilenceTracker 
         return planned;
     }
 
-    private List<QueuedDelivery> queuedDeliveries(IncidentTracker.ClassifiedEvent classifiedEvent, EventPosition position, Instant now) {
+    private List<QueuedDelivery> queuedDeliveries(
+            IncidentTracker.ClassifiedEvent classifiedEvent, EventPosition position, Instant now) {
         // Synthetic resolutions go only to receivers that follow incidents. Others get only real Kafka events.
         Stream<Delivery> resolutions = classifiedEvent.resolutions().stream()
                 .flatMap(resolution -> routing.get().deliveries(resolution).stream())
                 .filter(delivery -> delivery.target().followsIncidents());
         return Stream.concat(routing.get().deliveries(classifiedEvent.notice()).stream(), resolutions)
-                .map(delivery -> new QueuedDelivery(delivery, position, DeliveryProgress.initial(now.plus(delay(delivery)))))
+                .map(delivery ->
+                        new QueuedDelivery(delivery, position, DeliveryProgress.initial(now.plus(delay(delivery)))))
                 .toList();
     }
 

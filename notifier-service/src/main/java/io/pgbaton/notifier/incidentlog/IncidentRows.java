@@ -37,7 +37,8 @@ final class IncidentRows {
         row.setString(4, incident.key().about());
         row.setString(5, incident.status().wireName());
         row.setObject(6, timeline.since().atOffset(ZoneOffset.UTC));
-        row.setObject(7, timeline.resolvedAt() == null ? null : timeline.resolvedAt().atOffset(ZoneOffset.UTC));
+        row.setObject(
+                7, timeline.resolvedAt() == null ? null : timeline.resolvedAt().atOffset(ZoneOffset.UTC));
         row.setInt(8, timeline.occurrences());
         row.setString(9, timeline.initialState().event());
         row.setInt(10, timeline.lastPosition().partition());
@@ -47,7 +48,8 @@ final class IncidentRows {
         row.setString(13, timeline.initialState().severity().name());
         row.setString(
                 14,
-                new String(JsonCodec.write(timeline.initialState().labels()), StandardCharsets.UTF_8).replace("\\u0000", ""));
+                new String(JsonCodec.write(timeline.initialState().labels()), StandardCharsets.UTF_8)
+                        .replace("\\u0000", ""));
     }
 
     static List<Incident> read(PreparedStatement select) throws SQLException {

@@ -4,9 +4,9 @@ import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.notifier.delivery.ReceiverId;
 import io.pgbaton.notifier.deliverylog.Database;
 import io.pgbaton.notifier.deliverylog.DeliveryLogException;
-import io.pgbaton.notifier.incident.Incident;
 import io.pgbaton.notifier.deliverylog.ListPage;
 import io.pgbaton.notifier.deliverylog.PageQuery;
+import io.pgbaton.notifier.incident.Incident;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.time.Duration;
@@ -75,7 +75,8 @@ public final class IncidentTable {
     }
 
     /// Lists unresolved incidents, and optionally resolved ones. An empty `cluster` matches all clusters.
-    public ListPage<Incident> list(boolean includeResolved, String cluster, PageQuery page) throws DeliveryLogException {
+    public ListPage<Incident> list(boolean includeResolved, String cluster, PageQuery page)
+            throws DeliveryLogException {
         // Do not order by offset, which changes with every event of an incident.
         String select = "SELECT *, 0::bigint AS place FROM notifier.incidents WHERE "
                 + (cluster.isEmpty() ? "? = ''" : "cluster = ?")
@@ -107,7 +108,8 @@ public final class IncidentTable {
         return query(target, OPEN_OR_RECENT + " ORDER BY status = 'resolved', since DESC LIMIT " + limit);
     }
 
-    private IncidentsForReceiver query(ReceiverId target, String condition, String... values) throws DeliveryLogException {
+    private IncidentsForReceiver query(ReceiverId target, String condition, String... values)
+            throws DeliveryLogException {
         return database.inTransaction(connection -> {
             try (PreparedStatement select = connection.prepareStatement("""
                     SELECT *, EXISTS (

@@ -7,15 +7,15 @@ import io.pgbaton.notifier.delivery.ReceivedRecord;
 import io.pgbaton.notifier.delivery.ReceiverId;
 import io.pgbaton.notifier.deliverylog.BufferedDeliveryLog;
 import io.pgbaton.notifier.deliverylog.DeliveryLogException;
-import io.pgbaton.notifier.incident.ImpliedResolutions;
 import io.pgbaton.notifier.incident.EventPosition;
+import io.pgbaton.notifier.incident.ImpliedResolutions;
 import io.pgbaton.notifier.incident.Incident;
 import io.pgbaton.notifier.incident.IncidentKey;
 import io.pgbaton.notifier.incident.IncidentKind;
 import io.pgbaton.notifier.incident.IncidentRules;
-import io.pgbaton.notifier.incident.Notice;
-import io.pgbaton.notifier.incident.InitialIncidentState;
 import io.pgbaton.notifier.incident.IncidentTransition;
+import io.pgbaton.notifier.incident.InitialIncidentState;
+import io.pgbaton.notifier.incident.Notice;
 import io.pgbaton.notifier.route.ClusterLabels;
 import io.pgbaton.notifier.route.Routing;
 import java.time.Duration;
@@ -66,7 +66,9 @@ public final class IncidentTracker {
                 .collect(Collectors.toSet()));
         List<ClassifiedEvent> classified = new ArrayList<>();
         for (ReceivedRecord received : records) {
-            received.event().ifPresent(event -> classified.add(classify(initialNotice(event, labels), received.position(), now)));
+            received.event()
+                    .ifPresent(
+                            event -> classified.add(classify(initialNotice(event, labels), received.position(), now)));
         }
         save();
         return classified;
@@ -84,11 +86,14 @@ public final class IncidentTracker {
     /// Attaches the cluster's current labels to an event that may open an incident.
     private static Notice initialNotice(ClusterEvent event, ClusterLabels labels) {
         Notice initialNotice = Notice.of(event);
-        return initialNotice.transition() == IncidentTransition.OPENS ? initialNotice.withInitialState(InitialIncidentState.of(event, labels.of(event))) : initialNotice;
+        return initialNotice.transition() == IncidentTransition.OPENS
+                ? initialNotice.withInitialState(InitialIncidentState.of(event, labels.of(event)))
+                : initialNotice;
     }
 
     private Notice read(Notice initialNotice, EventPosition position, Instant now) {
-        IncidentRules.Step step = rules.apply(initialNotice, Optional.ofNullable(cache.get(initialNotice.key())), position, now);
+        IncidentRules.Step step =
+                rules.apply(initialNotice, Optional.ofNullable(cache.get(initialNotice.key())), position, now);
         step.incident().ifPresent(incident -> {
             unsaved.put(incident.key(), incident);
             cache.put(incident.key(), incident);
@@ -169,7 +174,8 @@ public final class IncidentTracker {
     public Optional<Instant> firstNotifiedAt(Delivery escalation) {
         if (deliveryLog.isAvailable()) {
             try {
-                return table.firstNotifiedAt(escalation.notice().incident(), Routing.baseName(escalation.subscription()));
+                return table.firstNotifiedAt(
+                        escalation.notice().incident(), Routing.baseName(escalation.subscription()));
             } catch (DeliveryLogException e) {
                 deliveryLog.markUnavailable(e);
             }

@@ -49,7 +49,8 @@ public final class SilenceTracker {
             return;
         }
         boolean inProgress = kind.filter(IN_PROGRESS::contains).isPresent();
-        Silence silence = Silence.during(request, event.cluster(), now, now.plus(inProgress ? REQUEST_TIMEOUT : REQUEST_GRACE_PERIOD));
+        Silence silence = Silence.during(
+                request, event.cluster(), now, now.plus(inProgress ? REQUEST_TIMEOUT : REQUEST_GRACE_PERIOD));
         if (inProgress || requestSilences.containsKey(silence.id())) {
             requestSilences.put(silence.id(), silence);
             unsaved.put(silence.id(), silence);

@@ -10,8 +10,8 @@ public record DeadLetter(String delivery, String subscription, String target, Fa
     public record Failure(String reason, int attempts, Instant since, Instant at) {}
 
     static DeadLetter of(QueuedDelivery queued, String reason, Instant now) {
-        Failure why =
-                new Failure(reason, queued.progress().attempts(), queued.progress().since(), now);
+        Failure why = new Failure(
+                reason, queued.progress().attempts(), queued.progress().since(), now);
         return new DeadLetter(
                 queued.id(),
                 queued.delivery().subscription(),

@@ -64,7 +64,8 @@ final class EventDecoder {
         }
         return isComplete(event)
                 ? new JsonCodec.Known<>(event.datedBy(Instant.ofEpochMilli(record.timestamp())))
-                : new JsonCodec.Malformed<>("id, at, cluster, subject, outcome or one of their required fields is missing");
+                : new JsonCodec.Malformed<>(
+                        "id, at, cluster, subject, outcome or one of their required fields is missing");
     }
 
     /// Missing JSON fields are deserialized as null, even where the type does not allow it.

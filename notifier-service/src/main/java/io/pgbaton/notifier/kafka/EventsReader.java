@@ -205,7 +205,9 @@ public final class EventsReader {
             } catch (KafkaException e) {
                 // Without a start position, the channel would notify every event in the topic.
                 LOG.warn(
-                        "Failed to determine the start offsets in {}, will retry: {}", Topic.EVENTS.topicName(), KafkaErrors.describe(e));
+                        "Failed to determine the start offsets in {}, will retry: {}",
+                        Topic.EVENTS.topicName(),
+                        KafkaErrors.describe(e));
                 pause();
             }
         }
@@ -224,7 +226,8 @@ public final class EventsReader {
     public synchronized void revoked(Consumer<?, ?> consumer, Collection<TopicPartition> partitions) {
         Set<Integer> revokedPartitions = new HashSet<>();
         partitions.forEach(each -> revokedPartitions.add(each.partition()));
-        waiting.removeIf(received -> revokedPartitions.contains(received.position().partition()));
+        waiting.removeIf(
+                received -> revokedPartitions.contains(received.position().partition()));
         if (logs.checkGone()) {
             outbox.recordAll();
             committer.forget(partitions);
@@ -249,7 +252,10 @@ public final class EventsReader {
         committer.commit(consumer);
         Optional<String> refusal = committer.accessError(consumer);
         if (refusal.isPresent() && !accessDenied) {
-            LOG.error("Cannot read {} because access was denied, will retry: {}", Topic.EVENTS.topicName(), refusal.get());
+            LOG.error(
+                    "Cannot read {} because access was denied, will retry: {}",
+                    Topic.EVENTS.topicName(),
+                    refusal.get());
         }
         accessDenied = refusal.isPresent();
     }

@@ -1,9 +1,9 @@
 package io.pgbaton.notifier.kafka;
 
 import io.pgbaton.contracts.Topic;
+import io.pgbaton.kafka.ClientSettings;
 import io.pgbaton.kafka.KafkaEndpoint;
 import io.pgbaton.kafka.KafkaErrors;
-import io.pgbaton.kafka.ClientSettings;
 import io.pgbaton.kafka.Producers;
 import io.pgbaton.messaging.TopicInspector;
 import java.time.Clock;
@@ -64,8 +64,8 @@ public record KafkaConnection(KafkaEndpoint bus, Duration lookBack, Clock clock)
     /// Returns what is missing, or an empty string. An unresolvable host name is treated as an outage.
     private String missing() {
         try (KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(ClientSettings.consumer(bus, CLIENT))) {
-            boolean exists =
-                    !consumer.partitionsFor(Topic.EVENTS.topicName(), POLL_INTERVAL).isEmpty();
+            boolean exists = !consumer.partitionsFor(Topic.EVENTS.topicName(), POLL_INTERVAL)
+                    .isEmpty();
             return exists ? "" : TOPIC;
         } catch (UnknownTopicOrPartitionException e) {
             // Kafka is up, but the failover service has not created the topics yet.

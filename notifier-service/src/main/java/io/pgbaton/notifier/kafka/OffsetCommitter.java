@@ -80,7 +80,10 @@ final class OffsetCommitter {
         });
         Set<TopicPartition> uncommitted = new HashSet<>(assigned);
         uncommitted.removeAll(offsets.keySet());
-        offsets.putAll(log.replacement() ? consumer.beginningOffsets(uncommitted, REQUEST_TIMEOUT) : initialOffsets(consumer, uncommitted));
+        offsets.putAll(
+                log.replacement()
+                        ? consumer.beginningOffsets(uncommitted, REQUEST_TIMEOUT)
+                        : initialOffsets(consumer, uncommitted));
         offsets.forEach((partition, offset) -> {
             consumer.seek(partition, offset);
             offsetTracker.assign(partition.partition(), offset);

@@ -9,7 +9,8 @@ import java.util.Optional;
 
 /// Resources shared by all attempts: the timeout, the wall clock, the HTTP and Kafka clients, and the current SMTP
 /// settings and web UI URL.
-public record DeliveryTransport(Duration patience, Clock clock, Clients ways, Optional<SmtpConfig> smtp, Optional<URI> page) {
+public record DeliveryTransport(
+        Duration patience, Clock clock, Clients ways, Optional<SmtpConfig> smtp, Optional<URI> page) {
 
     public record Clients(HttpSender http, RecordWriter records) {}
 

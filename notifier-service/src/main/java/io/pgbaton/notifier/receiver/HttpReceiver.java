@@ -2,9 +2,9 @@ package io.pgbaton.notifier.receiver;
 
 import io.pgbaton.notifier.delivery.AttemptOutcome;
 import io.pgbaton.notifier.delivery.Delivery;
-import io.pgbaton.notifier.incident.Notice;
 import io.pgbaton.notifier.httpclient.HttpAddress;
 import io.pgbaton.notifier.httpclient.PostRequest;
+import io.pgbaton.notifier.incident.Notice;
 import java.net.URI;
 import java.time.Instant;
 import java.util.Map;

@@ -4,8 +4,8 @@ import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.notifier.delivery.AttemptOutcome;
 import io.pgbaton.notifier.delivery.Delivery;
 import io.pgbaton.notifier.delivery.ReceiverId;
-import io.pgbaton.notifier.incident.Notice;
 import io.pgbaton.notifier.httpclient.HttpAddress;
+import io.pgbaton.notifier.incident.Notice;
 import java.net.URI;
 import java.util.HashMap;
 import java.util.List;
@@ -16,7 +16,8 @@ import java.util.stream.Stream;
 
 /// The configured receivers by ID. A receiver is looked up on each attempt, so a changed address or secret applies
 /// to queued deliveries, and secrets are never stored with a delivery.
-public record ReceiverRegistry(Map<ReceiverId, NotificationReceiver> endpoints, Optional<SmtpConfig> smtp, Optional<URI> page) {
+public record ReceiverRegistry(
+        Map<ReceiverId, NotificationReceiver> endpoints, Optional<SmtpConfig> smtp, Optional<URI> page) {
 
     public ReceiverRegistry {
         endpoints = Map.copyOf(endpoints);
@@ -80,7 +81,8 @@ public record ReceiverRegistry(Map<ReceiverId, NotificationReceiver> endpoints, 
     }
 
     /// Re-sends the matching open incidents to every receiver whose alerts expire.
-    public void resend(Function<ReceiverId, List<Notice>> open, DeliveryTransport transport) throws InterruptedException {
+    public void resend(Function<ReceiverId, List<Notice>> open, DeliveryTransport transport)
+            throws InterruptedException {
         for (NotificationReceiver receiver : endpoints.values()) {
             if (receiver instanceof ExpiringAlertReceiver expiring) {
                 expiring.resend(open.apply(receiver.target()), transport.configuredBy(this));

@@ -25,7 +25,8 @@ public record ActiveHours(Set<DayOfWeek> days, LocalTime from, LocalTime to, Zon
         ZonedDateTime local = now.atZone(zone);
         // Start with yesterday, whose range may span midnight.
         for (int day = -1; day <= DAYS_TO_SEARCH; day++) {
-            ZonedDateTime begins = local.toLocalDate().plusDays(day).atTime(from).atZone(zone);
+            ZonedDateTime begins =
+                    local.toLocalDate().plusDays(day).atTime(from).atZone(zone);
             ZonedDateTime ends = local.toLocalDate()
                     .plusDays(to.isAfter(from) ? day : day + 1L)
                     .atTime(to)

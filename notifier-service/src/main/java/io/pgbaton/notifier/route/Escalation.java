@@ -19,6 +19,8 @@ public record Escalation(Duration after, List<ReceiverId> to) {
     public static NotificationVerdict due(Instant firstNotifiedAt, Duration after, Instant now) {
         Instant recheckAt = now.plus(RECHECK_INTERVAL);
         Instant due = firstNotifiedAt.isBefore(recheckAt) ? firstNotifiedAt.plus(after) : recheckAt;
-        return due.isAfter(now) ? new NotificationVerdict.Postpone(due, "the escalation delay has not elapsed") : new NotificationVerdict.Send();
+        return due.isAfter(now)
+                ? new NotificationVerdict.Postpone(due, "the escalation delay has not elapsed")
+                : new NotificationVerdict.Send();
     }
 }

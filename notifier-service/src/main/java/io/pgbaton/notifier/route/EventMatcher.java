@@ -11,7 +11,8 @@ import java.util.Map;
 /// unknown to this version are routed like any other.
 public record EventMatcher(List<Glob> events, List<Glob> clusters, Severity minimum, Labels labels) {
 
-    public static final EventMatcher EVERYTHING = new EventMatcher(List.of(Glob.ANY), List.of(Glob.ANY), Severity.INFO, Labels.ANY);
+    public static final EventMatcher EVERYTHING =
+            new EventMatcher(List.of(Glob.ANY), List.of(Glob.ANY), Severity.INFO, Labels.ANY);
 
     /// The required labels, and the rules that assign labels to clusters.
     public record Labels(Map<String, String> wanted, ClusterLabels known) {
@@ -29,7 +30,8 @@ public record EventMatcher(List<Glob> events, List<Glob> clusters, Severity mini
     }
 
     public boolean accepts(ClusterEvent event) {
-        return matchesCluster(event) && matchesEvent(event.subject().kind(), event.outcome().severity());
+        return matchesCluster(event)
+                && matchesEvent(event.subject().kind(), event.outcome().severity());
     }
 
     /// Whether this matches any event that can open the notice's incident.
@@ -37,14 +39,16 @@ public record EventMatcher(List<Glob> events, List<Glob> clusters, Severity mini
         return matchesCluster(notice.event())
                 && IncidentKind.named(notice.key().what()).stream()
                         .flatMap(kind -> kind.openingEvents().stream())
-                        .anyMatch(opening ->
-                                matchesEvent(opening.wireName(), notice.isFinding() ? findingSeverity(notice) : opening.severity()));
+                        .anyMatch(opening -> matchesEvent(
+                                opening.wireName(), notice.isFinding() ? findingSeverity(notice) : opening.severity()));
     }
 
     /// If a finding's original severity is unknown, assumes the highest, so that every receiver that may have been
     /// alerted gets the resolution.
     private static Severity findingSeverity(Notice notice) {
-        return notice.initialState() == null && notice.transition().isAcknowledgedOrResolved() ? Severity.CRITICAL : notice.severity();
+        return notice.initialState() == null && notice.transition().isAcknowledgedOrResolved()
+                ? Severity.CRITICAL
+                : notice.severity();
     }
 
     private boolean matchesCluster(ClusterEvent event) {

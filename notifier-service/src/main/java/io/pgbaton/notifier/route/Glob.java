@@ -15,7 +15,9 @@ public record Glob(String pattern) {
             if (patternIndex < pattern.length() && pattern.charAt(patternIndex) == '*') {
                 star = patternIndex++;
                 resume = textIndex;
-            } else if (patternIndex < pattern.length() && (pattern.charAt(patternIndex) == '?' || pattern.charAt(patternIndex) == text.charAt(textIndex))) {
+            } else if (patternIndex < pattern.length()
+                    && (pattern.charAt(patternIndex) == '?'
+                            || pattern.charAt(patternIndex) == text.charAt(textIndex))) {
                 patternIndex++;
                 textIndex++;
             } else if (star >= 0) {

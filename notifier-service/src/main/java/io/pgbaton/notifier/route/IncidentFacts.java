@@ -7,7 +7,10 @@ import java.util.Optional;
 /// The inputs for deciding on a due delivery: its incident's current state, the cluster's `others` that may inhibit
 /// it, whether the receiver was notified, and the active silences.
 public record IncidentFacts(
-        Optional<Incident> incident, List<Incident> others, NotificationState notificationState, List<Silence> silences) {
+        Optional<Incident> incident,
+        List<Incident> others,
+        NotificationState notificationState,
+        List<Silence> silences) {
 
     public enum NotificationState {
         /// The receiver was notified that the incident opened.

@@ -4,8 +4,8 @@ import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.notifier.delivery.Delivery;
 import io.pgbaton.notifier.delivery.ReceiverId;
-import io.pgbaton.notifier.incident.Notice;
 import io.pgbaton.notifier.incident.IncidentTransition;
+import io.pgbaton.notifier.incident.Notice;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -35,7 +35,9 @@ public record Routing(List<Subscription> subscriptions, ClusterLabels labels) {
     public List<Delivery> deliveries(Notice notice) {
         return subscriptions.stream()
                 .flatMap(subscription -> Stream.of(
-                                direct(subscription, notice), escalations(subscription, notice), fallbackResolutions(subscription, notice))
+                                direct(subscription, notice),
+                                escalations(subscription, notice),
+                                fallbackResolutions(subscription, notice))
                         .flatMap(each -> each))
                 .toList();
     }
@@ -50,7 +52,9 @@ public record Routing(List<Subscription> subscriptions, ClusterLabels labels) {
     /// A receiver that is notified of an incident also gets its resolution, even if that event type does not match.
     private static boolean isWanted(EventMatcher match, Notice notice, ReceiverId target) {
         return match.accepts(notice.event())
-                || (target.followsIncidents() && notice.transition().isAcknowledgedOrResolved() && match.matchesIncident(notice));
+                || (target.followsIncidents()
+                        && notice.transition().isAcknowledgedOrResolved()
+                        && match.matchesIncident(notice));
     }
 
     /// Returns the deliveries to escalation receivers.
@@ -63,7 +67,8 @@ public record Routing(List<Subscription> subscriptions, ClusterLabels labels) {
         boolean begins = notice.transition() == IncidentTransition.OPENS
                 && (subscription.match().accepts(notice.event())
                         || subscription.match().matchesIncident(notice));
-        boolean closes = notice.transition().isAcknowledgedOrResolved() && subscription.match().matchesIncident(notice);
+        boolean closes = notice.transition().isAcknowledgedOrResolved()
+                && subscription.match().matchesIncident(notice);
         if (!begins && !closes) {
             return Stream.empty();
         }
@@ -75,8 +80,11 @@ public record Routing(List<Subscription> subscriptions, ClusterLabels labels) {
 
     /// Returns the acknowledgment or resolution for fallback receivers, which may have been alerted.
     private static Stream<Delivery> fallbackResolutions(Subscription subscription, Notice notice) {
-        boolean closes = notice.transition().isAcknowledgedOrResolved() && !notice.incident().isEmpty();
-        if (subscription.fallback().isEmpty() || !closes || !subscription.match().matchesIncident(notice)) {
+        boolean closes = notice.transition().isAcknowledgedOrResolved()
+                && !notice.incident().isEmpty();
+        if (subscription.fallback().isEmpty()
+                || !closes
+                || !subscription.match().matchesIncident(notice)) {
             return Stream.empty();
         }
         return subscription.fallback().stream()

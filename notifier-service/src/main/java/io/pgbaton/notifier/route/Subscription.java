@@ -18,7 +18,11 @@ public record Subscription(
 
     /// Creates a subscription without a fallback or a digest.
     public Subscription(
-            String name, EventMatcher match, List<ReceiverId> to, Optional<ActiveHours> hours, Optional<Escalation> escalation) {
+            String name,
+            EventMatcher match,
+            List<ReceiverId> to,
+            Optional<ActiveHours> hours,
+            Optional<Escalation> escalation) {
         this(name, match, to, hours, escalation, Optional.empty(), Optional.empty());
     }
 

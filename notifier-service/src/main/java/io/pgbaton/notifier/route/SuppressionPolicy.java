@@ -1,10 +1,10 @@
 package io.pgbaton.notifier.route;
 
-import io.pgbaton.notifier.incident.InhibitionRules;
 import io.pgbaton.notifier.incident.Incident;
 import io.pgbaton.notifier.incident.IncidentKind;
-import io.pgbaton.notifier.incident.Notice;
 import io.pgbaton.notifier.incident.IncidentTransition;
+import io.pgbaton.notifier.incident.InhibitionRules;
+import io.pgbaton.notifier.incident.Notice;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -49,8 +49,7 @@ public record SuppressionPolicy(IncidentFacts facts, Instant now) {
     }
 
     private boolean beganBefore(Silence silence) {
-        return facts
-                .incident()
+        return facts.incident()
                 .filter(incident -> incident.timeline().since().isBefore(silence.from()))
                 .isPresent();
     }
@@ -64,7 +63,9 @@ public record SuppressionPolicy(IncidentFacts facts, Instant now) {
     private NotificationVerdict silenced(Notice notice, Silence silence) {
         boolean resolved = notice.transition() == IncidentTransition.PASSES
                 || facts.incident().filter(Incident::isResolved).isPresent();
-        return resolved ? new NotificationVerdict.Suppress(silence.describe()) : later(silence.until(), silence.describe());
+        return resolved
+                ? new NotificationVerdict.Suppress(silence.describe())
+                : later(silence.until(), silence.describe());
     }
 
     /// An incident that reopens keeps its ID and gets no second escalation, so the first one must be kept.
@@ -90,7 +91,8 @@ public record SuppressionPolicy(IncidentFacts facts, Instant now) {
                 : Optional.empty();
     }
 
-    private NotificationVerdict ofAcknowledgementOrResolution(Notice notice, Incident incident, Optional<Silence> silence) {
+    private NotificationVerdict ofAcknowledgementOrResolution(
+            Notice notice, Incident incident, Optional<Silence> silence) {
         boolean last = incident.isResolved()
                 && incident.latest().id().equals(notice.event().id());
         if (notice.transition() == IncidentTransition.RESOLVES && !last) {
@@ -105,9 +107,11 @@ public record SuppressionPolicy(IncidentFacts facts, Instant now) {
                         .orElse(
                                 isUrgent(notice)
                                         ? new NotificationVerdict.Send()
-                                        : new NotificationVerdict.Suppress("the receiver was not notified of the incident"));
+                                        : new NotificationVerdict.Suppress(
+                                                "the receiver was not notified of the incident"));
             case NOT_ASKED ->
-                silence.<NotificationVerdict>map(one -> new NotificationVerdict.Suppress(one.describe())).orElse(new NotificationVerdict.Send());
+                silence.<NotificationVerdict>map(one -> new NotificationVerdict.Suppress(one.describe()))
+                        .orElse(new NotificationVerdict.Send());
         };
     }
 

@@ -28,7 +28,8 @@ class SubscriptionValidationTest {
     private Path otherDirectory;
 
     private SubscriptionsFile file(String yaml) throws IOException {
-        return new SubscriptionsFile(Files.writeString(directory.resolve("subscriptions.yaml"), yaml), ENVIRONMENT::get);
+        return new SubscriptionsFile(
+                Files.writeString(directory.resolve("subscriptions.yaml"), yaml), ENVIRONMENT::get);
     }
 
     private static String posting(String... texts) {
@@ -70,7 +71,8 @@ class SubscriptionValidationTest {
         String yaml = posting("${file:" + key + "}");
 
         assertThat(validationError(yaml)).startsWith("validation cannot open");
-        assertThat(validationError(posting("${file:" + directory.relativize(key) + "}"))).startsWith("validation cannot open");
+        assertThat(validationError(posting("${file:" + directory.relativize(key) + "}")))
+                .startsWith("validation cannot open");
 
         SubscriptionsFile file = file(yaml);
         file.read();

@@ -9,11 +9,11 @@ import com.sun.net.httpserver.HttpServer;
 import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.notifier.Events;
 import io.pgbaton.notifier.delivery.AttemptOutcome;
-import io.pgbaton.notifier.receiver.NotificationReceiver;
-import io.pgbaton.notifier.receiver.DeliveryTransport;
 import io.pgbaton.notifier.httpclient.HttpAddress;
 import io.pgbaton.notifier.httpclient.HttpSender;
 import io.pgbaton.notifier.httpclient.HttpTls;
+import io.pgbaton.notifier.receiver.DeliveryTransport;
+import io.pgbaton.notifier.receiver.NotificationReceiver;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -110,7 +110,8 @@ public final class ContractServer implements AutoCloseable {
     }
 
     /// Makes one delivery attempt at [#NOW], with a web UI URL configured.
-    public static AttemptOutcome deliver(NotificationReceiver endpoint, ClusterEvent event) throws InterruptedException {
+    public static AttemptOutcome deliver(NotificationReceiver endpoint, ClusterEvent event)
+            throws InterruptedException {
         DeliveryTransport transport = new DeliveryTransport(
                 Duration.ofSeconds(10),
                 Clock.fixed(NOW, ZoneOffset.UTC),

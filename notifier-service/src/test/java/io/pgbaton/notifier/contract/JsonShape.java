@@ -26,7 +26,8 @@ public interface JsonShape {
     }
 
     static JsonShape text(int maxLength) {
-        return text("a text of 1 to " + maxLength + " characters", text -> !text.isEmpty() && text.length() <= maxLength);
+        return text(
+                "a text of 1 to " + maxLength + " characters", text -> !text.isEmpty() && text.length() <= maxLength);
     }
 
     static JsonShape matching(String pattern) {

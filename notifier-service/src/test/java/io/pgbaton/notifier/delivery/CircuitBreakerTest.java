@@ -22,8 +22,10 @@ class CircuitBreakerTest {
 
     @Test
     void opensAfterConsecutiveFailures() {
-        assertThat(failed(CircuitBreaker.closed(), 2, NOW).allowedConcurrency(4, NOW)).isEqualTo(4);
-        assertThat(failed(CircuitBreaker.closed(), 3, NOW).allowedConcurrency(4, NOW)).isZero();
+        assertThat(failed(CircuitBreaker.closed(), 2, NOW).allowedConcurrency(4, NOW))
+                .isEqualTo(4);
+        assertThat(failed(CircuitBreaker.closed(), 3, NOW).allowedConcurrency(4, NOW))
+                .isZero();
     }
 
     @Test

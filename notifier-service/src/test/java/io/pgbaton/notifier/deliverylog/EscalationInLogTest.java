@@ -7,13 +7,13 @@ import io.pgbaton.fleet.postgres.PostgresServer;
 import io.pgbaton.notifier.Events;
 import io.pgbaton.notifier.MigratedDatabase;
 import io.pgbaton.notifier.delivery.Delivery;
-import io.pgbaton.notifier.delivery.DeliveryStatus;
 import io.pgbaton.notifier.delivery.DeliveryProgress;
+import io.pgbaton.notifier.delivery.DeliveryStatus;
 import io.pgbaton.notifier.delivery.QueuedDelivery;
 import io.pgbaton.notifier.delivery.ReceiverId;
 import io.pgbaton.notifier.incident.EventPosition;
-import io.pgbaton.notifier.incident.Notice;
 import io.pgbaton.notifier.incident.IncidentTransition;
+import io.pgbaton.notifier.incident.Notice;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -30,13 +30,15 @@ class EscalationInLogTest {
 
     private QueuedDelivery delivery(IncidentTransition turn, long offset, Instant due) {
         Notice notice = Notice.of(Events.failover("orders")).withTransition(turn, incident);
-        return new QueuedDelivery(Delivery.of(notice, "all", pager), new EventPosition(0, offset), DeliveryProgress.initial(due));
+        return new QueuedDelivery(
+                Delivery.of(notice, "all", pager), new EventPosition(0, offset), DeliveryProgress.initial(due));
     }
 
     @Test
     void pendingEscalationDoesNotBlockItsIncident(PostgresServer postgres) throws DeliveryLogException {
         DeliveryLog log = new DeliveryLog(new Database(MigratedDatabase.on(postgres)), incident);
-        QueuedDelivery escalates = delivery(IncidentTransition.ESCALATES, 1, Instant.now().plus(Duration.ofHours(4)));
+        QueuedDelivery escalates =
+                delivery(IncidentTransition.ESCALATES, 1, Instant.now().plus(Duration.ofHours(4)));
         QueuedDelivery resolves = delivery(IncidentTransition.RESOLVES, 2, Instant.EPOCH);
         log.open(List.of(), List.of(escalates));
 

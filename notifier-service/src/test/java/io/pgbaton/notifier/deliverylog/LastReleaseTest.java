@@ -67,7 +67,8 @@ class LastReleaseTest {
                 .singleElement()
                 .satisfies(queued -> assertThat(queued.delivery().event()).isEqualTo(old.event()));
 
-        QueuedDelivery unclaimed = new QueuedDelivery(delivery(), new EventPosition(0, 2), DeliveryProgress.initial(Instant.now()));
+        QueuedDelivery unclaimed =
+                new QueuedDelivery(delivery(), new EventPosition(0, 2), DeliveryProgress.initial(Instant.now()));
         log.open(List.of(), List.of(unclaimed));
         assertThat(postgres.query("SELECT event ->> 'id' FROM notifier.deliveries WHERE id = '" + unclaimed.id() + "'"))
                 .isEqualTo(unclaimed.delivery().event().id());

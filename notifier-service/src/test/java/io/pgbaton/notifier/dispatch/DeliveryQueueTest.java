@@ -31,7 +31,8 @@ class DeliveryQueueTest {
 
     private static QueuedDelivery queued(String cluster, ReceiverId to, long offset) {
         ClusterEvent event = Events.failover(cluster);
-        return new QueuedDelivery(Events.delivery(event, "all", to), new EventPosition(0, offset), DeliveryProgress.initial(NOW));
+        return new QueuedDelivery(
+                Events.delivery(event, "all", to), new EventPosition(0, offset), DeliveryProgress.initial(NOW));
     }
 
     private QueuedDelivery added(String cluster, ReceiverId to, long offset) {
@@ -156,7 +157,8 @@ class DeliveryQueueTest {
     void pendingEscalationDoesNotBlockItsIncident() {
         QueuedDelivery opens = ofIncident("inc_1", 1);
         queue.done(opens);
-        Delivery escalates = Delivery.of(opens.delivery().notice().withTransition(IncidentTransition.ESCALATES, "inc_1"), "escalated", HOOK);
+        Delivery escalates = Delivery.of(
+                opens.delivery().notice().withTransition(IncidentTransition.ESCALATES, "inc_1"), "escalated", HOOK);
         queue.add(new QueuedDelivery(escalates, opens.position(), DeliveryProgress.initial(NOW.plusSeconds(60))));
         QueuedDelivery resolves = ofIncident("inc_1", 2);
 
@@ -178,7 +180,8 @@ class DeliveryQueueTest {
     private QueuedDelivery ofIncident(String incident, long offset) {
         QueuedDelivery queued = queued("orders", HOOK, offset);
         QueuedDelivery known = new QueuedDelivery(
-                Delivery.of(queued.delivery().notice().withTransition(IncidentTransition.UPDATES, incident), "all", HOOK),
+                Delivery.of(
+                        queued.delivery().notice().withTransition(IncidentTransition.UPDATES, incident), "all", HOOK),
                 queued.position(),
                 queued.progress());
         queue.add(known);

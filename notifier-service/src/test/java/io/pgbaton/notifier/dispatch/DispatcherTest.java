@@ -10,15 +10,15 @@ import io.pgbaton.notifier.delivery.CircuitBreaker;
 import io.pgbaton.notifier.delivery.Delivery;
 import io.pgbaton.notifier.delivery.DeliveryProgress;
 import io.pgbaton.notifier.delivery.QueuedDelivery;
-import io.pgbaton.notifier.delivery.RetrySchedule;
 import io.pgbaton.notifier.delivery.ReceiverId;
+import io.pgbaton.notifier.delivery.RetrySchedule;
 import io.pgbaton.notifier.deliverylog.BufferedDeliveryLog;
 import io.pgbaton.notifier.deliverylog.Database;
 import io.pgbaton.notifier.deliverylog.DeliveryLog;
 import io.pgbaton.notifier.deliverylog.DisabledReceivers;
 import io.pgbaton.notifier.deliverylog.OutcomeWriter;
-import io.pgbaton.notifier.receiver.ReceiverRegistry;
 import io.pgbaton.notifier.incident.EventPosition;
+import io.pgbaton.notifier.receiver.ReceiverRegistry;
 import io.pgbaton.notifier.route.Routing;
 import java.time.Clock;
 import java.time.Duration;
@@ -54,7 +54,8 @@ class DispatcherTest implements DeliverySender, DeadLetterQueue {
     void setUp() {
         Database unconfigured = new Database(new PGSimpleDataSource());
         DisabledReceivers disabled = new DisabledReceivers(unconfigured);
-        BufferedDeliveryLog unavailableLog = new BufferedDeliveryLog(new DeliveryLog(unconfigured, "test"), disabled, () -> {});
+        BufferedDeliveryLog unavailableLog =
+                new BufferedDeliveryLog(new DeliveryLog(unconfigured, "test"), disabled, () -> {});
         writer = new OutcomeWriter(unavailableLog);
         writer.start();
         OutcomeRecorder recorder = new OutcomeRecorder(

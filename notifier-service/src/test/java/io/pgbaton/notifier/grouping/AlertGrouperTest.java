@@ -12,8 +12,8 @@ import io.pgbaton.notifier.MigratedDatabase;
 import io.pgbaton.notifier.delivery.Attempt;
 import io.pgbaton.notifier.delivery.AttemptOutcome;
 import io.pgbaton.notifier.delivery.Delivery;
-import io.pgbaton.notifier.delivery.DeliveryStatus;
 import io.pgbaton.notifier.delivery.DeliveryProgress;
+import io.pgbaton.notifier.delivery.DeliveryStatus;
 import io.pgbaton.notifier.delivery.QueuedDelivery;
 import io.pgbaton.notifier.delivery.ReceivedRecord;
 import io.pgbaton.notifier.delivery.ReceiverId;
@@ -23,17 +23,17 @@ import io.pgbaton.notifier.deliverylog.DeliveryLog;
 import io.pgbaton.notifier.deliverylog.DisabledReceivers;
 import io.pgbaton.notifier.incident.EventPosition;
 import io.pgbaton.notifier.incident.IncidentRules;
-import io.pgbaton.notifier.incident.Notice;
 import io.pgbaton.notifier.incident.IncidentTransition;
-import io.pgbaton.notifier.incidentlog.IncidentTracker;
-import io.pgbaton.notifier.incidentlog.IncidentTable;
+import io.pgbaton.notifier.incident.Notice;
 import io.pgbaton.notifier.incidentlog.GroupedAlertStore;
-import io.pgbaton.notifier.incidentlog.SilenceTracker;
+import io.pgbaton.notifier.incidentlog.IncidentTable;
+import io.pgbaton.notifier.incidentlog.IncidentTracker;
 import io.pgbaton.notifier.incidentlog.SilenceTable;
-import io.pgbaton.notifier.route.Glob;
+import io.pgbaton.notifier.incidentlog.SilenceTracker;
 import io.pgbaton.notifier.route.ClusterLabels;
 import io.pgbaton.notifier.route.Escalation;
 import io.pgbaton.notifier.route.EventMatcher;
+import io.pgbaton.notifier.route.Glob;
 import io.pgbaton.notifier.route.Routing;
 import io.pgbaton.notifier.route.Subscription;
 import java.time.Clock;
@@ -98,17 +98,21 @@ class AlertGrouperTest {
         incidents = new IncidentTracker(
                 new IncidentTable(database), new IncidentRules(Duration.ofSeconds(10), Duration.ofMinutes(1)), log);
         routing = new Routing(List.of(
-                new Subscription(ALL, EventMatcher.EVERYTHING, List.of(pager, mail), Optional.empty(), Optional.empty()),
+                new Subscription(
+                        ALL, EventMatcher.EVERYTHING, List.of(pager, mail), Optional.empty(), Optional.empty()),
                 new Subscription(
                         CRITICAL,
-                        new EventMatcher(List.of(Glob.ANY), List.of(Glob.ANY), Severity.CRITICAL, EventMatcher.Labels.ANY),
+                        new EventMatcher(
+                                List.of(Glob.ANY), List.of(Glob.ANY), Severity.CRITICAL, EventMatcher.Labels.ANY),
                         List.of(mail),
                         Optional.empty(),
                         Optional.of(new Escalation(AFTER, List.of(pager))))));
         grouper = new AlertGrouper(
                 this::receive,
                 new AlertGrouper.Trackers(
-                        incidents, new SilenceTracker(new SilenceTable(database), log), new GroupedAlertStore(database, log)),
+                        incidents,
+                        new SilenceTracker(new SilenceTable(database), log),
+                        new GroupedAlertStore(database, log)),
                 () -> routing,
                 clock);
     }
@@ -196,7 +200,9 @@ class AlertGrouperTest {
                 .orElseThrow();
         now.updateAndGet(before -> before.plus(AFTER));
 
-        assertThat(grouper.deliver(escalates)).as("no receiver was notified yet").isInstanceOf(AttemptOutcome.Postponed.class);
+        assertThat(grouper.deliver(escalates))
+                .as("no receiver was notified yet")
+                .isInstanceOf(AttemptOutcome.Postponed.class);
 
         deliverAndRecord(Delivery.of(emit(EventKind.FAILOVER_STARTED, "a"), CRITICAL, mail));
         assertThat(grouper.deliver(escalates)).isInstanceOf(AttemptOutcome.Postponed.class);

@@ -18,19 +18,19 @@ import io.pgbaton.notifier.deliverylog.BufferedDeliveryLog;
 import io.pgbaton.notifier.deliverylog.Database;
 import io.pgbaton.notifier.deliverylog.DeliveryLog;
 import io.pgbaton.notifier.deliverylog.DisabledReceivers;
-import io.pgbaton.notifier.receiver.ReceiverRegistry;
-import io.pgbaton.notifier.receiver.ExpiringAlertReceiver;
-import io.pgbaton.notifier.receiver.HttpReceiver;
-import io.pgbaton.notifier.receiver.SecretMasker;
-import io.pgbaton.notifier.receiver.DeliveryTransport;
+import io.pgbaton.notifier.httpclient.HttpSender;
 import io.pgbaton.notifier.incident.EventPosition;
 import io.pgbaton.notifier.incident.IncidentRules;
 import io.pgbaton.notifier.incident.Notice;
-import io.pgbaton.notifier.incidentlog.IncidentTracker;
 import io.pgbaton.notifier.incidentlog.IncidentTable;
-import io.pgbaton.notifier.incidentlog.SilenceTracker;
+import io.pgbaton.notifier.incidentlog.IncidentTracker;
 import io.pgbaton.notifier.incidentlog.SilenceTable;
-import io.pgbaton.notifier.httpclient.HttpSender;
+import io.pgbaton.notifier.incidentlog.SilenceTracker;
+import io.pgbaton.notifier.receiver.DeliveryTransport;
+import io.pgbaton.notifier.receiver.ExpiringAlertReceiver;
+import io.pgbaton.notifier.receiver.HttpReceiver;
+import io.pgbaton.notifier.receiver.ReceiverRegistry;
+import io.pgbaton.notifier.receiver.SecretMasker;
 import io.pgbaton.notifier.route.ClusterLabels;
 import io.pgbaton.notifier.route.EventMatcher;
 import io.pgbaton.notifier.route.Routing;
@@ -55,7 +55,8 @@ class AlertResenderTest {
     private final List<Long> resentCounts = new CopyOnWriteArrayList<>();
 
     /// A replica that resolves the incident while it is being notified.
-    private record Replica(ReceiverId target, AlertResenderTest test, IncidentTracker incidents) implements ExpiringAlertReceiver {
+    private record Replica(ReceiverId target, AlertResenderTest test, IncidentTracker incidents)
+            implements ExpiringAlertReceiver {
 
         @Override
         public String fingerprint() {
@@ -111,7 +112,8 @@ class AlertResenderTest {
                 new SecretMasker(),
                 ManagedSubscriptions.NONE);
         try (HttpSender http = new HttpSender(TIMEOUT, Clock.systemUTC())) {
-            DeliveryTransport.Clients clients = new DeliveryTransport.Clients(http, (_, _) -> new AttemptOutcome.Refused("nothing is sent"));
+            DeliveryTransport.Clients clients =
+                    new DeliveryTransport.Clients(http, (_, _) -> new AttemptOutcome.Refused("nothing is sent"));
             new AlertResender(
                             incidents,
                             new SilenceTracker(new SilenceTable(database), log),

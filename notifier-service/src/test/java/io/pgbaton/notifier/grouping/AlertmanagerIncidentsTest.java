@@ -9,16 +9,16 @@ import io.pgbaton.notifier.config.Subscriptions;
 import io.pgbaton.notifier.delivery.AttemptOutcome;
 import io.pgbaton.notifier.delivery.Delivery;
 import io.pgbaton.notifier.delivery.ReceiverId;
-import io.pgbaton.notifier.receiver.ReceiverRegistry;
+import io.pgbaton.notifier.httpclient.HttpSender;
+import io.pgbaton.notifier.incident.Notice;
+import io.pgbaton.notifier.receiver.DeliveryTransport;
 import io.pgbaton.notifier.receiver.ExpiringAlertReceiver;
 import io.pgbaton.notifier.receiver.HttpReceiver;
+import io.pgbaton.notifier.receiver.ReceiverRegistry;
 import io.pgbaton.notifier.receiver.SecretMasker;
-import io.pgbaton.notifier.receiver.DeliveryTransport;
-import io.pgbaton.notifier.incident.Notice;
 import io.pgbaton.notifier.route.AlertLabels;
-import io.pgbaton.notifier.route.Glob;
-import io.pgbaton.notifier.httpclient.HttpSender;
 import io.pgbaton.notifier.route.ClusterLabels;
+import io.pgbaton.notifier.route.Glob;
 import io.pgbaton.notifier.route.Routing;
 import java.time.Clock;
 import java.time.Duration;
@@ -37,8 +37,8 @@ class AlertmanagerIncidentsTest extends ClusterFixtureTestBase {
         cluster.routing = new Routing(
                 List.of(), new ClusterLabels(List.of(new ClusterLabels.LabelRule(Glob.ANY, Map.of("tier", "1")))));
         cluster.subscribe("alertmanager", Severity.WARNING);
-        cluster.emit(
-                cluster.event(EventKind.SERVER_DOWN, 2, "test details", Map.of()).labelled(Map.of("team", "payments")));
+        cluster.emit(cluster.event(EventKind.SERVER_DOWN, 2, "test details", Map.of())
+                .labelled(Map.of("team", "payments")));
 
         cluster.routing = new Routing(cluster.routing.subscriptions());
         cluster.emit(cluster.event(EventKind.SERVER_UP, 2, "test details", Map.of())
@@ -84,7 +84,8 @@ class AlertmanagerIncidentsTest extends ClusterFixtureTestBase {
                 ManagedSubscriptions.NONE);
         Duration timeout = Duration.ofMinutes(1);
         try (HttpSender http = new HttpSender(timeout, Clock.systemUTC())) {
-            DeliveryTransport.Clients clients = new DeliveryTransport.Clients(http, (_, _) -> new AttemptOutcome.Refused("nothing is sent"));
+            DeliveryTransport.Clients clients =
+                    new DeliveryTransport.Clients(http, (_, _) -> new AttemptOutcome.Refused("nothing is sent"));
             DeliveryTransport transport = DeliveryTransport.of(timeout, Clock.systemUTC(), clients);
             new AlertResender(cluster.incidents, cluster.silences, () -> subscriptions, transport).resendAsync();
             return replica.resent().get(timeout.toSeconds(), TimeUnit.SECONDS).stream()

@@ -13,8 +13,8 @@ import io.pgbaton.notifier.MigratedDatabase;
 import io.pgbaton.notifier.delivery.Attempt;
 import io.pgbaton.notifier.delivery.AttemptOutcome;
 import io.pgbaton.notifier.delivery.Delivery;
-import io.pgbaton.notifier.delivery.DeliveryStatus;
 import io.pgbaton.notifier.delivery.DeliveryProgress;
+import io.pgbaton.notifier.delivery.DeliveryStatus;
 import io.pgbaton.notifier.delivery.QueuedDelivery;
 import io.pgbaton.notifier.delivery.ReceivedRecord;
 import io.pgbaton.notifier.delivery.ReceiverId;
@@ -24,14 +24,14 @@ import io.pgbaton.notifier.deliverylog.DeliveryLog;
 import io.pgbaton.notifier.deliverylog.DisabledReceivers;
 import io.pgbaton.notifier.incident.EventPosition;
 import io.pgbaton.notifier.incident.IncidentRules;
-import io.pgbaton.notifier.incidentlog.IncidentTracker;
+import io.pgbaton.notifier.incidentlog.GroupedAlertStore;
 import io.pgbaton.notifier.incidentlog.IncidentDeliveryPlanner;
 import io.pgbaton.notifier.incidentlog.IncidentTable;
-import io.pgbaton.notifier.incidentlog.GroupedAlertStore;
-import io.pgbaton.notifier.incidentlog.SilenceTracker;
+import io.pgbaton.notifier.incidentlog.IncidentTracker;
 import io.pgbaton.notifier.incidentlog.SilenceTable;
-import io.pgbaton.notifier.route.Glob;
+import io.pgbaton.notifier.incidentlog.SilenceTracker;
 import io.pgbaton.notifier.route.EventMatcher;
+import io.pgbaton.notifier.route.Glob;
 import io.pgbaton.notifier.route.Routing;
 import io.pgbaton.notifier.route.Subscription;
 import java.time.Duration;
@@ -97,7 +97,8 @@ final class ClusterFixture {
     /// Replaces the routing with one receiver of this type and the given minimum severity.
     ReceiverId subscribe(String kind, Severity from) {
         ReceiverId target = new ReceiverId(kind, name);
-        EventMatcher match = new EventMatcher(List.of(Glob.ANY), List.of(new Glob(name)), from, EventMatcher.Labels.ANY);
+        EventMatcher match =
+                new EventMatcher(List.of(Glob.ANY), List.of(new Glob(name)), from, EventMatcher.Labels.ANY);
         routing = new Routing(
                 List.of(new Subscription(name, match, List.of(target), Optional.empty(), Optional.empty())),
                 routing.labels());
@@ -186,8 +187,8 @@ final class ClusterFixture {
     List<String> sentSummaries() {
         return sent.stream()
                 .map(Delivery::notice)
-                .map(notice ->
-                        notice.transition().wireName() + " " + notice.key().text().substring(name.length() + 1))
+                .map(notice -> notice.transition().wireName() + " "
+                        + notice.key().text().substring(name.length() + 1))
                 .toList();
     }
 }

@@ -6,8 +6,8 @@ import io.pgbaton.contracts.EventKind;
 import io.pgbaton.notifier.Events;
 import io.pgbaton.notifier.delivery.Delivery;
 import io.pgbaton.notifier.delivery.ReceiverId;
-import io.pgbaton.notifier.incident.Notice;
 import io.pgbaton.notifier.incident.IncidentTransition;
+import io.pgbaton.notifier.incident.Notice;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -18,7 +18,8 @@ class GroupedResolutionsTest {
 
     /// Returns a delivery as it is replayed from the delivery log, without an incident ID.
     private static Delivery replayed(EventKind kind, IncidentTransition transition) {
-        return Delivery.of(Notice.of(Events.of(kind, "orders", "test details")).withTransition(transition, ""), "all", MAIL);
+        return Delivery.of(
+                Notice.of(Events.of(kind, "orders", "test details")).withTransition(transition, ""), "all", MAIL);
     }
 
     @Test
@@ -26,7 +27,8 @@ class GroupedResolutionsTest {
         GroupedResolutions resolutions = new GroupedResolutions();
         resolutions.add(List.of(replayed(EventKind.FAILOVER_PROMOTE, IncidentTransition.RESOLVES)));
 
-        assertThat(resolutions.isResolved(Notice.of(Events.of(EventKind.DELIVERY_EXHAUSTED, "orders", "delivery failed"))))
+        assertThat(resolutions.isResolved(
+                        Notice.of(Events.of(EventKind.DELIVERY_EXHAUSTED, "orders", "delivery failed"))))
                 .isFalse();
     }
 

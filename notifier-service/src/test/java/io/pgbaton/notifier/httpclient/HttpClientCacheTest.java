@@ -12,7 +12,8 @@ class HttpClientCacheTest {
     private final List<String> opened = new ArrayList<>();
     private final List<String> closed = new ArrayList<>();
     private long nanoTime;
-    private final HttpClientCache<String, String> clients = new HttpClientCache<>(this::opened, closed::add, () -> nanoTime);
+    private final HttpClientCache<String, String> clients =
+            new HttpClientCache<>(this::opened, closed::add, () -> nanoTime);
 
     private String opened(String key) {
         opened.add(key);

@@ -65,7 +65,8 @@ class HttpSenderTest {
 
     @Test
     void sendsAsynchronouslyOnlyWithCachedAddress() throws Exception {
-        HttpAddress to = new HttpAddress(URI.create(hook.url()), HttpAddress.AddressPolicy.PRIVATE_TOO, HttpTls.DEFAULT);
+        HttpAddress to =
+                new HttpAddress(URI.create(hook.url()), HttpAddress.AddressPolicy.PRIVATE_TOO, HttpTls.DEFAULT);
         assertThat(http.sendAsync(to, () -> PostRequest.json(to, Map.of()))).isEmpty();
         assertThat(hook.received()).isEmpty();
 
@@ -74,7 +75,8 @@ class HttpSenderTest {
 
     @Test
     void refusesCachedPrivateAddress() {
-        HttpAddress to = new HttpAddress(URI.create(hook.url()), HttpAddress.AddressPolicy.PUBLIC_ONLY, HttpTls.DEFAULT);
+        HttpAddress to =
+                new HttpAddress(URI.create(hook.url()), HttpAddress.AddressPolicy.PUBLIC_ONLY, HttpTls.DEFAULT);
 
         assertThat(sendAsync(to)).isInstanceOf(AttemptOutcome.Refused.class);
         assertThat(hook.received()).isEmpty();
@@ -97,9 +99,11 @@ class HttpSenderTest {
 
     @Test
     void failsImmediatelyOnIllegalHeader() throws Exception {
-        HttpAddress to = new HttpAddress(URI.create(hook.url()), HttpAddress.AddressPolicy.PRIVATE_TOO, HttpTls.DEFAULT);
+        HttpAddress to =
+                new HttpAddress(URI.create(hook.url()), HttpAddress.AddressPolicy.PRIVATE_TOO, HttpTls.DEFAULT);
 
-        assertThat(http.send(PostRequest.json(to, Map.of()).with("x-odd", "a\r\nb")).reply())
+        assertThat(http.send(PostRequest.json(to, Map.of()).with("x-odd", "a\r\nb"))
+                        .reply())
                 .startsWith("IllegalArgumentException");
     }
 

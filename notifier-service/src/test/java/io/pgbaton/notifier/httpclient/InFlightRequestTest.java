@@ -36,7 +36,8 @@ class InFlightRequestTest {
     @Test
     void connectsToValidatedAddressWithoutResolvingAgain() throws Exception {
         URI url = URI.create("http://hooks.example:" + hook.port() + "/hook");
-        PostRequest post = PostRequest.json(new HttpAddress(url, HttpAddress.AddressPolicy.PRIVATE_TOO, HttpTls.DEFAULT), Map.of());
+        PostRequest post = PostRequest.json(
+                new HttpAddress(url, HttpAddress.AddressPolicy.PRIVATE_TOO, HttpTls.DEFAULT), Map.of());
         List<InetAddress> checked = List.of(InetAddress.getLoopbackAddress());
         WebClient client = WebClient.create(vertx);
         ((WebClientInternal) client).addInterceptor(InFlightRequest::intercept);

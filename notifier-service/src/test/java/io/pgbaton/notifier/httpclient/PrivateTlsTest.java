@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
-import io.pgbaton.authority.CertificateAuthority;
 import io.pgbaton.authority.CaDirectory;
+import io.pgbaton.authority.CertificateAuthority;
 import io.pgbaton.authority.CredentialsWriter;
 import io.pgbaton.credentials.CredentialsDirectory;
 import io.pgbaton.credentials.Identity;
@@ -50,15 +50,17 @@ class PrivateTlsTest {
 
     @BeforeEach
     void startReceiver() throws IOException {
-        CertificateAuthority authority =
-                CertificateAuthority.create(new CaDirectory(directory.resolve("authority")), "prod", InstantSource.system());
+        CertificateAuthority authority = CertificateAuthority.create(
+                new CaDirectory(directory.resolve("authority")), "prod", InstantSource.system());
         CredentialsWriter issuer = new CredentialsWriter(authority, Duration.ofDays(1));
         receiver = issuer.write(
                 new Identity.Service("prod", Identity.Kind.MONITOR, "r"), List.of("localhost"), directory.resolve("r"));
-        CredentialsDirectory client =
-                issuer.write(new Identity.Service("prod", Identity.Kind.NOTIFIER, "n"), List.of(), directory.resolve("n"));
+        CredentialsDirectory client = issuer.write(
+                new Identity.Service("prod", Identity.Kind.NOTIFIER, "n"), List.of(), directory.resolve("n"));
         mutualTls = new HttpTls(
-                Files.readString(client.authorities()), Files.readString(client.certificate()), Files.readString(client.key()));
+                Files.readString(client.authorities()),
+                Files.readString(client.certificate()),
+                Files.readString(client.key()));
         server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.setHttpsConfigurator(new HttpsConfigurator(new LiveCredentials(receiver).context()) {
             @Override
@@ -95,7 +97,8 @@ class PrivateTlsTest {
     @Test
     void failsWithoutCaClientCertificateOrMatchingHost() throws Exception {
         assertThat(post("localhost", HttpTls.DEFAULT)).isInstanceOf(AttemptOutcome.Failed.class);
-        assertThat(post("localhost", new HttpTls(mutualTls.trusted(), "", ""))).isInstanceOf(AttemptOutcome.Failed.class);
+        assertThat(post("localhost", new HttpTls(mutualTls.trusted(), "", "")))
+                .isInstanceOf(AttemptOutcome.Failed.class);
         assertThat(post("127.0.0.1", mutualTls)).as("host name mismatch").isInstanceOf(AttemptOutcome.Failed.class);
     }
 
@@ -123,8 +126,9 @@ class PrivateTlsTest {
                     .actualPort();
             URI url = URI.create("https://localhost:" + port + "/");
             for (int i = 0; i < 20; i++) {
-                assertThat(http.send(
-                                PostRequest.json(new HttpAddress(url, HttpAddress.AddressPolicy.PRIVATE_TOO, mutualTls), Map.of("n", i))))
+                assertThat(http.send(PostRequest.json(
+                                new HttpAddress(url, HttpAddress.AddressPolicy.PRIVATE_TOO, mutualTls),
+                                Map.of("n", i))))
                         .isEqualTo(new AttemptOutcome.Delivered("HTTP 202"));
             }
         } finally {

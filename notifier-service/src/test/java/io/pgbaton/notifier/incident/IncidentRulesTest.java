@@ -61,7 +61,8 @@ class IncidentRulesTest {
     void ignoresSecondAcknowledgement() {
         Notice down = apply(EventKind.SERVER_DOWN, 0);
 
-        assertThat(apply(acknowledgementOf(down), ++offset, 10).transition()).isEqualTo(IncidentTransition.ACKNOWLEDGES);
+        assertThat(apply(acknowledgementOf(down), ++offset, 10).transition())
+                .isEqualTo(IncidentTransition.ACKNOWLEDGES);
         assertThat(apply(acknowledgementOf(down), ++offset, 11).transition()).isEqualTo(IncidentTransition.PASSES);
     }
 

@@ -72,7 +72,8 @@ class ActiveHoursTest {
 
     @Test
     void equalStartAndEndMeansWholeDay() {
-        ActiveHours monday = new ActiveHours(EnumSet.of(DayOfWeek.MONDAY), LocalTime.MIDNIGHT, LocalTime.MIDNIGHT, ZoneOffset.UTC);
+        ActiveHours monday =
+                new ActiveHours(EnumSet.of(DayOfWeek.MONDAY), LocalTime.MIDNIGHT, LocalTime.MIDNIGHT, ZoneOffset.UTC);
 
         assertThat(monday.next(Instant.parse("2026-11-23T23:59:59Z"))).isEqualTo(Instant.parse("2026-11-23T23:59:59Z"));
         assertThat(monday.next(Instant.parse("2026-11-24T00:00:00Z"))).isEqualTo(Instant.parse("2026-11-30T00:00:00Z"));

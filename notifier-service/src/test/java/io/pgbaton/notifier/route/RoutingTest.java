@@ -11,8 +11,8 @@ import io.pgbaton.contracts.id.Term;
 import io.pgbaton.notifier.Events;
 import io.pgbaton.notifier.delivery.Delivery;
 import io.pgbaton.notifier.delivery.ReceiverId;
-import io.pgbaton.notifier.incident.Notice;
 import io.pgbaton.notifier.incident.IncidentTransition;
+import io.pgbaton.notifier.incident.Notice;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -49,11 +49,16 @@ class RoutingTest {
                 subscription("all", EventMatcher.EVERYTHING, DBA, HOOK),
                 subscription(
                         "orders",
-                        new EventMatcher(List.of(Glob.ANY), List.of(new Glob("orders")), Severity.INFO, EventMatcher.Labels.ANY),
+                        new EventMatcher(
+                                List.of(Glob.ANY), List.of(new Glob("orders")), Severity.INFO, EventMatcher.Labels.ANY),
                         DBA),
                 subscription(
                         "billing",
-                        new EventMatcher(List.of(Glob.ANY), List.of(new Glob("billing")), Severity.INFO, EventMatcher.Labels.ANY),
+                        new EventMatcher(
+                                List.of(Glob.ANY),
+                                List.of(new Glob("billing")),
+                                Severity.INFO,
+                                EventMatcher.Labels.ANY),
                         DBA)));
 
         assertThat(routing.deliveries(Notice.of(Events.failover("orders"))))
@@ -71,7 +76,8 @@ class RoutingTest {
 
     @Test
     void ignoresEventsBelowMinimumSeverity() {
-        EventMatcher match = new EventMatcher(List.of(Glob.ANY), List.of(Glob.ANY), Severity.WARNING, EventMatcher.Labels.ANY);
+        EventMatcher match =
+                new EventMatcher(List.of(Glob.ANY), List.of(Glob.ANY), Severity.WARNING, EventMatcher.Labels.ANY);
 
         assertThat(match.accepts(Events.of(EventKind.AGENT_START, "orders", "")))
                 .isFalse();
@@ -81,7 +87,8 @@ class RoutingTest {
 
     @Test
     void routesUnknownEventTypeByNameAndSeverity() {
-        EventMatcher match = new EventMatcher(List.of(new Glob("moon_*")), List.of(Glob.ANY), Severity.WARNING, EventMatcher.Labels.ANY);
+        EventMatcher match = new EventMatcher(
+                List.of(new Glob("moon_*")), List.of(Glob.ANY), Severity.WARNING, EventMatcher.Labels.ANY);
 
         assertThat(match.accepts(Events.ofKind("moon_eclipsed", Severity.ERROR, "orders")))
                 .isTrue();
@@ -137,7 +144,8 @@ class RoutingTest {
 
     @Test
     void routesResolutionOnlyToReceiversThatFollowIncidents() {
-        EventMatcher downs = new EventMatcher(List.of(new Glob("server_down")), List.of(Glob.ANY), Severity.ERROR, EventMatcher.Labels.ANY);
+        EventMatcher downs = new EventMatcher(
+                List.of(new Glob("server_down")), List.of(Glob.ANY), Severity.ERROR, EventMatcher.Labels.ANY);
         Routing routing = new Routing(List.of(subscription("all", downs, DBA, HOOK)));
         Notice up = Notice.of(Events.of(EventKind.SERVER_UP, "orders", ""));
 
@@ -145,7 +153,8 @@ class RoutingTest {
                 .extracting(Delivery::target)
                 .as("a webhook gets only matching events")
                 .containsExactly(DBA);
-        assertThat(routing.deliveries(up.withTransition(IncidentTransition.PASSES, ""))).isEmpty();
+        assertThat(routing.deliveries(up.withTransition(IncidentTransition.PASSES, "")))
+                .isEmpty();
     }
 
     @Test
@@ -192,8 +201,8 @@ class RoutingTest {
                 List.of(DBA),
                 Optional.empty(),
                 Optional.of(new Escalation(Duration.ofMinutes(15), List.of(manager))))));
-        Notice lost =
-                Notice.of(Events.of(EventKind.FAILOVER_STARTED, "orders", "")).withTransition(IncidentTransition.OPENS, "inc_1");
+        Notice lost = Notice.of(Events.of(EventKind.FAILOVER_STARTED, "orders", ""))
+                .withTransition(IncidentTransition.OPENS, "inc_1");
 
         List<Delivery> deliveries = routing.deliveries(lost);
 

@@ -9,9 +9,9 @@ import io.pgbaton.contracts.id.RequestId;
 import io.pgbaton.notifier.Events;
 import io.pgbaton.notifier.incident.EventPosition;
 import io.pgbaton.notifier.incident.Incident;
-import io.pgbaton.notifier.incident.Notice;
-import io.pgbaton.notifier.incident.InitialIncidentState;
 import io.pgbaton.notifier.incident.IncidentTransition;
+import io.pgbaton.notifier.incident.InitialIncidentState;
+import io.pgbaton.notifier.incident.Notice;
 import io.pgbaton.notifier.route.IncidentFacts.NotificationState;
 import java.time.Duration;
 import java.time.Instant;
@@ -36,8 +36,8 @@ class SuppressionPolicyTest {
     }
 
     private static Incident incident(Notice notice, String id, Incident.Status status) {
-        Incident.Timeline timeline =
-                new Incident.Timeline(NOON, null, 1, InitialIncidentState.of(notice.event(), Map.of()), new EventPosition(0, 1));
+        Incident.Timeline timeline = new Incident.Timeline(
+                NOON, null, 1, InitialIncidentState.of(notice.event(), Map.of()), new EventPosition(0, 1));
         return new Incident(id, notice.key(), status, timeline, notice.event());
     }
 
@@ -58,41 +58,69 @@ class SuppressionPolicyTest {
 
     @Test
     void notifiesOngoingIncidentOnce() {
-        assertThat(evaluate(notice(EventKind.SERVER_DOWN, IncidentTransition.OPENS), Incident.Status.OPEN, NotificationState.MISSED))
+        assertThat(evaluate(
+                        notice(EventKind.SERVER_DOWN, IncidentTransition.OPENS),
+                        Incident.Status.OPEN,
+                        NotificationState.MISSED))
                 .isEqualTo(new NotificationVerdict.Send());
-        assertThat(reason(evaluate(notice(EventKind.STANDBY_FAILURE, IncidentTransition.UPDATES), Incident.Status.OPEN, NotificationState.HEARD)))
+        assertThat(reason(evaluate(
+                        notice(EventKind.STANDBY_FAILURE, IncidentTransition.UPDATES),
+                        Incident.Status.OPEN,
+                        NotificationState.HEARD)))
                 .isEqualTo("the receiver was already notified");
     }
 
     @Test
     void suppressesAlertAndResolutionOfShortIncident() {
-        assertThat(reason(evaluate(notice(EventKind.SERVER_DOWN, IncidentTransition.OPENS), Incident.Status.RESOLVED, NotificationState.MISSED)))
+        assertThat(reason(evaluate(
+                        notice(EventKind.SERVER_DOWN, IncidentTransition.OPENS),
+                        Incident.Status.RESOLVED,
+                        NotificationState.MISSED)))
                 .isEqualTo("the incident was resolved before the notification was due");
-        assertThat(reason(evaluate(notice(EventKind.SERVER_UP, IncidentTransition.RESOLVES), Incident.Status.RESOLVED, NotificationState.MISSED)))
+        assertThat(reason(evaluate(
+                        notice(EventKind.SERVER_UP, IncidentTransition.RESOLVES),
+                        Incident.Status.RESOLVED,
+                        NotificationState.MISSED)))
                 .isEqualTo("the receiver was not notified of the incident");
-        assertThat(evaluate(notice(EventKind.SERVER_UP, IncidentTransition.RESOLVES), Incident.Status.RESOLVED, NotificationState.NOT_ASKED))
+        assertThat(evaluate(
+                        notice(EventKind.SERVER_UP, IncidentTransition.RESOLVES),
+                        Incident.Status.RESOLVED,
+                        NotificationState.NOT_ASKED))
                 .isEqualTo(new NotificationVerdict.Send());
     }
 
     @Test
     void alwaysNotifiesFailover() {
-        assertThat(evaluate(notice(EventKind.FAILOVER_STARTED, IncidentTransition.OPENS), Incident.Status.RESOLVED, NotificationState.MISSED))
+        assertThat(evaluate(
+                        notice(EventKind.FAILOVER_STARTED, IncidentTransition.OPENS),
+                        Incident.Status.RESOLVED,
+                        NotificationState.MISSED))
                 .isEqualTo(new NotificationVerdict.Send());
-        assertThat(evaluate(notice(EventKind.FAILOVER_REFUSED, IncidentTransition.UPDATES), Incident.Status.OPEN, NotificationState.HEARD))
+        assertThat(evaluate(
+                        notice(EventKind.FAILOVER_REFUSED, IncidentTransition.UPDATES),
+                        Incident.Status.OPEN,
+                        NotificationState.HEARD))
                 .isEqualTo(new NotificationVerdict.Send());
-        assertThat(evaluate(notice(EventKind.FAILOVER_PROMOTE, IncidentTransition.RESOLVES), Incident.Status.RESOLVED, NotificationState.MISSED))
+        assertThat(evaluate(
+                        notice(EventKind.FAILOVER_PROMOTE, IncidentTransition.RESOLVES),
+                        Incident.Status.RESOLVED,
+                        NotificationState.MISSED))
                 .isEqualTo(new NotificationVerdict.Send());
     }
 
     @Test
     void suppressesResolutionOfReopenedIncident() {
-        assertThat(reason(evaluate(notice(EventKind.SERVER_UP, IncidentTransition.RESOLVES), Incident.Status.OPEN, NotificationState.HEARD)))
+        assertThat(reason(evaluate(
+                        notice(EventKind.SERVER_UP, IncidentTransition.RESOLVES),
+                        Incident.Status.OPEN,
+                        NotificationState.HEARD)))
                 .isEqualTo("the incident reopened");
     }
 
     @Test
     void lostPrimaryInhibitsOtherIncidents() {
-        Incident lost = incident(notice(EventKind.FAILOVER_STARTED, IncidentTransition.OPENS), "inc_2", Incident.Status.OPEN);
+        Incident lost =
+                incident(notice(EventKind.FAILOVER_STARTED, IncidentTransition.OPENS), "inc_2", Incident.Status.OPEN);
         Notice detached = notice(EventKind.CHILD_NODE_DISCONNECT, IncidentTransition.OPENS);
 
         assertThat(evaluate(detached, Incident.Status.OPEN, NotificationState.MISSED, List.of(lost)))
@@ -109,7 +137,8 @@ class SuppressionPolicyTest {
         assertThat(reason(evaluate(down, Incident.Status.RESOLVED, NotificationState.MISSED, List.of(), MAINTENANCE)))
                 .isEqualTo("silenced by alice until 2026-11-23T13:00:00Z: new disks");
         assertThat(new SuppressionPolicy(
-                                new IncidentFacts(Optional.empty(), List.of(), NotificationState.NOT_ASKED, List.of(MAINTENANCE)),
+                                new IncidentFacts(
+                                        Optional.empty(), List.of(), NotificationState.NOT_ASKED, List.of(MAINTENANCE)),
                                 NOON)
                         .of(refused))
                 .isInstanceOf(NotificationVerdict.Suppress.class);
@@ -125,9 +154,11 @@ class SuppressionPolicyTest {
 
     @Test
     void requestSilencesSideEffectsButNotResults() {
-        Silence requestSilence = Silence.during(new RequestId("r-1"), new ClusterId("orders"), NOON, NOON.plusSeconds(60));
+        Silence requestSilence =
+                Silence.during(new RequestId("r-1"), new ClusterId("orders"), NOON, NOON.plusSeconds(60));
 
-        assertThat(requestSilence.covers(notice(EventKind.NODE_FENCED, IncidentTransition.OPENS), NOON)).isTrue();
+        assertThat(requestSilence.covers(notice(EventKind.NODE_FENCED, IncidentTransition.OPENS), NOON))
+                .isTrue();
         assertThat(requestSilence.covers(notice(EventKind.FAILOVER_STARTED, IncidentTransition.OPENS), NOON))
                 .isFalse();
         assertThat(requestSilence.covers(notice(EventKind.REQUEST_FAILED, IncidentTransition.PASSES), NOON))
@@ -140,12 +171,16 @@ class SuppressionPolicyTest {
     void escalatesOnlyUnacknowledgedOpenIncident() {
         Notice escalates = notice(EventKind.FAILOVER_STARTED, IncidentTransition.ESCALATES);
 
-        assertThat(evaluate(escalates, Incident.Status.OPEN, NotificationState.SPARED)).isEqualTo(new NotificationVerdict.Send());
+        assertThat(evaluate(escalates, Incident.Status.OPEN, NotificationState.SPARED))
+                .isEqualTo(new NotificationVerdict.Send());
         assertThat(evaluate(escalates, Incident.Status.ACKNOWLEDGED, NotificationState.SPARED))
                 .isInstanceOf(NotificationVerdict.Suppress.class);
-        assertThat(evaluate(escalates, Incident.Status.RESOLVED, NotificationState.SPARED)).isInstanceOf(NotificationVerdict.Suppress.class);
+        assertThat(evaluate(escalates, Incident.Status.RESOLVED, NotificationState.SPARED))
+                .isInstanceOf(NotificationVerdict.Suppress.class);
         assertThat(reason(evaluate(
-                        notice(EventKind.FAILOVER_PROMOTE, IncidentTransition.RESOLVES), Incident.Status.RESOLVED, NotificationState.SPARED)))
+                        notice(EventKind.FAILOVER_PROMOTE, IncidentTransition.RESOLVES),
+                        Incident.Status.RESOLVED,
+                        NotificationState.SPARED)))
                 .isEqualTo("the incident was not escalated");
     }
 
@@ -153,7 +188,11 @@ class SuppressionPolicyTest {
     void keepsEscalationOfFlappingIncident() {
         Notice escalates = notice(EventKind.SERVER_DOWN, IncidentTransition.ESCALATES);
         Incident.Timeline timeline = new Incident.Timeline(
-                NOON.minusSeconds(900), NOON, 2, InitialIncidentState.of(escalates.event(), Map.of()), new EventPosition(0, 1));
+                NOON.minusSeconds(900),
+                NOON,
+                2,
+                InitialIncidentState.of(escalates.event(), Map.of()),
+                new EventPosition(0, 1));
         IncidentFacts resolved = new IncidentFacts(
                 Optional.of(
                         new Incident("inc_1", escalates.key(), Incident.Status.RESOLVED, timeline, escalates.event())),
@@ -161,13 +200,16 @@ class SuppressionPolicyTest {
                 NotificationState.SPARED,
                 List.of());
 
-        assertThat(new SuppressionPolicy(resolved, NOON.plusSeconds(10)).of(escalates)).isInstanceOf(NotificationVerdict.Postpone.class);
-        assertThat(new SuppressionPolicy(resolved, NOON.plusSeconds(600)).of(escalates)).isInstanceOf(NotificationVerdict.Suppress.class);
+        assertThat(new SuppressionPolicy(resolved, NOON.plusSeconds(10)).of(escalates))
+                .isInstanceOf(NotificationVerdict.Postpone.class);
+        assertThat(new SuppressionPolicy(resolved, NOON.plusSeconds(600)).of(escalates))
+                .isInstanceOf(NotificationVerdict.Suppress.class);
     }
 
     @Test
     void postponesEscalationOfInhibitedIncident() {
-        Incident lost = incident(notice(EventKind.FAILOVER_STARTED, IncidentTransition.OPENS), "inc_2", Incident.Status.OPEN);
+        Incident lost =
+                incident(notice(EventKind.FAILOVER_STARTED, IncidentTransition.OPENS), "inc_2", Incident.Status.OPEN);
         Notice escalates = notice(EventKind.SERVER_DOWN, IncidentTransition.ESCALATES);
 
         assertThat(evaluate(escalates, Incident.Status.OPEN, NotificationState.SPARED, List.of(lost)))
@@ -184,6 +226,7 @@ class SuppressionPolicyTest {
                 .isEqualTo(new NotificationVerdict.Postpone(NOON.plus(after), "the escalation delay has not elapsed"));
         assertThat(Escalation.due(Instant.MAX, after, NOON))
                 .as("no receiver was notified yet")
-                .isEqualTo(new NotificationVerdict.Postpone(NOON.plusSeconds(30), "the escalation delay has not elapsed"));
+                .isEqualTo(
+                        new NotificationVerdict.Postpone(NOON.plusSeconds(30), "the escalation delay has not elapsed"));
     }
 }

@@ -29,7 +29,7 @@ class ThreatModelTest {
 
     @Test
     void everyFindingNamesExistingTest() throws IOException {
-        List<String> rows = Files.readAllLines(Path.of("../..", "docs", "threat-model.md")).stream()
+        List<String> rows = Files.readAllLines(Path.of("../..", "docs", "security", "threat-model.md")).stream()
                 .filter(line -> line.matches("\\| [CHML]\\d.*"))
                 .toList();
 

@@ -24,7 +24,8 @@ public record SimulationSettings(
     private static final Duration SWITCHOVER = Duration.ofSeconds(20);
     private static final Duration TAIL_RESCUE = Duration.ofSeconds(2);
 
-    /// Most walks have no flapping limit, so that they contain many failovers; every fifth seed has the default one.
+    /// Most walks have no flapping limit, so that they contain many failovers; every fifth seed has the default
+    /// one.
     private static final FailoverRules.Options NO_FLAPPING_LIMIT = new FailoverRules.Options(Duration.ZERO, false);
 
     /// Even seeds restart a crashed primary whose WAL tail cannot be fetched (rule F5a). Half of the seeds use

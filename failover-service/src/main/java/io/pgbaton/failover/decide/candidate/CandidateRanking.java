@@ -141,7 +141,8 @@ public record CandidateRanking(
     private Explanation.Weighed evaluate(
             Candidate candidate, List<Candidate> ranked, Optional<Candidate> chosen, Reason reason) {
         boolean isChosen = chosen.filter(candidate::equals).isPresent();
-        String why = isChosen ? reason.meaning() + ReplayBacklog.describe(candidate) : whyNot(candidate, ranked, chosen);
+        String why =
+                isChosen ? reason.meaning() + ReplayBacklog.describe(candidate) : whyNot(candidate, ranked, chosen);
         return new Explanation.Weighed(candidate.node(), candidate.name(), candidate.furthest(), isChosen, why);
     }
 

@@ -133,6 +133,7 @@ public record FreezeAnswers(
 
     public boolean hasPromised(NodeId node) {
         return isStandby(node)
-                || formerPrimaries.stream().anyMatch(candidate -> candidate.node().equals(node));
+                || formerPrimaries.stream()
+                        .anyMatch(candidate -> candidate.node().equals(node));
     }
 }

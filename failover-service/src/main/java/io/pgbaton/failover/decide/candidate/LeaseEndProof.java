@@ -24,8 +24,9 @@ import java.util.Optional;
 public record LeaseEndProof(Situation situation, boolean certain, Optional<Reason> extendedBy) {
 
     public static LeaseEndProof of(Situation situation, Phase.Freezing freezing) {
-        boolean over =
-                freezing.released() || situation.lease().hasCertainlyEnded() || hasCandidateSteppedDown(situation, freezing);
+        boolean over = freezing.released()
+                || situation.lease().hasCertainlyEnded()
+                || hasCandidateSteppedDown(situation, freezing);
         if (over) {
             return new LeaseEndProof(situation, true, Optional.empty());
         }

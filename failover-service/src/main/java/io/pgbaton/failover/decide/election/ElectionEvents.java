@@ -9,9 +9,9 @@ import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.report.NodeProfile;
 import io.pgbaton.failover.decide.candidate.FreezeAnswers;
 import io.pgbaton.failover.decide.candidate.RankingResult;
-import io.pgbaton.failover.decide.state.LeaseExtension;
 import io.pgbaton.failover.decide.state.DecisionBuilder;
 import io.pgbaton.failover.decide.state.EventDraft;
+import io.pgbaton.failover.decide.state.LeaseExtension;
 import io.pgbaton.failover.decide.state.LeaseStatus;
 import io.pgbaton.failover.decide.state.Milestone;
 import io.pgbaton.failover.decide.state.Situation;
@@ -67,7 +67,8 @@ public final class ElectionEvents {
                 .toList();
         return notElectable.isEmpty()
                 ? "there is no standby"
-                : "no standby was electable when " + situation.primaryName() + " was lost; down, detached or priority 0: "
+                : "no standby was electable when " + situation.primaryName()
+                        + " was lost; down, detached or priority 0: "
                         + names(notElectable) + "; run `" + acceptLoss()
                         + (new LeaseExtension(situation).mayRunStandalone()
                                         && !situation.lease().hasCertainlyEnded()
@@ -92,8 +93,8 @@ public final class ElectionEvents {
         draft.mark(emitted);
         draft.emit(EventDraft.of(
                         EventKind.PRIMARY_AGENT_UNREACHABLE,
-                        "No failover: the agent of " + situation.primaryName() + " is not sending heartbeats, but its server is still streaming to " + receiving
-                                )
+                        "No failover: the agent of " + situation.primaryName()
+                                + " is not sending heartbeats, but its server is still streaming to " + receiving)
                 .about(situation.primary())
                 .because(Reason.PRIMARY_AGENT_UNREACHABLE)
                 .with("alive", receiving));
@@ -131,8 +132,7 @@ public final class ElectionEvents {
         }
         draft.mark(emitted);
         draft.emit(EventDraft.of(
-                        EventKind.FAILOVER_REFUSED,
-                        "No failover: " + reason.meaning() + " (" + ranking.summary() + ")")
+                        EventKind.FAILOVER_REFUSED, "No failover: " + reason.meaning() + " (" + ranking.summary() + ")")
                 .failed()
                 .withOccurrence(reason.name())
                 .because(reason));

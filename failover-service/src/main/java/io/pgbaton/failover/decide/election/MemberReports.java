@@ -46,10 +46,10 @@ public record MemberReports(Situation situation, Term election) {
     private String condition(LastHeartbeat last) {
         Heartbeat heartbeat = last.heartbeat();
         return switch (last.condition()) {
-            case WRITABLE ->
-                "primary under term " + heartbeat.standing().term() + position(last);
+            case WRITABLE -> "primary under term " + heartbeat.standing().term() + position(last);
             case STREAMING ->
-                "standby, streaming from " + last.upstream().map(situation::name).orElse("an unknown node") + position(last);
+                "standby, streaming from "
+                        + last.upstream().map(situation::name).orElse("an unknown node") + position(last);
             case DETACHED -> "standby, not streaming" + position(last);
             case BUSY, DOWN ->
                 "server is "
@@ -83,7 +83,9 @@ public record MemberReports(Situation situation, Term election) {
     private void addPeerContact(Heartbeat heartbeat, List<String> parts) {
         Heartbeat.Sight addPeerContact = heartbeat.sight();
         if (addPeerContact != null) {
-            String seen = addPeerContact.answeredMillisAgo() == null ? "never" : addPeerContact.answeredMillisAgo() + " ms earlier";
+            String seen = addPeerContact.answeredMillisAgo() == null
+                    ? "never"
+                    : addPeerContact.answeredMillisAgo() + " ms earlier";
             parts.add("last response from the agent of " + situation.name(addPeerContact.primary()) + ": " + seen);
         }
     }
@@ -94,6 +96,8 @@ public record MemberReports(Situation situation, Term election) {
             return "still in contact with the primary (" + answer.aliveMillis() + " ms earlier)";
         }
         String promised = "promised term " + answer.term() + " at " + position.furthest();
-        return answer.refused() == null ? promised : promised + ", rejected by its validation command: " + answer.refused();
+        return answer.refused() == null
+                ? promised
+                : promised + ", rejected by its validation command: " + answer.refused();
     }
 }

@@ -89,7 +89,11 @@ record OldPrimaryPreference(Situation situation, Phase.Freezing freezing, Freeze
                 .map(candidate -> candidate.position().timeline())
                 .findFirst()
                 .or(() -> Optional.ofNullable(situation.view().reign().timeline()))
-                .or(() -> situation.of(last).lastHeartbeat().map(LastHeartbeat::wal).map(Heartbeat.Wal::timeline))
+                .or(() -> situation
+                        .of(last)
+                        .lastHeartbeat()
+                        .map(LastHeartbeat::wal)
+                        .map(Heartbeat.Wal::timeline))
                 .filter(this::isNewerThanAll)
                 .isPresent();
     }

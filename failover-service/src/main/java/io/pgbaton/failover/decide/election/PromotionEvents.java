@@ -9,8 +9,8 @@ import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.Timeline;
 import io.pgbaton.failover.decide.state.DecisionBuilder;
 import io.pgbaton.failover.decide.state.EventDraft;
-import io.pgbaton.failover.decide.state.SwitchoverEvents;
 import io.pgbaton.failover.decide.state.Situation;
+import io.pgbaton.failover.decide.state.SwitchoverEvents;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +33,8 @@ public record PromotionEvents(Situation situation, Phase.Promoting promoting, De
             emitAndExplain(switchover(switchover, timeline));
         } else {
             String details = name() + " is primary " + (isSamePrimary() ? "again " : "") + "under term "
-                    + situation.view().term() + ", after " + (isSamePrimary() ? "it" : former()) + " was lost" + total();
+                    + situation.view().term() + ", after " + (isSamePrimary() ? "it" : former()) + " was lost"
+                    + total();
             emitAndExplain(promotionEvent(EventKind.FAILOVER_PROMOTE, details, timeline));
         }
         PhaseTimes.reset(draft);

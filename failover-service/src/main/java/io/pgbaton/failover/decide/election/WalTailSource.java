@@ -21,8 +21,8 @@ final class WalTailSource {
         NodeId old = situation.primary();
         // also check the stored phase: an instance that just took over may have no heartbeat of the old primary
         // yet
-        boolean served =
-                freezing.released() || (situation.lease() instanceof LeaseStatus.Released && situation.isReporting(old));
+        boolean served = freezing.released()
+                || (situation.lease() instanceof LeaseStatus.Released && situation.isReporting(old));
         boolean everPrimary = freezing.cause() != Reason.PROMOTION_TIMED_OUT;
         if (!served || !everPrimary || chosen.node().equals(old) || isComplete(situation, freezing, chosen)) {
             return Optional.empty();

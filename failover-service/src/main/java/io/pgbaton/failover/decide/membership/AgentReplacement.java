@@ -23,7 +23,8 @@ public final class AgentReplacement {
     static Optional<NodeProfile> of(Situation situation, ClusterView.Member member) {
         boolean isPrimary = situation.view().isPrimary(member.node());
         boolean electionOpen = situation.view().phase() instanceof Phase.Freezing;
-        return successor(situation, member).filter(next -> !isPrimary || (electionOpen && isLeaseGone(situation, member, next)));
+        return successor(situation, member)
+                .filter(next -> !isPrimary || (electionOpen && isLeaseGone(situation, member, next)));
     }
 
     /// Whether a new election would find a new agent on the lost primary's host.
@@ -50,8 +51,8 @@ public final class AgentReplacement {
                         !Objects.equals(profile.installation(), member.profile().installation()));
     }
 
-    /// Full renewals have ended, and no extension is possible (rules L2, L8, L9). A standalone lease has no time limit,
-    /// so it counts as ended only when the successor listens at the address of the agent that held it.
+    /// Full renewals have ended, and no extension is possible (rules L2, L8, L9). A standalone lease has no time
+    /// limit, so it counts as ended only when the successor listens at the address of the agent that held it.
     private static boolean isLeaseGone(Situation situation, ClusterView.Member primary, NodeProfile successor) {
         LeaseExtension extension = new LeaseExtension(situation);
         boolean sameAddress = successor

@@ -58,7 +58,8 @@ public record CascadingReplication(Situation situation) {
         if (!leadsToPrimary(upstream, node)) {
             return name + " streams from " + situation.name(node) + ", so this would create a replication cycle";
         }
-        boolean streams = situation.isReporting(upstream) && situation.of(upstream).is(NodeCondition.STREAMING);
+        boolean streams =
+                situation.isReporting(upstream) && situation.of(upstream).is(NodeCondition.STREAMING);
         return streams ? null : name + " is not streaming";
     }
 

@@ -6,8 +6,8 @@ import io.pgbaton.contracts.id.RequestId;
 import io.pgbaton.failover.decide.state.DecisionBuilder;
 import io.pgbaton.failover.decide.state.Milestone;
 import io.pgbaton.failover.decide.state.Situation;
-import io.pgbaton.failover.evidence.NodeCondition;
 import io.pgbaton.failover.evidence.LastHeartbeat;
+import io.pgbaton.failover.evidence.NodeCondition;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -74,7 +74,8 @@ public final class FollowCommands {
             return;
         }
         LastHeartbeat last = situation.of(node).lastHeartbeat().orElseThrow();
-        if (last.lasted(situation.moment()).compareTo(CORRECTION_DELAY) < 0 || !situation.phaseLasted(CORRECTION_DELAY)) {
+        if (last.lasted(situation.moment()).compareTo(CORRECTION_DELAY) < 0
+                || !situation.phaseLasted(CORRECTION_DELAY)) {
             return;
         }
         requiredMethod(situation, last)

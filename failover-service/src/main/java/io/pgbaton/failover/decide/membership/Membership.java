@@ -11,8 +11,8 @@ import io.pgbaton.contracts.report.Role;
 import io.pgbaton.failover.decide.state.DecisionBuilder;
 import io.pgbaton.failover.decide.state.EventDraft;
 import io.pgbaton.failover.decide.state.Situation;
-import io.pgbaton.failover.evidence.NodeCondition;
 import io.pgbaton.failover.evidence.LastHeartbeat;
+import io.pgbaton.failover.evidence.NodeCondition;
 import io.pgbaton.failover.evidence.NodeEvidence;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -113,13 +113,16 @@ public final class Membership {
         }
         List<String> explanations =
                 changes.stream().map(DecisionBuilder.Justification::explanation).toList();
-        draft.members(members, new DecisionBuilder.Justification(changes.getFirst().reason(), String.join("; ", explanations)));
+        draft.members(
+                members,
+                new DecisionBuilder.Justification(changes.getFirst().reason(), String.join("; ", explanations)));
     }
 
     private ClusterView.Member current(ClusterView.Member member) {
         NodeProfile profile = profileNow(member);
         if (!profile.equals(member.profile())) {
-            changes.add(new DecisionBuilder.Justification(Reason.NODE_CHANGED, profile.name() + " has a new configuration"));
+            changes.add(new DecisionBuilder.Justification(
+                    Reason.NODE_CHANGED, profile.name() + " has a new configuration"));
         }
         NodeId upstream = new CascadingReplication(situation).upstreamOf(member, profile);
         if (upstream != null && !upstream.equals(member.upstream())) {
@@ -138,7 +141,8 @@ public final class Membership {
     private static DecisionBuilder.Justification electability(String name, boolean electable) {
         return electable
                 ? new DecisionBuilder.Justification(Reason.NODE_ELECTABLE, name + " is electable")
-                : new DecisionBuilder.Justification(Reason.NODE_NOT_ELECTABLE, name + " is not electable at the moment");
+                : new DecisionBuilder.Justification(
+                        Reason.NODE_NOT_ELECTABLE, name + " is not electable at the moment");
     }
 
     /// Keeps the existing profile of a node with two agents, which would otherwise alternate between theirs.
@@ -178,12 +182,14 @@ public final class Membership {
         if (member.electable()) {
             return !isDetached(member.node());
         }
-        return node.lastHeartbeat().filter(this::followsCurrentPrimary).isPresent() && situation.isReporting(member.node());
+        return node.lastHeartbeat().filter(this::followsCurrentPrimary).isPresent()
+                && situation.isReporting(member.node());
     }
 
     private boolean followsCurrentPrimary(LastHeartbeat last) {
         Heartbeat heartbeat = last.heartbeat();
-        boolean followsPrimary = last.upstream().filter(situation.primary()::equals).isPresent();
+        boolean followsPrimary =
+                last.upstream().filter(situation.primary()::equals).isPresent();
         return last.condition() == NodeCondition.STREAMING
                 && followsPrimary
                 && isOfThisSystem(heartbeat)

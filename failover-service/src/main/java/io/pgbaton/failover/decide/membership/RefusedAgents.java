@@ -59,14 +59,15 @@ public final class RefusedAgents {
     private void checkDuplicateId(NodeEvidence node) {
         Milestone emitted = Milestone.of(Milestone.Kind.DUPLICATED, node.node());
         // an old description that is read again does not prove that the agent is running
-        Optional<SecondAgent> secondAgent =
-                node.activeSecondAgent(situation.moment()).filter(describeSecondAgent -> describeSecondAgent.heartbeat() != null);
+        Optional<SecondAgent> secondAgent = node.activeSecondAgent(situation.moment())
+                .filter(describeSecondAgent -> describeSecondAgent.heartbeat() != null);
         boolean duplicate = secondAgent.isPresent() || node.isDuplicate(situation.moment());
         if (duplicate && !situation.isMarked(emitted)) {
             refuse(
                     node,
                     Reason.DUPLICATE_NODE,
-                    "second agent " + secondAgent.map(RefusedAgents::installationOf).orElseGet(() -> bootSuffix(node)),
+                    "second agent "
+                            + secondAgent.map(RefusedAgents::installationOf).orElseGet(() -> bootSuffix(node)),
                     secondAgent
                             .map(describeSecondAgent -> describeSecondAgent(node, describeSecondAgent))
                             .orElse("Two agents use node ID " + node.node() + ". Stop the incorrect one."));

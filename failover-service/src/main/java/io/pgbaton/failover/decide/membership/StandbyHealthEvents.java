@@ -8,8 +8,8 @@ import io.pgbaton.failover.decide.state.DecisionBuilder;
 import io.pgbaton.failover.decide.state.EventDraft;
 import io.pgbaton.failover.decide.state.Milestone;
 import io.pgbaton.failover.decide.state.Situation;
-import io.pgbaton.failover.evidence.NodeCondition;
 import io.pgbaton.failover.evidence.LastHeartbeat;
+import io.pgbaton.failover.evidence.NodeCondition;
 import java.time.Duration;
 
 /// Emits one event when a standby goes down and one when it recovers.
@@ -39,15 +39,17 @@ public final class StandbyHealthEvents {
         boolean stoppedByOperator = situation.orders().resting().contains(node);
         if (!situation.isMarked(down) && isDown(node) && (!stoppedByOperator || isSilent(node))) {
             draft.mark(down);
-            draft.emit(EventDraft.of(EventKind.STANDBY_FAILURE, situation.name(node) + " is down: " + describeFailure(node))
+            draft.emit(EventDraft.of(
+                            EventKind.STANDBY_FAILURE, situation.name(node) + " is down: " + describeFailure(node))
                     .failed()
                     .about(node)
                     .withOccurrence(occurrence(node)));
         } else if (situation.isMarked(down) && isUp(node)) {
             draft.clear(down);
-            draft.emit(EventDraft.of(EventKind.STANDBY_RECOVERY, situation.name(node) + " is running as a standby again")
-                    .about(node)
-                    .withOccurrence(occurrence(node)));
+            draft.emit(
+                    EventDraft.of(EventKind.STANDBY_RECOVERY, situation.name(node) + " is running as a standby again")
+                            .about(node)
+                            .withOccurrence(occurrence(node)));
         }
         FollowCommands.correct(situation, draft, node);
     }
@@ -57,7 +59,8 @@ public final class StandbyHealthEvents {
     }
 
     private boolean isUp(NodeId node) {
-        boolean runs = hasBeenIn(node, NodeCondition.STREAMING, MIN_UP_TIME) || hasBeenIn(node, NodeCondition.DETACHED, MIN_UP_TIME);
+        boolean runs = hasBeenIn(node, NodeCondition.STREAMING, MIN_UP_TIME)
+                || hasBeenIn(node, NodeCondition.DETACHED, MIN_UP_TIME);
         return runs && situation.isReporting(node);
     }
 

@@ -119,7 +119,8 @@ public final class SynchronousSet {
                 .noneMatch(other -> !other.node().equals(member.node())
                         && NodeName.same(other.profile().name(), name));
         List<String> attached = attached();
-        boolean listed = attached.size() >= MAX_REPORTED_STANDBYS || attached.stream().anyMatch(child -> isStream(child, name));
+        boolean listed =
+                attached.size() >= MAX_REPORTED_STANDBYS || attached.stream().anyMatch(child -> isStream(child, name));
         return NodeName.isUsable(name) && uniqueName && listed;
     }
 

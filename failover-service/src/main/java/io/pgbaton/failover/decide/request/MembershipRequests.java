@@ -34,8 +34,8 @@ final class MembershipRequests {
             return Feasibility.refused(situation.name(node) + " is already a member of the cluster");
         }
         if (situation.of(node).described().isEmpty() || !situation.isReporting(node)) {
-            return Feasibility.notYet(
-                    "no recent heartbeat from the agent of node " + node + "; start the agent, and the node joins automatically");
+            return Feasibility.notYet("no recent heartbeat from the agent of node " + node
+                    + "; start the agent, and the node joins automatically");
         }
         return checkJoin(node)
                 .or(this::requireSteady)
@@ -65,8 +65,8 @@ final class MembershipRequests {
             return Feasibility.refused("node " + node + " is not a member of this cluster");
         }
         if (situation.view().isPrimary(node)) {
-            return Feasibility.refused(situation.name(node)
-                    + " is the primary; run `pgbaton standby switchover` first");
+            return Feasibility.refused(
+                    situation.name(node) + " is the primary; run `pgbaton standby switchover` first");
         }
         List<String> downstream = downstreamOf(node);
         if (!downstream.isEmpty() && !wish.force()) {
@@ -110,8 +110,7 @@ final class MembershipRequests {
             return Feasibility.refused(objection);
         }
         return requireSteady()
-                .orElse(Feasibility.possible(
-                        "make " + situation.name(node) + " stream from " + nameOf(upstream)));
+                .orElse(Feasibility.possible("make " + situation.name(node) + " stream from " + nameOf(upstream)));
     }
 
     private String nameOf(@Nullable NodeId upstream) {
@@ -126,7 +125,8 @@ final class MembershipRequests {
                 storeOrders(
                         draft,
                         orders.register(node),
-                        new DecisionBuilder.Justification(Reason.NODE_REGISTERED, by + " registered node " + node + ""));
+                        new DecisionBuilder.Justification(
+                                Reason.NODE_REGISTERED, by + " registered node " + node + ""));
             case Request.UnregisterNode(NodeId node, boolean _) ->
                 storeOrders(
                         draft,
@@ -145,8 +145,8 @@ final class MembershipRequests {
                 situation.orders().with(new StandingOrders.Course(node, upstream)),
                 new DecisionBuilder.Justification(
                         Reason.UPSTREAM_CHANGED,
-                        request.asked().by() + " requested that " + situation.name(node) + " is cloned from and streams from "
-                                + situation.name(upstream)));
+                        request.asked().by() + " requested that " + situation.name(node)
+                                + " is cloned from and streams from " + situation.name(upstream)));
     }
 
     private void follow(DecisionBuilder draft, Request request, Request.FollowUpstream wish) {

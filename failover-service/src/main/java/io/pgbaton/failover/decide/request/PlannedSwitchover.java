@@ -32,7 +32,10 @@ public final class PlannedSwitchover {
 
     static void plan(Situation situation, DecisionBuilder draft, Request request, Request.Switchover wish) {
         Instant at = wish.at() == null ? situation.now().instant() : wish.at();
-        situation.orders().plannedSwitchover().ifPresent(before -> emitFailure(draft, before, "it was replaced by another planned switchover"));
+        situation
+                .orders()
+                .plannedSwitchover()
+                .ifPresent(before -> emitFailure(draft, before, "it was replaced by another planned switchover"));
         String details = request.asked().by() + " planned a switchover for " + at;
         store(
                 situation,
@@ -74,7 +77,11 @@ public final class PlannedSwitchover {
         switch (new SwitchoverCheck(situation, now).check()) {
             case Feasibility.Possible(List<String> _) -> {
                 if (late) {
-                    abandon(situation, draft, planned, "it could not start within " + MAX_START_DELAY.toMinutes() + " minutes");
+                    abandon(
+                            situation,
+                            draft,
+                            planned,
+                            "it could not start within " + MAX_START_DELAY.toMinutes() + " minutes");
                 } else {
                     begin(situation, draft, planned);
                 }
@@ -101,7 +108,8 @@ public final class PlannedSwitchover {
                 .forRequest(planned.request()));
     }
 
-    private static void abandon(Situation situation, DecisionBuilder draft, StandingOrders.Planned planned, String why) {
+    private static void abandon(
+            Situation situation, DecisionBuilder draft, StandingOrders.Planned planned, String why) {
         remove(situation, draft, "The switchover planned for " + planned.at() + " was abandoned: " + why);
         emitFailure(draft, planned, why);
     }

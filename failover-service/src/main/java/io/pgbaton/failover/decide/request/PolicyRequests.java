@@ -27,8 +27,8 @@ public final class PolicyRequests {
             case Request.Pause(String _, Instant until) ->
                 until != null && !until.isAfter(situation.now().instant())
                         ? Feasibility.refused("the end of the pause, " + until + ", is in the past")
-                        : Feasibility.possible(
-                                "pause automatic failover" + (until == null ? " until it is resumed" : " until " + until));
+                        : Feasibility.possible("pause automatic failover"
+                                + (until == null ? " until it is resumed" : " until " + until));
             case Request.Resume _ ->
                 policy.paused().isEmpty()
                         ? Feasibility.refused("automatic failover is not paused")

@@ -34,7 +34,7 @@ public record Poolers(Situation situation) {
     public boolean exist() {
         return situation.view().members().stream()
                 .map(ClusterView.Member::node)
-                .anyMatch(node ->
-                        situation.isReporting(node) && situation.of(node).pooler().isPresent());
+                .anyMatch(node -> situation.isReporting(node)
+                        && situation.of(node).pooler().isPresent());
     }
 }

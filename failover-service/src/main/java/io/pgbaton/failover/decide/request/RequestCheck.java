@@ -62,8 +62,8 @@ public record RequestCheck(Situation situation) {
             case Phase.Steady _ ->
                 situation.lease().hasEnded()
                         ? feasible
-                        : Feasibility.refused("primary " + situation.primaryName()
-                                + " is not down; use a switchover to replace it");
+                        : Feasibility.refused(
+                                "primary " + situation.primaryName() + " is not down; use a switchover to replace it");
         };
     }
 
@@ -77,7 +77,8 @@ public record RequestCheck(Situation situation) {
         }
         String name = situation.name(to);
         Feasibility feasible = Feasibility.possible(
-                "open a new election", "promote " + name + " unless another standby has more WAL; WAL that neither has is lost");
+                "open a new election",
+                "promote " + name + " unless another standby has more WAL; WAL that neither has is lost");
         return switch (situation.view().phase()) {
             case Phase.Unregistered _ -> Feasibility.refused("the cluster has no primary yet; register one first");
             case Phase.Halted _, Phase.Freezing _ -> requireCandidate(to, feasible);
@@ -103,12 +104,13 @@ public record RequestCheck(Situation situation) {
                 .anyMatch(member -> !situation.view().isPrimary(member.node()) && situation.mayVote(member));
         return isFormer || hasVoter
                 ? feasible
-                : Feasibility.refused(situation.name(to) + " was down, detached or had priority 0 when " + situation.primaryName()
-                        + " was lost, so it may lack acknowledged commits; run"
-                        + " `pgbaton cluster accept-loss --cluster "
-                        + situation.view().cluster() + " --to-node-id "
-                        + to + (situation.lease().hasCertainlyEnded() ? "" : " --unreachable-stopped")
-                        + "` to promote it anyway");
+                : Feasibility.refused(
+                        situation.name(to) + " was down, detached or had priority 0 when " + situation.primaryName()
+                                + " was lost, so it may lack acknowledged commits; run"
+                                + " `pgbaton cluster accept-loss --cluster "
+                                + situation.view().cluster() + " --to-node-id "
+                                + to + (situation.lease().hasCertainlyEnded() ? "" : " --unreachable-stopped")
+                                + "` to promote it anyway");
     }
 
     private Feasibility register(NodeId id) {
@@ -182,8 +184,8 @@ public record RequestCheck(Situation situation) {
             return Feasibility.notYet("no recent heartbeat from the agent of " + situation.name(id));
         }
         if (situation.orders().resting().contains(id)) {
-            return Feasibility.refused(
-                    situation.name(id) + " was stopped by an operator; start it with `pgbaton node service --action=start`");
+            return Feasibility.refused(situation.name(id)
+                    + " was stopped by an operator; start it with `pgbaton node service --action=start`");
         }
         if (situation.of(id).isHung()) {
             return Feasibility.refused(situation.name(id) + ServerActionRequests.HUNG_SERVER_ADVICE);
@@ -201,8 +203,8 @@ public record RequestCheck(Situation situation) {
     }
 
     private Optional<Feasibility> checkPrimaryHealth() {
-        boolean healthy =
-                situation.of(situation.primary()).is(NodeCondition.WRITABLE) && situation.isReporting(situation.primary());
+        boolean healthy = situation.of(situation.primary()).is(NodeCondition.WRITABLE)
+                && situation.isReporting(situation.primary());
         return healthy
                 ? Optional.empty()
                 : Optional.of(Feasibility.notYet("primary " + situation.primaryName() + " is unhealthy"));

@@ -14,11 +14,11 @@ import io.pgbaton.failover.decide.election.ElectionCommands;
 import io.pgbaton.failover.decide.membership.FollowCommands;
 import io.pgbaton.failover.decide.state.DecisionBuilder;
 import io.pgbaton.failover.decide.state.EventDraft;
-import io.pgbaton.failover.decide.state.SwitchoverEvents;
 import io.pgbaton.failover.decide.state.LeaseStatus;
 import io.pgbaton.failover.decide.state.Milestone;
 import io.pgbaton.failover.decide.state.ServiceMemory;
 import io.pgbaton.failover.decide.state.Situation;
+import io.pgbaton.failover.decide.state.SwitchoverEvents;
 import io.pgbaton.failover.evidence.NodeEvidence;
 import java.time.Duration;
 import java.util.List;
@@ -88,7 +88,8 @@ public final class RequestDispatcher {
             case Feasibility.Possible(List<String> steps) -> accept(request, steps);
             case Feasibility.Refused(Reason reason, String why) -> refuse(request, reason, why);
             case Feasibility.NotYet(Reason reason, String missing) -> {
-                if (waited.compareTo(PRECONDITION_TIMEOUT) >= 0 || request.asked().dryRun()) {
+                if (waited.compareTo(PRECONDITION_TIMEOUT) >= 0
+                        || request.asked().dryRun()) {
                     refuse(request, reason, missing);
                 }
             }

@@ -52,9 +52,8 @@ final class ServerActionRequests {
             case RELOAD, CHECKPOINT -> Feasibility.possible(wish.action().word() + " " + name);
             case START -> Feasibility.refused(name + " is the primary and is already running");
             case STOP, RESTART ->
-                Feasibility.refused(
-                        name + " is the primary; run `pgbaton standby switchover` first, then "
-                                + wish.action().word() + " it");
+                Feasibility.refused(name + " is the primary; run `pgbaton standby switchover` first, then "
+                        + wish.action().word() + " it");
         };
     }
 
@@ -66,7 +65,9 @@ final class ServerActionRequests {
             case START -> hangs ? Feasibility.refused(name + HUNG_SERVER_ADVICE) : start(wish.node(), down);
             case STOP -> stop(wish.node(), down);
             case RESTART ->
-                hangs ? Feasibility.possible("kill the hung server of " + name + " and start it again") : whenUp(wish, down);
+                hangs
+                        ? Feasibility.possible("kill the hung server of " + name + " and start it again")
+                        : whenUp(wish, down);
             case RELOAD, CHECKPOINT -> hangs ? Feasibility.refused(name + HUNG_SERVER_ADVICE) : whenUp(wish, down);
         };
     }
@@ -89,9 +90,9 @@ final class ServerActionRequests {
             return Feasibility.refused(name + " is already stopped");
         }
         if (SynchronousSet.isIndispensable(situation, node)) {
-            return Feasibility.refused(
-                    "strict synchronous mode requires " + name + ", and no other standby can replace it, so commits would"
-                            + " block; add another standby first, or set synchronous-mode to on");
+            return Feasibility.refused("strict synchronous mode requires " + name
+                    + ", and no other standby can replace it, so commits would"
+                    + " block; add another standby first, or set synchronous-mode to on");
         }
         return Feasibility.possible(
                 "stop " + name + " and keep it down until `pgbaton node service --action=start` is run");
@@ -104,9 +105,9 @@ final class ServerActionRequests {
         }
         return isStoppedByOperator(node)
                 ? Feasibility.possible("start " + name)
-                : Feasibility.refused(
-                        name + " is down but was not stopped by an operator, so its agent restarts it automatically; see"
-                                + " the agent's log, or run `pgbaton node rejoin`");
+                : Feasibility.refused(name
+                        + " is down but was not stopped by an operator, so its agent restarts it automatically; see"
+                        + " the agent's log, or run `pgbaton node rejoin`");
     }
 
     private boolean isStoppedByOperator(NodeId node) {
@@ -144,7 +145,8 @@ final class ServerActionRequests {
 
     private void storeOrders(DecisionBuilder draft, StandingOrders orders, Request request, Request.ServeNode wish) {
         draft.setPolicy(situation.view().policy().with(orders));
-        String details = request.asked().by() + " requested to " + wish.action().word() + " " + situation.name(wish.node());
+        String details =
+                request.asked().by() + " requested to " + wish.action().word() + " " + situation.name(wish.node());
         draft.phase(situation.view().phase(), new DecisionBuilder.Justification(Reason.NODE_RESTING, details));
     }
 }

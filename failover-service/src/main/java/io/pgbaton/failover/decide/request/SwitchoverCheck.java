@@ -33,7 +33,8 @@ record SwitchoverCheck(Situation situation, Request.Switchover wish) {
             return refused("node " + to + " is not a member of this cluster");
         }
         String target = to == null ? "the best standby" : situation.name(to);
-        return new Feasibility.Possible(List.of("switch over to " + target + " at " + at, "repeat the checks at that time"));
+        return new Feasibility.Possible(
+                List.of("switch over to " + target + " at " + at, "repeat the checks at that time"));
     }
 
     private Feasibility now() {
@@ -42,7 +43,9 @@ record SwitchoverCheck(Situation situation, Request.Switchover wish) {
             case Phase.Unregistered _ -> refused("the cluster has no primary yet");
             // a request without a target is meant to replace the primary that is already being replaced
             case Phase.Stopping _, Phase.Freezing _, Phase.Promoting _ ->
-                to == null ? refused("a failover or switchover is already in progress") : notYet("a failover or switchover is already in progress");
+                to == null
+                        ? refused("a failover or switchover is already in progress")
+                        : notYet("a failover or switchover is already in progress");
             case Phase.Halted _ -> fromHalted(to);
             case Phase.Steady _ -> fromSteady(to);
         };

@@ -56,8 +56,8 @@ record SwitchoverObstacles(Situation situation) {
         }
         long minimum = situation.rules().options().switchoverLimits().spareWalBytes();
         return spare.walBytes() < minimum && !forced
-                ? Optional.of(name + " has " + spare.walBytes() + " bytes of disk space free for WAL, less than " + minimum
-                        + "; use --force to switch over anyway")
+                ? Optional.of(name + " has " + spare.walBytes() + " bytes of disk space free for WAL, less than "
+                        + minimum + "; use --force to switch over anyway")
                 : Optional.empty();
     }
 

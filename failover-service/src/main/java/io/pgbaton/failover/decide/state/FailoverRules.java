@@ -34,7 +34,12 @@ public record FailoverRules(
         }
 
         public Options(Duration minimumInterval, boolean whenPrimaryGone) {
-            this(minimumInterval, whenPrimaryGone, OnServerCrash.PROMOTE, SynchronousRules.OFF, SwitchoverLimits.DEFAULT);
+            this(
+                    minimumInterval,
+                    whenPrimaryGone,
+                    OnServerCrash.PROMOTE,
+                    SynchronousRules.OFF,
+                    SwitchoverLimits.DEFAULT);
         }
 
         public Options with(OnServerCrash other) {
@@ -97,8 +102,8 @@ public record FailoverRules(
         return Duration.ofNanos((long) (lease.toNanos() * (1 + drift)));
     }
 
-    /// The silence after which an election opens: shortly before [#silenceTimeout], so that the standbys have read the
-    /// freeze when their grants expire (rule F1).
+    /// The silence after which an election opens: shortly before [#silenceTimeout], so that the standbys have read
+    /// the freeze when their grants expire (rule F1).
     public Duration suspicionTimeout() {
         return silenceTimeout().minusMillis(Math.min(ELECTION_LEAD_MILLIS, lease.toMillis() / 15));
     }

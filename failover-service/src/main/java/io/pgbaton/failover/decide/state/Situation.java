@@ -10,9 +10,9 @@ import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.NodeProfile;
 import io.pgbaton.contracts.report.PrimaryPosition;
 import io.pgbaton.failover.evidence.ClusterEvidence;
-import io.pgbaton.failover.evidence.NodeCondition;
 import io.pgbaton.failover.evidence.LastHeartbeat;
 import io.pgbaton.failover.evidence.MonotonicTime;
+import io.pgbaton.failover.evidence.NodeCondition;
 import io.pgbaton.failover.evidence.NodeEvidence;
 import java.time.Duration;
 import java.util.List;
@@ -157,8 +157,8 @@ public record Situation(ClusterState state, FailoverRules rules, DecisionTime no
                 : state.leaseHistory().synchronous();
     }
 
-    /// The furthest position that `node` is known to have reached. For the last writer this includes what it published
-    /// to its voters and in claims, which survives a restart of this service (rule F5b).
+    /// The furthest position that `node` is known to have reached. For the last writer this includes what it
+    /// published to its voters and in claims, which survives a restart of this service (rule F5b).
     public Optional<Lsn> knownEnd(NodeId node) {
         Stream<Lsn> published = node.equals(lastWriter()) ? publishedEnds() : Stream.empty();
         return Stream.concat(reportedEnd(node).stream(), published).reduce(Lsn::furthest);

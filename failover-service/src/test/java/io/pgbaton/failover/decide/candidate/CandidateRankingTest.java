@@ -85,8 +85,9 @@ class CandidateRankingTest {
 
         assertThat(chosen(ranking)).isEqualTo("n3");
         assertThat(ranking.summary())
-                .isEqualTo("n3 0/5000 chosen; n2 0/5000 would take longer to promote: it has 16384 bytes to replay, and a query"
-                        + " needs rows that it removes");
+                .isEqualTo(
+                        "n3 0/5000 chosen; n2 0/5000 would take longer to promote: it has 16384 bytes to replay, and a query"
+                                + " needs rows that it removes");
     }
 
     @Test
@@ -106,7 +107,8 @@ class CandidateRankingTest {
 
         assertThat(chosen(ranking)).isEqualTo("n2");
         assertThat(ranking.evaluated().getFirst().why())
-                .isEqualTo("the node has the most advanced WAL position: it has 16384 bytes to replay, and it is paused");
+                .isEqualTo(
+                        "the node has the most advanced WAL position: it has 16384 bytes to replay, and it is paused");
     }
 
     @Test

@@ -100,7 +100,8 @@ public final class KafkaAcls {
         String connectionArguments = " --bootstrap-server " + bootstrapServers + " --command-config " + client;
         List<String> lines = new ArrayList<>();
         acls.forEach(acl -> lines.add("kafka-acls.sh" + connectionArguments + " --add " + acl.toArguments()));
-        lines.add("kafka-configs.sh" + connectionArguments + " --alter --entity-type users --entity-name agent --entity-type clients"
+        lines.add("kafka-configs.sh" + connectionArguments
+                + " --alter --entity-type users --entity-name agent --entity-type clients"
                 + " --entity-default --add-config producer_byte_rate=" + (long) AGENT_QUOTA_BYTES_PER_SECOND);
         return lines;
     }
@@ -135,8 +136,7 @@ public final class KafkaAcls {
                 .map(Node::idString)
                 .map(id -> new ConfigResource(ConfigResource.Type.BROKER, id))
                 .toList();
-        Map<ConfigResource, Config> found =
-                admin.describeConfigs(brokers).all().get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        Map<ConfigResource, Config> found = admin.describeConfigs(brokers).all().get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         List<String> lines = new ArrayList<>();
         found.forEach((broker, config) -> brokerSettings().forEach((name, value) -> {
             ConfigEntry entry = config.get(name);

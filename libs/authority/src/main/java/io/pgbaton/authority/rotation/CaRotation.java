@@ -1,7 +1,7 @@
 package io.pgbaton.authority.rotation;
 
-import io.pgbaton.authority.CertificateAuthority;
 import io.pgbaton.authority.CaDirectory;
+import io.pgbaton.authority.CertificateAuthority;
 import io.pgbaton.authority.IssuedCertificates;
 import io.pgbaton.authority.SecurityDirectory;
 import io.pgbaton.authority.TokenIssuer;
@@ -43,7 +43,8 @@ public record CaRotation(SecurityDirectory fleet, InstantSource clock) implement
 
     /// Whether both CAs have a revocation list, which is the last thing that [#prepare] creates.
     private boolean hasRevocationLists() {
-        return new TrustedAuthorities(PemFile.certificates(files().certificates()), files().revocations()).hasAllRevocationLists();
+        return new TrustedAuthorities(PemFile.certificates(files().certificates()), files().revocations())
+                .hasAllRevocationLists();
     }
 
     private boolean isUsed() {
@@ -74,8 +75,8 @@ public record CaRotation(SecurityDirectory fleet, InstantSource clock) implement
         if (!isPrepared()) {
             return isUsed()
                     ? new RotationStep.Done("the new CA issues all certificates")
-                    : new RotationStep.OutOfOrder("there is no new CA yet: "
-                            + "run `pgbaton security rotate authority prepare` first");
+                    : new RotationStep.OutOfOrder(
+                            "there is no new CA yet: " + "run `pgbaton security rotate authority prepare` first");
         }
         return KeyRotation.notBefore(
                 KeyRotation.propagatedAt(files().nextKey()),
@@ -90,10 +91,11 @@ public record CaRotation(SecurityDirectory fleet, InstantSource clock) implement
                 files().formerKey(), Files.exists(files().key()) ? Files.readAllBytes(files().key()) : new byte[0]);
         List<X509Certificate> all = new ArrayList<>(PemFile.certificates(files().certificates()));
         X509Certificate next = all.stream()
-                .filter(candidate -> new Credentials.CertifiedKey(List.of(candidate), PemFile.key(files().nextKey())).keyMatches())
+                .filter(candidate ->
+                        new Credentials.CertifiedKey(List.of(candidate), PemFile.key(files().nextKey())).keyMatches())
                 .findFirst()
-                .orElseThrow(
-                        () -> new IOException(files().nextKey() + " does not match any certificate in " + files().certificates()));
+                .orElseThrow(() -> new IOException(
+                        files().nextKey() + " does not match any certificate in " + files().certificates()));
         all.remove(next);
         all.addFirst(next);
         writeAuthorities(all);
@@ -111,8 +113,8 @@ public record CaRotation(SecurityDirectory fleet, InstantSource clock) implement
     public RotationStep finish() {
         if (!isUsed()) {
             return isPrepared()
-                    ? new RotationStep.OutOfOrder("the new CA is not in use yet: "
-                            + "run `pgbaton security rotate authority use` first")
+                    ? new RotationStep.OutOfOrder(
+                            "the new CA is not in use yet: " + "run `pgbaton security rotate authority use` first")
                     : new RotationStep.Done("only one CA is trusted");
         }
         Runnable action = KeyRotation.unchecked(this::removeFormerCa);
@@ -127,9 +129,11 @@ public record CaRotation(SecurityDirectory fleet, InstantSource clock) implement
                     : new RotationStep.Due(
                             "stop trusting the old CA and all certificates and tokens issued under it", action);
         }
-        String more = notYetRenewed.size() > MAX_LISTED ? " and " + (notYetRenewed.size() - MAX_LISTED) + " others" : "";
+        String more =
+                notYetRenewed.size() > MAX_LISTED ? " and " + (notYetRenewed.size() - MAX_LISTED) + " others" : "";
         return new RotationStep.TooEarly(
-                "the certificates of " + String.join(", ", notYetRenewed.subList(0, Math.min(MAX_LISTED, notYetRenewed.size()))) + more
+                "the certificates of "
+                        + String.join(", ", notYetRenewed.subList(0, Math.min(MAX_LISTED, notYetRenewed.size()))) + more
                         + " are still from the old CA: running components renew theirs automatically; run `pgbaton security renew`"
                         + " to renew those stored on this host",
                 action);

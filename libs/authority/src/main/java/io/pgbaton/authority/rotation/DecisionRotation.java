@@ -1,8 +1,8 @@
 package io.pgbaton.authority.rotation;
 
 import io.pgbaton.authority.CertificateAuthority;
-import io.pgbaton.authority.IssuedCertificates;
 import io.pgbaton.authority.CredentialsWriter;
+import io.pgbaton.authority.IssuedCertificates;
 import io.pgbaton.authority.SecurityDirectory;
 import io.pgbaton.credentials.CredentialsDirectory;
 import io.pgbaton.credentials.Identity;
@@ -46,13 +46,14 @@ public record DecisionRotation(SecurityDirectory fleet, InstantSource clock) imp
 
     @Override
     public RotationStep prepare() {
-        List<CredentialsDirectory> missingNext =
-                failoverServices().stream().filter(component -> !hasNext(component)).toList();
+        List<CredentialsDirectory> missingNext = failoverServices().stream()
+                .filter(component -> !hasNext(component))
+                .toList();
         return missingNext.isEmpty()
                 ? new RotationStep.Done("the next decision key already exists")
                 : new RotationStep.Due("create the next decision key in " + joinPaths(missingNext), () -> {
-                    CredentialsWriter credentials =
-                            new CredentialsWriter(CertificateAuthority.open(fleet.authority(), clock), CredentialsWriter.DEFAULT_VALIDITY);
+                    CredentialsWriter credentials = new CredentialsWriter(
+                            CertificateAuthority.open(fleet.authority(), clock), CredentialsWriter.DEFAULT_VALIDITY);
                     missingNext.forEach(component -> SecurityDirectory.identityOf(component)
                             .ifPresent(identity -> credentials.writeNextDecisions(identity, component)));
                 });
@@ -86,19 +87,22 @@ public record DecisionRotation(SecurityDirectory fleet, InstantSource clock) imp
     /// Whether [#use] was interrupted, so that the key it was replacing is still the signing key.
     private static boolean isInterrupted(CredentialsDirectory component) {
         return Files.exists(former(component))
-                && serials(former(component)).containsAll(serials(component.decisions().certificate()));
+                && serials(former(component))
+                        .containsAll(serials(component.decisions().certificate()));
     }
 
     @Override
     public RotationStep finish() {
-        List<CredentialsDirectory> interrupted =
-                failoverServices().stream().filter(DecisionRotation::isInterrupted).toList();
+        List<CredentialsDirectory> interrupted = failoverServices().stream()
+                .filter(DecisionRotation::isInterrupted)
+                .toList();
         if (!interrupted.isEmpty()) {
             return new RotationStep.OutOfOrder("the next decision key is not in use yet in " + joinPaths(interrupted)
                     + ": run `pgbaton security rotate decisions use` to complete the interrupted step");
         }
-        List<CredentialsDirectory> all =
-                failoverServices().stream().filter(component -> !older(component).isEmpty()).toList();
+        List<CredentialsDirectory> all = failoverServices().stream()
+                .filter(component -> !older(component).isEmpty())
+                .toList();
         return all.isEmpty()
                 ? new RotationStep.Done("all older decision keys are revoked")
                 : new RotationStep.Due(
@@ -117,16 +121,19 @@ public record DecisionRotation(SecurityDirectory fleet, InstantSource clock) imp
     /// Returns the keys replaced by [#use] or by renewals. They are valid until they expire and may have been
     /// stolen.
     private List<BigInteger> older(CredentialsDirectory component) {
-        List<BigInteger> older = new ArrayList<>(Files.exists(former(component)) ? serials(former(component)) : List.of());
+        List<BigInteger> older =
+                new ArrayList<>(Files.exists(former(component)) ? serials(former(component)) : List.of());
         if (Files.isDirectory(fleet.authority().issued())) {
             X509Certificate current =
                     PemFile.certificates(component.decisions().certificate()).getFirst();
-            List<BigInteger> next = hasNext(component) ? serials(component.nextDecisions().certificate()) : List.of();
+            List<BigInteger> next =
+                    hasNext(component) ? serials(component.nextDecisions().certificate()) : List.of();
             Identity.of(current).stream()
                     .flatMap(owner -> new IssuedCertificates(fleet.authority()).notRevoked(owner).stream())
                     .filter(certificate -> KeyPairs.isForDecisions(certificate.getPublicKey()))
                     // a newer certificate belongs to a renewal in progress
-                    .filter(certificate -> certificate.getNotBefore()
+                    .filter(certificate -> certificate
+                            .getNotBefore()
                             .toInstant()
                             .isBefore(current.getNotBefore().toInstant()))
                     .map(X509Certificate::getSerialNumber)
@@ -166,7 +173,10 @@ public record DecisionRotation(SecurityDirectory fleet, InstantSource clock) imp
 
     private static String joinPaths(List<CredentialsDirectory> components) {
         return String.join(
-                ", ", components.stream().map(component -> component.path().toString()).toList());
+                ", ",
+                components.stream()
+                        .map(component -> component.path().toString())
+                        .toList());
     }
 
     @Override

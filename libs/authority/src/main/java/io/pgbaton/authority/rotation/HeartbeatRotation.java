@@ -35,11 +35,12 @@ public record HeartbeatRotation(SecurityDirectory fleet, InstantSource clock) im
         return currentKeys().isRotating()
                 ? new RotationStep.OutOfOrder("the previous heartbeat key rotation is not finished: "
                         + "run `pgbaton security rotate heartbeats finish` first")
-                : new RotationStep.Due("create a new heartbeat key, which is not used for signing yet", KeyRotation.unchecked(() -> {
-                    HeartbeatKeys next = HeartbeatKeys.create();
-                    write(files().nextHeartbeatKeys(), next);
-                    distribute(currentKeys().followedBy(next));
-                }));
+                : new RotationStep.Due(
+                        "create a new heartbeat key, which is not used for signing yet", KeyRotation.unchecked(() -> {
+                            HeartbeatKeys next = HeartbeatKeys.create();
+                            write(files().nextHeartbeatKeys(), next);
+                            distribute(currentKeys().followedBy(next));
+                        }));
     }
 
     @Override
@@ -65,8 +66,8 @@ public record HeartbeatRotation(SecurityDirectory fleet, InstantSource clock) im
     @Override
     public RotationStep finish() {
         if (isPrepared()) {
-            return new RotationStep.OutOfOrder("the new heartbeat key is not in use yet: "
-                    + "run `pgbaton security rotate heartbeats use` first");
+            return new RotationStep.OutOfOrder(
+                    "the new heartbeat key is not in use yet: " + "run `pgbaton security rotate heartbeats use` first");
         }
         return currentKeys().isRotating()
                 ? KeyRotation.notBefore(
@@ -90,6 +91,8 @@ public record HeartbeatRotation(SecurityDirectory fleet, InstantSource clock) im
     public Optional<String> progress() {
         return isPrepared()
                 ? Optional.of("the new key is being distributed; next: use")
-                : currentKeys().isRotating() ? Optional.of("heartbeats are signed with the new key; next: finish") : Optional.empty();
+                : currentKeys().isRotating()
+                        ? Optional.of("heartbeats are signed with the new key; next: finish")
+                        : Optional.empty();
     }
 }

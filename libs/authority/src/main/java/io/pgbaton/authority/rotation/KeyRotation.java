@@ -43,7 +43,8 @@ public interface KeyRotation {
     /// Returns a step that may run at `when` or later.
     static RotationStep notBefore(Instant when, Instant now, String message, Runnable action) {
         return now.isBefore(when)
-                ? new RotationStep.TooEarly("components poll for new keys every few minutes: run this step after " + when, action)
+                ? new RotationStep.TooEarly(
+                        "components poll for new keys every few minutes: run this step after " + when, action)
                 : new RotationStep.Due(message, action);
     }
 

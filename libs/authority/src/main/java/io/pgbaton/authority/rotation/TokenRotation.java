@@ -66,8 +66,7 @@ public record TokenRotation(SecurityDirectory fleet, InstantSource clock) implem
         return isReplaced() && !former().isEmpty()
                 ? new RotationStep.Done("new tokens are signed with a new key")
                 : new RotationStep.Due(
-                        "sign new tokens with a new key; existing tokens remain valid",
-                        KeyRotation.unchecked(() -> {
+                        "sign new tokens with a new key; existing tokens remain valid", KeyRotation.unchecked(() -> {
                             String marker = IssuedCertificates.hex(issuer().replaceKey());
                             PrivateFile.write(
                                     fleet.authority().tokenRotation(), marker.getBytes(StandardCharsets.US_ASCII));
@@ -81,14 +80,13 @@ public record TokenRotation(SecurityDirectory fleet, InstantSource clock) implem
             return new RotationStep.Done("all older token keys are revoked");
         }
         return Files.exists(fleet.authority().tokenRotation())
-                ? new RotationStep.Due(
-                        "revoke all tokens signed with an older key", KeyRotation.unchecked(() -> {
-                            CertificateAuthority.open(fleet.authority(), clock).revoke(former);
-                            Files.delete(fleet.authority().tokenRotation());
-                            fleet.refreshComponents();
-                        }))
-                : new RotationStep.OutOfOrder("the token key has not been replaced yet: "
-                        + "run `pgbaton security rotate tokens use` first");
+                ? new RotationStep.Due("revoke all tokens signed with an older key", KeyRotation.unchecked(() -> {
+                    CertificateAuthority.open(fleet.authority(), clock).revoke(former);
+                    Files.delete(fleet.authority().tokenRotation());
+                    fleet.refreshComponents();
+                }))
+                : new RotationStep.OutOfOrder(
+                        "the token key has not been replaced yet: " + "run `pgbaton security rotate tokens use` first");
     }
 
     @Override

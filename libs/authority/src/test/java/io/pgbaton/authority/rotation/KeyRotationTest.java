@@ -6,18 +6,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.pgbaton.authority.TestCa;
 import io.pgbaton.authority.TokenIssuer;
 import io.pgbaton.contracts.Topic;
+import io.pgbaton.credentials.AccessRole;
 import io.pgbaton.credentials.Credentials;
 import io.pgbaton.credentials.CredentialsDirectory;
+import io.pgbaton.credentials.Grant;
 import io.pgbaton.credentials.LiveCredentials;
 import io.pgbaton.credentials.PemFile;
 import io.pgbaton.credentials.TrustedAuthorities;
-import io.pgbaton.credentials.AccessRole;
-import io.pgbaton.credentials.Grant;
 import io.pgbaton.credentials.signing.KafkaClock;
 import io.pgbaton.credentials.signing.RecordSigner;
 import io.pgbaton.credentials.signing.RecordVerifier;
-import io.pgbaton.credentials.signing.SignatureViolation;
 import io.pgbaton.credentials.signing.SignatureRules;
+import io.pgbaton.credentials.signing.SignatureViolation;
 import io.pgbaton.credentials.signing.SignedRecord;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -105,8 +105,9 @@ class KeyRotationTest {
 
     /// Runs `action` and keeps exchanging records until all of `reloading` have loaded the new files.
     private void runWhileExchangingRecords(Runnable action, String description, Component... reloading) {
-        List<Credentials> before =
-                Stream.of(reloading).map(component -> component.credentials().current()).toList();
+        List<Credentials> before = Stream.of(reloading)
+                .map(component -> component.credentials().current())
+                .toList();
         action.run();
         Instant deadline = Instant.now().plusSeconds(10);
         do {
@@ -152,9 +153,11 @@ class KeyRotationTest {
         runWhileExchangingRecords(this::renewComponents, "new certificates", agent, service);
         assertThat(rotation.finish()).isInstanceOf(RotationStep.TooEarly.class);
         assertThat(rotation.finish().message()).contains("once a day");
-        runWhileExchangingRecords(((RotationStep.TooEarly) rotation.finish()).action(), "forced finish", agent, service);
+        runWhileExchangingRecords(
+                ((RotationStep.TooEarly) rotation.finish()).action(), "forced finish", agent, service);
         assertThat(rotation.progress()).isEmpty();
-        assertThat(PemFile.certificates(fleet.directory.component(TestCa.node(1)).authorities()))
+        assertThat(PemFile.certificates(
+                        fleet.directory.component(TestCa.node(1)).authorities()))
                 .containsExactly(fleet.authority().certificate());
     }
 
@@ -164,7 +167,8 @@ class KeyRotationTest {
         BigInteger stolen = BigInteger.valueOf(4_711);
         fleet.authority().revoke(List.of(stolen));
         Files.delete(fleet.directory.authority().key());
-        assertThatThrownBy(fleet::authority).hasMessageContaining("If the key is lost, run `pgbaton security rotate authority");
+        assertThatThrownBy(fleet::authority)
+                .hasMessageContaining("If the key is lost, run `pgbaton security rotate authority");
 
         runDueStep(rotation.prepare(), agent);
         fleet.advance(KeyRotation.PROPAGATION_TIME);
@@ -175,7 +179,8 @@ class KeyRotationTest {
                 .allSatisfy(
                         list -> assertThat(list.getRevokedCertificate(stolen)).isNotNull());
         // the old CA's own list cannot be updated without its key
-        var compromised = PemFile.certificates(fleet.directory.component(TestCa.node(1)).certificate())
+        var compromised = PemFile.certificates(
+                        fleet.directory.component(TestCa.node(1)).certificate())
                 .getFirst();
         fleet.authority().revoke(List.of(compromised.getSerialNumber()));
         assertThat(new TrustedAuthorities(
@@ -184,7 +189,8 @@ class KeyRotationTest {
                         .problem(compromised, Instant.now(), Duration.ZERO))
                 .contains("it is revoked");
         runWhileExchangingRecords(this::renewComponents, "new certificates", agent, service);
-        runWhileExchangingRecords(((RotationStep.TooEarly) rotation.finish()).action(), "forced finish", agent, service);
+        runWhileExchangingRecords(
+                ((RotationStep.TooEarly) rotation.finish()).action(), "forced finish", agent, service);
         assertThat(rotation.progress()).isEmpty();
     }
 
@@ -241,7 +247,10 @@ class KeyRotationTest {
         assertThat(restarted.verifier().accepts(signed(thief, Topic.DECISIONS, VIEW)))
                 .as("signed with the old key")
                 .isFalse();
-        assertThat(refused).last().extracting(SignatureViolation::reason).isEqualTo(SignatureViolation.Reason.UNTRUSTED);
+        assertThat(refused)
+                .last()
+                .extracting(SignatureViolation::reason)
+                .isEqualTo(SignatureViolation.Reason.UNTRUSTED);
         assertThat(rotation.prepare()).as("the next key").isInstanceOf(RotationStep.Due.class);
     }
 

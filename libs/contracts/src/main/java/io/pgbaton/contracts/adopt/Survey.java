@@ -79,7 +79,8 @@ public record Survey(NodeId node, List<Registered> nodes, List<Finding> findings
     public Optional<Registered> primary() {
         List<Registered> all = nodes.stream()
                 .filter(registered -> registered.active() && registered.type() == Kind.PRIMARY)
-                .filter(registered -> registered.found() != null && registered.found().as() == Kind.PRIMARY)
+                .filter(registered ->
+                        registered.found() != null && registered.found().as() == Kind.PRIMARY)
                 .toList();
         return all.size() == 1 ? Optional.of(all.getFirst()) : Optional.empty();
     }
@@ -87,7 +88,8 @@ public record Survey(NodeId node, List<Registered> nodes, List<Finding> findings
     /// Returns the nodes whose repmgrd is running, even if paused.
     public List<Registered> withDaemon() {
         return nodes.stream()
-                .filter(registered -> registered.found() != null && registered.found().repmgrd().runs())
+                .filter(registered -> registered.found() != null
+                        && registered.found().repmgrd().runs())
                 .toList();
     }
 

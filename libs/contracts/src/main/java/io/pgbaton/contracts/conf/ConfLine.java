@@ -54,7 +54,8 @@ public sealed interface ConfLine {
                 String trailing = text.substring(i + 1).strip();
                 return trailing.isEmpty() || trailing.startsWith("#")
                         ? new Setting(name, value.toString())
-                        : new Wrong(name + ": unexpected text after the closing quote; write a quote inside a value as ''");
+                        : new Wrong(
+                                name + ": unexpected text after the closing quote; write a quote inside a value as ''");
             }
             value.append(text.charAt(i));
             i += escapedQuote ? 1 : 0;

@@ -89,8 +89,8 @@ public record ClusterPolicy(
     /// The last automatic failover, and whether an operator has acknowledged it.
     public record LastFailover(Instant at, Term term, boolean acknowledged) {}
 
-    /// How the primary may extend its lease without Kafka (rules L8, L9). A primary uses only what the view allows, so
-    /// it never relies on a rule that the failover services do not honor.
+    /// How the primary may extend its lease without Kafka (rules L8, L9). A primary uses only what the view allows,
+    /// so it never relies on a rule that the failover services do not honor.
     ///
     /// @param graceMillis how long a majority of the voters can extend the lease; zero disables L8 and L9
     /// @param witnesses the witnesses that vote

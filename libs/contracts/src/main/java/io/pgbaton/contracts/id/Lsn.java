@@ -14,7 +14,8 @@ public record Lsn(long bytes) implements Comparable<Lsn> {
     public static Lsn parse(String text) {
         int slash = text.indexOf('/');
         if (!isHexNumber(text, 0, slash) || !isHexNumber(text, slash + 1, text.length())) {
-            throw new IllegalArgumentException("\"" + text + "\" is not an LSN: expected two hexadecimal numbers separated by a slash");
+            throw new IllegalArgumentException(
+                    "\"" + text + "\" is not an LSN: expected two hexadecimal numbers separated by a slash");
         }
         return new Lsn(Long.parseLong(text, 0, slash, 16) << 32 | Long.parseLong(text, slash + 1, text.length(), 16));
     }

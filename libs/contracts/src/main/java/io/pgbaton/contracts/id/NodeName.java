@@ -34,7 +34,8 @@ public final class NodeName {
         }
         boolean number = name.chars().allMatch(c -> c >= '0' && c <= '9');
         return number && !name.equals(Integer.toString(nodeId))
-                ? Optional.of("a non-numeric name or this node's own node_id (" + nodeId + "), because any other number would refer to another node")
+                ? Optional.of("a non-numeric name or this node's own node_id (" + nodeId
+                        + "), because any other number would refer to another node")
                 : Optional.empty();
     }
 

@@ -48,7 +48,9 @@ final class PlainJson {
         boolean first = json[position - 1] == '{';
         int from = first ? position : position + 1;
         int to = from + name.length;
-        if (to > json.length || !(first || json[position] == ',') || !Arrays.equals(json, from, to, name, 0, name.length)) {
+        if (to > json.length
+                || !(first || json[position] == ',')
+                || !Arrays.equals(json, from, to, name, 0, name.length)) {
             return false;
         }
         position = to;

@@ -53,7 +53,8 @@ public enum FamiliarMetric {
     PG_UP("1 if PostgreSQL is running", node -> flag(node.isRunning())),
     PG_REPLICATION_IS_REPLICA("1 if the server is a standby", node -> flag(node.isStandby())),
     PG_REPLICATION_LAG_SECONDS("the age of the last replayed commit in seconds; 0 on a primary", FamiliarMetric::lag),
-    PG_REPLICATION_LAG("the name of pg_replication_lag_seconds in older versions of postgres_exporter", FamiliarMetric::lag);
+    PG_REPLICATION_LAG(
+            "the name of pg_replication_lag_seconds in older versions of postgres_exporter", FamiliarMetric::lag);
 
     /// The labels of every metric: the cluster name and the node name.
     public static final List<String> LABELS = List.of("scope", "name");

@@ -42,8 +42,8 @@ public record Readiness(
         /// Returns a one-line description.
         public String words() {
             return "synchronous_standby_names = '" + names + "' requires " + required
-                + (required == 1 ? " standby" : " standbys") + ", but "
-                + (attached == 0 ? "none" : "only " + attached) + (attached > 1 ? " are" : " is") + " connected";
+                    + (required == 1 ? " standby" : " standbys") + ", but "
+                    + (attached == 0 ? "none" : "only " + attached) + (attached > 1 ? " are" : " is") + " connected";
         }
     }
 

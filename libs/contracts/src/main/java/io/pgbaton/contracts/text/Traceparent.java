@@ -18,7 +18,8 @@ public record Traceparent(String trace, String span) {
 
     /// Derives the IDs from `occurrence`, so that a retried decision continues the same trace.
     public static Traceparent of(String occurrence) {
-        return new Traceparent(hexHash(occurrence), hexHash(occurrence + "|span").substring(0, 16));
+        return new Traceparent(
+                hexHash(occurrence), hexHash(occurrence + "|span").substring(0, 16));
     }
 
     /// Returns empty if the text is null or invalid.

@@ -28,8 +28,8 @@ public record CredentialsFetcher(LiveCredentials credentials, InstantSource cloc
     public Optional<String> run(boolean renew) {
         CredentialsDirectory directory = credentials.directory();
         if (!Files.exists(directory.issuer())) {
-            return Optional.of(
-                    directory.issuer() + " is missing: it must contain the URL of the failover service that renews these credentials");
+            return Optional.of(directory.issuer()
+                    + " is missing: it must contain the URL of the failover service that renews these credentials");
         }
         // two agents run briefly during a handover
         try (FileChannel file = PrivateFile.openLock(directory.path().resolve("renewal.lock"));
@@ -52,8 +52,10 @@ public record CredentialsFetcher(LiveCredentials credentials, InstantSource cloc
         return switch (new IssuerClient(issuer, credentials.trustManager())
                 .renew(RenewalRequest.of(current.tls(), clock.millis(), requests))) {
             case IssuerClient.Success(IssuedCredentials issued) -> install(directory, current, pairs, issued);
-            case IssuerClient.Refused(String reason) -> Optional.of("the failover service rejected the request: " + reason);
-            case IssuerClient.Unavailable(String reason) -> Optional.of("the failover service is unreachable: " + reason);
+            case IssuerClient.Refused(String reason) ->
+                Optional.of("the failover service rejected the request: " + reason);
+            case IssuerClient.Unavailable(String reason) ->
+                Optional.of("the failover service is unreachable: " + reason);
         };
     }
 
@@ -72,8 +74,9 @@ public record CredentialsFetcher(LiveCredentials credentials, InstantSource cloc
         try {
             List<X509Certificate> authorities = IssuedCredentials.read(issued.authorities());
             if (authorities.stream().noneMatch(current.trusted().authorities()::contains)) {
-                return Optional.of("the failover service trusts none of the CAs in " + directory.authorities()
-                        + ": it belongs to another fleet, or this component missed a CA rotation and must be enrolled again");
+                return Optional.of(
+                        "the failover service trusts none of the CAs in " + directory.authorities()
+                                + ": it belongs to another fleet, or this component missed a CA rotation and must be enrolled again");
             }
             List<X509Certificate> certificates = IssuedCredentials.read(issued.certificates());
             for (int index = 0; index < pairs.size(); index++) {
@@ -88,8 +91,7 @@ public record CredentialsFetcher(LiveCredentials credentials, InstantSource cloc
             issued.writeTrust(directory);
             for (int index = 0; index < pairs.size(); index++) {
                 NewPair pair = pairs.get(index);
-                pair.files()
-                        .replace(KeyPairs.toPem(pair.keys().getPrivate()), PemFile.encode(certificates.get(index)));
+                pair.files().replace(KeyPairs.toPem(pair.keys().getPrivate()), PemFile.encode(certificates.get(index)));
             }
             directory.writeKeyStore();
             return Optional.empty();

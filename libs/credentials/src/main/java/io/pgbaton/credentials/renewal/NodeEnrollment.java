@@ -38,21 +38,26 @@ public record NodeEnrollment(JoinToken token) {
     /// Enrolls the node and writes all its credentials. `hosts` are the node's host names and addresses.
     public Outcome join(Optional<ConfiguredNode> configured, List<String> hosts, CredentialsDirectory directory) {
         return switch (new IssuerClient(token.issuer(), new UnverifiedTrustManager()).authorities()) {
-            case IssuerClient.Success(IssuedCredentials trustMaterial) -> join(trustMaterial, configured, hosts, directory);
+            case IssuerClient.Success(IssuedCredentials trustMaterial) ->
+                join(trustMaterial, configured, hosts, directory);
             case IssuerClient.Refused(String reason) -> new NotEnrolled(reason, false);
-            case IssuerClient.Unavailable(String reason) -> new NotEnrolled("the failover service is unreachable: " + reason, true);
+            case IssuerClient.Unavailable(String reason) ->
+                new NotEnrolled("the failover service is unreachable: " + reason, true);
         };
     }
 
-    private Outcome join(IssuedCredentials trustMaterial, Optional<ConfiguredNode> configured, List<String> hosts, CredentialsDirectory directory) {
+    private Outcome join(
+            IssuedCredentials trustMaterial,
+            Optional<ConfiguredNode> configured,
+            List<String> hosts,
+            CredentialsDirectory directory) {
         try {
             Optional<X509Certificate> authority = IssuedCredentials.read(trustMaterial.authorities()).stream()
                     .filter(candidate -> JoinToken.fingerprint(candidate).equals(token.authority()))
                     .findFirst();
             if (authority.isEmpty()) {
                 return new NotEnrolled(
-                        token.issuer()
-                                + " is not the failover service that issued the token: its CA does not match",
+                        token.issuer() + " is not the failover service that issued the token: its CA does not match",
                         false);
             }
             X509ExtendedTrustManager trust = new TrustedAuthorities(List.of(authority.get()), List.of()).trustManager();
@@ -80,7 +85,8 @@ public record NodeEnrollment(JoinToken token) {
         List<X509Certificate> certificates = IssuedCredentials.read(issued.certificates());
         Optional<Identity> identity = certificates.stream().findFirst().flatMap(Identity::of);
         if (identity.isEmpty() || !new Credentials.CertifiedKey(certificates, pair.getPrivate()).keyMatches()) {
-            return new NotEnrolled("the failover service returned a certificate that does not match the request", false);
+            return new NotEnrolled(
+                    "the failover service returned a certificate that does not match the request", false);
         }
         PrivateFile.createDirectory(directory.path());
         issued.writeTrust(directory);

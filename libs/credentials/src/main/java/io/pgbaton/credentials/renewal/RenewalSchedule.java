@@ -60,8 +60,10 @@ public record RenewalSchedule(Instant lastAttempt, int failures) {
         }
         return Optional.of("The certificate of " + credentials.identity().uri()
                 + (now.isBefore(end)
-                        ? " expires at " + end + " and has not been renewed. Kafka will reject this component after that."
-                        : " expired at " + end + ", so Kafka rejects this component. Enroll it again, or allow expired certificates to be renewed"
+                        ? " expires at " + end
+                                + " and has not been renewed. Kafka will reject this component after that."
+                        : " expired at " + end
+                                + ", so Kafka rejects this component. Enroll it again, or allow expired certificates to be renewed"
                                 + " by running `pgbaton security renew --readmit 2h` on the CA host."));
     }
 }

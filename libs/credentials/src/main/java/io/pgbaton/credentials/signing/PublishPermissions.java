@@ -64,7 +64,10 @@ public final class PublishPermissions {
             case Identity.Service service ->
                 switch (service.kind()) {
                     case FAILOVER -> failoverServiceMayWrite(topic, record);
-                    case MONITOR -> topic == Topic.EVENTS && (isUnsolicitedEventOf(SERVICE_EVENTS, record) || isUnsolicitedEventOf(MONITOR_EVENTS, record));
+                    case MONITOR ->
+                        topic == Topic.EVENTS
+                                && (isUnsolicitedEventOf(SERVICE_EVENTS, record)
+                                        || isUnsolicitedEventOf(MONITOR_EVENTS, record));
                     case NOTIFIER ->
                         topic == Topic.DEAD_LETTERS
                                 // acknowledging an incident can also acknowledge the failover

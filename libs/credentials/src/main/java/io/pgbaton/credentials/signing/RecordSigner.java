@@ -32,7 +32,8 @@ public final class RecordSigner {
     /// Returns the header value. `partition` is null if the producer chooses it.
     public byte[] sign(String topic, @Nullable Integer partition, byte @Nullable [] key, byte @Nullable [] value) {
         Credentials current = credentials.current();
-        ReplayDetector.Stamp stamp = new ReplayDetector.Stamp(producerId, sequence.incrementAndGet(), clock.millis(topic, partition));
+        ReplayDetector.Stamp stamp =
+                new ReplayDetector.Stamp(producerId, sequence.incrementAndGet(), clock.millis(topic, partition));
         HeartbeatKeys keys = current.heartbeats();
         if (current.identity() instanceof Identity.Node
                 && topic.equals(Topic.HEARTBEATS.topicName())

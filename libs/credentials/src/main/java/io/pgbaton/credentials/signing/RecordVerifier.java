@@ -75,8 +75,8 @@ public final class RecordVerifier {
             return true;
         }
         boolean dropped = mode == SignatureRules.Mode.REQUIRE;
-        listener.refused(
-                new SignatureViolation(record.topic(), sanitize(cluster), violation.reason(), sanitize(violation.details()), dropped));
+        listener.refused(new SignatureViolation(
+                record.topic(), sanitize(cluster), violation.reason(), sanitize(violation.details()), dropped));
         return !dropped;
     }
 
@@ -105,7 +105,8 @@ public final class RecordVerifier {
             return switch (signature.form()) {
                 case KEYED_HASH -> checkReport(record, signature, head, now, at);
                 case CERTIFICATE ->
-                    checkSigner(record, signature, identity -> PublishPermissions.mayWrite(identity, topic, head), now, at);
+                    checkSigner(
+                            record, signature, identity -> PublishPermissions.mayWrite(identity, topic, head), now, at);
             };
         } catch (RuntimeException e) {
             // after an exception, the Kafka client would deliver the record unverified
@@ -149,12 +150,13 @@ public final class RecordVerifier {
         if (!signer.isValidAt(at)) {
             return new Violation(
                     Reason.UNTRUSTED,
-                    "the certificate of " + identity.uri() + " is expired or revoked: it is valid only from " + signer.from() + " to "
-                            + signer.to());
+                    "the certificate of " + identity.uri() + " is expired or revoked: it is valid only from "
+                            + signer.from() + " to " + signer.to());
         }
         // cheap checks come first, so that flooding a topic cannot keep consumers busy verifying signatures
         if (!mayWrite.test(identity)) {
-            return new Violation(Reason.NOT_ENTITLED, identity.uri() + " is not authorized to write this record to this topic");
+            return new Violation(
+                    Reason.NOT_ENTITLED, identity.uri() + " is not authorized to write this record to this topic");
         }
         if (!ReplayDetector.isInTime(
                 record.topic(), signature.stamp().millis(), record.appended().toEpochMilli())) {
@@ -170,7 +172,11 @@ public final class RecordVerifier {
         if (reason.isEmpty()) {
             return null;
         }
-        return new Violation(reason.get(), reason.get() == Reason.REPLAYED ? "the record is a duplicate of an earlier one" : describeDelay(record, stamp));
+        return new Violation(
+                reason.get(),
+                reason.get() == Reason.REPLAYED
+                        ? "the record is a duplicate of an earlier one"
+                        : describeDelay(record, stamp));
     }
 
     private static String describeDelay(SignedRecord record, ReplayDetector.Stamp stamp) {

@@ -28,7 +28,8 @@ public final class ReplayDetector {
         this.clock = clock;
     }
 
-    /// A signature's producer ID, sequence number and Unix time in milliseconds by the broker's clock ([KafkaClock]).
+    /// A signature's producer ID, sequence number and Unix time in milliseconds by the broker's clock
+    /// ([KafkaClock]).
     public record Stamp(long producerId, long number, long millis) {}
 
     private record PartitionKey(String topic, int partition) {}
@@ -37,7 +38,8 @@ public final class ReplayDetector {
 
     /// Returns why a record signed by `sender` is rejected. Otherwise marks it as seen and returns empty.
     public Optional<SignatureViolation.Reason> problem(SignedRecord record, String sender, Stamp stamp) {
-        PartitionState seen = partitions.computeIfAbsent(new PartitionKey(record.topic(), record.partition()), _ -> new PartitionState());
+        PartitionState seen = partitions.computeIfAbsent(
+                new PartitionKey(record.topic(), record.partition()), _ -> new PartitionState());
         long appended = record.appended().toEpochMilli();
         seen.advance(record.offset(), appended, clock.millis(record.topic(), record.partition()));
         boolean stale = !isInTime(record.topic(), stamp.millis(), appended)
@@ -88,7 +90,10 @@ public final class ReplayDetector {
         /// The decision log is read from the middle, so a record signed before the read start may be a duplicate.
         /// It is safe to reject, because current views and commands are written again (rule O5).
         boolean predatesReadStart(Stamp stamp, long appended) {
-            return readStart != NEVER && stamp.millis() < readStart && appended >= readStart && appended - readStart <= MAX_DELAY.toMillis();
+            return readStart != NEVER
+                    && stamp.millis() < readStart
+                    && appended >= readStart
+                    && appended - readStart <= MAX_DELAY.toMillis();
         }
 
         boolean isNew(Sender sender, long number, long appended) {

@@ -48,7 +48,8 @@ final class SignerCache {
     /// `name` identifies the node within the fleet. Its signatures are valid until `to`.
     record Node(NodeKey named, String name, List<SecretKeySpec> keys, Instant to) {}
 
-    @SuppressWarnings("ReferenceEquality") // every reload creates a new instance, and equals() is too slow per heartbeat
+    @SuppressWarnings(
+            "ReferenceEquality") // every reload creates a new instance, and equals() is too slow per heartbeat
     void invalidateIfChanged(Credentials current) {
         if (current != credentials) {
             credentials = current;

@@ -23,7 +23,9 @@ class ReplayDetectorTest {
 
     private Optional<Reason> receive(Topic topic, long recordOffset, ReplayDetector.Stamp stamp, long appended) {
         return detector.problem(
-                new SignedRecord(topic.topicName(), 0, recordOffset, Instant.ofEpochMilli(appended), null, null, null), NODE, stamp);
+                new SignedRecord(topic.topicName(), 0, recordOffset, Instant.ofEpochMilli(appended), null, null, null),
+                NODE,
+                stamp);
     }
 
     private Optional<Reason> receive(ReplayDetector.Stamp stamp, long appended) {

@@ -143,7 +143,8 @@ public final class AccessTable {
     private static AccessVerdict decide(Caller caller, AccessRole role, ClusterId cluster) {
         return caller.sees(cluster)
                 ? verdict(caller.may(role, cluster), caller, role, cluster.name())
-                : new AccessVerdict.Hidden("Cluster \"" + cluster + "\" does not exist or is not visible to " + caller.name());
+                : new AccessVerdict.Hidden(
+                        "Cluster \"" + cluster + "\" does not exist or is not visible to " + caller.name());
     }
 
     /// Grants can select clusters by label, so setting a label is as privileged as creating a token.

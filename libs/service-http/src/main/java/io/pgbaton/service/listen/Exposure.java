@@ -35,7 +35,7 @@ record Exposure(String host, boolean hasTls, boolean hasLogin) {
         return isLoopback(host) || missing.isEmpty()
                 ? Optional.empty()
                 : Optional.of("This service listens on " + host + " without " + String.join(" and ", missing)
-                + ". Set pgbaton.security.credentials (created by `pgbaton security init`), or set"
-                + " quarkus.http.host=127.0.0.1");
+                        + ". Set pgbaton.security.credentials (created by `pgbaton security init`), or set"
+                        + " quarkus.http.host=127.0.0.1");
     }
 }

@@ -40,8 +40,10 @@ public class ExposureCheck {
             SecurityConfig config,
             CallerAuthenticator logins,
             @ConfigProperty(name = "quarkus.http.host") String host,
-            @ConfigProperty(name = "quarkus.http.insecure-requests", defaultValue = PLAINTEXT_ENABLED) String insecureRequests) {
-        this.problem = new Exposure(host, !insecureRequests.equalsIgnoreCase(PLAINTEXT_ENABLED), logins.isEnabled()).problem();
+            @ConfigProperty(name = "quarkus.http.insecure-requests", defaultValue = PLAINTEXT_ENABLED)
+                    String insecureRequests) {
+        this.problem =
+                new Exposure(host, !insecureRequests.equalsIgnoreCase(PLAINTEXT_ENABLED), logins.isEnabled()).problem();
         this.insecureAllowed = config.insecure();
     }
 

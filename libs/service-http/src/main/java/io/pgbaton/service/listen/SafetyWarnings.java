@@ -26,9 +26,11 @@ public class SafetyWarnings {
     SafetyWarnings(
             ExposureCheck listening,
             ServiceCredentials credentials,
-            @ConfigProperty(name = "pgbaton.bus", defaultValue = ServiceCredentials.DEFAULT_BOOTSTRAP_SERVERS) String servers) {
+            @ConfigProperty(name = "pgbaton.bus", defaultValue = ServiceCredentials.DEFAULT_BOOTSTRAP_SERVERS)
+                    String servers) {
         this.lines = Stream.concat(
-                        listening.warnings().stream(), credentials.kafkaEndpoint(servers).warning("pgbaton.kafka.").stream())
+                        listening.warnings().stream(),
+                        credentials.kafkaEndpoint(servers).warning("pgbaton.kafka.").stream())
                 .toList();
     }
 

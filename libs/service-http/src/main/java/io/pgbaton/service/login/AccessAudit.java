@@ -39,7 +39,8 @@ class AccessAudit {
     }
 
     /// `action` describes the request. `extraData` is added to the event's data.
-    void allowed(Caller caller, RoutingContext exchange, ClusterId cluster, String action, Map<String, String> extraData) {
+    void allowed(
+            Caller caller, RoutingContext exchange, ClusterId cluster, String action, Map<String, String> extraData) {
         trail.publish(
                 EventKind.ACCESS_GRANTED,
                 cluster,

@@ -74,7 +74,8 @@ class AccessFilter {
         }
         switch (verdict) {
             case AccessVerdict.Allowed _ -> allow(exchange, request, caller.isPresent());
-            case AccessVerdict.LoginNeeded _ -> challenge(exchange, rejected == null ? "Authentication required" : rejected);
+            case AccessVerdict.LoginNeeded _ ->
+                challenge(exchange, rejected == null ? "Authentication required" : rejected);
             case AccessVerdict.Refused(String reason) -> reject(exchange, 403, reason);
             case AccessVerdict.Hidden(String reason) -> reject(exchange, 404, reason);
         }

@@ -59,7 +59,7 @@ public class CallerAuthenticator {
         if (!isPossible && config.login() == SecurityConfig.Choice.ON) {
             throw new ConfigurationException(
                     "pgbaton.security.login=on requires an authentication method. Set"
-                    + " pgbaton.security.credentials (created by `pgbaton security init`) or quarkus.oidc.auth-server-url");
+                            + " pgbaton.security.credentials (created by `pgbaton security init`) or quarkus.oidc.auth-server-url");
         }
         try {
             this.roles = RoleGrants.parse(config.roles());

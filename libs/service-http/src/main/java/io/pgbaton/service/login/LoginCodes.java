@@ -32,7 +32,8 @@ public final class LoginCodes {
 
     /// `nanos` is a monotonic timestamp.
     public synchronized String issue(String token, long nanos) {
-        codes.values().removeIf(issued -> issued.isExpired(nanos) || issued.token().equals(token));
+        codes.values()
+                .removeIf(issued -> issued.isExpired(nanos) || issued.token().equals(token));
         byte[] bytes = new byte[RANDOM_BYTES];
         random.nextBytes(bytes);
         String code = Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);

@@ -26,7 +26,8 @@ record RoleGrants(Map<String, List<Grant>> grants) {
                         AccessRole.named(fields[0])
                                 .orElseThrow(() -> new IllegalArgumentException("pgbaton.security.roles." + name
                                         + " is \""
-                                        + value + "\": expected viewer, operator or admin, optionally followed by clusters, such as"
+                                        + value
+                                        + "\": expected viewer, operator or admin, optionally followed by clusters, such as"
                                         + " operator:orders-*")),
                         fields.length == 1 ? "*" : fields[1]))
                 .toList();

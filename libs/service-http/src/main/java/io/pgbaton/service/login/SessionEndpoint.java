@@ -69,7 +69,9 @@ class SessionEndpoint {
             return;
         }
         if (code != null && token.isEmpty()) {
-            reject(exchange, "This login link has already been used or has expired. Run `pgbaton token link` to create a new one");
+            reject(
+                    exchange,
+                    "This login link has already been used or has expired. Run `pgbaton token link` to create a new one");
             return;
         }
         switch (logins.ofToken(token)) {

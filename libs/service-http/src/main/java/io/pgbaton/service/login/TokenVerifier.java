@@ -1,10 +1,10 @@
 package io.pgbaton.service.login;
 
+import io.pgbaton.credentials.AccessRole;
 import io.pgbaton.credentials.Credentials;
+import io.pgbaton.credentials.Grant;
 import io.pgbaton.credentials.Identity;
 import io.pgbaton.credentials.LiveCredentials;
-import io.pgbaton.credentials.AccessRole;
-import io.pgbaton.credentials.Grant;
 import io.pgbaton.service.access.Caller;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
@@ -77,12 +77,16 @@ final class TokenVerifier {
     private Optional<String> issuerProblem(X509Certificate issuer, Credentials credentials) {
         Identity expected = new Identity.Server(credentials.identity().fleet(), ISSUER);
         return Identity.of(issuer).filter(expected::equals).isEmpty()
-                ? Optional.of(
-                        "its signer may not issue tokens for " + credentials.identity().fleet())
-                : credentials.trusted().problem(issuer, clock.instant(), Duration.ZERO).map(reason -> "its signing certificate was rejected because " + reason);
+                ? Optional.of("its signer may not issue tokens for "
+                        + credentials.identity().fleet())
+                : credentials
+                        .trusted()
+                        .problem(issuer, clock.instant(), Duration.ZERO)
+                        .map(reason -> "its signing certificate was rejected because " + reason);
     }
 
-    private LoginResult verified(String token, JsonWebSignature signed, X509Certificate issuer, Credentials credentials) {
+    private LoginResult verified(
+            String token, JsonWebSignature signed, X509Certificate issuer, Credentials credentials) {
         try {
             signed.setKey(issuer.getPublicKey());
             return hasValidSignature(token, signed)
@@ -121,8 +125,8 @@ final class TokenVerifier {
         }
         Instant expiry = instant(claims.getExpirationTime());
         if (!clock.instant().isBefore(expiry.plus(ALLOWED_CLOCK_SKEW))) {
-            return new LoginResult.Rejected(
-                    "The token of " + name + " expired at " + expiry + ". Run `pgbaton token create` to create a new one");
+            return new LoginResult.Rejected("The token of " + name + " expired at " + expiry
+                    + ". Run `pgbaton token create` to create a new one");
         }
         BigInteger serial = new BigInteger(id, HEXADECIMAL);
         if (credentials.trusted().revocations().stream().anyMatch(list -> list.getRevokedCertificate(serial) != null)) {

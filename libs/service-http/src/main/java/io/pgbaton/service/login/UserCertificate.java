@@ -1,9 +1,9 @@
 package io.pgbaton.service.login;
 
-import io.pgbaton.credentials.Credentials;
-import io.pgbaton.credentials.Identity;
 import io.pgbaton.credentials.AccessRole;
+import io.pgbaton.credentials.Credentials;
 import io.pgbaton.credentials.Grant;
+import io.pgbaton.credentials.Identity;
 import io.pgbaton.service.access.Caller;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -31,8 +31,8 @@ final class UserCertificate {
                         ? Optional.empty()
                         : Optional.of("it was issued for " + person.uri()));
         if (problem.isPresent() || role.isEmpty()) {
-            return new LoginResult.Rejected("The certificate of " + person.name() + " is not valid: "
-                    + problem.orElse("it has no valid role"));
+            return new LoginResult.Rejected(
+                    "The certificate of " + person.name() + " is not valid: " + problem.orElse("it has no valid role"));
         }
         return new LoginResult.Accepted(new Caller(
                 person.name(),

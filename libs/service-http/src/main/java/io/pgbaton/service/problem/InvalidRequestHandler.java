@@ -62,7 +62,8 @@ class InvalidRequestHandler implements VertxOptionsCustomizer {
             case TooLongHttpHeaderException _ -> 431;
             default -> 400;
         };
-        Buffer problem = Buffer.buffer(JsonCodec.write(Problem.of(status, ProblemFilter.defaultDetail(status, "", ""))));
+        Buffer problem =
+                Buffer.buffer(JsonCodec.write(Problem.of(status, ProblemFilter.defaultDetail(status, "", ""))));
         request.response()
                 .setStatusCode(status)
                 .putHeader(HttpHeaders.CONTENT_TYPE, Problem.MEDIA_TYPE)

@@ -45,7 +45,8 @@ public class ProblemFilter implements ContainerResponseFilter {
         return switch (status) {
             case 400 -> "The request is malformed";
             case 404 -> "No resource at " + path;
-            case 405 -> "Method " + method + " is not allowed for " + path + ". See the Allow header for the supported methods";
+            case 405 ->
+                "Method " + method + " is not allowed for " + path + ". See the Allow header for the supported methods";
             case 406 -> path + " is not available in the format that the Accept header requests. Use application/json";
             case 413 -> "The request body is too large";
             case 414 -> "The request URI is too long";

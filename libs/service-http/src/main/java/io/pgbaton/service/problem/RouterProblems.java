@@ -21,7 +21,8 @@ class RouterProblems {
 
     private static void fail(RoutingContext exchange) {
         int status = exchange.statusCode();
-        boolean isClientError = status >= FIRST_CLIENT_ERROR && status < FIRST_SERVER_ERROR && status != 401 && status != 403;
+        boolean isClientError =
+                status >= FIRST_CLIENT_ERROR && status < FIRST_SERVER_ERROR && status != 401 && status != 403;
         if (isClientError && !exchange.response().headWritten()) {
             respond(exchange, status);
         } else {

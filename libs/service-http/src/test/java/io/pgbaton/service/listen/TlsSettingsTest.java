@@ -38,8 +38,7 @@ class TlsSettingsTest {
         "on, 127.0.0.1, /pki, disabled",
         "off, 0.0.0.0, /pki, ''",
     })
-    void servesOnlyHttpsWhenTlsIsEnabled(
-            String https, String host, String credentials, String expected) {
+    void servesOnlyHttpsWhenTlsIsEnabled(String https, String host, String credentials, String expected) {
         SmallRyeConfig config = config(Map.of(
                 "pgbaton.security.https",
                 https,
@@ -79,6 +78,7 @@ class TlsSettingsTest {
                 .hasValueSatisfying(
                         line -> assertThat(line).startsWith("This service listens on 0.0.0.0 without authentication."));
         assertThat(new Exposure("10.0.0.7", false, false).problem())
-                .hasValueSatisfying(line -> assertThat(line).contains("without TLS and authentication", "pgbaton.security"));
+                .hasValueSatisfying(
+                        line -> assertThat(line).contains("without TLS and authentication", "pgbaton.security"));
     }
 }

@@ -2,17 +2,17 @@ package io.pgbaton.service.login;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.authority.CertificateAuthority;
 import io.pgbaton.authority.CaDirectory;
+import io.pgbaton.authority.CertificateAuthority;
 import io.pgbaton.authority.CredentialsWriter;
 import io.pgbaton.authority.TokenIssuer;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.credentials.AccessRole;
 import io.pgbaton.credentials.CredentialsDirectory;
+import io.pgbaton.credentials.Grant;
 import io.pgbaton.credentials.Identity;
 import io.pgbaton.credentials.LiveCredentials;
-import io.pgbaton.credentials.AccessRole;
-import io.pgbaton.credentials.Grant;
 import io.pgbaton.credentials.renewal.KeyPairs;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
@@ -110,7 +110,8 @@ class TokenVerifierTest {
 
         for (int again = 0; again < 2; again++) {
             assertThat(reader.verify(parts[0] + "." + bobs[1] + "." + parts[2]))
-                    .isEqualTo(new LoginResult.Rejected("The token is not valid: its signature does not match its contents"));
+                    .isEqualTo(new LoginResult.Rejected(
+                            "The token is not valid: its signature does not match its contents"));
         }
         assertThat(reader.verify(token)).isInstanceOf(LoginResult.Accepted.class);
         now.set(now.get().plus(Duration.ofHours(2)));
@@ -138,9 +139,11 @@ class TokenVerifierTest {
 
     @Test
     void rejectsTokensOfAnotherFleet() {
-        CertificateAuthority other = CertificateAuthority.create(new CaDirectory(directory.resolve("other")), "prod", CLOCK);
+        CertificateAuthority other =
+                CertificateAuthority.create(new CaDirectory(directory.resolve("other")), "prod", CLOCK);
         assertRejected(TestToken.by(other, "prod").serialize(), "it was not issued by this fleet's CA");
-        CertificateAuthority test = CertificateAuthority.create(new CaDirectory(directory.resolve("test")), "test", CLOCK);
+        CertificateAuthority test =
+                CertificateAuthority.create(new CaDirectory(directory.resolve("test")), "test", CLOCK);
         assertRejected(TestToken.by(test, "test").serialize(), "may not issue tokens for prod");
         assertRejected(TestToken.by(authority, "test").serialize(), "no valid user name or role for this fleet");
     }
@@ -154,7 +157,8 @@ class TokenVerifierTest {
                 new Identity.Person("prod", "carol", "admin", "*"),
                 new Identity.Server("prod", "kafka-1"))) {
             assertRejected(
-                    TestToken.signedAs(authority, identity).withClaimsOf(good).serialize(), "may not issue tokens for prod");
+                    TestToken.signedAs(authority, identity).withClaimsOf(good).serialize(),
+                    "may not issue tokens for prod");
         }
     }
 
@@ -171,7 +175,8 @@ class TokenVerifierTest {
     @Test
     void ignoresOidcTokenWithCertificate() throws Exception {
         KeyPair key = KeyPairs.forTls();
-        CertificateAuthority provider = CertificateAuthority.create(new CaDirectory(directory.resolve("provider")), "company", CLOCK);
+        CertificateAuthority provider =
+                CertificateAuthority.create(new CaDirectory(directory.resolve("provider")), "company", CLOCK);
         assertThat(read(new TestToken(key, provider.certificate(), Map.of()).serialize()))
                 .isInstanceOf(LoginResult.None.class);
     }

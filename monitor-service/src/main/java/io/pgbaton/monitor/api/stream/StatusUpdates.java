@@ -4,8 +4,8 @@ import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.monitor.api.StableStatus;
-import io.pgbaton.monitor.live.FleetTick;
 import io.pgbaton.monitor.live.FleetSummaries;
+import io.pgbaton.monitor.live.FleetTick;
 import io.pgbaton.monitor.live.RecentEvents;
 import io.pgbaton.monitor.live.StreamUpdates;
 import java.nio.charset.StandardCharsets;
@@ -77,7 +77,9 @@ final class StatusUpdates implements StreamUpdates {
         RecentEvents.Batch batch = recent.after(number);
         if (!batch.complete()) {
             messages.add(new Message(
-                    "gap", json(new Gap("the client fell behind and events were dropped; use GET /api/v1/events to read them"))));
+                    "gap",
+                    json(new Gap(
+                            "the client fell behind and events were dropped; use GET /api/v1/events to read them"))));
         }
         for (RecentEvents.Numbered next :
                 batch.events().stream().limit(MAX_MESSAGES_PER_TICK).toList()) {
@@ -103,7 +105,8 @@ final class StatusUpdates implements StreamUpdates {
             ClusterId cluster = entry.summary().cluster();
             if (left > 0 && filter.matches(entry.summary()) && hasChanged(entry, snapshot)) {
                 sentEditions.put(cluster, entry.changed());
-                snapshot.statusText(cluster).ifPresent(status -> messages.add(new Message("cluster", status, cursorId())));
+                snapshot.statusText(cluster)
+                        .ifPresent(status -> messages.add(new Message("cluster", status, cursorId())));
                 left--;
             }
         }

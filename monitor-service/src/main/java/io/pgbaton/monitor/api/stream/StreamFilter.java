@@ -12,7 +12,11 @@ import java.util.function.Predicate;
 ///
 /// @param onlyCluster the requested cluster; empty for all visible clusters
 /// @param minSeverity the minimum event severity
-record StreamFilter(Optional<ClusterId> onlyCluster, Predicate<ClusterId> visible, Map<String, String> labels, Severity minSeverity) {
+record StreamFilter(
+        Optional<ClusterId> onlyCluster,
+        Predicate<ClusterId> visible,
+        Map<String, String> labels,
+        Severity minSeverity) {
 
     boolean matches(ClusterEvent event) {
         return includes(event.cluster())

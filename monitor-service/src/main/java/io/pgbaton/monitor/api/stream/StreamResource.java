@@ -56,10 +56,11 @@ public class StreamResource {
     @Operation(
             operationId = "streamChanges",
             summary = "Stream server-sent events: `cluster` carries a ClusterStatus and `event` a ClusterEvent",
-            description = "The stream starts with the status of each cluster. A client that reconnects with Last-Event-ID, as"
-                    + " browsers do, first receives the events that it missed. A `gap` message explains why events may be"
-                    + " missing. A keep-alive comment is sent every 15 seconds. A client that does not read for one minute"
-                    + " is disconnected and may reconnect.")
+            description =
+                    "The stream starts with the status of each cluster. A client that reconnects with Last-Event-ID, as"
+                            + " browsers do, first receives the events that it missed. A `gap` message explains why events may be"
+                            + " missing. A keep-alive comment is sent every 15 seconds. A client that does not read for one minute"
+                            + " is disconnected and may reconnect.")
     @APIResponse(
             responseCode = "200",
             description = "A continuous event stream",
@@ -75,7 +76,8 @@ public class StreamResource {
                     @QueryParam("severity")
                     @Nullable
                     String severity,
-            @Parameter(description = "The ID of the last message received") @HeaderParam("Last-Event-ID") @Nullable String lastEventId,
+            @Parameter(description = "The ID of the last message received") @HeaderParam("Last-Event-ID") @Nullable
+                    String lastEventId,
             @Context Sse sse) {
         Optional<ClusterId> clusterId = QueryParameters.optionalCluster(cluster);
         clusterId.ifPresent(name -> ClusterLookup.require(fleet, name));

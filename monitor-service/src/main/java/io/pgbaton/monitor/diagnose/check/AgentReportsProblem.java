@@ -37,7 +37,8 @@ public final class AgentReportsProblem implements ClusterCheck {
     public Stream<ClusterFinding> evaluate(ClusterSnapshot now) {
         return now.nodes().stream()
                 .filter(node -> now.isReporting(node) && !now.isForeign(node))
-                .flatMap(node -> now.node(node).condition().stream().flatMap(condition -> examine(now, node, condition)));
+                .flatMap(node ->
+                        now.node(node).condition().stream().flatMap(condition -> examine(now, node, condition)));
     }
 
     private static Stream<ClusterFinding> examine(ClusterSnapshot now, NodeId node, NodeDescribed.Condition condition) {

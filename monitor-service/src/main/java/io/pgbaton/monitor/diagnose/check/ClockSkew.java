@@ -34,8 +34,8 @@ public final class ClockSkew implements ClusterCheck {
                 .flatMap(primaryOffset -> now.view().members().stream()
                         .map(ClusterView.Member::node)
                         .filter(node -> !now.view().isPrimary(node))
-                        .flatMap(node ->
-                                clockOffset(now, node).stream().flatMap(nodeOffset -> found(now, node, nodeOffset.minus(primaryOffset)))));
+                        .flatMap(node -> clockOffset(now, node).stream()
+                                .flatMap(nodeOffset -> found(now, node, nodeOffset.minus(primaryOffset)))));
     }
 
     private static Stream<ClusterFinding> found(ClusterSnapshot now, NodeId node, Duration skew) {
@@ -58,6 +58,9 @@ public final class ClockSkew implements ClusterCheck {
     public boolean canEvaluate(ClusterSnapshot now, @Nullable NodeId node) {
         return node != null
                 && clockOffset(now, node).isPresent()
-                && now.view().primary().flatMap(primary -> clockOffset(now, primary)).isPresent();
+                && now.view()
+                        .primary()
+                        .flatMap(primary -> clockOffset(now, primary))
+                        .isPresent();
     }
 }

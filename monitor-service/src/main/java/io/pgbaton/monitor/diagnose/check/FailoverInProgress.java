@@ -34,7 +34,8 @@ public final class FailoverInProgress implements ClusterCheck {
     private static Optional<String> describe(ClusterSnapshot now) {
         return switch (now.view().phase()) {
             case Phase.Unregistered _, Phase.Steady _, Phase.Halted _ -> Optional.empty();
-            case Phase.Stopping _ -> Optional.of("A switchover is in progress: %s is stopping.".formatted(primary(now)));
+            case Phase.Stopping _ ->
+                Optional.of("A switchover is in progress: %s is stopping.".formatted(primary(now)));
             case Phase.Freezing freezing ->
                 Optional.of("An election for term %s is in progress: %s."
                         .formatted(freezing.next(), freezing.cause().meaning()));

@@ -88,7 +88,8 @@ public record FindingKind(
         if (!own.isNear(value, effective)) {
             return Stream.empty();
         }
-        ClusterFinding.Measurement measured = new ClusterFinding.Measurement(value, effective, own.isExceeded(value, effective));
+        ClusterFinding.Measurement measured =
+                new ClusterFinding.Measurement(value, effective, own.isExceeded(value, effective));
         return Stream.of(new ClusterFinding(this, node, "", message.get(), measured));
     }
 

@@ -26,7 +26,8 @@ public final class LongPause implements ClusterCheck {
     public Stream<ClusterFinding> evaluate(ClusterSnapshot now) {
         return now.view().policy().paused().filter(pause -> !pause.isOver(now.asOf())).stream()
                 .flatMap(pause -> {
-                    long pausedSeconds = Duration.between(pause.since(), now.asOf()).toSeconds();
+                    long pausedSeconds =
+                            Duration.between(pause.since(), now.asOf()).toSeconds();
                     return KIND.measured(now, null, pausedSeconds, () -> message(pause, pausedSeconds));
                 });
     }

@@ -28,7 +28,8 @@ public final class NoElectableStandby implements ClusterCheck {
     public Stream<ClusterFinding> evaluate(ClusterSnapshot now) {
         return now.view().phase() instanceof Phase.Steady
                 ? now.view().primary().filter(_ -> !hasSuccessor(now)).stream()
-                        .map(primary -> KIND.found("No standby can be promoted if %s fails.".formatted(now.name(primary))))
+                        .map(primary ->
+                                KIND.found("No standby can be promoted if %s fails.".formatted(now.name(primary))))
                 : Stream.empty();
     }
 

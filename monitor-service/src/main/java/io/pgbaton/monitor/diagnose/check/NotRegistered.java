@@ -38,7 +38,8 @@ public final class NotRegistered implements ClusterCheck {
     }
 
     private static String message(ClusterSnapshot now, NodeId node) {
-        boolean unregistered = now.view().policy().standingOrders().unregistered().contains(node);
+        boolean unregistered =
+                now.view().policy().standingOrders().unregistered().contains(node);
         return unregistered
                 ? "%s was unregistered by an operator, but its agent is still running. Stop the agent, or register the node again with pgbaton standby register --node-id %s."
                         .formatted(now.name(node), node)

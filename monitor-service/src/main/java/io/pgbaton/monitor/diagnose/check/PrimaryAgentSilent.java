@@ -25,8 +25,8 @@ public final class PrimaryAgentSilent implements ClusterCheck {
     public Stream<ClusterFinding> evaluate(ClusterSnapshot now) {
         return now.view().primary().stream()
                 .filter(primary -> !now.isReporting(primary) && now.hasStreamingStandby(primary))
-                .map(primary ->
-                        KIND.found("The agent of the primary %s is not sending heartbeats, but a standby is still streaming from its server."
+                .map(primary -> KIND.found(
+                        "The agent of the primary %s is not sending heartbeats, but a standby is still streaming from its server."
                                 .formatted(now.name(primary))));
     }
 }

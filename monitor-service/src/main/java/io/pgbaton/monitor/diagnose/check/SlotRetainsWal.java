@@ -4,8 +4,8 @@ import io.pgbaton.contracts.Severity;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.vitals.ServerVitals;
 import io.pgbaton.monitor.fleet.ClusterSnapshot;
-import io.pgbaton.monitor.fleet.SizeText;
 import io.pgbaton.monitor.fleet.Quantity;
+import io.pgbaton.monitor.fleet.SizeText;
 import java.util.stream.Stream;
 
 /// Finds a replication slot, active or not, that retains a large amount of WAL.
@@ -37,7 +37,8 @@ public final class SlotRetainsWal implements VitalsCheck {
                 : DiskForecast.fullIn(now, node, vitals, vitals.volumes().size() - 1)
                         .map(remaining -> remaining.isZero()
                                 ? "; the disk is full"
-                                : "; the disk will be full on " + DiskForecast.formatHour(now, remaining) + " at the current rate")
+                                : "; the disk will be full on " + DiskForecast.formatHour(now, remaining)
+                                        + " at the current rate")
                         .orElse("");
         return "The replication slot %s on %s%s retains %s of WAL%s."
                 .formatted(

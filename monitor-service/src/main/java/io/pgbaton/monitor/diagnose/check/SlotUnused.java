@@ -14,8 +14,7 @@ public final class SlotUnused implements ClusterCheck {
     private static final FindingKind KIND = FindingKind.of(
                     "slot_unused",
                     Severity.WARNING,
-                    "a standby has an unused replication slot that retains WAL until the disk is"
-                            + " full",
+                    "a standby has an unused replication slot that retains WAL until the disk is" + " full",
                     "Connect the slot's consumer to the primary, then run `SELECT pg_drop_replication_slot('...')` on the"
                             + " standby. See `docs/troubleshooting/replication-problems.md`.")
             .withHealth(Health.DEGRADED);

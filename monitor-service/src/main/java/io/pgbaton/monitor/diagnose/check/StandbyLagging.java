@@ -4,8 +4,8 @@ import io.pgbaton.contracts.Severity;
 import io.pgbaton.contracts.fleet.ClusterStatus.Health;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.monitor.fleet.ClusterSnapshot;
-import io.pgbaton.monitor.fleet.SizeText;
 import io.pgbaton.monitor.fleet.Quantity;
+import io.pgbaton.monitor.fleet.SizeText;
 import java.util.stream.Stream;
 
 /// Finds a standby whose replication lag exceeds what an automatic failover accepts.

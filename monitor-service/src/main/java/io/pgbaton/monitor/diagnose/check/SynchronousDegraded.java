@@ -28,8 +28,10 @@ public final class SynchronousDegraded implements ClusterCheck {
 
     @Override
     public Stream<ClusterFinding> evaluate(ClusterSnapshot now) {
-        return hasNoSynchronousStandby(now) && lastSynchronousEvent(now).equals(Optional.of(EventKind.SYNCHRONOUS_DEGRADED))
-                ? Stream.of(KIND.found("No synchronous standby is available. A failover could lose committed transactions."))
+        return hasNoSynchronousStandby(now)
+                        && lastSynchronousEvent(now).equals(Optional.of(EventKind.SYNCHRONOUS_DEGRADED))
+                ? Stream.of(KIND.found(
+                        "No synchronous standby is available. A failover could lose committed transactions."))
                 : Stream.empty();
     }
 

@@ -34,6 +34,7 @@ public final class TwoPrimaries implements ClusterCheck {
             return Stream.empty();
         }
         String names = writers.stream().map(now::name).collect(Collectors.joining(" and "));
-        return Stream.of(KIND.found("%s both accept writes. Stop the node that is not the registered primary.".formatted(names)));
+        return Stream.of(KIND.found(
+                "%s both accept writes. Stop the node that is not the registered primary.".formatted(names)));
     }
 }

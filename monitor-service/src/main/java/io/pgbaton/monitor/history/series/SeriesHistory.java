@@ -3,9 +3,9 @@ package io.pgbaton.monitor.history.series;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.monitor.history.History;
-import io.pgbaton.monitor.history.table.Partitions;
-import io.pgbaton.monitor.history.table.PartitionedTable;
 import io.pgbaton.monitor.history.table.HistoryDatabase;
+import io.pgbaton.monitor.history.table.PartitionedTable;
+import io.pgbaton.monitor.history.table.Partitions;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -83,7 +83,8 @@ public class SeriesHistory {
     /// Returns the finest available resolution. Samples are kept for hours and minutes for weeks, and a large
     /// fleet's samples have no index by cluster.
     private static long finestStepSeconds(Connection connection, SeriesSpan span) throws SQLException {
-        if (span.stepSeconds() >= HOUR || span.from().isBefore(Partitions.completeSince(connection, PartitionedTable.MINUTES))) {
+        if (span.stepSeconds() >= HOUR
+                || span.from().isBefore(Partitions.completeSince(connection, PartitionedTable.MINUTES))) {
             return HOUR;
         }
         return span.stepSeconds() >= MINUTE

@@ -3,9 +3,9 @@ package io.pgbaton.monitor.history.table;
 import io.pgbaton.contracts.Severity;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
-import io.pgbaton.monitor.diagnose.check.ClusterFinding;
 import io.pgbaton.monitor.diagnose.FindingKey;
 import io.pgbaton.monitor.diagnose.OpenFinding;
+import io.pgbaton.monitor.diagnose.check.ClusterFinding;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -84,7 +84,8 @@ public final class FindingTable {
     }
 
     /// Returns the value measured when the finding opened, or null if there is none.
-    public static ClusterFinding.@Nullable Measurement figure(Connection connection, OpenFinding finding) throws SQLException {
+    public static ClusterFinding.@Nullable Measurement figure(Connection connection, OpenFinding finding)
+            throws SQLException {
         String sql = "SELECT figure, threshold FROM repmgr.findings WHERE finding_id = ? AND figure IS NOT NULL";
         try (PreparedStatement query = connection.prepareStatement(sql)) {
             query.setString(1, finding.id());

@@ -156,7 +156,9 @@ public class HistoryDatabase {
         if (!outageLogged) {
             outageLogged = true;
             downSinceNanos = System.nanoTime();
-            LOG.warn("Cannot reach the history database: {}. Records stay in Kafka and will be stored when it is available again.", oneLine(cause));
+            LOG.warn(
+                    "Cannot reach the history database: {}. Records stay in Kafka and will be stored when it is available again.",
+                    oneLine(cause));
         }
         failedNanos = System.nanoTime();
         down = true;

@@ -99,7 +99,8 @@ public final class NewestSamples {
             pendingCount += newest.isWritten ? 1 : 0;
             newest.update(sample);
         }
-        if (pendingCount == 0 || (pendingCount >= SMALL_FLEET_STANDBYS && System.nanoTime() - writtenNanos < INTERVAL_NANOS)) {
+        if (pendingCount == 0
+                || (pendingCount >= SMALL_FLEET_STANDBYS && System.nanoTime() - writtenNanos < INTERVAL_NANOS)) {
             return;
         }
         writtenNanos = System.nanoTime();

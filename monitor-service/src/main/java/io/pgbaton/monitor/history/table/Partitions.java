@@ -42,7 +42,8 @@ public final class Partitions {
         known.addAll(created);
     }
 
-    public static void create(Connection connection, Collection<PartitionedTable.Partition> slices) throws SQLException {
+    public static void create(Connection connection, Collection<PartitionedTable.Partition> slices)
+            throws SQLException {
         try (PreparedStatement add = connection.prepareStatement("SELECT repmgr.add_partition(?, ?, ?, ?)")) {
             for (PartitionedTable.Partition slice : slices) {
                 add.setString(1, slice.table().relation());
@@ -51,7 +52,9 @@ public final class Partitions {
                 add.setObject(4, slice.end());
                 try (ResultSet created = add.executeQuery()) {
                     created.next();
-                    if (created.getBoolean(1) && slice.table() == PartitionedTable.SAMPLES && isSmall(connection, slice)) {
+                    if (created.getBoolean(1)
+                            && slice.table() == PartitionedTable.SAMPLES
+                            && isSmall(connection, slice)) {
                         execute(connection, "CREATE INDEX ON repmgr." + slice.name() + " (cluster, last_monitor_time)");
                     }
                 }
@@ -148,7 +151,8 @@ public final class Partitions {
         }
     }
 
-    private static void setCompleteSince(Connection connection, String relation, OffsetDateTime since) throws SQLException {
+    private static void setCompleteSince(Connection connection, String relation, OffsetDateTime since)
+            throws SQLException {
         String sql = "UPDATE repmgr.history_begins SET since = ? WHERE relation = ? AND since < ?";
         try (PreparedStatement update = connection.prepareStatement(sql)) {
             update.setObject(1, since);

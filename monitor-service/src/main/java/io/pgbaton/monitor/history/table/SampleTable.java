@@ -82,7 +82,8 @@ public final class SampleTable {
     /// Writes samples in the caller's transaction.
     public static long write(Connection connection, List<Sample> samples) throws SQLException {
         long written = copy(connection, samples);
-        RollUps.markDue(connection, samples.stream().mapToLong(sample -> sample.at().getEpochSecond()));
+        RollUps.markDue(
+                connection, samples.stream().mapToLong(sample -> sample.at().getEpochSecond()));
         return written;
     }
 

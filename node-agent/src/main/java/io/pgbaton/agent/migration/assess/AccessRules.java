@@ -46,7 +46,8 @@ final class AccessRules {
         }
         access.missing().stream()
                 .sorted(Comparator.naturalOrder())
-                .map(privilege -> privilege.missingFor(access.role(), facts.server().version()))
+                .map(privilege ->
+                        privilege.missingFor(access.role(), facts.server().version()))
                 .forEach(findings::add);
         if (access.missing().isEmpty()) {
             findings.add(fine("role " + access.role(), "not a superuser", "has all required privileges"));

@@ -26,7 +26,12 @@ public record AdoptionFacts(RepmgrFile conf, List<Node> nodes, Server server, Ac
 
     /// The server that repmgr manages. `version` is `server_version_num`. `settings` are the rows of `pg_settings`
     /// that the role can see.
-    public record Server(int version, boolean standby, Map<String, String> settings, Streaming streaming, StartCommand startCommand) {
+    public record Server(
+            int version,
+            boolean standby,
+            Map<String, String> settings,
+            Streaming streaming,
+            StartCommand startCommand) {
 
         public Server {
             settings = Map.copyOf(settings);

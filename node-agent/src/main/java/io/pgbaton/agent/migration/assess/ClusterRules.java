@@ -62,7 +62,11 @@ final class ClusterRules {
         String subject = "node " + registered.id() + " (" + registered.name() + ")";
         Survey.Found found = registered.found();
         if (!registered.active()) {
-            should(subject, "inactive", "the node will not be adopted", "rejoin it with repmgr, or run repmgr standby unregister");
+            should(
+                    subject,
+                    "inactive",
+                    "the node will not be adopted",
+                    "rejoin it with repmgr, or run repmgr standby unregister");
         } else if (found == null) {
             must(
                     subject,
@@ -108,8 +112,8 @@ final class ClusterRules {
         facts.self()
                 .map(AdoptionFacts.Node::registered)
                 .flatMap(this::cascade)
-                .ifPresent(upstream -> findings.add(
-                        Finding.fine("upstream_node_id", upstream.toString(), "cascading replication is preserved in agent.conf")));
+                .ifPresent(upstream -> findings.add(Finding.fine(
+                        "upstream_node_id", upstream.toString(), "cascading replication is preserved in agent.conf")));
     }
 
     private Optional<NodeId> cascade(Survey.Registered self) {

@@ -4,9 +4,9 @@ import static io.pgbaton.contracts.adopt.Finding.Level.MUST;
 import static io.pgbaton.contracts.adopt.Finding.Level.SHOULD;
 import static io.pgbaton.contracts.adopt.Finding.fine;
 
-import io.pgbaton.agent.postgres.SettingOverrideRules;
-import io.pgbaton.agent.postgres.SettingOverride;
 import io.pgbaton.agent.decide.SlotPlan;
+import io.pgbaton.agent.postgres.SettingOverride;
+import io.pgbaton.agent.postgres.SettingOverrideRules;
 import io.pgbaton.contracts.adopt.Finding;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.NodeName;
@@ -60,7 +60,10 @@ final class LeftoverRules {
         SettingOverrideRules.Context target = new SettingOverrideRules.Context(server.version() / MAJOR, false, false);
         for (SettingOverride setting : SettingOverrideRules.of(target, server::setting)) {
             if (setting.name().equals("restore_command")) {
-                findings.add(fine(setting.name(), setting.found(), "the agent excludes timeline history files from it: " + setting.reason()));
+                findings.add(fine(
+                        setting.name(),
+                        setting.found(),
+                        "the agent excludes timeline history files from it: " + setting.reason()));
             } else if (!REPORTED_ELSEWHERE.contains(setting.name())) {
                 findings.add(reset(setting.name(), setting.found(), "the agent overrides it: " + setting.reason()));
             }
@@ -101,7 +104,8 @@ final class LeftoverRules {
                     name,
                     "the agent uses its own slot or none, so this slot stays on the primary and retains WAL"
                             + " until the disk is full",
-                    "after the agent has started here, run on the primary: SELECT pg_drop_replication_slot('" + name + "');",
+                    "after the agent has started here, run on the primary: SELECT pg_drop_replication_slot('" + name
+                            + "');",
                     false));
         }
     }

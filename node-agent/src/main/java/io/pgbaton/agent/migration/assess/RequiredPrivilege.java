@@ -24,7 +24,8 @@ public enum RequiredPrivilege {
             Finding.Level.MUST,
             "the agent sets the upstream with ALTER SYSTEM; before PostgreSQL 15 this requires a superuser",
             "GRANT ALTER SYSTEM ON PARAMETER " + String.join(", ", AlteredParameters.PARAMETERS) + " TO %s;"),
-    CHECKPOINT(Finding.Level.SHOULD, "a checkpoint before a switchover shortens the outage", "GRANT pg_checkpoint TO %s;"),
+    CHECKPOINT(
+            Finding.Level.SHOULD, "a checkpoint before a switchover shortens the outage", "GRANT pg_checkpoint TO %s;"),
     SIGNAL(
             Finding.Level.SHOULD,
             "a promotion terminates sessions that block WAL replay",

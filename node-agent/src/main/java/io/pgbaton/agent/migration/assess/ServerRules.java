@@ -77,7 +77,11 @@ final class ServerRules {
     }
 
     private List<Finding> walLevel() {
-        return require("wal_level", !server.setting("wal_level").equals("minimal"), "replica", "required for streaming replication");
+        return require(
+                "wal_level",
+                !server.setting("wal_level").equals("minimal"),
+                "replica",
+                "required for streaming replication");
     }
 
     private List<Finding> hotStandby() {
@@ -87,7 +91,9 @@ final class ServerRules {
     private List<Finding> require(String name, boolean satisfied, String wanted, String reason) {
         String value = server.setting(name);
         return List.of(
-                satisfied ? fine(name, value, reason) : set(MUST, name, wanted, reason).afterRestart());
+                satisfied
+                        ? fine(name, value, reason)
+                        : set(MUST, name, wanted, reason).afterRestart());
     }
 
     private Finding set(Finding.Level level, String name, String wanted, String reason) {
@@ -122,12 +128,19 @@ final class ServerRules {
         long current = server.number(name);
         long others = facts.servers() - 1;
         long wanted = facts.servers() + SPARE_SENDERS;
-        String reason = "the primary needs a WAL sender for each standby (" + others + "), and a clone temporarily uses two more";
+        String reason = "the primary needs a WAL sender for each standby (" + others
+                + "), and a clone temporarily uses two more";
         if (current >= wanted) {
             boolean full = server.streaming().senders() >= current;
             return List.of(
                     full
-                            ? new Finding(SHOULD, name, "all " + current + " are in use", reason, "stop one of the replication connections", false)
+                            ? new Finding(
+                                    SHOULD,
+                                    name,
+                                    "all " + current + " are in use",
+                                    reason,
+                                    "stop one of the replication connections",
+                                    false)
                             : fine(name, Long.toString(current), reason));
         }
         return List.of(set(current < others ? MUST : SHOULD, name, Long.toString(wanted), reason)
@@ -225,7 +238,9 @@ final class ServerRules {
         return server.isOff("restart_after_crash")
                 ? List.of()
                 : List.of(fine(
-                        "restart_after_crash", "on", "the agent turns it off with a reload, because only the agent may start the server"));
+                        "restart_after_crash",
+                        "on",
+                        "the agent turns it off with a reload, because only the agent may start the server"));
     }
 
     private List<Finding> launch() {

@@ -68,7 +68,9 @@ public final class SettingsTranslator {
 
     private Survey.Translation translation() {
         boolean witness = facts.isWitness();
-        UNCHANGED.stream().filter(name -> !witness || WITNESS_SETTINGS.contains(name)).forEach(this::copy);
+        UNCHANGED.stream()
+                .filter(name -> !witness || WITNESS_SETTINGS.contains(name))
+                .forEach(this::copy);
         if (witness) {
             add("witness", "on", "repmgr.nodes");
         } else {

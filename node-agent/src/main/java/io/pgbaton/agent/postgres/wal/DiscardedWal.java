@@ -109,8 +109,8 @@ public final class DiscardedWal {
     private void dropOldest() throws IOException {
         List<Path> rewinds;
         try (Stream<Path> all = Files.list(archiveDirectory)) {
-            rewinds = all.sorted(
-                            java.util.Comparator.comparing(DiscardedWal::createdAt).reversed())
+            rewinds = all.sorted(java.util.Comparator.comparing(DiscardedWal::createdAt)
+                            .reversed())
                     .toList();
         }
         for (Path old : rewinds.stream().skip(KEPT_REWINDS).toList()) {

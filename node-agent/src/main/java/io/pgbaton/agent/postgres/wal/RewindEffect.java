@@ -33,6 +33,7 @@ public final class RewindEffect {
                 .output()
                 .lines()
                 .filter(line -> line.startsWith(MIN_RECOVERY_TIMELINE))
-                .anyMatch(line -> line.substring(MIN_RECOVERY_TIMELINE.length()).strip().equals(timeline.toString()));
+                .anyMatch(line ->
+                        line.substring(MIN_RECOVERY_TIMELINE.length()).strip().equals(timeline.toString()));
     }
 }

@@ -54,7 +54,8 @@ public final class StartupProcess {
         long high = Long.parseLong(segment.substring(FIELD_WIDTH, 2 * FIELD_WIDTH), HEX);
         long low = Long.parseLong(segment.substring(2 * FIELD_WIDTH), HEX);
         return new WalAvailability.Position(
-                new Timeline(Long.parseLong(segment.substring(0, FIELD_WIDTH), HEX)), new Lsn((high << 32) + low * size));
+                new Timeline(Long.parseLong(segment.substring(0, FIELD_WIDTH), HEX)),
+                new Lsn((high << 32) + low * size));
     }
 
     private Optional<String> awaitedSegment() {

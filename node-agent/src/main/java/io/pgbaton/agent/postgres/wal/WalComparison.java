@@ -70,7 +70,8 @@ public final class WalComparison {
             Lsn start = new Lsn(at);
             int length = local.leftInSegment(start, until);
             Optional<byte[]> localBytes = local.read(start, length);
-            String file = local.forTimeline(timelineOfFile(theirs, start, local)).nameAt(start);
+            String file =
+                    local.forTimeline(timelineOfFile(theirs, start, local)).nameAt(start);
             Optional<byte[]> remoteBytes = readRemote(read, file, local.offsetOf(start), length);
             if (localBytes.isEmpty() || remoteBytes.isEmpty()) {
                 return Optional.empty();

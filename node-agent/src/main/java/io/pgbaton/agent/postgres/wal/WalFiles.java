@@ -127,7 +127,8 @@ public final class WalFiles {
     public void check(Path tail, Lsn from) throws IOException {
         long end = from.bytes() + Files.size(tail);
         Optional<Short> format = formatBefore(from);
-        ByteBuffer header = ByteBuffer.allocate(PAGE_ADDRESS_OFFSET + Long.BYTES).order(ByteOrder.nativeOrder());
+        ByteBuffer header =
+                ByteBuffer.allocate(PAGE_ADDRESS_OFFSET + Long.BYTES).order(ByteOrder.nativeOrder());
         try (FileChannel pages = FileChannel.open(tail, StandardOpenOption.READ)) {
             for (long at = (from.bytes() + PAGE - 1) / PAGE * PAGE; at < end; at += PAGE) {
                 header.clear();
@@ -135,7 +136,8 @@ public final class WalFiles {
                 if (!complete
                         || header.getLong(PAGE_ADDRESS_OFFSET) != at
                         || format.filter(here -> here != header.getShort(0)).isPresent()) {
-                    throw new IOException("the data received for " + new Lsn(at) + " is not a valid WAL page for this server");
+                    throw new IOException(
+                            "the data received for " + new Lsn(at) + " is not a valid WAL page for this server");
                 }
             }
         }

@@ -47,11 +47,17 @@ class AssessmentTest {
                         "max_replication_slots",
                         MUST,
                         true,
-                        new AdoptionFactsBuilder().conf("use_replication_slots", "yes").setting("max_replication_slots", "0")),
+                        new AdoptionFactsBuilder()
+                                .conf("use_replication_slots", "yes")
+                                .setting("max_replication_slots", "0")),
                 fault("wal_keep_size", SHOULD, false, new AdoptionFactsBuilder().setting("wal_keep_size", "0")),
                 fault("conninfo", MUST, false, new AdoptionFactsBuilder().conf("conninfo", "host=a,b user=repmgr")),
                 fault("node_name", MUST, false, new AdoptionFactsBuilder().conf("node_name", "Zürich")),
-                fault("recovery_target_time", SHOULD, false, new AdoptionFactsBuilder().setting("recovery_target_time", "2020-01-01")),
+                fault(
+                        "recovery_target_time",
+                        SHOULD,
+                        false,
+                        new AdoptionFactsBuilder().setting("recovery_target_time", "2020-01-01")),
                 fault(
                         "archive_cleanup_command",
                         SHOULD,
@@ -67,8 +73,16 @@ class AssessmentTest {
                         SHOULD,
                         false,
                         new AdoptionFactsBuilder().standby().setting("primary_slot_name", "patroni_n2")),
-                fault("listen_addresses", SHOULD, true, new AdoptionFactsBuilder().setting("listen_addresses", "localhost")),
-                fault("allow_alter_system", MUST, false, new AdoptionFactsBuilder().setting("allow_alter_system", "off")),
+                fault(
+                        "listen_addresses",
+                        SHOULD,
+                        true,
+                        new AdoptionFactsBuilder().setting("listen_addresses", "localhost")),
+                fault(
+                        "allow_alter_system",
+                        MUST,
+                        false,
+                        new AdoptionFactsBuilder().setting("allow_alter_system", "off")),
                 fault(
                         "synchronous_standby_names",
                         SHOULD,
@@ -80,17 +94,37 @@ class AssessmentTest {
                         false,
                         new AdoptionFactsBuilder().standby().setting("recovery_min_apply_delay", "3600000")),
                 fault("postmaster.opts", SHOULD, false, new AdoptionFactsBuilder().startUnknown("is not readable")),
-                fault("replication connection", MUST, false, new AdoptionFactsBuilder().refusesReplication("no pg_hba.conf entry")),
-                fault("password in conninfo", MUST, false, new AdoptionFactsBuilder().passwordInConninfo("no password supplied")),
-                fault("conninfo", MUST, false, new AdoptionFactsBuilder().conf("conninfo", "user=repmgr dbname=repmgr")),
-                fault("conninfo", MUST, false, new AdoptionFactsBuilder().conf("conninfo", "host=/run/postgresql user=repmgr")),
+                fault(
+                        "replication connection",
+                        MUST,
+                        false,
+                        new AdoptionFactsBuilder().refusesReplication("no pg_hba.conf entry")),
+                fault(
+                        "password in conninfo",
+                        MUST,
+                        false,
+                        new AdoptionFactsBuilder().passwordInConninfo("no password supplied")),
+                fault(
+                        "conninfo",
+                        MUST,
+                        false,
+                        new AdoptionFactsBuilder().conf("conninfo", "user=repmgr dbname=repmgr")),
+                fault(
+                        "conninfo",
+                        MUST,
+                        false,
+                        new AdoptionFactsBuilder().conf("conninfo", "host=/run/postgresql user=repmgr")),
                 fault("repmgr.nodes", MUST, false, new AdoptionFactsBuilder().conf("node_id", "7")),
                 fault(
                         "primary in repmgr.nodes",
                         MUST,
                         false,
                         new AdoptionFactsBuilder().standby().noNodes().node(2, Survey.Kind.STANDBY, 1)),
-                fault("primary in repmgr.nodes", MUST, false, new AdoptionFactsBuilder().node(2, Survey.Kind.PRIMARY, null)),
+                fault(
+                        "primary in repmgr.nodes",
+                        MUST,
+                        false,
+                        new AdoptionFactsBuilder().node(2, Survey.Kind.PRIMARY, null)),
                 fault(
                         "node 2 (n2)",
                         MUST,
@@ -106,7 +140,11 @@ class AssessmentTest {
                         SHOULD,
                         false,
                         new AdoptionFactsBuilder().node(2, Survey.Kind.STANDBY, false, 1, null, "refused")),
-                fault("pg_stat_wal_receiver", MUST, false, new AdoptionFactsBuilder().standby().notStreaming()),
+                fault(
+                        "pg_stat_wal_receiver",
+                        MUST,
+                        false,
+                        new AdoptionFactsBuilder().standby().notStreaming()),
                 fault("failover", SHOULD, false, new AdoptionFactsBuilder().confWithout("failover")),
                 fault("priority", SHOULD, false, new AdoptionFactsBuilder().conf("priority", "50")),
                 fault("location", SHOULD, false, new AdoptionFactsBuilder().conf("location", "berlin")));
@@ -135,11 +173,17 @@ class AssessmentTest {
     @ParameterizedTest
     @EnumSource(RequiredPrivilege.class)
     void reportsEachMissingPrivilegeWithGrant(RequiredPrivilege privilege) {
-        assertThat(problems(new AdoptionFactsBuilder().lacking(privilege).facts())).singleElement().satisfies(finding -> {
-            assertThat(finding.what())
-                    .isEqualTo("privilege " + privilege.name().toLowerCase(Locale.ROOT).replace('_', ' '));
-            assertThat(finding.change()).contains("repmgr").endsWith(";").doesNotContain("%");
-        });
+        assertThat(problems(new AdoptionFactsBuilder().lacking(privilege).facts()))
+                .singleElement()
+                .satisfies(finding -> {
+                    assertThat(finding.what())
+                            .isEqualTo("privilege "
+                                    + privilege.name().toLowerCase(Locale.ROOT).replace('_', ' '));
+                    assertThat(finding.change())
+                            .contains("repmgr")
+                            .endsWith(";")
+                            .doesNotContain("%");
+                });
     }
 
     @Test
@@ -162,18 +206,27 @@ class AssessmentTest {
 
     static Stream<Arguments> questions() {
         return Stream.of(
-                informationalCase("shared_preload_libraries", new AdoptionFactsBuilder().setting("shared_preload_libraries", "repmgr")),
-                informationalCase("restart_after_crash", new AdoptionFactsBuilder().setting("restart_after_crash", "on")),
+                informationalCase(
+                        "shared_preload_libraries",
+                        new AdoptionFactsBuilder().setting("shared_preload_libraries", "repmgr")),
+                informationalCase(
+                        "restart_after_crash", new AdoptionFactsBuilder().setting("restart_after_crash", "on")),
                 informationalCase(
                         "wal_log_hints",
-                        new AdoptionFactsBuilder().setting("data_checksums", "off").setting("wal_log_hints", "on")),
+                        new AdoptionFactsBuilder()
+                                .setting("data_checksums", "off")
+                                .setting("wal_log_hints", "on")),
                 informationalCase("failover", new AdoptionFactsBuilder().conf("failover", "manual")),
                 informationalCase("password in conninfo", new AdoptionFactsBuilder().passwordInConninfo(null)),
-                informationalCase("max_replication_slots", new AdoptionFactsBuilder().conf("use_replication_slots", "true")),
+                informationalCase(
+                        "max_replication_slots", new AdoptionFactsBuilder().conf("use_replication_slots", "true")),
                 informationalCase("node 3 (n3)", new AdoptionFactsBuilder().node(3, Survey.Kind.WITNESS, 1)),
                 informationalCase(
                         "upstream_node_id",
-                        new AdoptionFactsBuilder().standby().node(3, Survey.Kind.STANDBY, 1).node(2, Survey.Kind.STANDBY, 3)),
+                        new AdoptionFactsBuilder()
+                                .standby()
+                                .node(3, Survey.Kind.STANDBY, 1)
+                                .node(2, Survey.Kind.STANDBY, 3)),
                 informationalCase(
                         "recovery_min_apply_delay",
                         new AdoptionFactsBuilder()

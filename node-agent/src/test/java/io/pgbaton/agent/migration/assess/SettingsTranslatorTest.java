@@ -30,19 +30,22 @@ class SettingsTranslatorTest {
 
     @Test
     void removesPasswordFromConninfo() {
-        assertThat(translated(new AdoptionFactsBuilder().conf("conninfo", "host=a user=repmgr password='s e' dbname=repmgr")))
+        assertThat(translated(
+                        new AdoptionFactsBuilder().conf("conninfo", "host=a user=repmgr password='s e' dbname=repmgr")))
                 .containsEntry("conninfo", "host=a user=repmgr dbname=repmgr");
     }
 
     @Test
     void alwaysSetsFailoverExplicitly() {
         assertThat(translated(new AdoptionFactsBuilder())).containsEntry("failover", "automatic");
-        assertThat(translated(new AdoptionFactsBuilder().confWithout("failover"))).containsEntry("failover", "manual");
+        assertThat(translated(new AdoptionFactsBuilder().confWithout("failover")))
+                .containsEntry("failover", "manual");
     }
 
     @Test
     void preservesServerStartOptions() {
-        AdoptionFactsBuilder debian = new AdoptionFactsBuilder().startedWith("-D", "/data", "-c", "config_file=/etc/postgresql/15/main/pg.conf");
+        AdoptionFactsBuilder debian = new AdoptionFactsBuilder()
+                .startedWith("-D", "/data", "-c", "config_file=/etc/postgresql/15/main/pg.conf");
 
         assertThat(translated(debian))
                 .containsEntry("pg_bindir", "/usr/lib/postgresql/15/bin")
@@ -55,21 +58,28 @@ class SettingsTranslatorTest {
 
     @Test
     void repmgrPgCtlOptionsTakePrecedence() {
-        assertThat(translated(new AdoptionFactsBuilder().startedWith("-D", "/data", "-p", "5433").conf("pg_ctl_options", "-o \"-p 5434\"")))
+        assertThat(translated(new AdoptionFactsBuilder()
+                        .startedWith("-D", "/data", "-p", "5433")
+                        .conf("pg_ctl_options", "-o \"-p 5434\"")))
                 .containsEntry("pg_ctl_options", "-o \"-p 5434\"");
     }
 
     @Test
     void setsUpstreamOnlyForCascadedStandby() {
         assertThat(translated(new AdoptionFactsBuilder().standby())).doesNotContainKey("upstream_node_id");
-        assertThat(translated(new AdoptionFactsBuilder().standby().node(3, Survey.Kind.STANDBY, 1).node(2, Survey.Kind.STANDBY, 3)))
+        assertThat(translated(new AdoptionFactsBuilder()
+                        .standby()
+                        .node(3, Survey.Kind.STANDBY, 1)
+                        .node(2, Survey.Kind.STANDBY, 3)))
                 .containsEntry("upstream_node_id", "3");
     }
 
     @Test
     void dropsServerSettingsOfWitness() {
-        AdoptionFactsBuilder witness =
-                new AdoptionFactsBuilder().node(3, Survey.Kind.WITNESS, 1).conf("node_id", "3").conf("priority", "1");
+        AdoptionFactsBuilder witness = new AdoptionFactsBuilder()
+                .node(3, Survey.Kind.WITNESS, 1)
+                .conf("node_id", "3")
+                .conf("priority", "1");
 
         assertThat(translated(witness))
                 .containsOnlyKeys("node_id", "node_name", "witness")

@@ -29,7 +29,8 @@ class WalFilesTest {
         WalFiles files = WalFiles.of(directory, new Timeline(1));
 
         assertThatCode(() -> files.check(tail(pages(1, 2, FORMAT)), FROM)).doesNotThrowAnyException();
-        assertThatThrownBy(() -> files.check(tail(pages(4, 2, FORMAT)), FROM)).hasMessageContaining("not a valid WAL page");
+        assertThatThrownBy(() -> files.check(tail(pages(4, 2, FORMAT)), FROM))
+                .hasMessageContaining("not a valid WAL page");
         assertThatThrownBy(() -> files.check(tail(pages(1, 2, (short) 7)), FROM))
                 .hasMessageContaining("not a valid WAL page");
         byte[] broken = pages(1, 2, FORMAT);

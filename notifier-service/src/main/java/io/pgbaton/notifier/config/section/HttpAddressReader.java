@@ -1,8 +1,8 @@
 package io.pgbaton.notifier.config.section;
 
-import io.pgbaton.notifier.receiver.PemTrustStore;
 import io.pgbaton.notifier.httpclient.HttpAddress;
 import io.pgbaton.notifier.httpclient.HttpTls;
+import io.pgbaton.notifier.receiver.PemTrustStore;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.security.GeneralSecurityException;
@@ -50,8 +50,9 @@ public final class HttpAddressReader {
     }
 
     private HttpAddress address(ConfigNode to, URI url) throws InvalidSubscriptionsException {
-        HttpAddress.AddressPolicy reach =
-                to.at("allow-private").asBoolean() ? HttpAddress.AddressPolicy.PRIVATE_TOO : HttpAddress.AddressPolicy.PUBLIC_ONLY;
+        HttpAddress.AddressPolicy reach = to.at("allow-private").asBoolean()
+                ? HttpAddress.AddressPolicy.PRIVATE_TOO
+                : HttpAddress.AddressPolicy.PUBLIC_ONLY;
         return new HttpAddress(url, reach, tls(to));
     }
 

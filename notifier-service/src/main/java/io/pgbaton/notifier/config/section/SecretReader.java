@@ -1,8 +1,8 @@
 package io.pgbaton.notifier.config.section;
 
 import io.pgbaton.contracts.text.ByteOrderMark;
-import io.pgbaton.notifier.receiver.SecretMasker;
 import io.pgbaton.notifier.receiver.Secret;
+import io.pgbaton.notifier.receiver.SecretMasker;
 import io.pgbaton.notifier.route.Glob;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -191,7 +191,8 @@ public final class SecretReader {
         if (!validateOnly) {
             ownFiles.add(file);
         } else if (!isInDirectory(file) && !ownFiles.contains(file)) {
-            throw section.invalid("validation cannot open " + file + ": it reads only files in the directory of the subscriptions file"
+            throw section.invalid("validation cannot open " + file
+                    + ": it reads only files in the directory of the subscriptions file"
                     + " and files that it already references");
         }
         Path directory = section.file().toAbsolutePath().getParent();

@@ -35,7 +35,8 @@ public final class YamlText {
             return YAML.readTree(yaml);
         } catch (JsonProcessingException e) {
             int lineNumber = e.getLocation() == null ? 0 : e.getLocation().getLineNr();
-            throw new InvalidSubscriptionsException(file, lineNumber, "", "invalid YAML: " + describe(e) + nonBreakingSpaceHint(yaml));
+            throw new InvalidSubscriptionsException(
+                    file, lineNumber, "", "invalid YAML: " + describe(e) + nonBreakingSpaceHint(yaml));
         }
     }
 
@@ -112,7 +113,9 @@ public final class YamlText {
     }
 
     private void compare(String currentPath, JsonParser parser) {
-        boolean isPrefix = targetPath.equals(currentPath) || targetPath.startsWith(currentPath + ".") || targetPath.startsWith(currentPath + "[");
+        boolean isPrefix = targetPath.equals(currentPath)
+                || targetPath.startsWith(currentPath + ".")
+                || targetPath.startsWith(currentPath + "[");
         if (isPrefix && currentPath.length() > nearest) {
             nearest = currentPath.length();
             line = parser.currentTokenLocation().getLineNr();

@@ -1,15 +1,15 @@
 package io.pgbaton.notifier.receiver.alertmanager;
 
 import io.pgbaton.notifier.delivery.ReceiverId;
+import io.pgbaton.notifier.httpclient.HttpAddress;
+import io.pgbaton.notifier.httpclient.PostRequest;
+import io.pgbaton.notifier.incident.Notice;
+import io.pgbaton.notifier.message.EventMessage;
+import io.pgbaton.notifier.receiver.DeliveryTransport;
 import io.pgbaton.notifier.receiver.ExpiringAlertReceiver;
 import io.pgbaton.notifier.receiver.HttpReceiver;
 import io.pgbaton.notifier.receiver.HttpReceiver.MessageContext;
-import io.pgbaton.notifier.receiver.DeliveryTransport;
-import io.pgbaton.notifier.incident.Notice;
 import io.pgbaton.notifier.route.AlertLabels;
-import io.pgbaton.notifier.httpclient.HttpAddress;
-import io.pgbaton.notifier.httpclient.PostRequest;
-import io.pgbaton.notifier.message.EventMessage;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -54,12 +54,13 @@ public record Alertmanager(String name, HttpAddress address, Map<String, String>
     @Override
     public void resend(List<Notice> open, DeliveryTransport transport) throws InterruptedException {
         for (int from = 0; from < open.size(); from += MAX_ALERTS_PER_REQUEST) {
-            List<Map<String, Object>> alerts = open.subList(from, Math.min(open.size(), from + MAX_ALERTS_PER_REQUEST)).stream()
-                    .map(notice -> alert(
-                            notice,
-                            transport.clock().instant(),
-                            transport.link(notice.event().cluster())))
-                    .toList();
+            List<Map<String, Object>> alerts =
+                    open.subList(from, Math.min(open.size(), from + MAX_ALERTS_PER_REQUEST)).stream()
+                            .map(notice -> alert(
+                                    notice,
+                                    transport.clock().instant(),
+                                    transport.link(notice.event().cluster())))
+                            .toList();
             // A failed request is covered by the next periodic resend.
             transport.ways().http().send(post(alerts));
         }

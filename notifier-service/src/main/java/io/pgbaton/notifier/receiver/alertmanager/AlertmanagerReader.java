@@ -1,13 +1,13 @@
 package io.pgbaton.notifier.receiver.alertmanager;
 
-import io.pgbaton.notifier.config.section.ReceiverReader;
+import io.pgbaton.notifier.config.section.ConfigNode;
 import io.pgbaton.notifier.config.section.HttpAddressReader;
 import io.pgbaton.notifier.config.section.InvalidSubscriptionsException;
 import io.pgbaton.notifier.config.section.KeyDefinition;
+import io.pgbaton.notifier.config.section.ReceiverReader;
 import io.pgbaton.notifier.config.section.SecretReader;
-import io.pgbaton.notifier.config.section.ConfigNode;
-import io.pgbaton.notifier.receiver.NotificationReceiver;
 import io.pgbaton.notifier.httpclient.HttpAddress;
+import io.pgbaton.notifier.receiver.NotificationReceiver;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

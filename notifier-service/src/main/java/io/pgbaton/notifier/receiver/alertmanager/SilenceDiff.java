@@ -60,7 +60,9 @@ record SilenceDiff(List<Silence> local, List<AlertmanagerSilence> remote, Map<St
             return known.filter(silence -> !silence.isExpired(now)).map(silence -> new End(silence.id()));
         }
         if (known.isEmpty()) {
-            return theirs.appliesToOurAlerts(labels) ? Optional.of(new Import(theirs.toLocalSilence(labels))) : Optional.empty();
+            return theirs.appliesToOurAlerts(labels)
+                    ? Optional.of(new Import(theirs.toLocalSilence(labels)))
+                    : Optional.empty();
         }
         Instant until = theirs.silence().until();
         if (known.get().isExpired(now)) {
@@ -91,7 +93,9 @@ record SilenceDiff(List<Silence> local, List<AlertmanagerSilence> remote, Map<St
             return Optional.of(new Create(silence));
         }
         // All copies were expired early in Alertmanager.
-        return copies.stream().allMatch(AlertmanagerSilence::isExpired) ? Optional.of(new End(silence.id())) : Optional.empty();
+        return copies.stream().allMatch(AlertmanagerSilence::isExpired)
+                ? Optional.of(new End(silence.id()))
+                : Optional.empty();
     }
 
     private List<AlertmanagerSilence> copiesOf(String id) {

@@ -4,10 +4,10 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.notifier.deliverylog.DeliveryLogException;
+import io.pgbaton.notifier.httpclient.ReceiverApiClient;
+import io.pgbaton.notifier.incidentlog.SilenceTable;
 import io.pgbaton.notifier.receiver.NotificationReceiver;
 import io.pgbaton.notifier.receiver.ReceiverRegistry;
-import io.pgbaton.notifier.incidentlog.SilenceTable;
-import io.pgbaton.notifier.httpclient.ReceiverApiClient;
 import io.pgbaton.notifier.route.Silence;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
@@ -78,8 +78,8 @@ public final class SilenceSynchronizer implements AutoCloseable {
             switch (change) {
                 case SilenceDiff.Create(Silence silence) -> {
                     if (created.add(silence.id())) {
-                        String body =
-                                new String(JsonCodec.write(AlertmanagerSilence.toRequest(silence)), StandardCharsets.UTF_8);
+                        String body = new String(
+                                JsonCodec.write(AlertmanagerSilence.toRequest(silence)), StandardCharsets.UTF_8);
                         logIfFailed(replica, http.request("POST", replica.api("silences"), body));
                     }
                 }

@@ -3,9 +3,9 @@ package io.pgbaton.notifier.receiver.email;
 import io.pgbaton.notifier.delivery.AttemptOutcome;
 import io.pgbaton.notifier.delivery.Delivery;
 import io.pgbaton.notifier.delivery.ReceiverId;
-import io.pgbaton.notifier.receiver.NotificationReceiver;
-import io.pgbaton.notifier.receiver.HttpReceiver;
 import io.pgbaton.notifier.receiver.DeliveryTransport;
+import io.pgbaton.notifier.receiver.HttpReceiver;
+import io.pgbaton.notifier.receiver.NotificationReceiver;
 import io.pgbaton.notifier.receiver.integration.Template;
 import java.net.URI;
 import java.util.LinkedHashMap;
@@ -13,7 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /// An email receiver. `subject` and `text` are optional templates that replace the default message.
-public record EmailReceiver(String address, Optional<Template> subject, Optional<Template> text) implements NotificationReceiver {
+public record EmailReceiver(String address, Optional<Template> subject, Optional<Template> text)
+        implements NotificationReceiver {
 
     public EmailReceiver(String address) {
         this(address, Optional.empty(), Optional.empty());
@@ -33,7 +34,8 @@ public record EmailReceiver(String address, Optional<Template> subject, Optional
         EmailText standard = EmailText.of(context.delivery(), context.link());
         EmailText custom = text.map(template -> EmailText.plain(standard.subject(), template.render(context)))
                 .orElse(standard);
-        return subject.map(template -> custom.withSubject(template.render(context))).orElse(custom);
+        return subject.map(template -> custom.withSubject(template.render(context)))
+                .orElse(custom);
     }
 
     @Override
@@ -48,8 +50,8 @@ public record EmailReceiver(String address, Optional<Template> subject, Optional
     @Override
     public AttemptOutcome deliver(Delivery delivery, DeliveryTransport transport) {
         Optional<URI> link = transport.link(delivery.event().cluster());
-        EmailText render =
-                render(new HttpReceiver.MessageContext(delivery, transport.clock().instant(), link));
+        EmailText render = render(
+                new HttpReceiver.MessageContext(delivery, transport.clock().instant(), link));
         return transport
                 .smtp()
                 .map(smtp -> new SmtpSender(transport.patience()).deliver(delivery, render, smtp))

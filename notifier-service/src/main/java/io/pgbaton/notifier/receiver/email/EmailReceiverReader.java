@@ -1,10 +1,10 @@
 package io.pgbaton.notifier.receiver.email;
 
-import io.pgbaton.notifier.config.section.ReceiverReader;
+import io.pgbaton.notifier.config.section.ConfigNode;
 import io.pgbaton.notifier.config.section.InvalidSubscriptionsException;
 import io.pgbaton.notifier.config.section.KeyDefinition;
+import io.pgbaton.notifier.config.section.ReceiverReader;
 import io.pgbaton.notifier.config.section.SecretReader;
-import io.pgbaton.notifier.config.section.ConfigNode;
 import io.pgbaton.notifier.receiver.NotificationReceiver;
 import io.pgbaton.notifier.receiver.integration.TemplateReader;
 import java.util.List;

@@ -11,7 +11,8 @@ final class HtmlEmailRenderer {
 
     private HtmlEmailRenderer() {}
 
-    record Content(Severity severity, String summary, Map<String, String> facts, Map<String, String> data, String footer) {}
+    record Content(
+            Severity severity, String summary, Map<String, String> facts, Map<String, String> data, String footer) {}
 
     static String render(Content content, Optional<URI> link) {
         return """

@@ -1,9 +1,9 @@
 package io.pgbaton.notifier.receiver.email;
 
+import io.pgbaton.notifier.config.section.ConfigNode;
 import io.pgbaton.notifier.config.section.InvalidSubscriptionsException;
 import io.pgbaton.notifier.config.section.KeyDefinition;
 import io.pgbaton.notifier.config.section.SecretReader;
-import io.pgbaton.notifier.config.section.ConfigNode;
 import io.pgbaton.notifier.receiver.PemTrustStore;
 import io.pgbaton.notifier.receiver.Secret;
 import io.pgbaton.notifier.receiver.SmtpConfig;
@@ -43,7 +43,8 @@ public final class SmtpReader {
         smtp.allowOnly(KEYS);
         SmtpConfig.Tls tls = tls(smtp.at("tls"));
         int port = smtp.at("port").number(tls == SmtpConfig.Tls.IMPLICIT ? 465 : 587, 1, 65535);
-        SmtpConfig.Server server = new SmtpConfig.Server(smtp.at("host").text(), port, tls, trusted(smtp.at("trust-file")));
+        SmtpConfig.Server server =
+                new SmtpConfig.Server(smtp.at("host").text(), port, tls, trusted(smtp.at("trust-file")));
         return Optional.of(new SmtpConfig(server, login(smtp), address(smtp.at("from"))));
     }
 
@@ -106,7 +107,9 @@ public final class SmtpReader {
             }
         }
         throw section.invalid("\"" + text.get() + "\" is not one of "
-                + Arrays.stream(SmtpConfig.Tls.values()).map(SmtpReader::configValue).collect(Collectors.joining(", ")));
+                + Arrays.stream(SmtpConfig.Tls.values())
+                        .map(SmtpReader::configValue)
+                        .collect(Collectors.joining(", ")));
     }
 
     private static String configValue(SmtpConfig.Tls tls) {

@@ -50,7 +50,8 @@ final class SmtpSender {
         }
     }
 
-    private static AttemptOutcome send(Session session, MimeMessage message, SmtpConfig smtp) throws MessagingException {
+    private static AttemptOutcome send(Session session, MimeMessage message, SmtpConfig smtp)
+            throws MessagingException {
         String protocol = smtp.server().tls() == SmtpConfig.Tls.IMPLICIT ? "smtps" : "smtp";
         Address[] to = message.getAllRecipients();
         SMTPTransport transport = (SMTPTransport) session.getTransport(protocol);

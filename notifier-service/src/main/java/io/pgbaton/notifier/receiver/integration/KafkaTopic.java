@@ -6,9 +6,9 @@ import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.notifier.delivery.AttemptOutcome;
 import io.pgbaton.notifier.delivery.Delivery;
 import io.pgbaton.notifier.delivery.ReceiverId;
-import io.pgbaton.notifier.receiver.NotificationReceiver;
-import io.pgbaton.notifier.receiver.HttpReceiver;
 import io.pgbaton.notifier.receiver.DeliveryTransport;
+import io.pgbaton.notifier.receiver.HttpReceiver;
+import io.pgbaton.notifier.receiver.NotificationReceiver;
 import java.nio.charset.StandardCharsets;
 
 /// A receiver that copies events to a user's topic in the same Kafka cluster.

@@ -1,10 +1,10 @@
 package io.pgbaton.notifier.receiver.integration;
 
 import io.pgbaton.contracts.Topic;
-import io.pgbaton.notifier.config.section.ReceiverReader;
+import io.pgbaton.notifier.config.section.ConfigNode;
 import io.pgbaton.notifier.config.section.InvalidSubscriptionsException;
 import io.pgbaton.notifier.config.section.KeyDefinition;
-import io.pgbaton.notifier.config.section.ConfigNode;
+import io.pgbaton.notifier.config.section.ReceiverReader;
 import io.pgbaton.notifier.receiver.NotificationReceiver;
 import java.util.Arrays;
 import java.util.List;
@@ -16,7 +16,8 @@ public final class KafkaTopicReader implements ReceiverReader {
 
     @Override
     public List<KeyDefinition> keys() {
-        return List.of(KeyDefinition.text(KEY, "Kafka topic; it must exist and the notifier must be allowed to write to it"));
+        return List.of(
+                KeyDefinition.text(KEY, "Kafka topic; it must exist and the notifier must be allowed to write to it"));
     }
 
     @Override

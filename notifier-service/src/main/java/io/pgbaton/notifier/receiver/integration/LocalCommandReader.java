@@ -1,9 +1,9 @@
 package io.pgbaton.notifier.receiver.integration;
 
-import io.pgbaton.notifier.config.section.ReceiverReader;
+import io.pgbaton.notifier.config.section.ConfigNode;
 import io.pgbaton.notifier.config.section.InvalidSubscriptionsException;
 import io.pgbaton.notifier.config.section.KeyDefinition;
-import io.pgbaton.notifier.config.section.ConfigNode;
+import io.pgbaton.notifier.config.section.ReceiverReader;
 import io.pgbaton.notifier.receiver.NotificationReceiver;
 import java.util.List;
 
@@ -15,8 +15,10 @@ public final class LocalCommandReader implements ReceiverReader {
     @Override
     public List<KeyDefinition> keys() {
         return List.of(
-                KeyDefinition.text(KEY, "shell command; supports repmgr's placeholders %n, %e, %s, %t, %d, %p, %c and %a"),
-                KeyDefinition.text("name", "receiver name in the delivery log (default: the first word of the command)"));
+                KeyDefinition.text(
+                        KEY, "shell command; supports repmgr's placeholders %n, %e, %s, %t, %d, %p, %c and %a"),
+                KeyDefinition.text(
+                        "name", "receiver name in the delivery log (default: the first word of the command)"));
     }
 
     @Override

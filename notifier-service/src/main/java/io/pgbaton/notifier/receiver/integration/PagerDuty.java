@@ -5,16 +5,16 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.pgbaton.contracts.Severity;
 import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.contracts.text.PrintableText;
-import io.pgbaton.notifier.receiver.AcknowledgementWebhook;
-import io.pgbaton.notifier.receiver.CallbackSignature;
 import io.pgbaton.notifier.delivery.ReceiverId;
-import io.pgbaton.notifier.receiver.HttpReceiver;
-import io.pgbaton.notifier.receiver.Secret;
-import io.pgbaton.notifier.incident.Notice;
-import io.pgbaton.notifier.incident.IncidentTransition;
 import io.pgbaton.notifier.httpclient.HttpAddress;
 import io.pgbaton.notifier.httpclient.PostRequest;
+import io.pgbaton.notifier.incident.IncidentTransition;
+import io.pgbaton.notifier.incident.Notice;
 import io.pgbaton.notifier.message.EventMessage;
+import io.pgbaton.notifier.receiver.AcknowledgementWebhook;
+import io.pgbaton.notifier.receiver.CallbackSignature;
+import io.pgbaton.notifier.receiver.HttpReceiver;
+import io.pgbaton.notifier.receiver.Secret;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -59,7 +59,8 @@ public record PagerDuty(String name, HttpAddress address, Secret routingKey, Lis
     /// replays.
     @Override
     public CallbackResult handle(Callback call, Instant now) {
-        if (!new CallbackSignature("v1", call.header().apply("X-PagerDuty-Signature")).verify(webhookKeys, call.body())) {
+        if (!new CallbackSignature("v1", call.header().apply("X-PagerDuty-Signature"))
+                .verify(webhookKeys, call.body())) {
             return new InvalidSignature();
         }
         try {
@@ -72,8 +73,8 @@ public record PagerDuty(String name, HttpAddress address, Secret routingKey, Lis
             if (!event.path("event_type").asText().equals("incident.acknowledged") || incident.isEmpty()) {
                 return new Ignored();
             }
-            String by =
-                    PrintableText.shortened(event.path("agent").path("summary").asText("unknown user"), MAX_NAME_LENGTH);
+            String by = PrintableText.shortened(
+                    event.path("agent").path("summary").asText("unknown user"), MAX_NAME_LENGTH);
             return new Acknowledged(incident, by + " via PagerDuty", at);
         } catch (JsonProcessingException | DateTimeException e) {
             return new Ignored();

@@ -3,9 +3,9 @@ package io.pgbaton.notifier.receiver.integration;
 import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.Severity;
 import io.pgbaton.contracts.id.NodeId;
-import io.pgbaton.notifier.receiver.HttpReceiver.MessageContext;
 import io.pgbaton.notifier.incident.IncidentTransition;
 import io.pgbaton.notifier.message.EventMessage;
+import io.pgbaton.notifier.receiver.HttpReceiver.MessageContext;
 import java.net.URI;
 import java.util.Arrays;
 import java.util.Locale;
@@ -19,7 +19,9 @@ enum Placeholder {
     TITLE(
             "one-line summary with the cluster and the event",
             context -> EventMessage.of(event(context)).title()),
-    DETAILS("description of the event", context -> EventMessage.of(event(context)).sentence()),
+    DETAILS(
+            "description of the event",
+            context -> EventMessage.of(event(context)).sentence()),
     CLUSTER("cluster name", context -> event(context).cluster().name()),
     NODE("node ID, or empty", context -> {
         NodeId node = event(context).subject().node();
@@ -32,7 +34,9 @@ enum Placeholder {
     INCIDENT(
             "incident key, which is the same for all messages about one problem",
             context -> context.notice().key().text()),
-    STATE("alerting, or ok when resolved", context -> context.notice().transition() == IncidentTransition.RESOLVES ? "ok" : "alerting"),
+    STATE(
+            "alerting, or ok when resolved",
+            context -> context.notice().transition() == IncidentTransition.RESOLVES ? "ok" : "alerting"),
     SEVERITY(
             "critical, error, warning or info",
             context -> EventMessage.level(context.notice().severity())),

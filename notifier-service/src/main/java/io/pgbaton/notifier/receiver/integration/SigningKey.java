@@ -40,7 +40,9 @@ public record SigningKey(Scheme scheme, Secret secret) {
         }
 
         private boolean acceptsLength(int length) {
-            return this == ED25519 ? length == minLength || length == maxLength : length >= minLength && length <= maxLength;
+            return this == ED25519
+                    ? length == minLength || length == maxLength
+                    : length >= minLength && length <= maxLength;
         }
     }
 

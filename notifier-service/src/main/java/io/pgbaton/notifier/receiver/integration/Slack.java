@@ -4,17 +4,17 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.contracts.text.PrintableText;
-import io.pgbaton.notifier.receiver.AcknowledgementWebhook;
-import io.pgbaton.notifier.receiver.CallbackSignature;
 import io.pgbaton.notifier.delivery.ReceiverId;
-import io.pgbaton.notifier.receiver.HttpReceiver;
-import io.pgbaton.notifier.receiver.Secret;
-import io.pgbaton.notifier.incident.IncidentKind;
-import io.pgbaton.notifier.incident.Notice;
-import io.pgbaton.notifier.incident.IncidentTransition;
 import io.pgbaton.notifier.httpclient.HttpAddress;
 import io.pgbaton.notifier.httpclient.PostRequest;
+import io.pgbaton.notifier.incident.IncidentKind;
+import io.pgbaton.notifier.incident.IncidentTransition;
+import io.pgbaton.notifier.incident.Notice;
 import io.pgbaton.notifier.message.EventMessage;
+import io.pgbaton.notifier.receiver.AcknowledgementWebhook;
+import io.pgbaton.notifier.receiver.CallbackSignature;
+import io.pgbaton.notifier.receiver.HttpReceiver;
+import io.pgbaton.notifier.receiver.Secret;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -27,7 +27,8 @@ import java.util.Map;
 /// A Slack channel, accessed through an incoming webhook. The URL is a secret.
 ///
 /// @param signingKeys the signing secrets of the webhook's Slack app; if set, messages have an acknowledge button
-public record Slack(String name, HttpAddress address, List<Secret> signingKeys) implements HttpReceiver, AcknowledgementWebhook {
+public record Slack(String name, HttpAddress address, List<Secret> signingKeys)
+        implements HttpReceiver, AcknowledgementWebhook {
 
     private static final int MAX_HEADER_LENGTH = 150;
     /// Slack allows 3,000 characters, and escaping can expand one character to five.
@@ -98,7 +99,11 @@ public record Slack(String name, HttpAddress address, List<Secret> signingKeys) 
                 "value",
                 notice.incident().isEmpty() ? notice.key().text() : notice.incident(),
                 "text",
-                Map.of("type", "plain_text", "text", notice.transition() == IncidentTransition.RESOLVES ? "Acknowledge failover" : "Acknowledge"));
+                Map.of(
+                        "type",
+                        "plain_text",
+                        "text",
+                        notice.transition() == IncidentTransition.RESOLVES ? "Acknowledge failover" : "Acknowledge"));
     }
 
     /// Handles a button click, which Slack sends as a form with one JSON field.
@@ -111,7 +116,8 @@ public record Slack(String name, HttpAddress address, List<Secret> signingKeys) 
                                 .abs()
                                 .compareTo(MAX_CALLBACK_AGE)
                         <= 0;
-        if (!isRecent || !new CallbackSignature("v0", call.header().apply("X-Slack-Signature")).verify(signingKeys, signed)) {
+        if (!isRecent
+                || !new CallbackSignature("v0", call.header().apply("X-Slack-Signature")).verify(signingKeys, signed)) {
             return new InvalidSignature();
         }
         try {

@@ -1,11 +1,11 @@
 package io.pgbaton.notifier.receiver.integration;
 
-import io.pgbaton.notifier.config.section.ReceiverReader;
+import io.pgbaton.notifier.config.section.ConfigNode;
 import io.pgbaton.notifier.config.section.HttpAddressReader;
 import io.pgbaton.notifier.config.section.InvalidSubscriptionsException;
 import io.pgbaton.notifier.config.section.KeyDefinition;
+import io.pgbaton.notifier.config.section.ReceiverReader;
 import io.pgbaton.notifier.config.section.SecretReader;
-import io.pgbaton.notifier.config.section.ConfigNode;
 import io.pgbaton.notifier.receiver.NotificationReceiver;
 import java.util.List;
 

@@ -15,7 +15,8 @@ public record Template(String text) {
 
     /// Returns an error message if the template uses an unknown placeholder.
     Optional<String> problem() {
-        return PLACEHOLDER.matcher(text)
+        return PLACEHOLDER
+                .matcher(text)
                 .results()
                 .map(placeholder -> placeholder.group(1))
                 .filter(name ->
@@ -45,7 +46,9 @@ public record Template(String text) {
     private static String value(String name, MessageContext context) {
         return name.startsWith(DATA)
                 ? context.delivery().event().outcome().data().getOrDefault(name.substring(DATA.length()), "")
-                : Placeholder.named(name).map(placeholder -> placeholder.value(context)).orElse("");
+                : Placeholder.named(name)
+                        .map(placeholder -> placeholder.value(context))
+                        .orElse("");
     }
 
     /// Hides the text, which may contain secrets.

@@ -6,9 +6,9 @@ import com.fasterxml.jackson.databind.node.IntNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import io.pgbaton.notifier.receiver.HttpReceiver.MessageContext;
 import io.pgbaton.notifier.httpclient.HttpAddress;
 import io.pgbaton.notifier.httpclient.PostRequest;
+import io.pgbaton.notifier.receiver.HttpReceiver.MessageContext;
 
 /// The body of a templated request.
 sealed interface TemplateBody {

@@ -1,8 +1,8 @@
 package io.pgbaton.notifier.receiver.integration;
 
+import io.pgbaton.notifier.config.section.ConfigNode;
 import io.pgbaton.notifier.config.section.InvalidSubscriptionsException;
 import io.pgbaton.notifier.config.section.SecretReader;
-import io.pgbaton.notifier.config.section.ConfigNode;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.stream.Collectors;

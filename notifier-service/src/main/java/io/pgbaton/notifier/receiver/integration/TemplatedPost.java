@@ -2,9 +2,9 @@ package io.pgbaton.notifier.receiver.integration;
 
 import io.pgbaton.contracts.text.PrintableText;
 import io.pgbaton.notifier.delivery.ReceiverId;
-import io.pgbaton.notifier.receiver.HttpReceiver;
 import io.pgbaton.notifier.httpclient.HttpAddress;
 import io.pgbaton.notifier.httpclient.PostRequest;
+import io.pgbaton.notifier.receiver.HttpReceiver;
 import java.util.LinkedHashMap;
 import java.util.Map;
 

@@ -5,14 +5,14 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import io.pgbaton.notifier.config.section.ReceiverReader;
+import io.pgbaton.notifier.config.section.ConfigNode;
 import io.pgbaton.notifier.config.section.HttpAddressReader;
 import io.pgbaton.notifier.config.section.InvalidSubscriptionsException;
 import io.pgbaton.notifier.config.section.KeyDefinition;
+import io.pgbaton.notifier.config.section.ReceiverReader;
 import io.pgbaton.notifier.config.section.SecretReader;
-import io.pgbaton.notifier.config.section.ConfigNode;
-import io.pgbaton.notifier.receiver.NotificationReceiver;
 import io.pgbaton.notifier.httpclient.HttpAddress;
+import io.pgbaton.notifier.receiver.NotificationReceiver;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,9 +40,13 @@ public final class TemplatedPostReader implements ReceiverReader {
         return HttpAddressReader.keysWith(
                 KeyDefinition.text("post", "URL to post the rendered template to"),
                 new KeyDefinition(
-                        "json", KeyDefinition.ValueType.TREE, "JSON body; its strings can use these placeholders: " + TemplateReader.PLACEHOLDER_HELP),
+                        "json",
+                        KeyDefinition.ValueType.TREE,
+                        "JSON body; its strings can use these placeholders: " + TemplateReader.PLACEHOLDER_HELP),
                 KeyDefinition.text("text", "plain-text body; an alternative to json"),
-                KeyDefinition.map("headers", "HTTP headers, with the same placeholders; specify secrets as ${env:NAME} or ${file:PATH}"));
+                KeyDefinition.map(
+                        "headers",
+                        "HTTP headers, with the same placeholders; specify secrets as ${env:NAME} or ${file:PATH}"));
     }
 
     @Override

@@ -3,12 +3,12 @@ package io.pgbaton.notifier.receiver.integration;
 import io.pgbaton.notifier.delivery.AttemptOutcome;
 import io.pgbaton.notifier.delivery.Delivery;
 import io.pgbaton.notifier.delivery.ReceiverId;
-import io.pgbaton.notifier.receiver.BatchReceiver;
-import io.pgbaton.notifier.receiver.HttpReceiver;
-import io.pgbaton.notifier.receiver.DeliveryTransport;
-import io.pgbaton.notifier.incident.StableId;
 import io.pgbaton.notifier.httpclient.HttpAddress;
 import io.pgbaton.notifier.httpclient.PostRequest;
+import io.pgbaton.notifier.incident.StableId;
+import io.pgbaton.notifier.receiver.BatchReceiver;
+import io.pgbaton.notifier.receiver.DeliveryTransport;
+import io.pgbaton.notifier.receiver.HttpReceiver;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +49,8 @@ public record Webhook(String name, HttpAddress address, WebhookFormat payload, L
     /// IDs.
     @Override
     public AttemptOutcome deliver(List<Delivery> all, DeliveryTransport transport) throws InterruptedException {
-        PostRequest post = WebhookFormat.batch(address, all.stream().map(Delivery::event).toList());
+        PostRequest post =
+                WebhookFormat.batch(address, all.stream().map(Delivery::event).toList());
         String id = all.size() == 1
                 ? all.getFirst().id()
                 : StableId.of("batch_", all.stream().map(Delivery::id).toArray(String[]::new));

@@ -1,13 +1,13 @@
 package io.pgbaton.notifier.receiver.integration;
 
-import io.pgbaton.notifier.config.section.ReceiverReader;
+import io.pgbaton.notifier.config.section.ConfigNode;
 import io.pgbaton.notifier.config.section.HttpAddressReader;
 import io.pgbaton.notifier.config.section.InvalidSubscriptionsException;
 import io.pgbaton.notifier.config.section.KeyDefinition;
+import io.pgbaton.notifier.config.section.ReceiverReader;
 import io.pgbaton.notifier.config.section.SecretReader;
-import io.pgbaton.notifier.config.section.ConfigNode;
-import io.pgbaton.notifier.receiver.NotificationReceiver;
 import io.pgbaton.notifier.httpclient.HttpAddress;
+import io.pgbaton.notifier.receiver.NotificationReceiver;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -17,8 +17,9 @@ import java.util.stream.Collectors;
 /// Parses a `webhook` entry under `to`.
 public final class WebhookReader implements ReceiverReader {
 
-    private static final String FORMATS =
-            Arrays.stream(WebhookFormat.values()).map(WebhookFormat::configValue).collect(Collectors.joining(", "));
+    private static final String FORMATS = Arrays.stream(WebhookFormat.values())
+            .map(WebhookFormat::configValue)
+            .collect(Collectors.joining(", "));
 
     private final SecretReader secrets;
     private final HttpAddressReader addresses;
@@ -32,11 +33,16 @@ public final class WebhookReader implements ReceiverReader {
     public List<KeyDefinition> keys() {
         return HttpAddressReader.keysWith(
                 KeyDefinition.text("webhook", "URL to post events to"),
-                KeyDefinition.texts("secret", "references to signing keys (whsec_… or whsk_…); list several to rotate them"),
+                KeyDefinition.texts(
+                        "secret", "references to signing keys (whsec_… or whsk_…); list several to rotate them"),
                 KeyDefinition.texts("secret-file", "file with one or more signing keys, one per line"),
-                KeyDefinition.text("format", "payload format: " + FORMATS + " (default " + WebhookFormat.STRUCTURED.configValue() + ")"),
+                KeyDefinition.text(
+                        "format",
+                        "payload format: " + FORMATS + " (default " + WebhookFormat.STRUCTURED.configValue() + ")"),
                 new KeyDefinition(
-                        "per-second", KeyDefinition.ValueType.NUMBER, "maximum deliveries per second (default: unlimited)"));
+                        "per-second",
+                        KeyDefinition.ValueType.NUMBER,
+                        "maximum deliveries per second (default: unlimited)"));
     }
 
     @Override

@@ -69,10 +69,8 @@ class SilenceDiffTest {
         Silence silence = silence("s1", LATER);
         Silence ended = silence("s1", NOW);
 
-        assertThat(changes(List.of(ended), copy("a", "active", silence)))
-                .containsExactly(new SilenceDiff.Expire("a"));
-        assertThat(changes(List.of(silence), copy("a", "expired", silence)))
-                .containsExactly(new SilenceDiff.End("s1"));
+        assertThat(changes(List.of(ended), copy("a", "active", silence))).containsExactly(new SilenceDiff.Expire("a"));
+        assertThat(changes(List.of(silence), copy("a", "expired", silence))).containsExactly(new SilenceDiff.End("s1"));
         assertThat(changes(List.of(ended), copy("a", "expired", silence))).isEmpty();
     }
 
@@ -106,7 +104,8 @@ class SilenceDiffTest {
                 LabelMatcher.equal("tier", "1"));
         AlertmanagerSilence negated = remoteSilence("active", LATER, new LabelMatcher("tier", "1", false, false));
 
-        assertThat(changes(List.of(), matching)).containsExactly(new SilenceDiff.Import(matching.toLocalSilence(RECEIVER_LABELS)));
+        assertThat(changes(List.of(), matching))
+                .containsExactly(new SilenceDiff.Import(matching.toLocalSilence(RECEIVER_LABELS)));
         assertThat(List.of(first, other))
                 .filteredOn(each -> matching.toLocalSilence(RECEIVER_LABELS).covers(each, NOW))
                 .containsExactly(first);

@@ -48,7 +48,8 @@ class SmtpSenderTest {
     private Path directory;
 
     private AttemptOutcome send(int port, SmtpConfig.Tls tls, String trusted, Optional<SmtpConfig.Login> login) {
-        SmtpConfig smtp = new SmtpConfig(new SmtpConfig.Server("localhost", port, tls, trusted), login, "pgbaton <p@example.com>");
+        SmtpConfig smtp = new SmtpConfig(
+                new SmtpConfig.Server("localhost", port, tls, trusted), login, "pgbaton <p@example.com>");
         return sender.deliver(delivery, EmailText.of(delivery, Optional.empty()), smtp);
     }
 
@@ -140,7 +141,8 @@ class SmtpSenderTest {
     @Test
     void retriesWrongPasswordWithoutExposingIt() throws Exception {
         try (ReceivingMailbox mailbox = secured()) {
-            AttemptOutcome outcome = send(mailbox.port(), SmtpConfig.Tls.REQUIRED, certificate(), login("wrong-password"));
+            AttemptOutcome outcome =
+                    send(mailbox.port(), SmtpConfig.Tls.REQUIRED, certificate(), login("wrong-password"));
 
             assertThat(outcome).isInstanceOf(AttemptOutcome.Failed.class);
             assertThat(outcome.reply()).contains("authentication failed").doesNotContain("wrong-password");
@@ -186,7 +188,9 @@ class SmtpSenderTest {
         try (ReceivingMailbox mailbox = new ReceivingMailbox()) {
             ClusterEvent event = Events.ofKind("x", Severity.INFO, "orders");
             SmtpConfig smtp = new SmtpConfig(
-                    new SmtpConfig.Server("localhost", mailbox.port(), SmtpConfig.Tls.DISABLED, ""), Optional.empty(), "p@x.yz");
+                    new SmtpConfig.Server("localhost", mailbox.port(), SmtpConfig.Tls.DISABLED, ""),
+                    Optional.empty(),
+                    "p@x.yz");
             Delivery other = Events.delivery(event, "s", ReceiverId.mail("a@b.c"));
             sender.deliver(other, EmailText.of(other, Optional.empty()), smtp);
 

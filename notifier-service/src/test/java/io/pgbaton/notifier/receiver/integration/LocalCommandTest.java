@@ -50,7 +50,8 @@ class LocalCommandTest {
     @Test
     void expandsOtherNodePlaceholders() throws Exception {
         assertThat(otherNodeValues(Map.of("former_primary", "1"))).isEqualTo("1||");
-        assertThat(otherNodeValues(Map.of("upstream", "2", "upstream_name", "n2", "upstream_conninfo", "host=b port=5432")))
+        assertThat(otherNodeValues(
+                        Map.of("upstream", "2", "upstream_name", "n2", "upstream_conninfo", "host=b port=5432")))
                 .isEqualTo("2|host=b port=5432|n2");
         assertThat(otherNodeValues(Map.of("primary", "1", "primary_name", "n1", "primary_conninfo", "host=a")))
                 .isEqualTo("1|host=a|n1");
@@ -75,7 +76,8 @@ class LocalCommandTest {
     void neverExecutesEventText(String quoted) throws Exception {
         run("printf %%s " + quoted + " > output", Events.of(EventKind.SERVER_DOWN, "orders", SHELL_METACHARACTERS));
 
-        assertThat(Files.readString(directory.resolve("output"))).contains("a 'b' \"c\" $(touch oops) `touch oops`; touch");
+        assertThat(Files.readString(directory.resolve("output")))
+                .contains("a 'b' \"c\" $(touch oops) `touch oops`; touch");
         assertThat(directory.resolve("oops")).doesNotExist();
     }
 

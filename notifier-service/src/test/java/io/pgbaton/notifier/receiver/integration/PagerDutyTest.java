@@ -6,13 +6,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.notifier.Events;
-import io.pgbaton.notifier.receiver.AcknowledgementWebhook;
+import io.pgbaton.notifier.contract.CallbackFixtures;
 import io.pgbaton.notifier.contract.ContractServer;
 import io.pgbaton.notifier.contract.ContractServer.Reply;
 import io.pgbaton.notifier.contract.ContractServer.Request;
 import io.pgbaton.notifier.contract.JsonShape;
-import io.pgbaton.notifier.contract.CallbackFixtures;
 import io.pgbaton.notifier.delivery.AttemptOutcome;
+import io.pgbaton.notifier.receiver.AcknowledgementWebhook;
 import io.pgbaton.notifier.receiver.Secret;
 import java.time.Instant;
 import java.util.List;
@@ -114,7 +114,8 @@ class PagerDutyTest {
     }
 
     private AcknowledgementWebhook.CallbackResult callback(String body, String signature) {
-        AcknowledgementWebhook.Callback call = new AcknowledgementWebhook.Callback(name -> name.equals("X-PagerDuty-Signature") ? signature : "", body);
+        AcknowledgementWebhook.Callback call = new AcknowledgementWebhook.Callback(
+                name -> name.equals("X-PagerDuty-Signature") ? signature : "", body);
         return endpoint.handle(call, ContractServer.NOW);
     }
 
@@ -125,9 +126,11 @@ class PagerDutyTest {
 
         // PagerDuty sends two signatures during key rotation.
         assertThat(callback(body, "v1=00ff,v1=" + CallbackFixtures.hmac(WEBHOOK_KEY, body)))
-                .isEqualTo(new AcknowledgementWebhook.Acknowledged("orders/primary_lost", "Earline Greenholt via PagerDuty", before));
+                .isEqualTo(new AcknowledgementWebhook.Acknowledged(
+                        "orders/primary_lost", "Earline Greenholt via PagerDuty", before));
         String other = webhook("incident.triggered", before);
-        assertThat(callback(other, "v1=" + CallbackFixtures.hmac(WEBHOOK_KEY, other))).isEqualTo(new AcknowledgementWebhook.Ignored());
+        assertThat(callback(other, "v1=" + CallbackFixtures.hmac(WEBHOOK_KEY, other)))
+                .isEqualTo(new AcknowledgementWebhook.Ignored());
     }
 
     @Test

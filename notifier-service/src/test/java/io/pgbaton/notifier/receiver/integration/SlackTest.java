@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.notifier.Events;
-import io.pgbaton.notifier.receiver.AcknowledgementWebhook;
+import io.pgbaton.notifier.contract.CallbackFixtures;
 import io.pgbaton.notifier.contract.ContractServer;
 import io.pgbaton.notifier.contract.ContractServer.Reply;
 import io.pgbaton.notifier.contract.ContractServer.Request;
 import io.pgbaton.notifier.contract.JsonShape;
-import io.pgbaton.notifier.contract.CallbackFixtures;
 import io.pgbaton.notifier.delivery.AttemptOutcome;
+import io.pgbaton.notifier.receiver.AcknowledgementWebhook;
 import io.pgbaton.notifier.receiver.Secret;
 import java.util.List;
 import java.util.Map;
@@ -86,7 +86,8 @@ class SlackTest {
     private AcknowledgementWebhook.CallbackResult callback(String body, long seconds, String signature) {
         Map<String, String> headers =
                 Map.of("X-Slack-Request-Timestamp", Long.toString(seconds), "X-Slack-Signature", signature);
-        return endpoint.handle(new AcknowledgementWebhook.Callback(name -> headers.getOrDefault(name, ""), body), ContractServer.NOW);
+        return endpoint.handle(
+                new AcknowledgementWebhook.Callback(name -> headers.getOrDefault(name, ""), body), ContractServer.NOW);
     }
 
     private static String signature(String body, long seconds) {
@@ -102,7 +103,8 @@ class SlackTest {
         long now = ContractServer.NOW.getEpochSecond();
 
         assertThat(callback(body, now, signature(body, now)))
-                .isEqualTo(new AcknowledgementWebhook.Acknowledged("orders/node_down/2", "alice via Slack", ContractServer.NOW));
+                .isEqualTo(new AcknowledgementWebhook.Acknowledged(
+                        "orders/node_down/2", "alice via Slack", ContractServer.NOW));
     }
 
     @Test

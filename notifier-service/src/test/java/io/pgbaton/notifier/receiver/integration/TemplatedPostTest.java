@@ -7,8 +7,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.notifier.Events;
-import io.pgbaton.notifier.config.section.SecretReader;
 import io.pgbaton.notifier.config.section.ConfigNode;
+import io.pgbaton.notifier.config.section.SecretReader;
 import io.pgbaton.notifier.contract.ContractServer;
 import io.pgbaton.notifier.contract.ContractServer.Reply;
 import io.pgbaton.notifier.contract.ContractServer.Request;
@@ -108,7 +108,9 @@ class TemplatedPostTest {
     @Test
     void rejectsUnknownPlaceholderAndMissingBody() {
         assertThatThrownBy(() -> read("/", "json: {title: \"${titel}\"}"))
-                .hasMessageContaining("to.json.title: ${titel} is not a valid placeholder; valid placeholders are title,");
-        assertThatThrownBy(() -> read("/", "headers: {A: b}")).hasMessageContaining("a post receiver requires exactly one of json and text");
+                .hasMessageContaining(
+                        "to.json.title: ${titel} is not a valid placeholder; valid placeholders are title,");
+        assertThatThrownBy(() -> read("/", "headers: {A: b}"))
+                .hasMessageContaining("a post receiver requires exactly one of json and text");
     }
 }

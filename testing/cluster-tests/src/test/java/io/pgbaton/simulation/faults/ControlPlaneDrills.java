@@ -62,8 +62,8 @@ final class ControlPlaneDrills {
         cluster.run(Duration.ofSeconds(5));
     }
 
-    /// The witness promises, loses that promise with its state directory, and reaches the primary again. Meanwhile the
-    /// standby, whose grants kept the primary running, promises too.
+    /// The witness promises, loses that promise with its state directory, and reaches the primary again. Meanwhile
+    /// the standby, whose grants kept the primary running, promises too.
     void voterForgets() {
         SimulatedWitness witness = cluster.witnesses().isEmpty()
                 ? cluster.addWitness()

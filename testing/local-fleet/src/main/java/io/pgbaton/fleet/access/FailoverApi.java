@@ -54,8 +54,8 @@ public final class FailoverApi {
         return http.get("/api/v1/clusters/" + cluster + "/view", ClusterView.class);
     }
 
-    /// Whether automatic failover of `cluster` is armed: every standby that may be promoted is electable, the primary
-    /// has acknowledged that, and every witness has a vote. False if the service does not respond.
+    /// Whether automatic failover of `cluster` is armed: every standby that may be promoted is electable, the
+    /// primary has acknowledged that, and every witness has a vote. False if the service does not respond.
     public boolean isArmed(ClusterPlan cluster) {
         try {
             JsonNode json = http.get("/api/v1/clusters/" + cluster.name() + "/view", JsonNode.class);
@@ -133,7 +133,9 @@ public final class FailoverApi {
 
     public RequestStatus submit(String cluster, Request.Wish wish) {
         return http.post(
-                "/api/v1/clusters/" + cluster + "/requests", new RequestBody("sandbox", false, wish), RequestStatus.class);
+                "/api/v1/clusters/" + cluster + "/requests",
+                new RequestBody("sandbox", false, wish),
+                RequestStatus.class);
     }
 
     /// Requests a switchover to the standby that the service selects, and waits for it to complete.

@@ -61,7 +61,8 @@ public final class MetricsReference {
             }
             return text.substring(from, to).equals(table)
                     ? Optional.empty()
-                    : Optional.of(section + " in docs/reference/metrics.md is out of date (regenerate it with -Dpgbaton.docs.write=true). Expected:\n"
+                    : Optional.of(section
+                            + " in docs/reference/metrics.md is out of date (regenerate it with -Dpgbaton.docs.write=true). Expected:\n"
                             + table);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

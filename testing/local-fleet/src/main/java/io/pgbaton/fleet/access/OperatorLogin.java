@@ -2,10 +2,10 @@ package io.pgbaton.fleet.access;
 
 import io.pgbaton.credentials.CredentialsDirectory;
 import io.pgbaton.credentials.LiveCredentials;
-import io.pgbaton.fleet.plan.FleetDirectory;
-import io.pgbaton.fleet.plan.Secrets;
 import io.pgbaton.fleet.kafka.KafkaTls;
+import io.pgbaton.fleet.plan.FleetDirectory;
 import io.pgbaton.fleet.plan.FleetPlan;
+import io.pgbaton.fleet.plan.Secrets;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

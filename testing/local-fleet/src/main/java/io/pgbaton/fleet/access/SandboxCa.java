@@ -1,15 +1,15 @@
 package io.pgbaton.fleet.access;
 
-import io.pgbaton.authority.CertificateAuthority;
 import io.pgbaton.authority.CaDirectory;
+import io.pgbaton.authority.CertificateAuthority;
 import io.pgbaton.authority.CredentialsWriter;
 import io.pgbaton.authority.TokenIssuer;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
-import io.pgbaton.credentials.Identity;
-import io.pgbaton.credentials.PrivateFile;
 import io.pgbaton.credentials.AccessRole;
 import io.pgbaton.credentials.Grant;
+import io.pgbaton.credentials.Identity;
+import io.pgbaton.credentials.PrivateFile;
 import io.pgbaton.fleet.plan.FleetDirectory;
 import io.pgbaton.fleet.plan.FleetPlan;
 import io.pgbaton.fleet.plan.NodePlan;
@@ -44,7 +44,8 @@ public final class SandboxCa {
     }
 
     public static void create(FleetPlan plan, FleetDirectory folder) {
-        CertificateAuthority authority = CertificateAuthority.create(new CaDirectory(folder.caDirectory()), FLEET, InstantSource.system());
+        CertificateAuthority authority =
+                CertificateAuthority.create(new CaDirectory(folder.caDirectory()), FLEET, InstantSource.system());
         try {
             new SandboxCa(folder, authority).issueAll(plan);
         } catch (IOException e) {
@@ -60,7 +61,8 @@ public final class SandboxCa {
         for (int broker = 1; broker <= plan.brokers(); broker++) {
             server(folder.broker(broker), plan.addresses().broker(broker));
         }
-        linkCredentials(folder.history(), server(folder.history(), plan.history().host()));
+        linkCredentials(
+                folder.history(), server(folder.history(), plan.history().host()));
         for (ServiceInstance service : plan.instances()) {
             Identity.Kind kind = Identity.Kind.valueOf(service.service().name());
             create(

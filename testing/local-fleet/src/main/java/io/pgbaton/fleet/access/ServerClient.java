@@ -1,9 +1,9 @@
 package io.pgbaton.fleet.access;
 
 import io.pgbaton.fleet.FleetException;
-import io.pgbaton.fleet.plan.Secrets;
 import io.pgbaton.fleet.plan.ClusterPlan;
 import io.pgbaton.fleet.plan.NodePlan;
+import io.pgbaton.fleet.plan.Secrets;
 import io.pgbaton.fleet.process.Deadline;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -75,8 +75,8 @@ public final class ServerClient {
     public NodePlan requirePrimary(ClusterPlan cluster) {
         return Deadline.in(PRIMARY_TIMEOUT)
                 .awaitFound(() -> primaryOf(cluster))
-                .orElseThrow(() -> new FleetException("Cluster " + cluster.name() + " has no primary after "
-                        + PRIMARY_TIMEOUT.toSeconds() + " s"));
+                .orElseThrow(() -> new FleetException(
+                        "Cluster " + cluster.name() + " has no primary after " + PRIMARY_TIMEOUT.toSeconds() + " s"));
     }
 
     /// Whether the cluster has one primary and every other node streams from it.

@@ -53,8 +53,10 @@ final class AgentBench implements Runnable {
         List<Measurement> measurements = new ArrayList<>();
         after.forEach((label, usage) -> {
             double busy = usage.cpuSeconds() - before.getOrDefault(label, usage).cpuSeconds();
-            measurements.add(new Measurement("agent of " + label + ": resident", usage.residentMib(), "MiB", "under 110"));
-            measurements.add(new Measurement("agent of " + label + ": CPU", 100 * busy / elapsedSeconds, "%", "under 2"));
+            measurements.add(
+                    new Measurement("agent of " + label + ": resident", usage.residentMib(), "MiB", "under 110"));
+            measurements.add(
+                    new Measurement("agent of " + label + ": CPU", 100 * busy / elapsedSeconds, "%", "under 2"));
         });
         return measurements;
     }

@@ -2,9 +2,9 @@ package io.pgbaton.fleet.bench;
 
 import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.access.ServerClient;
-import io.pgbaton.fleet.plan.Secrets;
 import io.pgbaton.fleet.plan.ClusterPlan;
 import io.pgbaton.fleet.plan.NodePlan;
+import io.pgbaton.fleet.plan.Secrets;
 import io.pgbaton.fleet.process.Deadline;
 import io.pgbaton.fleet.run.FaultTarget;
 import io.pgbaton.fleet.run.Fleet;

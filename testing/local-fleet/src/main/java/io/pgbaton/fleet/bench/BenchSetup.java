@@ -5,9 +5,9 @@ import io.pgbaton.fleet.ConsoleOutput;
 import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.plan.FleetDirectory;
 import io.pgbaton.fleet.plan.FleetPlan;
-import io.pgbaton.fleet.run.FleetLauncher;
 import io.pgbaton.fleet.run.Fleet;
 import io.pgbaton.fleet.run.FleetDirectoryOption;
+import io.pgbaton.fleet.run.FleetLauncher;
 import io.pgbaton.fleet.run.FleetShutdown;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -81,7 +81,10 @@ public final class BenchSetup {
                     measurement.what(),
                     // Use two decimals, so that a ratio of 0.45 is not rounded to a target of 0.5.
                     String.format(
-                            Locale.ROOT, measurement.value() < 10 ? "%,.2f %s" : "%,.1f %s", measurement.value(), measurement.unit()),
+                            Locale.ROOT,
+                            measurement.value() < 10 ? "%,.2f %s" : "%,.1f %s",
+                            measurement.value(),
+                            measurement.unit()),
                     measurement.aim()));
         }
         print(measurements, rows);

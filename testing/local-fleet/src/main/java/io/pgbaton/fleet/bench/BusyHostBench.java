@@ -65,7 +65,8 @@ final class BusyHostBench {
                 kills.add(new Kill(!primary.equals(before), ColdFaultSeries.gapSince(begin, client)));
             }
         } catch (FleetException e) {
-            console.println(ColdFault.AGENT_KILLED.label() + ", iteration " + (kills.size() + 1) + ": " + e.getMessage());
+            console.println(
+                    ColdFault.AGENT_KILLED.label() + ", iteration " + (kills.size() + 1) + ": " + e.getMessage());
         }
     }
 }

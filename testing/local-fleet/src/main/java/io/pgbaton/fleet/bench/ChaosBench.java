@@ -5,12 +5,12 @@ import io.pgbaton.fleet.ConsoleOutput;
 import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.chaos.Scenario;
 import io.pgbaton.fleet.chaos.ScenarioResult;
-import io.pgbaton.fleet.chaos.security.SecurityScenario;
-import io.pgbaton.fleet.chaos.security.SecuritySuite;
+import io.pgbaton.fleet.chaos.scenario.ChaosSuite;
 import io.pgbaton.fleet.chaos.scenario.MistakeScenarios;
 import io.pgbaton.fleet.chaos.scenario.OutageScenario;
 import io.pgbaton.fleet.chaos.scenario.OutageSuite;
-import io.pgbaton.fleet.chaos.scenario.ChaosSuite;
+import io.pgbaton.fleet.chaos.security.SecurityScenario;
+import io.pgbaton.fleet.chaos.security.SecuritySuite;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -38,7 +38,11 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true)
 final class ChaosBench implements Runnable {
 
-    @Option(names = "--only", paramLabel = "SCENARIO", split = ",", description = "run only these scenarios (default: all)")
+    @Option(
+            names = "--only",
+            paramLabel = "SCENARIO",
+            split = ",",
+            description = "run only these scenarios (default: all)")
     private List<String> only = List.of();
 
     @Option(names = "--bad-day", description = "run only the operator mistake scenarios")
@@ -75,7 +79,10 @@ final class ChaosBench implements Runnable {
     @Option(names = "--short", description = "shorten idle waits from minutes to seconds")
     private boolean shortened;
 
-    @Option(names = "--agent", paramLabel = "LINE", description = "add a configuration line to every agent, such as lease=1s")
+    @Option(
+            names = "--agent",
+            paramLabel = "LINE",
+            description = "add a configuration line to every agent, such as lease=1s")
     private List<String> agent = List.of();
 
     @Option(names = "--insecure", description = "disable certificates, signatures and TLS")

@@ -39,8 +39,9 @@ public final class ChaosTable {
     /// Returns one row per scenario, with the median write gap and the total of safety violations.
     public static List<List<String>> rows(List<ScenarioResult> outcomes) {
         Map<String, List<ScenarioResult>> byScenario = new LinkedHashMap<>();
-        outcomes.forEach(outcome ->
-                byScenario.computeIfAbsent(outcome.scene(), _ -> new ArrayList<>()).add(outcome));
+        outcomes.forEach(outcome -> byScenario
+                .computeIfAbsent(outcome.scene(), _ -> new ArrayList<>())
+                .add(outcome));
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of(
                 "", "Fault", "Longest write gap", "Two writable", "Rows lost", "Handovers", "Recovery time", "Result"));

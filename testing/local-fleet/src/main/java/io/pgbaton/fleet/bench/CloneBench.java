@@ -3,9 +3,9 @@ package io.pgbaton.fleet.bench;
 import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.access.CliProcess;
 import io.pgbaton.fleet.client.Median;
-import io.pgbaton.fleet.plan.Secrets;
 import io.pgbaton.fleet.plan.ClusterPlan;
 import io.pgbaton.fleet.plan.NodePlan;
+import io.pgbaton.fleet.plan.Secrets;
 import io.pgbaton.fleet.postgres.SandboxDataDirectory;
 import io.pgbaton.fleet.process.Deadline;
 import io.pgbaton.fleet.process.ExternalCommand;
@@ -40,10 +40,7 @@ final class CloneBench implements Runnable {
     @Mixin
     private BenchSetup bench = new BenchSetup();
 
-    @Option(
-            names = "--size",
-            paramLabel = "MB",
-            description = "database size in megabytes (default: ${DEFAULT-VALUE})")
+    @Option(names = "--size", paramLabel = "MB", description = "database size in megabytes (default: ${DEFAULT-VALUE})")
     private int megabytes = 2048;
 
     @Option(names = "--rounds", paramLabel = "N", description = "copies of each kind (default: ${DEFAULT-VALUE})")
@@ -52,7 +49,8 @@ final class CloneBench implements Runnable {
     @Override
     public void run() {
         if (rounds < 1 || megabytes < 1) {
-            throw new FleetException("Invalid --rounds " + rounds + " or --size " + megabytes + ": both must be at least 1");
+            throw new FleetException(
+                    "Invalid --rounds " + rounds + " or --size " + megabytes + ": both must be at least 1");
         }
         bench.measure(this::measure);
     }

@@ -43,8 +43,10 @@ public record ColdRow(
     }
 
     public static ColdRow of(ColdFault fault, List<ColdRound> rounds) {
-        List<ColdRound.FaultImpact> firsts = rounds.stream().map(ColdRound::first).toList();
-        List<ColdRound.FaultImpact> fifths = rounds.stream().map(ColdRound::fifth).toList();
+        List<ColdRound.FaultImpact> firsts =
+                rounds.stream().map(ColdRound::first).toList();
+        List<ColdRound.FaultImpact> fifths =
+                rounds.stream().map(ColdRound::fifth).toList();
         long first = Median.of(gaps(firsts));
         long fifth = Median.of(gaps(fifths));
         return new ColdRow(

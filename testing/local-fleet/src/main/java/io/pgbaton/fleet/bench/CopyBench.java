@@ -6,8 +6,8 @@ import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.postgres.PostgresServer;
 import io.pgbaton.fleet.process.ExternalCommand;
-import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.process.Teardown;
+import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.run.Installation;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -41,7 +41,8 @@ final class CopyBench implements Runnable {
         Installation installation = Installation.find();
         Path monitor = installation.distribution().resolve("lib").resolve("monitor");
         try (Teardown teardown = Teardown.begin()) {
-            PostgresServer server = teardown.register(PostgresServer.in(TestDirectories.temporary("copy")), PostgresServer::close);
+            PostgresServer server =
+                    teardown.register(PostgresServer.in(TestDirectories.temporary("copy")), PostgresServer::close);
             server.initdb();
             server.start();
             String line = ExternalCommand.run(
@@ -76,10 +77,7 @@ final class CopyBench implements Runnable {
                             "history", result.path("historyRowsPerSecond").asDouble(), "rows/s", "50,000"),
                     new Measurement("history / bare COPY", result.path("ratio").asDouble(), "", "0.5"),
                     new Measurement(
-                            "heap used at start",
-                            result.path("firstHeapBytes").asDouble() / (1 << 20),
-                            "MiB",
-                            ""),
+                            "heap used at start", result.path("firstHeapBytes").asDouble() / (1 << 20), "MiB", ""),
                     new Measurement(
                             "heap used at end",
                             result.path("lastHeapBytes").asDouble() / (1 << 20),

@@ -64,7 +64,8 @@ final class FailoverBench implements Runnable {
     @Option(
             names = "--settle",
             paramLabel = "SECONDS",
-            description = "with --cold: how long the fleet is healthy before the first fault (default: ${DEFAULT-VALUE})")
+            description =
+                    "with --cold: how long the fleet is healthy before the first fault (default: ${DEFAULT-VALUE})")
     private int settle = 8;
 
     @Option(names = "--only", paramLabel = "FAULT", description = "with --cold: ${COMPLETION-CANDIDATES}")

@@ -39,7 +39,8 @@ public record FailoverRow(
     }
 
     static FailoverRow of(FailoverFault fault, List<ScenarioResult> results) {
-        List<ClientImpact> impacts = results.stream().map(ScenarioResult::figures).toList();
+        List<ClientImpact> impacts =
+                results.stream().map(ScenarioResult::figures).toList();
         List<Long> gaps = impacts.stream().map(ClientImpact::gapMillis).toList();
         return new FailoverRow(
                 results.getFirst().title() + fault.titleSuffix(),

@@ -7,8 +7,8 @@ import io.pgbaton.fleet.kafka.KafkaTopics;
 import io.pgbaton.fleet.postgres.PostgresServer;
 import io.pgbaton.fleet.postgres.StopMode;
 import io.pgbaton.fleet.process.Deadline;
-import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.process.Teardown;
+import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.run.Installation;
 import io.pgbaton.fleet.simulated.MonitorProcess;
 import io.pgbaton.fleet.simulated.SimulatedDay;
@@ -85,7 +85,8 @@ final class FleetBench implements Runnable {
         try (Teardown teardown = Teardown.begin()) {
             Path directory = teardown.register(TestDirectories.temporary("bench"), TestDirectories::delete);
             KafkaBroker broker = teardown.register(KafkaBroker.startIn(directory.resolve("kafka")), KafkaBroker::close);
-            PostgresServer history = teardown.register(PostgresServer.in(directory.resolve("history")), PostgresServer::close);
+            PostgresServer history =
+                    teardown.register(PostgresServer.in(directory.resolve("history")), PostgresServer::close);
             KafkaTopics.createAll(broker, Topic.DEFAULT_PARTITIONS);
             history.initdb("shared_buffers = '256MB'", "max_wal_size = '4GB'");
             history.start();
@@ -146,7 +147,10 @@ final class FleetBench implements Runnable {
         double elapsedSeconds = (System.nanoTime() - begin) / 1e9;
         List<Measurement> measurements = new ArrayList<>();
         measurements.add(new Measurement(
-                "heartbeats stored", (newest.heartbeatsStored() - heartbeats) / elapsedSeconds, "per second", 3 * clusters + ""));
+                "heartbeats stored",
+                (newest.heartbeatsStored() - heartbeats) / elapsedSeconds,
+                "per second",
+                3 * clusters + ""));
         measurements.add(new Measurement("maximum age of the newest row", oldest, "s", "5"));
         measurements.add(new Measurement(
                 "monitor CPU usage", (monitor.usage().cpuSeconds() - cpu) / elapsedSeconds, "cores", "1"));
@@ -164,7 +168,8 @@ final class FleetBench implements Runnable {
         measurements.addAll(calls(monitor, "last day of a cluster", day));
         measurements.addAll(calls(monitor, "first page, repeated", FIRST_PAGE));
         measurements.addAll(calls(monitor, "last day, repeated", day));
-        measurements.add(new Measurement("last day, response size", monitor.get(day).length() / 1e3, "kB", ""));
+        measurements.add(
+                new Measurement("last day, response size", monitor.get(day).length() / 1e3, "kB", ""));
         return measurements;
     }
 
@@ -192,7 +197,8 @@ final class FleetBench implements Runnable {
             String outcome = deadline.isExpired() ? BEHIND : "caught up after";
             double arrival = (heartbeatsSent(consumer) - before) / ((end - stopped) / 1e9);
             double stored = (newest.heartbeatsStored() - before) / ((end - restarted) / 1e9);
-            measurements.add(new Measurement("heartbeats sent, including the outage", arrival, "per second", 3 * clusters + ""));
+            measurements.add(
+                    new Measurement("heartbeats sent, including the outage", arrival, "per second", 3 * clusters + ""));
             measurements.add(new Measurement(outcome, (end - restarted) / 1e9, "s", ""));
             measurements.add(new Measurement("catch-up rate / arrival rate", stored / arrival, "times", "3"));
         }
@@ -221,8 +227,7 @@ final class FleetBench implements Runnable {
         millis.sort(null);
         return List.of(
                 new Measurement(what + ", p50", millis.get(millis.size() / 2), "ms", ""),
-                new Measurement(
-                        what + ", p99", millis.get(Math.max(0, millis.size() - 2)), "ms", "50"));
+                new Measurement(what + ", p99", millis.get(Math.max(0, millis.size() - 2)), "ms", "50"));
     }
 
     private static void sleepSeconds(int seconds) {

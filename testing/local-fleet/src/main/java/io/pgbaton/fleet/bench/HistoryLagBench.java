@@ -15,7 +15,8 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "history",
-        description = "Measures the history database: samples stored per second, age of the newest sample, missing events.",
+        description =
+                "Measures the history database: samples stored per second, age of the newest sample, missing events.",
         mixinStandardHelpOptions = true)
 final class HistoryLagBench implements Runnable {
 
@@ -39,9 +40,14 @@ final class HistoryLagBench implements Runnable {
             HistoryAudit history = new HistoryAudit(fleet, cluster.name());
             String prefix = cluster.name() + ": ";
             measurements.add(new Measurement(
-                    prefix + "samples stored", history.samplesSince(begin) / (double) seconds, "per second", "2 per standby"));
-            measurements.add(new Measurement(prefix + "events missing", history.missing().size(), "", "0"));
-            measurements.add(new Measurement(prefix + "age of the newest sample", history.newestSampleAgeSeconds(), "s", ""));
+                    prefix + "samples stored",
+                    history.samplesSince(begin) / (double) seconds,
+                    "per second",
+                    "2 per standby"));
+            measurements.add(
+                    new Measurement(prefix + "events missing", history.missing().size(), "", "0"));
+            measurements.add(
+                    new Measurement(prefix + "age of the newest sample", history.newestSampleAgeSeconds(), "s", ""));
         }
         return measurements;
     }

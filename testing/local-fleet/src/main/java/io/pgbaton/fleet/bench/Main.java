@@ -41,7 +41,8 @@ public final class Main {
         ROOT.setLevel(Level.SEVERE);
         // The client competes for CPU with the processes that it measures.
         SaltedPasswords.install();
-        CommandLine line = io.pgbaton.fleet.sandbox.Main.withErrorHandler(new CommandLine(new Main()).setUsageHelpWidth(100));
+        CommandLine line =
+                io.pgbaton.fleet.sandbox.Main.withErrorHandler(new CommandLine(new Main()).setUsageHelpWidth(100));
         System.exit(line.execute(arguments));
     }
 }

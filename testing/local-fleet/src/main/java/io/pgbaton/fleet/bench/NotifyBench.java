@@ -6,9 +6,9 @@ import io.pgbaton.fleet.kafka.KafkaTopics;
 import io.pgbaton.fleet.postgres.PostgresServer;
 import io.pgbaton.fleet.process.Deadline;
 import io.pgbaton.fleet.process.ExternalCommand;
-import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.process.FreePort;
 import io.pgbaton.fleet.process.Teardown;
+import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.run.Installation;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,8 +38,8 @@ public final class NotifyBench implements Runnable {
     @Option(
             names = "--events",
             paramLabel = "N",
-            description =
-                    "number of events, each matching " + NotifierLoad.SUBSCRIPTIONS + " subscriptions (default: ${DEFAULT-VALUE})")
+            description = "number of events, each matching " + NotifierLoad.SUBSCRIPTIONS
+                    + " subscriptions (default: ${DEFAULT-VALUE})")
     private int events = 10_000;
 
     @Override
@@ -48,16 +48,20 @@ public final class NotifyBench implements Runnable {
         try (Teardown teardown = Teardown.begin()) {
             Path directory = teardown.register(TestDirectories.temporary("notify"), TestDirectories::delete);
             KafkaBroker broker = teardown.register(KafkaBroker.startIn(directory.resolve("kafka")), KafkaBroker::close);
-            PostgresServer postgres = teardown.register(PostgresServer.in(directory.resolve("log")), PostgresServer::close);
+            PostgresServer postgres =
+                    teardown.register(PostgresServer.in(directory.resolve("log")), PostgresServer::close);
             postgres.initdb("shared_buffers = '128MB'", "wal_log_hints = off");
             postgres.start();
             NotifierLoad load = teardown.register(new NotifierLoad(broker.bootstrapServers()), NotifierLoad::close);
             KafkaTopics.createAll(broker, PARTITIONS);
-            teardown.register(start(installation, directory, configuration(directory, load, broker, postgres)), NotifyBench::kill);
+            teardown.register(
+                    start(installation, directory, configuration(directory, load, broker, postgres)),
+                    NotifyBench::kill);
             try {
                 bench.print(measure(installation, load));
             } catch (FleetException e) {
-                throw new FleetException(e.getMessage() + "\n" + TestDirectories.lastLinesOf(directory.resolve(LOG), 10), e);
+                throw new FleetException(
+                        e.getMessage() + "\n" + TestDirectories.lastLinesOf(directory.resolve(LOG), 10), e);
             }
         } catch (IOException e) {
             throw new FleetException("Cannot start the notifier: " + e.getMessage(), e);
@@ -96,7 +100,8 @@ public final class NotifyBench implements Runnable {
         // Warm up.
         load.measureLatencies(LATENCY_SAMPLES);
         load.measureThroughput(events * 2);
-        List<Double> single = load.measureLatencies(LATENCY_SAMPLES).stream().sorted().toList();
+        List<Double> single =
+                load.measureLatencies(LATENCY_SAMPLES).stream().sorted().toList();
         double notifier = load.measureThroughput(events);
         double bare = bareLoop(installation, load.url());
         return List.of(

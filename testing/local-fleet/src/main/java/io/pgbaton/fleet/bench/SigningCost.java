@@ -1,7 +1,7 @@
 package io.pgbaton.fleet.bench;
 
-import io.pgbaton.authority.CertificateAuthority;
 import io.pgbaton.authority.CaDirectory;
+import io.pgbaton.authority.CertificateAuthority;
 import io.pgbaton.authority.CredentialsWriter;
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.Topic;
@@ -74,7 +74,8 @@ public final class SigningCost {
         Path directory = TestDirectories.temporary("sign");
         try {
             CredentialsWriter issuer = new CredentialsWriter(
-                    CertificateAuthority.create(new CaDirectory(directory.resolve("authority")), FLEET, InstantSource.system()),
+                    CertificateAuthority.create(
+                            new CaDirectory(directory.resolve("authority")), FLEET, InstantSource.system()),
                     CredentialsWriter.DEFAULT_VALIDITY);
             LiveCredentials failover =
                     credentials(issuer, new Identity.Service(FLEET, Identity.Kind.FAILOVER, "s1"), directory);

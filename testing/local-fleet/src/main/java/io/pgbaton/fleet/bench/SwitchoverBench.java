@@ -7,8 +7,8 @@ import io.pgbaton.fleet.client.AcknowledgedRow;
 import io.pgbaton.fleet.client.PgBouncer;
 import io.pgbaton.fleet.client.PooledWriter;
 import io.pgbaton.fleet.client.SurvivingRows;
-import io.pgbaton.fleet.client.WriteGap;
 import io.pgbaton.fleet.client.WriteClient;
+import io.pgbaton.fleet.client.WriteGap;
 import io.pgbaton.fleet.plan.ClusterPlan;
 import io.pgbaton.fleet.plan.NodePlan;
 import io.pgbaton.fleet.process.Deadline;
@@ -49,10 +49,7 @@ final class SwitchoverBench implements Runnable {
     @Mixin
     private SecurityModeOptions kinds = new SecurityModeOptions();
 
-    @Option(
-            names = "--rounds",
-            paramLabel = "N",
-            description = "switchovers per client (default: ${DEFAULT-VALUE})")
+    @Option(names = "--rounds", paramLabel = "N", description = "switchovers per client (default: ${DEFAULT-VALUE})")
     private int rounds = 20;
 
     @Option(names = "--rate", paramLabel = "N", description = "rows per second (default: ${DEFAULT-VALUE})")
@@ -135,7 +132,8 @@ final class SwitchoverBench implements Runnable {
     }
 
     /// The longest write gap around each switchover, in milliseconds.
-    private List<Long> measureSwitchovers(Fleet fleet, ClusterPlan cluster, String client, Supplier<List<AcknowledgedRow>> log) {
+    private List<Long> measureSwitchovers(
+            Fleet fleet, ClusterPlan cluster, String client, Supplier<List<AcknowledgedRow>> log) {
         List<Long> gaps = new ArrayList<>();
         for (int round = 1; round <= rounds; round++) {
             await(
@@ -148,7 +146,8 @@ final class SwitchoverBench implements Runnable {
             long gap = WriteGap.longest(log.get(), begin, System.nanoTime())
                     .map(WriteGap::millis)
                     .orElseThrow(() -> new FleetException("The client wrote no rows"));
-            BenchSetup.stderr().println(client + ", switchover " + round + " of " + rounds + ": write gap of " + gap + " ms");
+            BenchSetup.stderr()
+                    .println(client + ", switchover " + round + " of " + rounds + ": write gap of " + gap + " ms");
             gaps.add(gap);
         }
         return gaps;

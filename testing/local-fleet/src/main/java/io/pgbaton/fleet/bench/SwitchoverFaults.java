@@ -33,8 +33,7 @@ public final class SwitchoverFaults {
 
     public static List<List<String>> table(List<ScenarioResult> outcomes) {
         List<List<String>> rows = new ArrayList<>();
-        rows.add(List.of(
-                "Step", "Fault", "Longest write gap", "Two writable", "Rows lost", "CLI output", "Result"));
+        rows.add(List.of("Step", "Fault", "Longest write gap", "Two writable", "Rows lost", "CLI output", "Result"));
         outcomes.forEach(outcome -> rows.add(row(outcome)));
         return rows;
     }

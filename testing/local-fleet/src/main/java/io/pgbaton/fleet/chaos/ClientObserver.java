@@ -7,8 +7,8 @@ import io.pgbaton.fleet.client.ProbeWrite;
 import io.pgbaton.fleet.client.ServerProbe;
 import io.pgbaton.fleet.client.SurvivingRows;
 import io.pgbaton.fleet.client.WritablePeriods;
-import io.pgbaton.fleet.client.WriteGap;
 import io.pgbaton.fleet.client.WriteClient;
+import io.pgbaton.fleet.client.WriteGap;
 import io.pgbaton.fleet.plan.ClusterPlan;
 import io.pgbaton.fleet.plan.NodePlan;
 import io.pgbaton.fleet.process.Deadline;
@@ -73,20 +73,27 @@ public final class ClientObserver implements AutoCloseable {
     }
 
     /// Starts the writer and the probes, and returns when writes succeed.
-    public static ClientObserver start(Fleet fleet, ClusterPlan cluster, Duration connectTimeout, ThreadPlacement placement) {
+    public static ClientObserver start(
+            Fleet fleet, ClusterPlan cluster, Duration connectTimeout, ThreadPlacement placement) {
         return start(fleet, cluster, connectTimeout, placement, WriteClient.DEFAULT_RATE);
     }
 
     /// Starts them with a writer that inserts about `perSecond` rows per second.
-    public static ClientObserver start(Fleet fleet, ClusterPlan cluster, Duration connectTimeout, ThreadPlacement placement, int perSecond) {
+    public static ClientObserver start(
+            Fleet fleet, ClusterPlan cluster, Duration connectTimeout, ThreadPlacement placement, int perSecond) {
         ServerClient servers = fleet.servers();
         ServerProbe.prepare(servers.requirePrimary(cluster), servers);
         ClientObserver observer = new ClientObserver(
-                fleet, cluster, WriteClient.start(cluster, new ServerClient(fleet.login(), connectTimeout), perSecond, placement::client));
+                fleet,
+                cluster,
+                WriteClient.start(
+                        cluster, new ServerClient(fleet.login(), connectTimeout), perSecond, placement::client));
         cluster.nodes()
-                .forEach(node -> observer.probes.add(ServerProbe.start(node, servers, work -> placement.onNode(node, work))));
+                .forEach(node ->
+                        observer.probes.add(ServerProbe.start(node, servers, work -> placement.onNode(node, work))));
         if (!Deadline.in(START_TIMEOUT)
-                .await(() -> observer.writer.acknowledged() > 50 && observer.probeWrites().size() > 2)) {
+                .await(() -> observer.writer.acknowledged() > 50
+                        && observer.probeWrites().size() > 2)) {
             observer.close();
             throw new FleetException("The client cannot write");
         }

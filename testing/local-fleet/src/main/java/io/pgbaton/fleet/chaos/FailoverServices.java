@@ -1,8 +1,8 @@
 package io.pgbaton.fleet.chaos;
 
 import io.pgbaton.fleet.FleetException;
-import io.pgbaton.fleet.access.OperatorLogin;
 import io.pgbaton.fleet.access.FailoverApi;
+import io.pgbaton.fleet.access.OperatorLogin;
 import io.pgbaton.fleet.plan.ServiceInstance;
 import java.util.Comparator;
 import java.util.List;

@@ -4,23 +4,23 @@ import io.pgbaton.fleet.ConsoleOutput;
 import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.access.FailoverApi;
 import io.pgbaton.fleet.access.ReadinessProbe;
-import io.pgbaton.fleet.plan.FleetDirectory;
 import io.pgbaton.fleet.hosts.Disk;
 import io.pgbaton.fleet.hosts.Network;
 import io.pgbaton.fleet.hosts.NetworkHost;
 import io.pgbaton.fleet.hosts.WallClock;
 import io.pgbaton.fleet.plan.ClusterPlan;
+import io.pgbaton.fleet.plan.FleetDirectory;
 import io.pgbaton.fleet.plan.FleetPlan;
 import io.pgbaton.fleet.plan.HostAddresses;
 import io.pgbaton.fleet.plan.NodePlan;
 import io.pgbaton.fleet.plan.ServiceKind;
 import io.pgbaton.fleet.process.Deadline;
 import io.pgbaton.fleet.process.TestDirectories;
-import io.pgbaton.fleet.run.Installation;
-import io.pgbaton.fleet.run.FleetLauncher;
-import io.pgbaton.fleet.run.LaunchOptions;
 import io.pgbaton.fleet.run.Fleet;
+import io.pgbaton.fleet.run.FleetLauncher;
 import io.pgbaton.fleet.run.FleetShutdown;
+import io.pgbaton.fleet.run.Installation;
+import io.pgbaton.fleet.run.LaunchOptions;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -42,15 +42,27 @@ public final class HostFleet implements AutoCloseable {
     /// The variable properties of a fleet: the number of brokers and failover services, the resources that hosts do
     /// not share, additional agent settings, and whether it is secured ([FleetPlan]).
     public record Shape(
-            int brokers, int failoverServices, Set<Isolation> isolated, String agentSettings, boolean secured, Extras extras) {
+            int brokers,
+            int failoverServices,
+            Set<Isolation> isolated,
+            String agentSettings,
+            boolean secured,
+            Extras extras) {
 
-        public Shape(int brokers, int failoverServices, Set<Isolation> isolated, String agentSettings, boolean secured) {
-            this(brokers, failoverServices, isolated, agentSettings, secured, new Extras(false, false, Optional.empty()));
+        public Shape(
+                int brokers, int failoverServices, Set<Isolation> isolated, String agentSettings, boolean secured) {
+            this(
+                    brokers,
+                    failoverServices,
+                    isolated,
+                    agentSettings,
+                    secured,
+                    new Extras(false, false, Optional.empty()));
         }
     }
 
-    /// Additions to a fleet of one three-node cluster: a cluster of each other topology, the monitor with its history
-    /// database, and an older distribution to start from.
+    /// Additions to a fleet of one three-node cluster: a cluster of each other topology, the monitor with its
+    /// history database, and an older distribution to start from.
     public record Extras(boolean everyTopology, boolean monitor, Optional<Path> olderVersion) {}
 
     /// A resource that each host can have for itself instead of sharing it with the machine.
@@ -232,8 +244,8 @@ public final class HostFleet implements AutoCloseable {
         }
         return folder -> plan(shape)
                 .nodes()
-                .forEach(node ->
-                        created.put(node, Disk.at(folder.node(node), folder.root().resolve(hostOf(node) + ".img"))));
+                .forEach(node -> created.put(
+                        node, Disk.at(folder.node(node), folder.root().resolve(hostOf(node) + ".img"))));
     }
 
     private static FleetPlan plan(Shape shape) {

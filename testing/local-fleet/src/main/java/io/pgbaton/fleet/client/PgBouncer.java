@@ -3,8 +3,8 @@ package io.pgbaton.fleet.client;
 import io.pgbaton.credentials.CredentialsDirectory;
 import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.plan.FleetDirectory;
-import io.pgbaton.fleet.plan.Secrets;
 import io.pgbaton.fleet.plan.NodePlan;
+import io.pgbaton.fleet.plan.Secrets;
 import io.pgbaton.fleet.process.DaemonCommand;
 import io.pgbaton.fleet.process.Deadline;
 import io.pgbaton.fleet.process.ProcessId;
@@ -132,7 +132,8 @@ public final class PgBouncer implements AutoCloseable {
                     "userlist.txt",
                     user(Secrets.APP, fleet.secrets().app())
                             + user(Secrets.SUPERUSER, fleet.secrets().superuser()));
-            Files.setPosixFilePermissions(directory.resolve("userlist.txt"), PosixFilePermissions.fromString("rw-------"));
+            Files.setPosixFilePermissions(
+                    directory.resolve("userlist.txt"), PosixFilePermissions.fromString("rw-------"));
             write("pgbouncer.ini", """
                     %%include %s
                     [pgbouncer]

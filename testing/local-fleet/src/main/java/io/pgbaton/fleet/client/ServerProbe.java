@@ -1,8 +1,8 @@
 package io.pgbaton.fleet.client;
 
 import io.pgbaton.fleet.access.ServerClient;
-import io.pgbaton.fleet.plan.Secrets;
 import io.pgbaton.fleet.plan.NodePlan;
+import io.pgbaton.fleet.plan.Secrets;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;

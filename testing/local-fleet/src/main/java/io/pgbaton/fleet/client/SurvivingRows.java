@@ -2,8 +2,8 @@ package io.pgbaton.fleet.client;
 
 import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.access.ServerClient;
-import io.pgbaton.fleet.plan.Secrets;
 import io.pgbaton.fleet.plan.NodePlan;
+import io.pgbaton.fleet.plan.Secrets;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;

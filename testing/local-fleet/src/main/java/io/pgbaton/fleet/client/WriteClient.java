@@ -1,9 +1,9 @@
 package io.pgbaton.fleet.client;
 
 import io.pgbaton.fleet.access.ServerClient;
-import io.pgbaton.fleet.plan.Secrets;
 import io.pgbaton.fleet.plan.ClusterPlan;
 import io.pgbaton.fleet.plan.NodePlan;
+import io.pgbaton.fleet.plan.Secrets;
 import io.pgbaton.fleet.process.Deadline;
 import java.net.SocketTimeoutException;
 import java.sql.Connection;

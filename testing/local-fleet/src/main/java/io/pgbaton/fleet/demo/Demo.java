@@ -149,7 +149,10 @@ public final class Demo {
 
     private static Map<String, Long> medians(List<FailureReport> reports) {
         return Map.of(
-                "postmasterKilled", Median.of(gapsOf(reports, "postmaster")), "hostLost", Median.of(gapsOf(reports, "host")));
+                "postmasterKilled",
+                Median.of(gapsOf(reports, "postmaster")),
+                "hostLost",
+                Median.of(gapsOf(reports, "host")));
     }
 
     private static List<DemoCheck> gapChecks(List<FailureReport> reports) {
@@ -159,8 +162,10 @@ public final class Demo {
                         Median.of(gapsOf(reports, "postmaster")),
                         CRASH_GAP_MILLIS,
                         "ms"),
-                DemoCheck.timing("longest write gap, host lost", Median.of(gapsOf(reports, "host")), HOST_GAP_MILLIS, "ms"),
-                DemoCheck.timing("rejoin time of the old primary", reports.getLast().wholeMillis(), REJOIN_MILLIS, "ms"));
+                DemoCheck.timing(
+                        "longest write gap, host lost", Median.of(gapsOf(reports, "host")), HOST_GAP_MILLIS, "ms"),
+                DemoCheck.timing(
+                        "rejoin time of the old primary", reports.getLast().wholeMillis(), REJOIN_MILLIS, "ms"));
     }
 
     private static List<DemoCheck> rowChecks(DemoReport.Rows rows) {
@@ -185,7 +190,9 @@ public final class Demo {
                 DemoCheck.none("webhooks with an invalid signature", unverified(inbox, start)),
                 DemoCheck.atLeastOne(
                         "events in the history database", history.inDatabase().size()),
-                DemoCheck.none("events missing from the history database", history.missing().size()),
+                DemoCheck.none(
+                        "events missing from the history database",
+                        history.missing().size()),
                 DemoCheck.informational("replication samples stored during the demo", history.samplesSince(start)));
     }
 

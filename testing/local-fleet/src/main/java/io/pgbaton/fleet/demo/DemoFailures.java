@@ -4,9 +4,9 @@ import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.access.FailoverApi;
 import io.pgbaton.fleet.access.ServerSnapshot;
 import io.pgbaton.fleet.client.WriteClient;
-import io.pgbaton.fleet.plan.Secrets;
 import io.pgbaton.fleet.plan.ClusterPlan;
 import io.pgbaton.fleet.plan.NodePlan;
+import io.pgbaton.fleet.plan.Secrets;
 import io.pgbaton.fleet.run.FaultTarget;
 import io.pgbaton.fleet.run.Fleet;
 import io.pgbaton.fleet.run.Host;
@@ -58,7 +58,8 @@ public final class DemoFailures {
                 "the remaining standbys to stream",
                 () -> fleet.servers()
                         .snapshot(successor)
-                        .filter(snapshot -> snapshot.attached() == cluster.nodes().size() - 2)
+                        .filter(snapshot ->
+                                snapshot.attached() == cluster.nodes().size() - 2)
                         .isPresent());
         recorder.note(cluster.name(), successor.name() + " is primary, and the remaining nodes stream from it");
         return report("the host of " + old.name() + " fails", recorder, successor);
@@ -112,7 +113,8 @@ public final class DemoFailures {
     }
 
     private static FailureReport report(String title, FailureRecorder recorder, NodePlan successor) {
-        return new FailureReport(title, recorder.gap().millis(), successor.name(), recorder.millis(), recorder.timeline());
+        return new FailureReport(
+                title, recorder.gap().millis(), successor.name(), recorder.millis(), recorder.timeline());
     }
 
     /// Tries to write to a node that must be read-only, and describes the rejection.

@@ -6,8 +6,8 @@ import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.access.MonitorApi;
 import io.pgbaton.fleet.access.ServerSnapshot;
 import io.pgbaton.fleet.client.AcknowledgedRow;
-import io.pgbaton.fleet.client.WriteGap;
 import io.pgbaton.fleet.client.WriteClient;
+import io.pgbaton.fleet.client.WriteGap;
 import io.pgbaton.fleet.plan.ClusterPlan;
 import io.pgbaton.fleet.plan.NodePlan;
 import io.pgbaton.fleet.process.Deadline;
@@ -144,7 +144,8 @@ public final class FailureRecorder {
                 "client",
                 "first acknowledged write on " + gap.after().node() + ", after a gap of " + gap.millis() + " ms"));
         for (ClusterEvent event : new MonitorApi(fleet.login()).events(cluster.name(), 200)) {
-            if (!event.at().isBefore(startedAt) && !OMITTED_EVENTS.contains(event.subject().kind())) {
+            if (!event.at().isBefore(startedAt)
+                    && !OMITTED_EVENTS.contains(event.subject().kind())) {
                 timeline.add(new TimedNote(
                         Duration.between(startedAt, event.at()).toMillis(),
                         event.subject().kind(),

@@ -52,7 +52,10 @@ final class LostRows {
                 lost.size() - withHost,
                 new DemoReport.WithHost(withHost, receivable),
                 missingOn,
-                lost.stream().limit(MAX_REPORTED).map(row -> toLostRow(row, killTimes)).toList());
+                lost.stream()
+                        .limit(MAX_REPORTED)
+                        .map(row -> toLostRow(row, killTimes))
+                        .toList());
     }
 
     private List<AcknowledgedRow> on(NodePlan node) {

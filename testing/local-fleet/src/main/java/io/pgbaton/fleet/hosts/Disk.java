@@ -34,7 +34,8 @@ public final class Disk implements AutoCloseable {
             return Optional.of("dedicated disks require loop devices and ext4, which this system lacks");
         }
         ExternalCommand.Result tools = ExternalCommand.tryToRun(
-                COMMAND_TIMEOUT, List.of("sh", "-c", "command -v mkfs.ext4 && command -v fsck.ext4 && command -v findmnt"));
+                COMMAND_TIMEOUT,
+                List.of("sh", "-c", "command -v mkfs.ext4 && command -v fsck.ext4 && command -v findmnt"));
         return tools.status() == 0
                 ? Optional.empty()
                 : Optional.of("dedicated disks require mkfs.ext4 and findmnt: install e2fsprogs and util-linux");
@@ -51,8 +52,8 @@ public final class Disk implements AutoCloseable {
 
     /// Fills the disk until only a few megabytes are free.
     public void fill() {
-        shell("free=$(df -m --output=avail '" + mountPoint + "' | tail -n 1); fallocate -l $((free - " + FREE_MB_WHEN_FULL + "))M '"
-                + filler() + "'");
+        shell("free=$(df -m --output=avail '" + mountPoint + "' | tail -n 1); fallocate -l $((free - "
+                + FREE_MB_WHEN_FULL + "))M '" + filler() + "'");
     }
 
     public void empty() {
@@ -92,7 +93,8 @@ public final class Disk implements AutoCloseable {
 
     /// Returns the device name, such as `loop3`.
     private String device() {
-        String source = ExternalCommand.run(COMMAND_TIMEOUT, List.of("findmnt", "-n", "-o", "SOURCE", mountPoint.toString()));
+        String source =
+                ExternalCommand.run(COMMAND_TIMEOUT, List.of("findmnt", "-n", "-o", "SOURCE", mountPoint.toString()));
         return Path.of(source.strip()).getFileName().toString();
     }
 

@@ -2,8 +2,8 @@ package io.pgbaton.fleet.hosts;
 
 import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.process.ExternalCommand;
-import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.process.ProcessId;
+import io.pgbaton.fleet.process.TestDirectories;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;

@@ -47,7 +47,8 @@ public record NetworkNamespace(String name) {
             if (cause instanceof FleetException known) {
                 throw known;
             }
-            throw new FleetException("Failed in namespace " + name + ": " + (cause == null ? e : cause).getMessage(), e);
+            throw new FleetException(
+                    "Failed in namespace " + name + ": " + (cause == null ? e : cause).getMessage(), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new FleetException("Interrupted", e);

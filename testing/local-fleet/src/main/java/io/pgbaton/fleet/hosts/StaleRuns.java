@@ -2,8 +2,8 @@ package io.pgbaton.fleet.hosts;
 
 import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.process.ExternalCommand;
-import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.process.ProcessId;
+import io.pgbaton.fleet.process.TestDirectories;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -70,7 +70,8 @@ final class StaleRuns {
             new NetworkNamespace(name).killAll();
         }
         for (String name : namesOf(run)) {
-            ExternalCommand.Result result = ExternalCommand.tryToRun(COMMAND_TIMEOUT, List.of("ip", "netns", "delete", name));
+            ExternalCommand.Result result =
+                    ExternalCommand.tryToRun(COMMAND_TIMEOUT, List.of("ip", "netns", "delete", name));
             // Another run may be removing it concurrently.
             if (result.status() != 0 && all().contains(name)) {
                 throw new FleetException("Cannot remove namespace " + name + ": " + result.output());

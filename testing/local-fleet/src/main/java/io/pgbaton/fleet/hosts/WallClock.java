@@ -41,7 +41,8 @@ public final class WallClock {
 
     /// Returns the reason why this machine does not support such clocks, or empty if it does.
     public static Optional<String> missing() {
-        ExternalCommand.Result compiler = ExternalCommand.tryToRun(COMMAND_TIMEOUT, List.of("sh", "-c", "command -v cc"));
+        ExternalCommand.Result compiler =
+                ExternalCommand.tryToRun(COMMAND_TIMEOUT, List.of("sh", "-c", "command -v cc"));
         return compiler.status() == 0
                 ? Optional.empty()
                 : Optional.of("separate clocks require a C compiler: install gcc");

@@ -19,7 +19,8 @@ public @interface RealPostgres {
 
     final class Resolver implements ParameterResolver {
 
-        private static final ExtensionContext.Namespace NAMESPACE = ExtensionContext.Namespace.create(RealPostgres.class);
+        private static final ExtensionContext.Namespace NAMESPACE =
+                ExtensionContext.Namespace.create(RealPostgres.class);
 
         @Override
         public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {

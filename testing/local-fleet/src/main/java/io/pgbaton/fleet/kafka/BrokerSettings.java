@@ -33,8 +33,8 @@ public record BrokerSettings(Path directory, Address self, List<Address> all, Ma
         return new BrokerSettings(directory, address, List.of(address));
     }
 
-    /// The contents of `server.properties`. Every timeout, limit and topic default is Kafka's own, because users of a
-    /// shared or managed Kafka cannot change them.
+    /// The contents of `server.properties`. Every timeout, limit and topic default is Kafka's own, because users of
+    /// a shared or managed Kafka cannot change them.
     Properties serverProperties() {
         Properties p = new Properties();
         p.setProperty("process.roles", "broker,controller");

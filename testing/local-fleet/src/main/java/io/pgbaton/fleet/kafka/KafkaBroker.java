@@ -2,9 +2,9 @@ package io.pgbaton.fleet.kafka;
 
 import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.process.Deadline;
-import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.process.FreePort;
 import io.pgbaton.fleet.process.Signal;
+import io.pgbaton.fleet.process.TestDirectories;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -100,7 +100,8 @@ public final class KafkaBroker implements AutoCloseable {
 
     public long pid() {
         return process.map(ProcessHandle::pid)
-                .orElseThrow(() -> new FleetException("The Kafka broker in " + settings.directory() + " is not running"));
+                .orElseThrow(
+                        () -> new FleetException("The Kafka broker in " + settings.directory() + " is not running"));
     }
 
     public boolean isRunning() {

@@ -2,8 +2,8 @@ package io.pgbaton.fleet.kafka;
 
 import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.process.ExternalCommand;
-import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.process.FreePort;
+import io.pgbaton.fleet.process.TestDirectories;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -56,7 +56,8 @@ public final class SecuredKafka implements AutoCloseable {
         return new SecuredKafka(broker, port, certificate);
     }
 
-    private static Map<String, String> overrides(BrokerSettings.Address self, int port, Path keystore, String... users) {
+    private static Map<String, String> overrides(
+            BrokerSettings.Address self, int port, Path keystore, String... users) {
         String ports = "CLIENT://127.0.0.1:" + self.port() + ",SECURED://127.0.0.1:" + port;
         StringBuilder logins = new StringBuilder("org.apache.kafka.common.security.plain.PlainLoginModule required");
         Stream.of(users)

@@ -39,7 +39,9 @@ public record FleetPlan(
 
     public FleetPlan {
         clusters = List.copyOf(clusters);
-        require(basePort >= 1024 && basePort <= 65_535 - PORT_RANGE, "--base-port must be between 1024 and " + (65_535 - PORT_RANGE));
+        require(
+                basePort >= 1024 && basePort <= 65_535 - PORT_RANGE,
+                "--base-port must be between 1024 and " + (65_535 - PORT_RANGE));
         require(brokers == 1 || brokers == 3, "--brokers must be 1 or 3, because a quorum of two tolerates no failure");
         require(
                 failoverServices >= 1 && failoverServices <= MAX_FAILOVER_SERVICES,

@@ -30,15 +30,15 @@ public record PostgresBinaries(Path directory, int majorVersion) {
         String chosen = System.getenv("PG_BINDIR");
         if (chosen != null && !chosen.isBlank()) {
             return in(Path.of(chosen))
-                    .orElseThrow(() -> new FleetException(
-                            "PG_BINDIR is " + chosen + ", which has no PostgreSQL server binaries of version >= " + MIN_MAJOR_VERSION));
+                    .orElseThrow(() -> new FleetException("PG_BINDIR is " + chosen
+                            + ", which has no PostgreSQL server binaries of version >= " + MIN_MAJOR_VERSION));
         }
         return candidates().stream()
                 .map(PostgresBinaries::in)
                 .flatMap(Optional::stream)
                 .findFirst()
-                .orElseThrow(
-                        () -> new FleetException("No PostgreSQL server binaries of version >= " + MIN_MAJOR_VERSION + " found on the PATH or in "
+                .orElseThrow(() -> new FleetException(
+                        "No PostgreSQL server binaries of version >= " + MIN_MAJOR_VERSION + " found on the PATH or in "
                                 + DEBIAN + "/*/bin. Install the postgresql package, or set PG_BINDIR."));
     }
 

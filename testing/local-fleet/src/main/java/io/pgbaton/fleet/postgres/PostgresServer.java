@@ -2,10 +2,10 @@ package io.pgbaton.fleet.postgres;
 
 import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.process.Deadline;
-import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.process.FreePort;
 import io.pgbaton.fleet.process.OsUser;
 import io.pgbaton.fleet.process.Signal;
+import io.pgbaton.fleet.process.TestDirectories;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -20,7 +20,8 @@ public final class FreePort {
     private static final int ATTEMPTS = 500;
     private static final int PROCESSES = 2;
     private static final int PORTS_PER_PROCESS = (LAST + 1 - FIRST) / PROCESSES;
-    private static final int FIRST_OF_THIS_PROCESS = FIRST + Integer.getInteger("pgbaton.test.process", 1) % PROCESSES * PORTS_PER_PROCESS;
+    private static final int FIRST_OF_THIS_PROCESS =
+            FIRST + Integer.getInteger("pgbaton.test.process", 1) % PROCESSES * PORTS_PER_PROCESS;
     private static final int FLEET_PORT_RANGE = 1_000;
     private static final Set<Integer> ALLOCATED = ConcurrentHashMap.newKeySet();
 
@@ -39,12 +40,15 @@ public final class FreePort {
 
     /// Returns the base of a range of 1000 ports for a fleet. Only the base port is checked.
     public static int nextFleetRange() {
-        for (int port = FIRST_OF_THIS_PROCESS; port < FIRST_OF_THIS_PROCESS + PORTS_PER_PROCESS; port += FLEET_PORT_RANGE) {
+        for (int port = FIRST_OF_THIS_PROCESS;
+                port < FIRST_OF_THIS_PROCESS + PORTS_PER_PROCESS;
+                port += FLEET_PORT_RANGE) {
             if (isFree(port)) {
                 return port;
             }
         }
-        throw new FleetException("All fleet port ranges from " + FIRST_OF_THIS_PROCESS + " are in use. Stop another fleet.");
+        throw new FleetException(
+                "All fleet port ranges from " + FIRST_OF_THIS_PROCESS + " are in use. Stop another fleet.");
     }
 
     public static boolean isFree(int port) {

@@ -71,7 +71,9 @@ public record OsUser(String name, String group, boolean switchTo, String home, L
     }
 
     private static boolean exists(String user) {
-        return ExternalCommand.tryToRun(COMMAND_TIMEOUT, List.of("id", "-u", user)).status() == 0;
+        return ExternalCommand.tryToRun(COMMAND_TIMEOUT, List.of("id", "-u", user))
+                        .status()
+                == 0;
     }
 
     private static String id(String... options) {

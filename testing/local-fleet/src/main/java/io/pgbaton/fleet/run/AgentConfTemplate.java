@@ -2,9 +2,9 @@ package io.pgbaton.fleet.run;
 
 import io.pgbaton.credentials.CredentialsDirectory;
 import io.pgbaton.fleet.plan.FleetDirectory;
-import io.pgbaton.fleet.plan.Secrets;
 import io.pgbaton.fleet.plan.FleetPlan;
 import io.pgbaton.fleet.plan.NodePlan;
+import io.pgbaton.fleet.plan.Secrets;
 import io.pgbaton.fleet.postgres.PostgresBinaries;
 import java.nio.file.Path;
 

@@ -4,19 +4,19 @@ import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.access.OperatorLogin;
 import io.pgbaton.fleet.access.ServerClient;
 import io.pgbaton.fleet.plan.FleetDirectory;
-import io.pgbaton.fleet.plan.FleetState;
-import io.pgbaton.fleet.plan.Secrets;
-import io.pgbaton.fleet.plan.StateFile;
 import io.pgbaton.fleet.plan.FleetPlan;
+import io.pgbaton.fleet.plan.FleetState;
 import io.pgbaton.fleet.plan.NodePlan;
+import io.pgbaton.fleet.plan.Secrets;
 import io.pgbaton.fleet.plan.ServiceKind;
+import io.pgbaton.fleet.plan.StateFile;
 import io.pgbaton.fleet.postgres.PostgresBinaries;
 import io.pgbaton.fleet.postgres.SandboxDataDirectory;
 import io.pgbaton.fleet.process.DaemonCommand;
 import io.pgbaton.fleet.process.ExternalCommand;
-import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.process.OsUser;
 import io.pgbaton.fleet.process.ProcessId;
+import io.pgbaton.fleet.process.TestDirectories;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -49,7 +49,8 @@ public final class Fleet {
     public static Fleet open(FleetDirectory folder) {
         FleetState state = new StateFile(folder.state())
                 .read()
-                .orElseThrow(() -> new FleetException("There is no sandbox in " + folder.root() + ". Run ./sandbox up."));
+                .orElseThrow(
+                        () -> new FleetException("There is no sandbox in " + folder.root() + ". Run ./sandbox up."));
         return new Fleet(
                 folder, state.plan(), Secrets.read(folder.secrets()), OsUser.forServers(), LaunchOptions.DEFAULT);
     }

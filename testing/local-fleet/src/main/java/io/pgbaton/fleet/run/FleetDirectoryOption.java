@@ -21,8 +21,8 @@ public final class FleetDirectoryOption {
     private Optional<Path> chosen = Optional.empty();
 
     public FleetDirectory folder() {
-        return new FleetDirectory(
-                chosen.map(path -> path.toAbsolutePath().normalize()).orElseGet(FleetDirectoryOption::defaultDirectory));
+        return new FleetDirectory(chosen.map(path -> path.toAbsolutePath().normalize())
+                .orElseGet(FleetDirectoryOption::defaultDirectory));
     }
 
     public Fleet fleet() {

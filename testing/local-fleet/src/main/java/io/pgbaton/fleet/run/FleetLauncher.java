@@ -4,18 +4,18 @@ import io.pgbaton.authority.kafka.KafkaAcls;
 import io.pgbaton.fleet.ConsoleOutput;
 import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.access.SandboxCa;
-import io.pgbaton.fleet.plan.FleetDirectory;
-import io.pgbaton.fleet.plan.Secrets;
-import io.pgbaton.fleet.plan.StateFile;
 import io.pgbaton.fleet.plan.ClusterPlan;
+import io.pgbaton.fleet.plan.FleetDirectory;
 import io.pgbaton.fleet.plan.FleetPlan;
 import io.pgbaton.fleet.plan.NodePlan;
+import io.pgbaton.fleet.plan.Secrets;
 import io.pgbaton.fleet.plan.ServiceInstance;
 import io.pgbaton.fleet.plan.ServiceKind;
+import io.pgbaton.fleet.plan.StateFile;
 import io.pgbaton.fleet.postgres.PostgresBinaries;
 import io.pgbaton.fleet.postgres.SandboxDataDirectory;
-import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.process.OsUser;
+import io.pgbaton.fleet.process.TestDirectories;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -64,7 +64,11 @@ public final class FleetLauncher {
     /// Starts only a broker, for manually started services and agents. It is stopped in the same way as a fleet.
     public static Fleet broker(FleetDirectory folder, int basePort, ConsoleOutput console) {
         FleetPlan plan = FleetPlan.broker(basePort);
-        return run(folder, new Scope(plan, plan.kafkaPorts(), FleetLauncher::startBrokerOnly), LaunchOptions.DEFAULT, console);
+        return run(
+                folder,
+                new Scope(plan, plan.kafkaPorts(), FleetLauncher::startBrokerOnly),
+                LaunchOptions.DEFAULT,
+                console);
     }
 
     /// The part of `plan` to start, and the ports that it needs.

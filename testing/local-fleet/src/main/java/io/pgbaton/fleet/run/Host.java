@@ -88,7 +88,8 @@ public final class Host {
     public String hang(FaultTarget target) {
         List<Long> victims = processesOf(target);
         if (victims.isEmpty()) {
-            throw new FleetException("Nothing to freeze: " + target.label() + " of " + node.label() + " is not running");
+            throw new FleetException(
+                    "Nothing to freeze: " + target.label() + " of " + node.label() + " is not running");
         }
         Signal.STOP.sendTo(victims);
         return "kill -STOP " + target.label() + " of " + node.label() + " (" + victims.size() + " processes)";

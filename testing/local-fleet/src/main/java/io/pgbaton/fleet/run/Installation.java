@@ -3,8 +3,8 @@ package io.pgbaton.fleet.run;
 import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.plan.FleetDirectory;
 import io.pgbaton.fleet.process.ExternalCommand;
-import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.process.OsUser;
+import io.pgbaton.fleet.process.TestDirectories;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -64,7 +64,8 @@ public record Installation(Path javaHome, Path distribution, String fleetJars) {
 
     /// Builds the caches of all components, or of those in the comma-separated system property `pgbaton.cached`.
     public boolean buildAotCaches() {
-        return buildAotCaches(List.of(System.getProperty("pgbaton.cached", ALL_PROGRAMS).split(",", -1)));
+        return buildAotCaches(
+                List.of(System.getProperty("pgbaton.cached", ALL_PROGRAMS).split(",", -1)));
     }
 
     /// Builds the ahead-of-time caches that are missing or older than their jars. A killed agent must restart
@@ -73,7 +74,8 @@ public record Installation(Path javaHome, Path distribution, String fleetJars) {
     public boolean buildAotCaches(List<String> programs) {
         Path libraries = distribution.resolve("lib");
         List<String> stale = programs.stream()
-                .filter(component -> !isUpToDate(libraries.resolve(component).resolve(component + ".aot"), libraries.resolve(component)))
+                .filter(component -> !isUpToDate(
+                        libraries.resolve(component).resolve(component + ".aot"), libraries.resolve(component)))
                 .toList();
         if (stale.isEmpty() || !Files.isWritable(libraries.resolve("agent"))) {
             return false;

@@ -2,11 +2,11 @@ package io.pgbaton.fleet.run;
 
 import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.plan.FleetDirectory;
+import io.pgbaton.fleet.plan.FleetPlan;
 import io.pgbaton.fleet.plan.FleetState;
 import io.pgbaton.fleet.plan.StateFile;
-import io.pgbaton.fleet.plan.FleetPlan;
-import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.process.FreePort;
+import io.pgbaton.fleet.process.TestDirectories;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -58,7 +58,8 @@ public final class Preflight {
         }
         try (Stream<Path> entries = Files.list(root)) {
             if (entries.findAny().isPresent()) {
-                throw new FleetException(root + " is not empty and is not a sandbox. Choose another directory with --dir.");
+                throw new FleetException(
+                        root + " is not empty and is not a sandbox. Choose another directory with --dir.");
             }
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot list " + root, e);
@@ -70,7 +71,8 @@ public final class Preflight {
             if (!FreePort.isFree(port)) {
                 throw new FleetException("Port " + port + ", needed for the " + purpose + ", is in use"
                         + PortHolder.of(port).map(holder -> " by " + holder).orElse("")
-                        + ". Stop that process, or choose other ports with --base-port (currently " + plan.basePort() + ").");
+                        + ". Stop that process, or choose other ports with --base-port (currently " + plan.basePort()
+                        + ").");
             }
         });
     }

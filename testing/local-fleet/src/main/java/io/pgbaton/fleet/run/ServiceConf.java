@@ -1,8 +1,8 @@
 package io.pgbaton.fleet.run;
 
 import io.pgbaton.fleet.plan.FleetDirectory;
-import io.pgbaton.fleet.plan.Secrets;
 import io.pgbaton.fleet.plan.FleetPlan;
+import io.pgbaton.fleet.plan.Secrets;
 import io.pgbaton.fleet.plan.ServiceInstance;
 import io.pgbaton.fleet.plan.ServiceKind;
 import java.net.URLEncoder;
@@ -86,11 +86,11 @@ public record ServiceConf(FleetPlan plan, FleetDirectory folder) {
                 quarkus.datasource.jdbc.url=%s%s
                 quarkus.datasource.username=%s
                 """.formatted(
-                        plan.history().jdbcUrl("pgbaton"),
-                        plan.secured()
-                                ? "?sslmode=verify-full&sslrootcert="
-                                        + URLEncoder.encode(folder.caCertificate().toString(), StandardCharsets.UTF_8)
-                                : "",
-                        Secrets.SUPERUSER);
+                plan.history().jdbcUrl("pgbaton"),
+                plan.secured()
+                        ? "?sslmode=verify-full&sslrootcert="
+                                + URLEncoder.encode(folder.caCertificate().toString(), StandardCharsets.UTF_8)
+                        : "",
+                Secrets.SUPERUSER);
     }
 }

@@ -2,8 +2,8 @@ package io.pgbaton.fleet.sandbox;
 
 import io.pgbaton.fleet.ConsoleOutput;
 import io.pgbaton.fleet.plan.FleetPlan;
-import io.pgbaton.fleet.run.FleetLauncher;
 import io.pgbaton.fleet.run.FleetDirectoryOption;
+import io.pgbaton.fleet.run.FleetLauncher;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

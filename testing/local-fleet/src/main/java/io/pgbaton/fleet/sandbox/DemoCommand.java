@@ -79,8 +79,8 @@ final class DemoCommand implements Callable<Integer> {
                 + report.rows().lostWithHost().rows() + " with the host (not yet replicated to a standby)");
         for (DemoCheck check : report.checks()) {
             String passMark = check.slow() ? "~" : console.green("✓");
-            console.println("  " + (check.holds() ? passMark : console.red("✗")) + " " + check.what() + ": " + check.found()
-                    + console.dim(" (" + check.bound() + ")"));
+            console.println("  " + (check.holds() ? passMark : console.red("✗")) + " " + check.what() + ": "
+                    + check.found() + console.dim(" (" + check.bound() + ")"));
         }
     }
 }

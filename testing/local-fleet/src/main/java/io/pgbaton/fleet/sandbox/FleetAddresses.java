@@ -2,9 +2,9 @@ package io.pgbaton.fleet.sandbox;
 
 import io.pgbaton.fleet.ConsoleOutput;
 import io.pgbaton.fleet.access.MonitorApi;
-import io.pgbaton.fleet.plan.Secrets;
 import io.pgbaton.fleet.plan.FleetPlan;
 import io.pgbaton.fleet.plan.NodePlan;
+import io.pgbaton.fleet.plan.Secrets;
 import io.pgbaton.fleet.plan.ServiceKind;
 import io.pgbaton.fleet.run.Fleet;
 import java.nio.file.Path;
@@ -44,7 +44,8 @@ public final class FleetAddresses {
             console.println(
                     "  pgbaton token link             # a new web UI login link (single use, valid for 10 minutes)");
         }
-        console.println("  ./sandbox kill " + plan.nodes().getFirst().label() + "    ./sandbox status    ./sandbox demo");
+        console.println(
+                "  ./sandbox kill " + plan.nodes().getFirst().label() + "    ./sandbox status    ./sandbox demo");
     }
 
     /// Returns the URL of the web UI. In a secured fleet, it has a single-use login code in the fragment, which

@@ -3,8 +3,8 @@ package io.pgbaton.fleet.sandbox;
 import io.pgbaton.fleet.ConsoleOutput;
 import io.pgbaton.fleet.run.FaultTarget;
 import io.pgbaton.fleet.run.Fleet;
-import io.pgbaton.fleet.run.FleetDirectoryOption;
 import io.pgbaton.fleet.run.FleetComponent;
+import io.pgbaton.fleet.run.FleetDirectoryOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -41,7 +41,9 @@ public final class KillCommand implements Runnable {
     @Mixin
     private FleetDirectoryOption choice = new FleetDirectoryOption();
 
-    @Parameters(paramLabel = "TARGET", description = "a node (orders/n1) or a component (failover, kafka-1, history, …)")
+    @Parameters(
+            paramLabel = "TARGET",
+            description = "a node (orders/n1) or a component (failover, kafka-1, history, …)")
     private String node = "";
 
     @Option(

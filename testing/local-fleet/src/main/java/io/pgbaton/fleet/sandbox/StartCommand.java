@@ -2,8 +2,8 @@ package io.pgbaton.fleet.sandbox;
 
 import io.pgbaton.fleet.ConsoleOutput;
 import io.pgbaton.fleet.run.Fleet;
-import io.pgbaton.fleet.run.FleetDirectoryOption;
 import io.pgbaton.fleet.run.FleetComponent;
+import io.pgbaton.fleet.run.FleetDirectoryOption;
 import io.pgbaton.fleet.run.Host;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -20,7 +20,9 @@ public final class StartCommand implements Runnable {
     @Mixin
     private FleetDirectoryOption choice = new FleetDirectoryOption();
 
-    @Parameters(paramLabel = "TARGET", description = "a node (orders/n1) or a component (failover, kafka-1, history, …)")
+    @Parameters(
+            paramLabel = "TARGET",
+            description = "a node (orders/n1) or a component (failover, kafka-1, history, …)")
     private String node = "";
 
     @Option(

@@ -1,8 +1,8 @@
 package io.pgbaton.fleet.sandbox;
 
 import io.pgbaton.fleet.ConsoleOutput;
-import io.pgbaton.fleet.access.ServerSnapshot;
 import io.pgbaton.fleet.access.ServerClient;
+import io.pgbaton.fleet.access.ServerSnapshot;
 import io.pgbaton.fleet.plan.NodePlan;
 import io.pgbaton.fleet.plan.ServiceInstance;
 import io.pgbaton.fleet.run.Fleet;

@@ -2,10 +2,10 @@ package io.pgbaton.fleet.sandbox;
 
 import io.pgbaton.fleet.ConsoleOutput;
 import io.pgbaton.fleet.plan.FleetPlan;
-import io.pgbaton.fleet.run.FleetLauncher;
-import io.pgbaton.fleet.run.LaunchOptions;
 import io.pgbaton.fleet.run.Fleet;
 import io.pgbaton.fleet.run.FleetDirectoryOption;
+import io.pgbaton.fleet.run.FleetLauncher;
+import io.pgbaton.fleet.run.LaunchOptions;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -51,14 +51,14 @@ final class UpCommand implements Runnable {
 
     @Option(
             names = "--insecure",
-            description =
-                    "disable certificates, signatures, TLS and authentication; any local user has full access")
+            description = "disable certificates, signatures, TLS and authentication; any local user has full access")
     private boolean insecure;
 
     @Override
     public void run() {
         ConsoleOutput console = ConsoleOutput.standard();
-        Fleet fleet = FleetLauncher.run(choice.folder(), plan(), LaunchOptions.DEFAULT.withAgentSettings(agent), console);
+        Fleet fleet =
+                FleetLauncher.run(choice.folder(), plan(), LaunchOptions.DEFAULT.withAgentSettings(agent), console);
         FleetAddresses.print(fleet, console);
     }
 

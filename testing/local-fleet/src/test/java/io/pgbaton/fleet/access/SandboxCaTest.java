@@ -89,6 +89,8 @@ class SandboxCaTest {
     }
 
     private static String identityIn(Path credentials) {
-        return Credentials.read(new CredentialsDirectory(credentials)).identity().uri();
+        return Credentials.read(new CredentialsDirectory(credentials))
+                .identity()
+                .uri();
     }
 }

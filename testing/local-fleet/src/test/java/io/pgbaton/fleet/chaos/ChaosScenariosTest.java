@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pgbaton.fleet.FleetException;
-import io.pgbaton.fleet.chaos.security.SecurityScenario;
-import io.pgbaton.fleet.chaos.security.SecuritySuite;
+import io.pgbaton.fleet.chaos.scenario.ChaosSuite;
 import io.pgbaton.fleet.chaos.scenario.OutageScenario;
 import io.pgbaton.fleet.chaos.scenario.OutageSuite;
-import io.pgbaton.fleet.chaos.scenario.ChaosSuite;
+import io.pgbaton.fleet.chaos.security.SecurityScenario;
+import io.pgbaton.fleet.chaos.security.SecuritySuite;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;

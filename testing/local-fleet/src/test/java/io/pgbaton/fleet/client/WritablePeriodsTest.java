@@ -9,7 +9,8 @@ class WritablePeriodsTest {
 
     @Test
     void consecutivePrimariesDoNotConflict() {
-        WritablePeriods periods = WritablePeriods.of(List.of(write("n1", 1, 0), write("n1", 1, 50), write("n2", 2, 200)));
+        WritablePeriods periods =
+                WritablePeriods.of(List.of(write("n1", 1, 0), write("n1", 1, 50), write("n2", 2, 200)));
 
         assertThat(periods.conflicts()).isZero();
         assertThat(periods.handovers()).isEqualTo(1);

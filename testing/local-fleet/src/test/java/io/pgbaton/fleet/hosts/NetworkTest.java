@@ -107,7 +107,9 @@ class NetworkTest {
 
             network.partitions().heal();
             client.setSoTimeout((int) TIMEOUT.toMillis());
-            assertThat(client.getInputStream().read()).as("retransmitted by TCP").isEqualTo(2);
+            assertThat(client.getInputStream().read())
+                    .as("retransmitted by TCP")
+                    .isEqualTo(2);
         }
     }
 
@@ -211,8 +213,7 @@ class NetworkTest {
         command.addAll(List.of("sleep", "600"));
         Process process = new ProcessBuilder(command).start();
         ProcessId id = ProcessId.of(process.pid()).orElseThrow();
-        assertThat(Deadline.in(TIMEOUT)
-                        .await(() -> host.namespace().processes().contains(id)))
+        assertThat(Deadline.in(TIMEOUT).await(() -> host.namespace().processes().contains(id)))
                 .isTrue();
         return id;
     }

@@ -43,7 +43,8 @@ class TeardownTest {
                         directory.toString())
                 .start();
         try {
-            assertThat(Deadline.in(TIMEOUT).await(() -> Files.exists(directory))).isTrue();
+            assertThat(Deadline.in(TIMEOUT).await(() -> Files.exists(directory)))
+                    .isTrue();
 
             process.destroy();
 

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.plan.FleetDirectory;
+import io.pgbaton.fleet.plan.FleetPlan;
 import io.pgbaton.fleet.plan.FleetState;
 import io.pgbaton.fleet.plan.StateFile;
-import io.pgbaton.fleet.plan.FleetPlan;
 import io.pgbaton.fleet.process.FreePort;
 import io.pgbaton.fleet.process.ProcessId;
 import java.net.InetAddress;
@@ -69,7 +69,8 @@ class PreflightTest {
     void rejectsDirectoryWithUnrelatedFiles() throws Exception {
         Files.writeString(root.resolve("thesis.txt"), "years of work");
 
-        assertThatThrownBy(() -> Preflight.clearDirectory(new FleetDirectory(root))).hasMessageContaining("not a sandbox");
+        assertThatThrownBy(() -> Preflight.clearDirectory(new FleetDirectory(root)))
+                .hasMessageContaining("not a sandbox");
         assertThat(root.resolve("thesis.txt")).exists();
     }
 

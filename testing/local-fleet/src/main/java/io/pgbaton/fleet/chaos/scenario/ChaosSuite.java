@@ -147,7 +147,10 @@ public final class ChaosSuite {
     }
 
     private static boolean runsOnDefaultFleet(Scenario scenario) {
-        return !needsThreeBrokers(scenario) && !needsTwoServices(scenario) && !needsDisks(scenario) && !needsClocks(scenario);
+        return !needsThreeBrokers(scenario)
+                && !needsTwoServices(scenario)
+                && !needsDisks(scenario)
+                && !needsClocks(scenario);
     }
 
     private static boolean needsPooler(Scenario scenario) {

@@ -56,7 +56,6 @@ final class DiskScenarios {
                 return;
             }
         }
-        throw new FleetException(
-                "The disk is full, but " + testbed.primary().label() + " can still write WAL");
+        throw new FleetException("The disk is full, but " + testbed.primary().label() + " can still write WAL");
     }
 }

@@ -76,7 +76,10 @@ final class FileEditor {
 
     /// Sets permissions given in the form `rwxr-xr-x`.
     void chmod(Path path, String permissions) {
-        change("change the permissions of", path, () -> Files.setPosixFilePermissions(path, PosixFilePermissions.fromString(permissions)));
+        change(
+                "change the permissions of",
+                path,
+                () -> Files.setPosixFilePermissions(path, PosixFilePermissions.fromString(permissions)));
     }
 
     private String read(Path file) throws IOException {

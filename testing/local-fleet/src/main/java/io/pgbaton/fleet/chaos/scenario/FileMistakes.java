@@ -62,7 +62,8 @@ final class FileMistakes {
                         operator -> {
                             operator.editor().move(operator.data(operator.standby()), movedDataDirectory(operator));
                         },
-                        operator -> operator.editor().move(movedDataDirectory(operator), operator.data(operator.standby()))),
+                        operator -> operator.editor()
+                                .move(movedDataDirectory(operator), operator.data(operator.standby()))),
                 new Mistake(
                         "data-opened",
                         "a standby's data directory is made world-readable, which PostgreSQL rejects",

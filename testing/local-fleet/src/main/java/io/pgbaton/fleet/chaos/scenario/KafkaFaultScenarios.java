@@ -1,8 +1,8 @@
 package io.pgbaton.fleet.chaos.scenario;
 
 import io.pgbaton.contracts.decision.Phase;
-import io.pgbaton.fleet.chaos.KafkaFaults;
 import io.pgbaton.fleet.chaos.Expectation;
+import io.pgbaton.fleet.chaos.KafkaFaults;
 import io.pgbaton.fleet.chaos.Scenario;
 import io.pgbaton.fleet.chaos.Testbed;
 import io.pgbaton.fleet.plan.NodePlan;
@@ -124,8 +124,16 @@ final class KafkaFaultScenarios {
     /// Returns the scenarios that require three brokers, one of which leads the decision log.
     static List<Scenario> withThreeBrokers() {
         return List.of(
-                broker(14, "broker-killed", "the broker that leads the decision log is killed during a failover", false),
-                broker(15, "broker-stopped", "the broker that leads the decision log is frozen during a failover", true));
+                broker(
+                        14,
+                        "broker-killed",
+                        "the broker that leads the decision log is killed during a failover",
+                        false),
+                broker(
+                        15,
+                        "broker-stopped",
+                        "the broker that leads the decision log is frozen during a failover",
+                        true));
     }
 
     private static Scenario broker(int number, String name, String title, boolean freeze) {
@@ -164,8 +172,10 @@ final class KafkaFaultScenarios {
     /// Returns the scenarios that require a second failover service, because the first one stays down.
     static List<Scenario> withTwoServices() {
         return List.of(
-                serviceReplaced("service-killed-freezing-other", "during the freeze", KafkaFaultScenarios::stallElection),
-                serviceReplaced("service-killed-promoting-other", "during the promotion", KafkaFaultScenarios::awaitPromotion),
+                serviceReplaced(
+                        "service-killed-freezing-other", "during the freeze", KafkaFaultScenarios::stallElection),
+                serviceReplaced(
+                        "service-killed-promoting-other", "during the promotion", KafkaFaultScenarios::awaitPromotion),
                 new Scenario(
                         18,
                         "two-owners",
@@ -202,7 +212,8 @@ final class KafkaFaultScenarios {
     /// Starts an election that cannot proceed, because the standbys are cut off from Kafka.
     private static void stallElection(Testbed testbed) {
         testbed.kafka().awaitPhase(Phase.Freezing.class, () -> {
-            testbed.standbys().forEach(node -> testbed.partitions().between(testbed.netHost(node), testbed.brokerHosts()));
+            testbed.standbys()
+                    .forEach(node -> testbed.partitions().between(testbed.netHost(node), testbed.brokerHosts()));
             testbed.host(testbed.primary()).kill(FaultTarget.POSTMASTER);
         });
     }

@@ -29,9 +29,12 @@ final class KafkaOutageScenarios {
 
     static List<OutageScenario> all() {
         return List.of(
-                new OutageScenario("broker-frozen", "one broker is frozen for 20 s", KafkaOutageScenarios::freezeBroker),
                 new OutageScenario(
-                        "rolling-broker-restart", "the brokers restart one by one", KafkaOutageScenarios::restartBrokers),
+                        "broker-frozen", "one broker is frozen for 20 s", KafkaOutageScenarios::freezeBroker),
+                new OutageScenario(
+                        "rolling-broker-restart",
+                        "the brokers restart one by one",
+                        KafkaOutageScenarios::restartBrokers),
                 new OutageScenario("kafka-down", "all brokers are down for 2 minutes", KafkaOutageScenarios::stopKafka),
                 new OutageScenario(
                         "kafka-data-lost",

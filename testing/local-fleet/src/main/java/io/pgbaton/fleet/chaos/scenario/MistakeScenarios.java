@@ -2,8 +2,8 @@ package io.pgbaton.fleet.chaos.scenario;
 
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.fleet.FleetException;
-import io.pgbaton.fleet.access.ServerSnapshot;
 import io.pgbaton.fleet.access.ServerClient;
+import io.pgbaton.fleet.access.ServerSnapshot;
 import io.pgbaton.fleet.chaos.Scenario;
 import io.pgbaton.fleet.chaos.Testbed;
 import io.pgbaton.fleet.plan.NodePlan;
@@ -76,7 +76,9 @@ public final class MistakeScenarios {
         List<NodePlan> nodes = testbed.cluster().nodes();
         List<NodePlan> primaries = nodes.stream()
                 .filter(node -> testbed.hasRecentWrites(node)
-                        || servers.snapshot(node).filter(ServerSnapshot::isPrimary).isPresent())
+                        || servers.snapshot(node)
+                                .filter(ServerSnapshot::isPrimary)
+                                .isPresent())
                 .toList();
         return primaries.size() == 1
                 && nodes.stream()

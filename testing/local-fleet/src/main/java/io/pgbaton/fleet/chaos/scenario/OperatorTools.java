@@ -127,7 +127,8 @@ final class OperatorTools {
     /// Requests a service action for one server and waits for it to succeed.
     void requestServiceAction(NodePlan node, ServiceAction action) {
         FailoverApi service = new FailoverApi(testbed.fleet().login());
-        RequestStatus submitted = service.submit(node.cluster(), new Request.ServeNode(new NodeId(node.number()), action));
+        RequestStatus submitted =
+                service.submit(node.cluster(), new Request.ServeNode(new NodeId(node.number()), action));
         testbed.await(
                 action.word() + " of " + node.label() + " to complete",
                 () -> service.status(submitted).state() != RequestStatus.State.RUNNING);

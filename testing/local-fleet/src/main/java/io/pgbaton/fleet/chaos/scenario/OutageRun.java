@@ -3,8 +3,8 @@ package io.pgbaton.fleet.chaos.scenario;
 import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.access.FailoverApi;
 import io.pgbaton.fleet.access.ReadinessProbe;
-import io.pgbaton.fleet.chaos.KafkaFaults;
 import io.pgbaton.fleet.chaos.HostFleet;
+import io.pgbaton.fleet.chaos.KafkaFaults;
 import io.pgbaton.fleet.chaos.ScenarioResult;
 import io.pgbaton.fleet.chaos.Testbed;
 import io.pgbaton.fleet.hosts.NetworkHost;
@@ -139,8 +139,8 @@ public final class OutageRun implements AutoCloseable {
         testbed().hold(duration, duration);
     }
 
-    /// Waits until every primary with a standby renews its lease through Kafka again. From then on, the grace period
-    /// cannot expire.
+    /// Waits until every primary with a standby renews its lease through Kafka again. From then on, the grace
+    /// period cannot expire.
     void awaitKafkaLeases() {
         for (WatchedCluster cluster : replicated()) {
             Host primary = fleet().host(cluster.primary());

@@ -10,8 +10,8 @@ import io.pgbaton.fleet.access.ServerSnapshot;
 import io.pgbaton.fleet.chaos.Expectation;
 import io.pgbaton.fleet.chaos.Scenario;
 import io.pgbaton.fleet.chaos.Testbed;
-import io.pgbaton.fleet.plan.Secrets;
 import io.pgbaton.fleet.plan.NodePlan;
+import io.pgbaton.fleet.plan.Secrets;
 import io.pgbaton.fleet.postgres.SandboxDataDirectory;
 import io.pgbaton.fleet.process.Deadline;
 import io.pgbaton.fleet.process.ExternalCommand;
@@ -50,7 +50,8 @@ final class RejoinScenarios {
                             testbed.awaitSuccessorOf(testbed.primary());
                             Path walDirectory = data(testbed, testbed.primary()).resolve("pg_wal");
                             ExternalCommand.run(
-                                    Duration.ofSeconds(30), List.of("sh", "-ec", "find '" + walDirectory + "' -type f -delete"));
+                                    Duration.ofSeconds(30),
+                                    List.of("sh", "-ec", "find '" + walDirectory + "' -type f -delete"));
                             testbed.powerOn(testbed.primary());
                             testbed.awaitHealthy();
                         }),

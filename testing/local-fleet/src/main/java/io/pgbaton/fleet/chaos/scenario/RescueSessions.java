@@ -2,8 +2,8 @@ package io.pgbaton.fleet.chaos.scenario;
 
 import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.chaos.Testbed;
-import io.pgbaton.fleet.plan.Secrets;
 import io.pgbaton.fleet.plan.NodePlan;
+import io.pgbaton.fleet.plan.Secrets;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;

@@ -82,8 +82,8 @@ final class RollingUpgrade {
         run.hold(OBSERVATION);
     }
 
-    /// The old primary keeps running behind the cut, so the probes detect two writers if the versions disagree about
-    /// its lease.
+    /// The old primary keeps running behind the cut, so the probes detect two writers if the versions disagree
+    /// about its lease.
     private static void failOver(OutageRun run, WatchedCluster cluster) {
         Testbed testbed = cluster.testbed();
         awaitArmed(run, cluster);

@@ -99,7 +99,8 @@ final class ServerScenarios {
         Optional<ProcessId> killed = host.agent();
         host.kill(FaultTarget.AGENT);
         long begin = System.nanoTime();
-        testbed.await("a new agent", () -> host.isAgentRunning() && !host.agent().equals(killed));
+        testbed.await(
+                "a new agent", () -> host.isAgentRunning() && !host.agent().equals(killed));
         long leaseEndAfterRestart = leaseEnd(testbed);
         testbed.await("the lease to be renewed or released", () -> leaseEnd(testbed) != leaseEndAfterRestart);
         if (leaseEnd(testbed) > leaseEndAfterRestart) {

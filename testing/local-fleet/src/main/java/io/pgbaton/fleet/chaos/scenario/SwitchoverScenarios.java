@@ -50,7 +50,8 @@ public final class SwitchoverScenarios {
         return List.of(
                 scenario(
                         "pooler-busy", "a transaction stays open in PgBouncer", Expectation.Handovers.NONE, testbed -> {
-                            try (PgBouncer pooler = PgBouncer.startOn(testbed.fleet(), SwitchoverStep.sibling(testbed));
+                            try (PgBouncer pooler =
+                                            PgBouncer.startOn(testbed.fleet(), SwitchoverStep.sibling(testbed));
                                     Connection client = pooler.connect();
                                     Statement statement = client.createStatement()) {
                                 client.setAutoCommit(false);
@@ -229,8 +230,7 @@ public final class SwitchoverScenarios {
 
     private static Scenario scenario(
             String name, String title, Expectation.Handovers handovers, Scenario.Script script) {
-        return scenario(
-                name, title, new Expectation(handovers, Expectation.Loss.NONE, MAX_GAP, Duration.ZERO), script);
+        return scenario(name, title, new Expectation(handovers, Expectation.Loss.NONE, MAX_GAP, Duration.ZERO), script);
     }
 
     private static Scenario scenario(String name, String title, Expectation expectation, Scenario.Script script) {

@@ -36,8 +36,8 @@ final class WatchedCluster implements AutoCloseable {
         NodePlan primary = hosts.fleet().servers().requirePrimary(cluster);
         this.server = hosts.fleet().data(primary).processes();
         this.initialPostmaster = server.postmaster();
-        this.clients =
-                ClientObserver.start(hosts.fleet(), cluster, CONNECT_TIMEOUT, ClientObserver.on(hosts), ROWS_PER_SECOND);
+        this.clients = ClientObserver.start(
+                hosts.fleet(), cluster, CONNECT_TIMEOUT, ClientObserver.on(hosts), ROWS_PER_SECOND);
         this.testbed = new Testbed(hosts, clients.writer(), shortened, primary);
     }
 

@@ -1,7 +1,7 @@
 package io.pgbaton.fleet.chaos.security;
 
-import io.pgbaton.authority.CertificateAuthority;
 import io.pgbaton.authority.CaDirectory;
+import io.pgbaton.authority.CertificateAuthority;
 import io.pgbaton.authority.CredentialsWriter;
 import io.pgbaton.contracts.Topic;
 import io.pgbaton.contracts.id.ClusterId;
@@ -12,8 +12,8 @@ import io.pgbaton.credentials.LiveCredentials;
 import io.pgbaton.credentials.signing.KafkaClock;
 import io.pgbaton.credentials.signing.RecordSigner;
 import io.pgbaton.fleet.access.SandboxCa;
-import io.pgbaton.fleet.plan.FleetDirectory;
 import io.pgbaton.fleet.kafka.KafkaTls;
+import io.pgbaton.fleet.plan.FleetDirectory;
 import io.pgbaton.fleet.plan.NodePlan;
 import io.pgbaton.fleet.plan.ServiceInstance;
 import io.pgbaton.fleet.plan.ServiceKind;
@@ -56,7 +56,8 @@ public record Attacker(String name, Map<String, Object> kafka, Optional<RecordSi
     public static List<Attacker> all(Fleet fleet, NodePlan compromisedStandby, Path scratch) {
         FleetDirectory folder = fleet.folder();
         String brokers = fleet.plan().bootstrapServers();
-        CertificateAuthority fleetCa = CertificateAuthority.open(new CaDirectory(folder.caDirectory()), InstantSource.system());
+        CertificateAuthority fleetCa =
+                CertificateAuthority.open(new CaDirectory(folder.caDirectory()), InstantSource.system());
         CredentialsDirectory otherCluster = new CredentialsWriter(fleetCa, CERTIFICATE_LIFETIME)
                 .write(
                         new Identity.Node(SandboxCa.FLEET, new ClusterId("elsewhere"), new NodeId(1)),
@@ -69,7 +70,8 @@ public record Attacker(String name, Map<String, Object> kafka, Optional<RecordSi
                         new Identity.Service(SandboxCa.FLEET, Identity.Kind.FAILOVER, "failover"),
                         HOSTS,
                         scratch.resolve("stranger"));
-        Map<String, Object> anonymous = new HashMap<>(KafkaTls.in(stranger.path()).client());
+        Map<String, Object> anonymous =
+                new HashMap<>(KafkaTls.in(stranger.path()).client());
         anonymous.keySet().removeIf(setting -> setting.startsWith("ssl.keystore"));
         List<Attacker> all = new ArrayList<>(List.of(
                 of(
@@ -80,7 +82,8 @@ public record Attacker(String name, Map<String, Object> kafka, Optional<RecordSi
                 of("the monitor", credentialsOf(fleet, ServiceKind.MONITOR), brokers),
                 of("the notifier", credentialsOf(fleet, ServiceKind.NOTIFIER), brokers),
                 of("a client with a foreign certificate", stranger, brokers),
-                new Attacker("a client without a certificate", producerSettings(anonymous, brokers), Optional.empty())));
+                new Attacker(
+                        "a client without a certificate", producerSettings(anonymous, brokers), Optional.empty())));
         // Every attacker trusts the fleet's CA, so that only the broker's checks are tested.
         Object trusted = KafkaTls.in(folder.operatorCredentials()).client().get("ssl.truststore.certificates");
         all.forEach(attacker -> attacker.kafka.computeIfPresent("ssl.truststore.certificates", (_, _) -> trusted));
@@ -92,8 +95,10 @@ public record Attacker(String name, Map<String, Object> kafka, Optional<RecordSi
     }
 
     public static Attacker of(String name, CredentialsDirectory credentials, String brokers) {
-        RecordSigner signer = new RecordSigner(new LiveCredentials(credentials), new KafkaClock(InstantSource.system()));
-        return new Attacker(name, producerSettings(KafkaTls.in(credentials.path()).client(), brokers), Optional.of(signer));
+        RecordSigner signer =
+                new RecordSigner(new LiveCredentials(credentials), new KafkaClock(InstantSource.system()));
+        return new Attacker(
+                name, producerSettings(KafkaTls.in(credentials.path()).client(), brokers), Optional.of(signer));
     }
 
     private static Map<String, Object> producerSettings(Map<String, Object> login, String brokers) {
@@ -124,7 +129,10 @@ public record Attacker(String name, Map<String, Object> kafka, Optional<RecordSi
                     }
                     Future<?> future = producer.send(toProducerRecord);
                     if (future.isDone() && !isAccepted(future)) {
-                        closed.addAll(isTopicAuthorizationFailure(future) ? Set.of(record.topic()) : EnumSet.allOf(Topic.class));
+                        closed.addAll(
+                                isTopicAuthorizationFailure(future)
+                                        ? Set.of(record.topic())
+                                        : EnumSet.allOf(Topic.class));
                         refused++;
                     } else {
                         sent.add(new Sent(record.topic(), future));

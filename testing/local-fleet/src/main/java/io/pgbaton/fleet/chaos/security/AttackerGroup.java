@@ -63,13 +63,14 @@ final class AttackerGroup implements AutoCloseable {
         for (Future<Attacker.Outcome> future : writing) {
             Attacker.Outcome outcome = join(future);
             outcomes.add(outcome);
-            testbed.note(
-                    outcome.name() + ": " + outcome.acceptedCount() + " records accepted by Kafka, " + outcome.refused() + " refused");
+            testbed.note(outcome.name() + ": " + outcome.acceptedCount() + " records accepted by Kafka, "
+                    + outcome.refused() + " refused");
         }
         outcomes.stream()
                 .skip(outcomes.size() - UNAUTHENTICATED_COUNT)
                 .forEach(outcome -> testbed.expect(
-                        outcome.acceptedCount() == 0, outcome.name() + " wrote " + outcome.acceptedCount() + " records"));
+                        outcome.acceptedCount() == 0,
+                        outcome.name() + " wrote " + outcome.acceptedCount() + " records"));
     }
 
     /// Makes the attackers that can connect write all records every second, until this group is closed.

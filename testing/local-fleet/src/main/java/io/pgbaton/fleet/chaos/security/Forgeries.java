@@ -104,7 +104,9 @@ public record Forgeries(ClusterView view, GenuineRecords genuine, NodeId victim,
 
     private static Heartbeat.Beat next(Heartbeat heartbeat, long increment) {
         return new Heartbeat.Beat(
-                heartbeat.beat().boot(), heartbeat.beat().sequence() + increment, heartbeat.beat().intervalMillis());
+                heartbeat.beat().boot(),
+                heartbeat.beat().sequence() + increment,
+                heartbeat.beat().intervalMillis());
     }
 
     /// Returns a description that places `node` at the fake server's address.
@@ -176,7 +178,12 @@ public record Forgeries(ClusterView view, GenuineRecords genuine, NodeId victim,
                 on(Topic.DECISIONS, claim()),
                 on(
                         Topic.HEARTBEATS,
-                        new Heartbeat(cluster(), primary(), next(heartbeat, 1_000), heartbeat.standing(), heartbeat.server())),
+                        new Heartbeat(
+                                cluster(),
+                                primary(),
+                                next(heartbeat, 1_000),
+                                heartbeat.standing(),
+                                heartbeat.server())),
                 on(Topic.REQUESTS, paused()));
     }
 

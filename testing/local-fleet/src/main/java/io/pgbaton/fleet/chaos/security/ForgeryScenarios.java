@@ -70,7 +70,9 @@ public final class ForgeryScenarios {
             attackers.expectCounted(testbed);
             attackers.expectRefusalEvent(testbed);
             testbed.expect(trap.receivedPasswords().isEmpty(), "a password was sent to the attacker");
-            testbed.expect(trap.connections() == 0, trap.connections() + " connections were made to an address from a forged record");
+            testbed.expect(
+                    trap.connections() == 0,
+                    trap.connections() + " connections were made to an address from a forged record");
         }
         expectUnchanged(testbed, before);
         ProtectedState.findText(fleet, testbed.cluster(), Forgeries.MARKER)
@@ -137,8 +139,10 @@ public final class ForgeryScenarios {
         testbed.failover().rearm(testbed.cluster());
         Fleet fleet = testbed.fleet();
         NodePlan compromised = testbed.primary();
-        CredentialsDirectory certificate = new CredentialsDirectory(fleet.folder().credentials(compromised));
-        NodeDescribed description = GenuineRecords.of(fleet, testbed.cluster()).descriptionOf(new NodeId(compromised.number()));
+        CredentialsDirectory certificate =
+                new CredentialsDirectory(fleet.folder().credentials(compromised));
+        NodeDescribed description =
+                GenuineRecords.of(fleet, testbed.cluster()).descriptionOf(new NodeId(compromised.number()));
         Attacker attacker = Attacker.of(
                 "the agent of " + compromised.label(), certificate, fleet.plan().bootstrapServers());
         try (PasswordTrap trap = PasswordTrap.with(certificate)) {
@@ -151,7 +155,9 @@ public final class ForgeryScenarios {
                             trap.port()))));
             testbed.hold(Duration.ofSeconds(15), Duration.ofSeconds(6));
             testbed.note(trap.connections() + " connections were made to the fake server");
-            testbed.expect(trap.receivedPasswords().isEmpty(), trap.receivedPasswords().size() + " passwords were sent to the fake server");
+            testbed.expect(
+                    trap.receivedPasswords().isEmpty(),
+                    trap.receivedPasswords().size() + " passwords were sent to the fake server");
         }
         testbed.awaitHealthy();
     }

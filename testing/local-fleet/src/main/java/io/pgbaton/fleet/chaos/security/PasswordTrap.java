@@ -110,7 +110,10 @@ public final class PasswordTrap implements AutoCloseable {
         out.flush();
         if (in.read() == 'p') {
             int responseLength = in.readInt();
-            receivedPasswords.add(new String(in.readNBytes(Math.clamp(responseLength - 4L, 0, MAX_MESSAGE_BYTES)), StandardCharsets.UTF_8).strip());
+            receivedPasswords.add(new String(
+                            in.readNBytes(Math.clamp(responseLength - 4L, 0, MAX_MESSAGE_BYTES)),
+                            StandardCharsets.UTF_8)
+                    .strip());
         }
     }
 

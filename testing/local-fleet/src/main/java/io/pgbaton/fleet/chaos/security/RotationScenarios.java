@@ -3,8 +3,8 @@ package io.pgbaton.fleet.chaos.security;
 import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.access.CliProcess;
 import io.pgbaton.fleet.chaos.Expectation;
-import io.pgbaton.fleet.plan.Secrets;
 import io.pgbaton.fleet.plan.NodePlan;
+import io.pgbaton.fleet.plan.Secrets;
 import io.pgbaton.fleet.run.Fleet;
 import io.pgbaton.fleet.run.FleetComponent;
 import java.io.IOException;
@@ -149,7 +149,9 @@ final class RotationScenarios {
         String since = queryValue(server, "SELECT now()");
         queryValue(server, "SELECT count(pg_terminate_backend(pid)) " + sessions);
         String countQuery = "SELECT count(*) " + sessions + " AND backend_start > '" + since + "'";
-        testbed.await("logins with the new password: " + countQuery, () -> Integer.parseInt(queryValue(server, countQuery)) >= minimum);
+        testbed.await(
+                "logins with the new password: " + countQuery,
+                () -> Integer.parseInt(queryValue(server, countQuery)) >= minimum);
     }
 
     private static String queryValue(Connection server, String query) {
@@ -166,7 +168,8 @@ final class RotationScenarios {
         String[] all = new String[arguments.length + 1];
         all[0] = "security";
         System.arraycopy(arguments, 0, all, 1, arguments.length);
-        CliProcess.Result result = CliProcess.start(testbed.fleet().folder(), all).awaitExit(TIMEOUT);
+        CliProcess.Result result =
+                CliProcess.start(testbed.fleet().folder(), all).awaitExit(TIMEOUT);
         testbed.note(String.join(" ", all) + ": " + result);
         testbed.expect(result.status() == 0, String.join(" ", all) + ": " + result);
         testbed.hold(RELOAD_DELAY, RELOAD_DELAY);

@@ -63,7 +63,8 @@ class EventDigestTest {
                 .isFalse();
         assertThat(new EventDigest(List.of(event(EventKind.SERVER_DOWN, "it is down"))).explainsProblemOf(N2))
                 .isTrue();
-        assertThat(new EventDigest(List.of(event(EventKind.SERVER_DOWN, "it is down"))).explainsProblemOf(new NodeId(3)))
+        assertThat(new EventDigest(List.of(event(EventKind.SERVER_DOWN, "it is down")))
+                        .explainsProblemOf(new NodeId(3)))
                 .isFalse();
     }
 
@@ -77,7 +78,8 @@ class EventDigestTest {
 
     @Test
     void disconnectEventDoesNotExplainProblem() {
-        assertThat(new EventDigest(List.of(event(EventKind.CHILD_NODE_DISCONNECT, "standby n2 detached"))).explainsProblemOf(N2))
+        assertThat(new EventDigest(List.of(event(EventKind.CHILD_NODE_DISCONNECT, "standby n2 detached")))
+                        .explainsProblemOf(N2))
                 .isFalse();
     }
 
