@@ -33,7 +33,8 @@ interface FailoverConfig {
     Traces traces();
 
     interface Traces {
-        /// The address of the OpenTelemetry collector, as `http://HOST:4318`. Tracing is disabled if it is not set.
+        /// The address of the OpenTelemetry collector, as `http://HOST:4318`. Tracing is disabled if it is not
+        /// set.
         Optional<String> endpoint();
 
         /// HTTP headers to send to the collector, such as `authorization`.
@@ -60,8 +61,8 @@ interface FailoverConfig {
         @WithDefault("3s")
         Duration lease();
 
-        /// How long a primary keeps its lease on grants from a majority while Kafka is unavailable. Zero disables
-        /// the grace period and standalone operation.
+        /// How long a primary keeps its lease on grants from a majority while Kafka is unavailable. Zero
+        /// disables the grace period and standalone operation.
         @WithName("lease-grace")
         @WithDefault("30s")
         Duration leaseGrace();
@@ -101,7 +102,8 @@ interface FailoverConfig {
         @WithDefault("false")
         boolean failoverWhenPrimaryGone();
 
-        /// A switchover is refused, unless forced, while more WAL segments than this are waiting to be archived.
+        /// A switchover is refused, unless forced, while more WAL segments than this are waiting to be
+        /// archived.
         @WithName("switchover-archive-ready")
         @WithDefault("128")
         long switchoverArchiveReady();
@@ -111,7 +113,8 @@ interface FailoverConfig {
         @WithDefault("60s")
         Duration switchoverOldestTransaction();
 
-        /// A switchover is refused, unless forced, if the new primary has less free disk space for WAL than this.
+        /// A switchover is refused, unless forced, if the new primary has less free disk space for WAL than
+        /// this.
         @WithName("switchover-spare-wal")
         @WithDefault("256MiB")
         String switchoverSpareWal();
@@ -121,8 +124,8 @@ interface FailoverConfig {
         @WithDefault("2s")
         Duration tailRescueTimeout();
 
-        /// What to do when the WAL tail of a crashed primary cannot be fetched from its host: `promote` the standby
-        /// without it, or `restart` the old primary and choose it again.
+        /// What to do when the WAL tail of a crashed primary cannot be fetched from its host: `promote` the
+        /// standby without it, or `restart` the old primary and choose it again.
         @WithName("on-server-crash")
         @WithDefault("promote")
         FailoverRules.OnServerCrash onServerCrash();

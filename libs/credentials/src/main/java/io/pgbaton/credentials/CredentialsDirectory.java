@@ -101,7 +101,8 @@ public record CredentialsDirectory(Path path) {
             return new KeyFiles(directory, name + "-new");
         }
 
-        /// Moves `next` over this pair. If `next` has a certificate but no key, this completes an interrupted move.
+        /// Moves `next` over this pair. If `next` has a certificate but no key, this completes an interrupted
+        /// move.
         public void replaceWith(KeyFiles next) throws IOException {
             if (Files.exists(next.key())) {
                 move(next.key(), key());

@@ -26,7 +26,8 @@ public final class ClientSettings {
                 CommonClientConfigs.RECONNECT_BACKOFF_MAX_MS_CONFIG,
                 50,
                 10),
-        /// A client looks for a new partition leader only when its connection attempt to a silent broker times out.
+        /// A client looks for a new partition leader only when its connection attempt to a silent broker times
+        /// out.
         CONNECTION_SETUP(
                 CommonClientConfigs.SOCKET_CONNECTION_SETUP_TIMEOUT_MS_CONFIG,
                 CommonClientConfigs.SOCKET_CONNECTION_SETUP_TIMEOUT_MAX_MS_CONFIG,

@@ -145,8 +145,8 @@ public sealed interface StagingArea {
             DirectoryTrees.move(copy().resolve(VERSION), directory.resolve(VERSION));
         }
 
-        /// Whether only unsealing remains. At any earlier point, old and new entries cannot be distinguished, so
-        /// the clone is repeated.
+        /// Whether only unsealing remains. At any earlier point, old and new entries cannot be distinguished,
+        /// so the clone is repeated.
         @Override
         public boolean isComplete() {
             try {

@@ -23,8 +23,8 @@ final class Endpoints {
             return host.contains(":") ? "[" + host + "]" : host;
         }
 
-        /// Replaces `*` with the wildcard address. It means all addresses, as in PostgreSQL's `listen_addresses`,
-        /// but does not resolve as a name.
+        /// Replaces `*` with the wildcard address. It means all addresses, as in PostgreSQL's
+        /// `listen_addresses`, but does not resolve as a name.
         Endpoint toListenOn() {
             return host.equals("*") ? new Endpoint(ANY, port) : this;
         }

@@ -81,10 +81,9 @@ public record Lineage(
         /// The upstream has a different timeline with the same ID as `local`.
         record Different(ClusterView.Opened local) implements Comparison {}
 
-        /// Both servers have this timeline ID, and only the WAL contents can show whether they match. `unexplained`
-        /// means that the agent should have observed how the server reached the timeline but did not; if the
-        WAL
-        /// cannot be compared, the timelines are then treated as different.
+        /// Both servers have this timeline ID, and only the WAL contents can show whether they match.
+        /// `unexplained` means that the agent should have observed how the server reached the timeline but did
+        /// not; if the WAL cannot be compared, the timelines are then treated as different.
         record Undetermined(ClusterView.Opened local, boolean unexplained) implements Comparison {
 
             public Comparison resolve(boolean same) {

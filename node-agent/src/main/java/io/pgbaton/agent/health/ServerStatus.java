@@ -52,8 +52,8 @@ public record ServerStatus(Role role, int version, Heartbeat.Wal wal, Receiver r
             return "streaming".equals(state);
         }
 
-        /// Whether the receiver is connected to `upstream`, or its sender is unknown. After a change of upstream,
-        /// the old receiver keeps running briefly.
+        /// Whether the receiver is connected to `upstream`, or its sender is unknown. After a change of
+        /// upstream, the old receiver keeps running briefly.
         public boolean isConnectedTo(Conninfo upstream) {
             return sender == null
                     || (sender.port() == upstream.port()

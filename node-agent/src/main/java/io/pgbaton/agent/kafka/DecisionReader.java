@@ -89,8 +89,8 @@ public final class DecisionReader implements Runnable {
         /// Whether the decision log has no view of this cluster although this node has already joined a term.
         boolean lacksView();
 
-        /// Called when the decision log was recreated, truncated or has expired. The next view replaces the current
-        /// one (rule O6).
+        /// Called when the decision log was recreated, truncated or has expired. The next view replaces the
+        /// current one (rule O6).
         void logLost();
     }
 

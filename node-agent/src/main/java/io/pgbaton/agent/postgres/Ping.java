@@ -24,7 +24,8 @@ public final class Ping {
 
     /// The result of a ping.
     public enum Result {
-        /// The server rejected the connection or requested a password that it verifies itself, so a login is quick.
+        /// The server rejected the connection or requested a password that it verifies itself, so a login is
+        /// quick.
         LIVES,
         /// The server uses external authentication (LDAP, RADIUS, PAM or Kerberos), which can delay a login.
         ASKS_OTHERS,

@@ -61,8 +61,8 @@ final class TimelineComparison {
             return reusedTimeline.isEmpty() && divergence.isEmpty();
         }
 
-        /// Whether the upstream is the primary. Another standby may not have switched timelines yet, or may lack
-        /// some WAL.
+        /// Whether the upstream is the primary. Another standby may not have switched timelines yet, or may
+        /// lack some WAL.
         boolean isDirect() {
             return upstream.equals(source);
         }

@@ -79,8 +79,8 @@ public interface NotifierConfig {
 
     interface Retry {
 
-        /// Delay before each delivery attempt. After the last attempt fails, the delivery goes to the dead-letter
-        /// topic.
+        /// Delay before each delivery attempt. After the last attempt fails, the delivery goes to the
+        /// dead-letter topic.
         @WithDefault("0s,5s,30s,2m,10m,30m,2h,5h,10h,14h,20h,24h")
         List<Duration> waits();
 

@@ -45,9 +45,12 @@ final class AdoptingInstallation implements AutoCloseable {
     record Result(int status, String output) {}
 
     void startServices() throws IOException {
-        String common = "pgbaton.bus=" + broker.bootstrapServers() + "\npgbaton.http.hosts=services\nquarkus.http.port=";
+        String common =
+                "pgbaton.bus=" + broker.bootstrapServers() + "\npgbaton.http.hosts=services\nquarkus.http.port=";
         service("failover", common + failover + "\n");
-        service("monitor", common + monitor + "\nquarkus.datasource.jdbc.url=" + history.createDatabase("pgbaton") + "\n");
+        service(
+                "monitor",
+                common + monitor + "\nquarkus.datasource.jdbc.url=" + history.createDatabase("pgbaton") + "\n");
         awaitOk("http://127.0.0.1:" + failover + "/q/health/ready");
         awaitOk("http://127.0.0.1:" + monitor + "/q/health/ready");
     }

@@ -89,7 +89,9 @@ class AdoptionTest {
     @Order(3)
     void writesAgentConfForEachNodeAndUndoesIt() throws IOException {
         for (int node : NODES) {
-            assertThat(pgbaton.prepare(node)).extracting(AdoptingInstallation.Result::status).isEqualTo(0);
+            assertThat(pgbaton.prepare(node))
+                    .extracting(AdoptingInstallation.Result::status)
+                    .isEqualTo(0);
             assertThat(pgbaton.agentConf(node)).exists();
         }
         assertThat(Files.readString(pgbaton.agentConf(PRIMARY)))
@@ -130,13 +132,12 @@ class AdoptionTest {
                 .atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(pgbaton.pgbaton(
                                 "primary", "register", "--cluster", "orders", "--node-id", "1", "--dry-run"))
-                        .satisfies(result -> assertThat(result.output()).contains("which is already writable, as the first primary")));
+                        .satisfies(result -> assertThat(result.output())
+                                .contains("which is already writable, as the first primary")));
         assertThat(pgbaton.adopt(PRIMARY, "--undo").output()).contains("the agent of this node is running");
 
         guards.forEach(guard -> Signal.TERM.sendTo(guard.pid()));
-        await("the guards to exit")
-                .atMost(TIMEOUT)
-                .until(() -> guards.stream().noneMatch(ProcessId::isAlive));
+        await("the guards to exit").atMost(TIMEOUT).until(() -> guards.stream().noneMatch(ProcessId::isAlive));
         for (int node : NODES) {
             AdoptingInstallation.Result undone = pgbaton.adopt(node, "--undo");
             assertThat(undone.status()).as(undone.output()).isZero();
@@ -183,7 +184,8 @@ class AdoptionTest {
         AdoptingInstallation.Result finished = pgbaton.adopt(WITNESS, "--finish");
 
         assertThat(finished.status()).as(finished.output()).isZero();
-        assertThat(finished.output()).contains("node 2 is primary of orders", "orders is managed by pgbaton: 3 members");
+        assertThat(finished.output())
+                .contains("node 2 is primary of orders", "orders is managed by pgbaton: 3 members");
         await("a healthy cluster")
                 .atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(pgbaton.pgbaton("cluster", "show", "orders"))

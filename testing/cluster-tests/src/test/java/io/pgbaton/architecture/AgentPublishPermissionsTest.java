@@ -9,8 +9,8 @@ import io.pgbaton.contracts.Topic;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.credentials.Identity;
-import io.pgbaton.credentials.signing.RecordSummary;
 import io.pgbaton.credentials.signing.PublishPermissions;
+import io.pgbaton.credentials.signing.RecordSummary;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Set;
@@ -36,7 +36,8 @@ class AgentPublishPermissionsTest {
     }
 
     private static boolean mayPublish(Identity sender, EventKind kind) {
-        return PublishPermissions.mayWrite(sender, Topic.EVENTS, new RecordSummary(kind.wireName(), "orders", "1", false));
+        return PublishPermissions.mayWrite(
+                sender, Topic.EVENTS, new RecordSummary(kind.wireName(), "orders", "1", false));
     }
 
     @Test

@@ -11,7 +11,8 @@ class RoutesTest {
 
     @Test
     void everyRouteIsInAccessTable() {
-        List<Route> routes = Route.allOf("failover-service", "monitor-service", "notifier-service", "libs/service-http");
+        List<Route> routes =
+                Route.allOf("failover-service", "monitor-service", "notifier-service", "libs/service-http");
 
         assertThat(routes).hasSizeGreaterThan(15).contains(new Route("POST", "/api/v1/clusters/x1/requests"));
         assertThat(routes.stream()

@@ -22,7 +22,8 @@ final class ChaosProcess {
     private ChaosProcess() {}
 
     /// Returns the outcome of each scenario by name.
-    static Map<String, JsonNode> run(List<String> scenarios, String... options) throws IOException, InterruptedException {
+    static Map<String, JsonNode> run(List<String> scenarios, String... options)
+            throws IOException, InterruptedException {
         Path output = Files.createTempFile("chaos", ".json");
         Path errors = Files.createTempFile("chaos", ".err");
         Process process = new ProcessBuilder(command(scenarios, options))

@@ -25,7 +25,11 @@ class UntrustedKafkaTest {
     @BeforeAll
     static void runScenarios() throws IOException, InterruptedException {
         outcomes = ChaosProcess.run(
-                Stream.of(FORGERIES, COMPROMISED_HOSTS, ROTATIONS).flatMap(List::stream).toList(), "--agent", "lease=10s");
+                Stream.of(FORGERIES, COMPROMISED_HOSTS, ROTATIONS)
+                        .flatMap(List::stream)
+                        .toList(),
+                "--agent",
+                "lease=10s");
     }
 
     @ParameterizedTest

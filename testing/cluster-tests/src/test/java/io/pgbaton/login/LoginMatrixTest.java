@@ -138,7 +138,8 @@ class LoginMatrixTest {
     }
 
     private static Row request(String cluster, String action, boolean dryRun, String letters) {
-        String body = "{'dryRun':%s,'wish':{'type':%s}}".formatted(dryRun, action).replace('\'', '"');
+        String body =
+                "{'dryRun':%s,'wish':{'type':%s}}".formatted(dryRun, action).replace('\'', '"');
         return new Row("POST", "/api/v1/clusters/" + cluster + "/requests", body, letters);
     }
 
@@ -179,7 +180,10 @@ class LoginMatrixTest {
             assertThat(letters)
                     .as(
                             "%s",
-                            responses.stream().map(HttpResponse::body).distinct().toList())
+                            responses.stream()
+                                    .map(HttpResponse::body)
+                                    .distinct()
+                                    .toList())
                     .isEqualTo(row.letters().replace('C', proof == Proof.CERTIFICATE ? 'A' : 'R'));
         });
     }

@@ -3,22 +3,22 @@ package io.pgbaton.login;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.pgbaton.authority.CertificateAuthority;
 import io.pgbaton.authority.CaDirectory;
+import io.pgbaton.authority.CertificateAuthority;
 import io.pgbaton.authority.CredentialsWriter;
 import io.pgbaton.authority.TokenIssuer;
+import io.pgbaton.credentials.AccessRole;
+import io.pgbaton.credentials.Grant;
 import io.pgbaton.credentials.Identity;
 import io.pgbaton.credentials.LiveCredentials;
 import io.pgbaton.credentials.PemFile;
 import io.pgbaton.credentials.TrustedAuthorities;
-import io.pgbaton.credentials.AccessRole;
-import io.pgbaton.credentials.Grant;
 import io.pgbaton.fleet.access.StubOidcProvider;
 import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.fleet.kafka.KafkaTopics;
 import io.pgbaton.fleet.postgres.PostgresServer;
-import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.process.FreePort;
+import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.run.Installation;
 import java.io.IOException;
 import java.net.URI;
@@ -83,7 +83,9 @@ final class SecuredServices implements AutoCloseable {
         return start(
                 Identity.Kind.FAILOVER,
                 "pgbaton-failover",
-                Map.of("pgbaton.security.authority", directory.resolve("authority").toString()));
+                Map.of(
+                        "pgbaton.security.authority",
+                        directory.resolve("authority").toString()));
     }
 
     /// Starts the notifier and returns its address once it is ready.
@@ -132,7 +134,8 @@ final class SecuredServices implements AutoCloseable {
                 .atMost(TIMEOUT)
                 .ignoreExceptionsInstanceOf(IOException.class)
                 .until(() -> !process.isAlive()
-                        || anonymous.send("GET", baseUri.resolve("/q/health/ready"), "")
+                        || anonymous
+                                        .send("GET", baseUri.resolve("/q/health/ready"), "")
                                         .statusCode()
                                 == 200);
         assertThat(process.isAlive()).as(Files.readString(log)).isTrue();
@@ -146,7 +149,8 @@ final class SecuredServices implements AutoCloseable {
     }
 
     Caller anonymous() throws GeneralSecurityException {
-        TrustedAuthorities trusted = new TrustedAuthorities(PemFile.certificates(caDirectory.certificates()), List.of());
+        TrustedAuthorities trusted =
+                new TrustedAuthorities(PemFile.certificates(caDirectory.certificates()), List.of());
         SSLContext tls = SSLContext.getInstance("TLS");
         tls.init(null, new TrustManager[] {trusted.forTls()}, null);
         return new Caller(client(tls), Optional.empty());

@@ -304,7 +304,8 @@ class EveryCommandTest {
     @Order(8)
     void unregistersAndRegistersStandby() throws IOException, InterruptedException {
         succeeds("standby unregister --node-name n3");
-        assertThat(pgbaton("standby switchover --to 3").errors()).contains("has no node \"3\"; known nodes: n1 (1), n2 (2)");
+        assertThat(pgbaton("standby switchover --to 3").errors())
+                .contains("has no node \"3\"; known nodes: n1 (1), n2 (2)");
 
         succeeds("standby register --node-id 3 --dry-run");
         succeeds("standby register --node-id 3");
@@ -315,7 +316,8 @@ class EveryCommandTest {
     @Order(9)
     void stopsAndStartsLocalAgent() throws IOException, InterruptedException {
         String conf = " -f " + sandbox.agentConf(3);
-        assertThat(pgbaton("daemon start" + conf).errors()).contains("the agent of node 3 on this host is already running");
+        assertThat(pgbaton("daemon start" + conf).errors())
+                .contains("the agent of node 3 on this host is already running");
         assertThat(succeeds("daemon stop --dry-run" + conf).output()).contains("would run: pid=$(sed");
 
         assertThat(succeeds("daemon stop" + conf).output()).contains("the agent of node 3 on this host is stopped");

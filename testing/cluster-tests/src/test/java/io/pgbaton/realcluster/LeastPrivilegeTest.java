@@ -3,8 +3,8 @@ package io.pgbaton.realcluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.process.Signal;
+import io.pgbaton.fleet.process.TestDirectories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -87,8 +87,8 @@ final class Sandbox {
 
     /// Runs the CLI as an operator of this fleet.
     Result pgbaton(String... arguments) throws IOException, InterruptedException {
-        List<String> command =
-                new ArrayList<>(List.of(directory.resolve("bin").resolve("pgbaton").toString()));
+        List<String> command = new ArrayList<>(
+                List.of(directory.resolve("bin").resolve("pgbaton").toString()));
         command.addAll(List.of(arguments));
         return run(command);
     }

@@ -29,7 +29,9 @@ class ServiceStartTest {
         ExternalCommand.Result result = run(service, "subscriptions: []\n", "quarkus.http.host=0.0.0.0");
 
         assertThat(result.output())
-                .contains("This service listens on 0.0.0.0 without TLS and authentication", "pgbaton.security.insecure=true")
+                .contains(
+                        "This service listens on 0.0.0.0 without TLS and authentication",
+                        "pgbaton.security.insecure=true")
                 .doesNotContain("Listening on");
         assertThat(result.status()).isNotZero();
     }

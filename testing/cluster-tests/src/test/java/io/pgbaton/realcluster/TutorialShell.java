@@ -4,9 +4,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.pgbaton.fleet.plan.FleetDirectory;
 import io.pgbaton.fleet.process.ExternalCommand;
-import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.process.OsUser;
 import io.pgbaton.fleet.process.Signal;
+import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.run.FleetShutdown;
 import java.io.IOException;
 import java.io.Writer;
@@ -117,7 +117,8 @@ final class TutorialShell {
     private static void copyBuilt(Path checkout) throws IOException {
         copy(REPOSITORY.resolve("sandbox"), checkout);
         copy(REPOSITORY.resolve("scripts"), checkout);
-        Path fleet = Files.createDirectories(checkout.resolve("testing/local-fleet").resolve("target"));
+        Path fleet =
+                Files.createDirectories(checkout.resolve("testing/local-fleet").resolve("target"));
         copy(REPOSITORY.resolve("testing/local-fleet/target/lib"), fleet);
         copyAll(REPOSITORY.resolve("testing/local-fleet/target"), "local-fleet-*.jar", fleet);
         Path unpacked = Files.createDirectories(checkout.resolve("distribution").resolve("target"));

@@ -152,7 +152,8 @@ public final class Invariants implements SimulatedPostgres.Listener, AgentEnviro
     @Override
     public void promoting(NodeId node, Term term, long basedOn) {
         promotions++;
-        promoteCalls.put(node, new PromoteCall(term, hostOf(node).server().program().incarnation(), causeOf(node, term)));
+        promoteCalls.put(
+                node, new PromoteCall(term, hostOf(node).server().program().incarnation(), causeOf(node, term)));
         NodeId other = promotedUnder.putIfAbsent(term, node);
         if (other != null && !other.equals(node)) {
             throw new Violation("two nodes are promoted under term " + term + ": " + other + " and " + node);

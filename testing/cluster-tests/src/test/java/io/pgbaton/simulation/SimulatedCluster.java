@@ -7,13 +7,13 @@ import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.RequestId;
 import io.pgbaton.contracts.request.Request;
-import io.pgbaton.simulation.kafka.SimulatedKafka;
 import io.pgbaton.simulation.faults.Mutation;
+import io.pgbaton.simulation.kafka.SimulatedKafka;
 import io.pgbaton.simulation.node.SimulatedWitness;
 import io.pgbaton.simulation.postgres.SimulatedPostgres;
+import io.pgbaton.simulation.runtime.SeededRandom;
 import io.pgbaton.simulation.service.ConsumerGroup;
 import io.pgbaton.simulation.service.SimulatedService;
-import io.pgbaton.simulation.runtime.SeededRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -183,8 +183,7 @@ public final class SimulatedCluster {
         return java.util.stream.Stream.concat(
                 java.util.stream.Stream.of(SimulatedKafka.ADDRESS),
                 java.util.stream.Stream.concat(
-                        java.util.stream.Stream.concat(
-                                        world.hosts.keySet().stream(), world.witnesses.keySet().stream())
+                        java.util.stream.Stream.concat(world.hosts.keySet().stream(), world.witnesses.keySet().stream())
                                 .map(world::address),
                         group.members().stream().map(SimulatedService::name)));
     }

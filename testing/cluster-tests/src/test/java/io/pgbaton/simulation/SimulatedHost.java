@@ -59,7 +59,9 @@ public final class SimulatedHost {
 
     private List<Program> programs() {
         return List.of(
-                components.server().program(), components.agent().program(), components.guard().program());
+                components.server().program(),
+                components.agent().program(),
+                components.guard().program());
     }
 
     /// Starts the guard, which starts the agent, which starts the server.

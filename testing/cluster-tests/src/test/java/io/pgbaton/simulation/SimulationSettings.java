@@ -10,7 +10,12 @@ import java.util.Set;
 
 /// The configuration of a simulated cluster. `tracing` records a readable trace of its events.
 public record SimulationSettings(
-        int standbys, int services, long seed, Set<Mutation> mutations, boolean tracing, FailoverRules.Options options) {
+        int standbys,
+        int services,
+        long seed,
+        Set<Mutation> mutations,
+        boolean tracing,
+        FailoverRules.Options options) {
 
     public static final Duration LEASE = Duration.ofSeconds(3);
     public static final Duration HEARTBEAT = Duration.ofMillis(500);

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.pgbaton.fleet.hosts.Network;
 import io.pgbaton.fleet.hosts.HostRequirements;
+import io.pgbaton.fleet.hosts.Network;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -56,8 +56,8 @@ public record LeaseHistory(
                     member.node(), profile.installation(), profile.address().forPeers());
         }
 
-        /// Whether a promise from this agent ends a grant from `asked` (rule D2). It must be the same installation
-        /// or listen at the same address.
+        /// Whether a promise from this agent ends a grant from `asked` (rule D2). It must be the same
+        /// installation or listen at the same address.
         boolean represents(Follower asked) {
             return node.equals(asked.node)
                     && (Objects.equals(installation, asked.installation) || url.equals(asked.url));

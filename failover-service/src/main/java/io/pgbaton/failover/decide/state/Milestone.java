@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 public record Milestone(Kind kind, @Nullable NodeId node) {
 
     public enum Kind {
-        /// The latest possible start of an outage: when the primary's last heartbeat before the election was read,
-        /// or when the poolers were asked to pause.
+        /// The latest possible start of an outage: when the primary's last heartbeat before the election was
+        /// read, or when the poolers were asked to pause.
         SUSPECTED(true),
         /// This instance started the current switchover.
         SWITCHOVER_STARTED(true),

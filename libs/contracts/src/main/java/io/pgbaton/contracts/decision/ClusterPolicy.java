@@ -69,7 +69,8 @@ public record ClusterPolicy(
             }
         }
 
-        /// Returns the smallest number of standbys that is certain to include one with every acknowledged commit.
+        /// Returns the smallest number of standbys that is certain to include one with every acknowledged
+        /// commit.
         public int quorum() {
             return required == 0 ? 0 : standbys.size() - required + 1;
         }

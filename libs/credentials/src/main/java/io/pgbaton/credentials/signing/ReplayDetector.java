@@ -74,7 +74,8 @@ public final class ReplayDetector {
         private long readStart = NEVER;
         private long lastCleanup;
 
-        /// Tracks the read position. No read start is kept if the consumer starts at offset 0 or at the live end.
+        /// Tracks the read position. No read start is kept if the consumer starts at offset 0 or at the live
+        /// end.
         void advance(long next, long appended, long now) {
             if (next <= offset || offset == NEVER) {
                 senders.clear();
@@ -87,8 +88,8 @@ public final class ReplayDetector {
             }
         }
 
-        /// The decision log is read from the middle, so a record signed before the read start may be a duplicate.
-        /// It is safe to reject, because current views and commands are written again (rule O5).
+        /// The decision log is read from the middle, so a record signed before the read start may be a
+        /// duplicate. It is safe to reject, because current views and commands are written again (rule O5).
         boolean predatesReadStart(Stamp stamp, long appended) {
             return readStart != NEVER
                     && stamp.millis() < readStart

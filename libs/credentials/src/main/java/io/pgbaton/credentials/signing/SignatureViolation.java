@@ -16,7 +16,8 @@ public record SignatureViolation(String topic, String cluster, Reason reason, St
         FORGED,
         /// The signer is not authorized to write this record.
         NOT_ENTITLED,
-        /// The record was signed long before Kafka appended it: it was replayed, or the sender's clock was wrong.
+        /// The record was signed long before Kafka appended it: it was replayed, or the sender's clock was
+        /// wrong.
         OUTDATED,
         /// The record is a duplicate of an earlier one.
         REPLAYED;

@@ -21,7 +21,8 @@ public final class AccessTable {
     private enum Scope {
         /// The cluster in the path.
         NAMED,
-        /// At least one cluster. The response is filtered by the caller's grants, or the body names the cluster.
+        /// At least one cluster. The response is filtered by the caller's grants, or the body names the
+        /// cluster.
         SOME,
         /// All clusters, because the response or action cannot be split by cluster.
         ALL,

@@ -21,8 +21,8 @@ public final class StoredOffsets {
         /// For rows that do not come from Kafka.
         public static final Span NONE = new Span("", Map.of());
 
-        /// An offset range. `from` is the stored offset when the batch was read, or -1 if there was none. `to` is
-        /// exclusive.
+        /// An offset range. `from` is the stored offset when the batch was read, or -1 if there was none. `to`
+        /// is exclusive.
         public record Step(long from, long to) {}
 
         public Span {

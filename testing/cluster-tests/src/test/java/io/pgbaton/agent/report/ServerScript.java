@@ -1,11 +1,11 @@
 package io.pgbaton.agent.report;
 
 import io.pgbaton.agent.health.Observation;
-import io.pgbaton.agent.health.StatusProbe;
-import io.pgbaton.agent.health.WriteProbe;
-import io.pgbaton.agent.health.ServerStatus;
 import io.pgbaton.agent.health.ServerProblem;
 import io.pgbaton.agent.health.ServerProblemDetector;
+import io.pgbaton.agent.health.ServerStatus;
+import io.pgbaton.agent.health.StatusProbe;
+import io.pgbaton.agent.health.WriteProbe;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.id.Lsn;
@@ -146,7 +146,9 @@ public final class ServerScript {
 
     private void write(String argument) {
         stalled = argument.equals("hangs");
-        refused = stalled ? Optional.empty() : parseError(argument).map(error -> new WriteProbe.Refused(error[0], error[1]));
+        refused = stalled
+                ? Optional.empty()
+                : parseError(argument).map(error -> new WriteProbe.Refused(error[0], error[1]));
     }
 
     /// Parses a slot name and its retained bytes, as in `sub1 48000`, or `none`.

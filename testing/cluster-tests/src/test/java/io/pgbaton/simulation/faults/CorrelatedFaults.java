@@ -3,8 +3,8 @@ package io.pgbaton.simulation.faults;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.simulation.SimulatedCluster;
 import io.pgbaton.simulation.SimulatedHost;
-import io.pgbaton.simulation.service.SimulatedService;
 import io.pgbaton.simulation.runtime.SeededRandom;
+import io.pgbaton.simulation.service.SimulatedService;
 
 /// Faults that hit several components at once. Times are in nanoseconds; `faults` reverts each part.
 record CorrelatedFaults(SimulatedCluster cluster, Faults faults) {

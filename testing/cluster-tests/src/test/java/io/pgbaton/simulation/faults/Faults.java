@@ -8,8 +8,8 @@ import io.pgbaton.simulation.SimulatedHost;
 import io.pgbaton.simulation.kafka.SimulatedKafka;
 import io.pgbaton.simulation.node.NodeDisk;
 import io.pgbaton.simulation.postgres.DataFiles;
-import io.pgbaton.simulation.service.SimulatedService;
 import io.pgbaton.simulation.runtime.SeededRandom;
+import io.pgbaton.simulation.service.SimulatedService;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
@@ -308,7 +308,11 @@ public final class Faults {
         long by = chance.millis(100, 5_000);
         if (chance.percent(60)) {
             boolean out = chance.percent(50);
-            slow(out ? host.address() : SimulatedKafka.ADDRESS, out ? SimulatedKafka.ADDRESS : host.address(), by, time);
+            slow(
+                    out ? host.address() : SimulatedKafka.ADDRESS,
+                    out ? SimulatedKafka.ADDRESS : host.address(),
+                    by,
+                    time);
         } else {
             List<String> addresses = cluster.addresses().toList();
             slow(chance.of(addresses), chance.of(addresses), by, time);
@@ -341,7 +345,8 @@ public final class Faults {
             case 4 -> host.agent().program().kill();
             case 5 ->
                 inject(Fault.NODE_CUT_OFF, host, chance.of(cluster.services().members()));
-            case 6 -> inject(Fault.BUS_CUT_OFF, host, chance.of(cluster.services().members()));
+            case 6 ->
+                inject(Fault.BUS_CUT_OFF, host, chance.of(cluster.services().members()));
             case 7 -> stop(host.server().program(), time);
             case 8 -> host.server().killPostmaster();
             default -> loseHost(host, time);

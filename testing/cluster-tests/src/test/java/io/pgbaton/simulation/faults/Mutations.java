@@ -53,8 +53,8 @@ public final class Mutations {
             return decision;
         }
         ClusterView original = changed.view();
-        ClusterView next =
-                new ClusterView(original.cluster(), known.version() + 1, original.reign(), original.phase(), original.members());
+        ClusterView next = new ClusterView(
+                original.cluster(), known.version() + 1, original.reign(), original.phase(), original.members());
         return new Decision.ViewChanged(next, known.version(), changed.reason(), changed.explanation());
     }
 

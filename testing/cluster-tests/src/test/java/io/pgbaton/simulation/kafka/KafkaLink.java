@@ -90,7 +90,8 @@ public final class KafkaLink {
 
     /// Sends a fetch that waits at the broker until records are available.
     <R> void fetch(SimulatedTopic<R> topic, int position, int maxRecords, Consumer<SimulatedTopic.Batch<R>> arrived) {
-        network.sendOnce(address, SimulatedKafka.ADDRESS, () -> respondWhenAvailable(topic, position, maxRecords, arrived));
+        network.sendOnce(
+                address, SimulatedKafka.ADDRESS, () -> respondWhenAvailable(topic, position, maxRecords, arrived));
     }
 
     private <R> void respondWhenAvailable(

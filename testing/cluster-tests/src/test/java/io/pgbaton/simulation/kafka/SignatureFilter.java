@@ -2,9 +2,9 @@ package io.pgbaton.simulation.kafka;
 
 import io.pgbaton.contracts.Topic;
 import io.pgbaton.credentials.signing.KafkaClock;
+import io.pgbaton.credentials.signing.PublishPermissions;
 import io.pgbaton.credentials.signing.ReplayDetector;
 import io.pgbaton.credentials.signing.SignedRecord;
-import io.pgbaton.credentials.signing.PublishPermissions;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,6 +41,7 @@ public final class SignatureFilter {
         }
         SignedRecord record = new SignedRecord(
                 topic.topicName(), 0, placed.offset(), Instant.ofEpochMilli(placed.millis()), null, null, null);
-        return replays.problem(record, signature.signer().uri(), signature.stamp()).isEmpty();
+        return replays.problem(record, signature.signer().uri(), signature.stamp())
+                .isEmpty();
     }
 }

@@ -1,8 +1,8 @@
 package io.pgbaton.simulation.node;
 
 import io.pgbaton.agent.lease.NodeState;
-import io.pgbaton.simulation.runtime.SeededRandom;
 import io.pgbaton.simulation.runtime.Program;
+import io.pgbaton.simulation.runtime.SeededRandom;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.UnaryOperator;

@@ -1,8 +1,8 @@
 package io.pgbaton.simulation.node;
 
+import io.pgbaton.agent.decide.Move;
 import io.pgbaton.agent.lease.FreezeReply;
 import io.pgbaton.agent.lease.Grants;
-import io.pgbaton.agent.decide.Move;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.Lsn;
@@ -81,8 +81,7 @@ final class FreezeHandler {
                 executor.done();
             }
             case FreezeReply.Alive(long heard) -> {
-                agent.answer(FreezeAnswer.alive(
-                        env.self().cluster(), env.self().node(), election.term(), heard));
+                agent.answer(FreezeAnswer.alive(env.self().cluster(), env.self().node(), election.term(), heard));
                 executor.finish(RETRY_NANOS);
             }
             case FreezeReply.Promise _ -> {
@@ -105,8 +104,7 @@ final class FreezeHandler {
         NodeId from = server.receiver().from();
         boolean fromPrimary = from != null && agent.log().view().isPrimary(from);
         long nanos = server.receiver().nanosSinceLastMessage();
-        boolean valid =
-                fromPrimary && nanos >= 0 && !env.world().mutations().has(Mutation.IGNORE_GRANT);
+        boolean valid = fromPrimary && nanos >= 0 && !env.world().mutations().has(Mutation.IGNORE_GRANT);
         return valid ? Long.valueOf(nanos / MILLION) : null;
     }
 
@@ -141,7 +139,8 @@ final class FreezeHandler {
     private FreezeAnswer.Position position() {
         FreezeAnswer.Position end = position(server.files());
         return server.isReplayBlocked()
-                ? new FreezeAnswer.Position(end.timeline(), end.flushed(), new Lsn(0), "a query conflicts with recovery")
+                ? new FreezeAnswer.Position(
+                        end.timeline(), end.flushed(), new Lsn(0), "a query conflicts with recovery")
                 : end;
     }
 

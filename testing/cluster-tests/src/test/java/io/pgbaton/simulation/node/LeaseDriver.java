@@ -1,19 +1,19 @@
 package io.pgbaton.simulation.node;
 
+import io.pgbaton.agent.decide.DecisionLog;
 import io.pgbaton.agent.lease.Grants;
 import io.pgbaton.agent.lease.LeaseAfterRestart;
 import io.pgbaton.agent.lease.LeaseClock;
 import io.pgbaton.agent.lease.LeaseRecord;
 import io.pgbaton.agent.lease.LeaseRules;
 import io.pgbaton.agent.lease.NodeState;
-import io.pgbaton.agent.decide.DecisionLog;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.report.PrimaryPosition;
-import io.pgbaton.simulation.kafka.KafkaLink;
 import io.pgbaton.simulation.faults.Mutation;
+import io.pgbaton.simulation.kafka.KafkaLink;
 import io.pgbaton.simulation.runtime.Program;
 import java.util.HashMap;
 import java.util.Map;
@@ -47,8 +47,7 @@ final class LeaseDriver {
         this.program = program;
         this.rules = env.self().rules();
         this.clock = LeaseClock.none(rules);
-        this.grants =
-                env.world().mutations().has(Mutation.FORGET_GRANT) ? Grants.NONE : Grants.atStart(rules, now());
+        this.grants = env.world().mutations().has(Mutation.FORGET_GRANT) ? Grants.NONE : Grants.atStart(rules, now());
     }
 
     /// Returns the time in milliseconds, rounded up so that it is never early.
@@ -240,7 +239,8 @@ final class LeaseDriver {
         });
     }
 
-    private void onGrantResponse(String peerAddress, LeaseClock.SentGrantRequest asked, AgentEnvironment.Grantor.Reply reply) {
+    private void onGrantResponse(
+            String peerAddress, LeaseClock.SentGrantRequest asked, AgentEnvironment.Grantor.Reply reply) {
         env.world().network().sendOnce(peerAddress, env.host().address(), program.callback(() -> {
             grantRequestedAt.remove(asked.from());
             if (reply != AgentEnvironment.Grantor.Reply.REFUSED) {

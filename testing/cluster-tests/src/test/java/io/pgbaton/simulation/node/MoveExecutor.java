@@ -1,9 +1,9 @@
 package io.pgbaton.simulation.node;
 
-import io.pgbaton.agent.lease.NodeState;
 import io.pgbaton.agent.decide.Move;
 import io.pgbaton.agent.decide.MoveSituation;
 import io.pgbaton.agent.decide.Reconciler;
+import io.pgbaton.agent.lease.NodeState;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.simulation.faults.Mutation;
@@ -218,7 +218,8 @@ final class MoveExecutor {
         boolean reportsView = !leads || commits.isActive(view);
         if (reportsView || adopt.term().isAbove(agent.standing().term())) {
             agent.change(
-                    standing -> standing.adopt(adopt.term(), reportsView ? adopt.view() : standing.view()), this::reportAndFinish);
+                    standing -> standing.adopt(adopt.term(), reportsView ? adopt.view() : standing.view()),
+                    this::reportAndFinish);
         } else {
             finish(CHECK_INTERVAL);
         }
@@ -248,9 +249,7 @@ final class MoveExecutor {
                         server.program().isRunning() && env.world().chance().percent(90);
                 long duration = fence.how() == Move.ShutdownMode.CLEAN
                         ? env.world().chance().millis(20, 1_200)
-                        : env.world()
-                                .chance()
-                                .millis(5, env.self().rules().fastShutdownTimeout());
+                        : env.world().chance().millis(5, env.self().rules().fastShutdownTimeout());
                 program.after(duration, () -> {
                     if (stopped) {
                         server.stopCleanly();

@@ -1,9 +1,9 @@
 package io.pgbaton.simulation.node;
 
-import io.pgbaton.agent.lease.LeaseRecord;
-import io.pgbaton.agent.lease.NodeState;
 import io.pgbaton.agent.decide.Lineage;
 import io.pgbaton.agent.decide.RepairAttempts;
+import io.pgbaton.agent.lease.LeaseRecord;
+import io.pgbaton.agent.lease.NodeState;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.report.NodeProfile;

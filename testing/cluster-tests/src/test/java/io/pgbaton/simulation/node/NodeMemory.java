@@ -1,7 +1,7 @@
 package io.pgbaton.simulation.node;
 
-import io.pgbaton.agent.lease.Grants;
 import io.pgbaton.agent.decide.DecisionLog;
+import io.pgbaton.agent.lease.Grants;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.PrimaryPosition;

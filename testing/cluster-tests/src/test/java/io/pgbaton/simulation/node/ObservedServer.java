@@ -12,7 +12,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// The agent's latest observation of its server.
-record ObservedServer(ServerState state, Role role, @Nullable NodeId upstream, boolean streams, long detachedMillis, long lsn) {
+record ObservedServer(
+        ServerState state, Role role, @Nullable NodeId upstream, boolean streams, long detachedMillis, long lsn) {
 
     private static final long MILLION = 1_000_000;
     /// A simulated primary lists every name. Each standby reports for itself whether it streams.

@@ -1,9 +1,9 @@
 package io.pgbaton.simulation.node;
 
+import io.pgbaton.agent.decide.DecisionLog;
 import io.pgbaton.agent.lease.Grants;
 import io.pgbaton.agent.lease.LeaseClock;
 import io.pgbaton.agent.lease.NodeState;
-import io.pgbaton.agent.decide.DecisionLog;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.id.Boot;
@@ -89,7 +89,11 @@ public final class SimulatedAgent implements AgentEnvironment.Grantor {
                 lease,
                 new MoveExecutor(env, this, program),
                 new NodeMemory(env.host().disk(), env.world().mutations()),
-                new Boot(installation(), program.incarnation(), "host-" + env.host().disk().bootCount).written(),
+                new Boot(
+                                installation(),
+                                program.incarnation(),
+                                "host-" + env.host().disk().bootCount)
+                        .written(),
                 DecisionLog.unread(env.self().cluster(), env.self().node()),
                 ObservedServer.of(env.host().server(), false, false));
         run = current;
@@ -324,7 +328,9 @@ public final class SimulatedAgent implements AgentEnvironment.Grantor {
     private void reportPosition(Heartbeat heartbeat) {
         Heartbeat.Wal wal = heartbeat.server().wal();
         if (heartbeat.servesAs(Role.PRIMARY) && wal != null && wal.written() != null) {
-            env.world().observer().positionReported(env.self().node(), wal.written().bytes());
+            env.world()
+                    .observer()
+                    .positionReported(env.self().node(), wal.written().bytes());
         }
     }
 

@@ -39,7 +39,8 @@ final class SimulatedLineage {
     }
 
     void update() {
-        boolean standby = agent.observed().streams() && agent.log().otherPrimary().isPresent();
+        boolean standby =
+                agent.observed().streams() && agent.log().otherPrimary().isPresent();
         boolean primary = agent.observed().runsAs(Role.PRIMARY) && agent.log().isSelfPrimary();
         if (standby || primary) {
             Timeline now = own();

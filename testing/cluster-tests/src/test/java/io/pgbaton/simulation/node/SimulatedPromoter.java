@@ -58,7 +58,8 @@ final class SimulatedPromoter {
                 executor.failed();
                 return;
             }
-            progress = progress.withObservation(writable, !connected || program.clock().nanos() > deadline);
+            progress = progress.withObservation(
+                    writable, !connected || program.clock().nanos() > deadline);
             PromotionStep next = PromotionStep.next(command, snapshot(), progress);
             // the agent may also be suspended between choosing and executing
             if (!(next instanceof PromotionStep.Await)) {

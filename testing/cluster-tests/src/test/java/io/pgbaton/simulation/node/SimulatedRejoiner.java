@@ -1,11 +1,11 @@
 package io.pgbaton.simulation.node;
 
 import io.pgbaton.agent.decide.Move;
-import io.pgbaton.agent.decide.TimelineHistory;
-import io.pgbaton.agent.decide.RepairPolicy;
 import io.pgbaton.agent.decide.Repair;
-import io.pgbaton.agent.decide.StandbyDiagnosis;
 import io.pgbaton.agent.decide.RepairAttempts;
+import io.pgbaton.agent.decide.RepairPolicy;
+import io.pgbaton.agent.decide.StandbyDiagnosis;
+import io.pgbaton.agent.decide.TimelineHistory;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.Term;
@@ -157,7 +157,10 @@ final class SimulatedRejoiner {
         if (!env.host().disk().noOpRewind) {
             rebuild(target.upstream(), target.source(), target.interruptions());
         } else if (env.world().mutations().has(Mutation.REWIND_BELIEVED)) {
-            startAs(new Move.From(target.upstream()), () -> attach(target.upstream(), target.interruptions()), executor::failed);
+            startAs(
+                    new Move.From(target.upstream()),
+                    () -> attach(target.upstream(), target.interruptions()),
+                    executor::failed);
         } else {
             applyRemedy(new StandbyDiagnosis.Lost("no rewind", "pg_rewind changed nothing"), target);
         }

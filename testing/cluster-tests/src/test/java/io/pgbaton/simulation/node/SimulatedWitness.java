@@ -1,11 +1,11 @@
 package io.pgbaton.simulation.node;
 
+import io.pgbaton.agent.decide.DecisionLog;
+import io.pgbaton.agent.decide.WitnessStep;
 import io.pgbaton.agent.lease.FreezeReply;
 import io.pgbaton.agent.lease.Grants;
 import io.pgbaton.agent.lease.LeaseClock;
 import io.pgbaton.agent.lease.NodeState;
-import io.pgbaton.agent.decide.DecisionLog;
-import io.pgbaton.agent.decide.WitnessStep;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.id.Boot;
 import io.pgbaton.contracts.id.NodeId;
@@ -17,10 +17,10 @@ import io.pgbaton.contracts.report.PrimaryPosition;
 import io.pgbaton.contracts.report.Report;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ServerState;
-import io.pgbaton.simulation.kafka.KafkaLink;
-import io.pgbaton.simulation.kafka.TopicReader;
 import io.pgbaton.simulation.faults.Mutation;
 import io.pgbaton.simulation.faults.Mutations;
+import io.pgbaton.simulation.kafka.KafkaLink;
+import io.pgbaton.simulation.kafka.TopicReader;
 import io.pgbaton.simulation.runtime.Program;
 import java.util.Objects;
 import java.util.function.Consumer;

@@ -4,8 +4,8 @@ import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.Timeline;
 import io.pgbaton.contracts.report.Role;
-import io.pgbaton.simulation.runtime.SeededRandom;
 import io.pgbaton.simulation.runtime.Program;
+import io.pgbaton.simulation.runtime.SeededRandom;
 import org.jspecify.annotations.Nullable;
 
 /// A simulated server. Its [Program] represents all its processes; backends can still commit for a while after the

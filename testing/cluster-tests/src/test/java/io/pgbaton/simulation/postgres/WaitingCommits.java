@@ -2,8 +2,8 @@ package io.pgbaton.simulation.postgres;
 
 import io.pgbaton.contracts.decision.ClusterPolicy;
 import io.pgbaton.contracts.id.NodeId;
-import io.pgbaton.simulation.runtime.SeededRandom;
 import io.pgbaton.simulation.runtime.Program;
+import io.pgbaton.simulation.runtime.SeededRandom;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;

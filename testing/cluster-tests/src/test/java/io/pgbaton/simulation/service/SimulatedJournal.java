@@ -66,7 +66,9 @@ final class SimulatedJournal implements Journal {
         Transaction transaction = begun.transaction().get();
         link.program()
                 .then(() -> link.deliver(
-                        () -> link.kafka().commit(transaction, events), TIMEOUT, end -> stored(partition, number, end)));
+                        () -> link.kafka().commit(transaction, events),
+                        TIMEOUT,
+                        end -> stored(partition, number, end)));
     }
 
     private void stored(int partition, int number, int end) {

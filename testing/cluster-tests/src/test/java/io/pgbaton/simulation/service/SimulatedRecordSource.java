@@ -8,8 +8,8 @@ import io.pgbaton.contracts.report.NodeDescribed;
 import io.pgbaton.contracts.report.Report;
 import io.pgbaton.contracts.request.Request;
 import io.pgbaton.failover.evidence.MonotonicTime;
-import io.pgbaton.failover.run.RecordSource;
 import io.pgbaton.failover.run.Inbound;
+import io.pgbaton.failover.run.RecordSource;
 import io.pgbaton.simulation.kafka.KafkaLink;
 import io.pgbaton.simulation.kafka.SimulatedKafka;
 import io.pgbaton.simulation.kafka.SimulatedTopic;
@@ -63,12 +63,13 @@ final class SimulatedRecordSource implements RecordSource {
     record Start(int decisionsEnd, boolean overtaken, Duration sampled, boolean skips) {}
 
     /// Heartbeats are read `lag` nanoseconds late.
-    SimulatedRecordSource(KafkaLink link, Start start, LongSupplier lag, Supplier<Instant> wallClock, Runnable arrived) {
+    SimulatedRecordSource(
+            KafkaLink link, Start start, LongSupplier lag, Supplier<Instant> wallClock, Runnable arrived) {
         this.lag = lag;
         this.start = start;
         int sampledEnd = start.sampled().isPositive() ? link.kafka().decisions().offsetWithin(start.sampled()) : 0;
-        this.readEarlier =
-                new HashSet<>(link.kafka().decisions().from(0, Integer.MAX_VALUE).records());
+        this.readEarlier = new HashSet<>(
+                link.kafka().decisions().from(0, Integer.MAX_VALUE).records());
         readEarlier.removeAll(new HashSet<>(
                 link.kafka().decisions().from(sampledEnd, Integer.MAX_VALUE).records()));
         this.wallClock = wallClock;
@@ -83,7 +84,8 @@ final class SimulatedRecordSource implements RecordSource {
         requests.start();
         events.start();
         if (start.overtaken()) {
-            kafka.onAnswer(answer -> link.program().callback(() -> inject(answer)).run());
+            kafka.onAnswer(
+                    answer -> link.program().callback(() -> inject(answer)).run());
         }
     }
 
@@ -99,7 +101,8 @@ final class SimulatedRecordSource implements RecordSource {
             heartbeats.poll().forEach(each -> delayed.add(new Delayed(due, each)));
             while (!delayed.isEmpty()
                     && delayed.getFirst().due() <= link.program().clock().nanos()) {
-                inbound.add(new Inbound.ReportIn(PARTITION, delayed.removeFirst().report()));
+                inbound.add(
+                        new Inbound.ReportIn(PARTITION, delayed.removeFirst().report()));
             }
         } else if (decisions.position() >= decisionsEnd && !requested) {
             requested = true;

@@ -9,15 +9,15 @@ import io.pgbaton.failover.decide.state.ClusterState;
 import io.pgbaton.failover.decide.state.DecisionTime;
 import io.pgbaton.failover.decide.state.FailoverRules;
 import io.pgbaton.failover.evidence.MonotonicTime;
-import io.pgbaton.failover.run.ExplanationStore;
 import io.pgbaton.failover.run.DecisionLoop;
+import io.pgbaton.failover.run.ExplanationStore;
 import io.pgbaton.failover.run.Inbound;
 import io.pgbaton.failover.run.MarkerSender;
 import io.pgbaton.failover.run.Meters;
 import io.pgbaton.failover.run.RequestLedger;
-import io.pgbaton.simulation.kafka.KafkaLink;
 import io.pgbaton.simulation.faults.Mutation;
 import io.pgbaton.simulation.faults.Mutations;
+import io.pgbaton.simulation.kafka.KafkaLink;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -93,7 +93,9 @@ public final class SimulatedService {
             return;
         }
         link.request(
-                () -> new Takeover(link.kafka().takeOver(), link.kafka().decisions().end()), taken -> {
+                () -> new Takeover(
+                        link.kafka().takeOver(), link.kafka().decisions().end()),
+                taken -> {
                     if (number == ownership && loop == null) {
                         begin(taken, number);
                     }

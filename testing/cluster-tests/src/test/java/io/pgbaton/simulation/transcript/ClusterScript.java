@@ -11,8 +11,8 @@ import io.pgbaton.failover.decide.state.SynchronousRules;
 import io.pgbaton.simulation.SimulatedCluster;
 import io.pgbaton.simulation.SimulatedHost;
 import io.pgbaton.simulation.SimulationSettings;
-import io.pgbaton.simulation.kafka.SimulatedKafka;
 import io.pgbaton.simulation.faults.DuplicateAgent;
+import io.pgbaton.simulation.kafka.SimulatedKafka;
 import io.pgbaton.simulation.service.SimulatedService;
 import java.time.Duration;
 import java.util.List;
@@ -138,15 +138,18 @@ final class ClusterScript {
                         previous.election().priority(), previous.election().location(), value.equals("automatic"));
                 host.disk().configured = configured(previous, election, previous.upstream());
             }
-            case "upstream_node_id" -> host.disk().configured = configured(previous, previous.election(), node("n" + value));
+            case "upstream_node_id" ->
+                host.disk().configured = configured(previous, previous.election(), node("n" + value));
             case "failover_validation_command" -> host.disk().refusal = value.equals("true") ? null : "exit code 1";
             default -> throw new IllegalArgumentException("unknown setting: " + name);
         }
         host.agent().program().kill();
     }
 
-    private static NodeProfile configured(NodeProfile previous, NodeProfile.Election election, @Nullable NodeId upstream) {
-        return new NodeProfile(previous.name(), previous.kind(), election, previous.address(), previous.software(), upstream);
+    private static NodeProfile configured(
+            NodeProfile previous, NodeProfile.Election election, @Nullable NodeId upstream) {
+        return new NodeProfile(
+                previous.name(), previous.kind(), election, previous.address(), previous.software(), upstream);
     }
 
     private void startDuplicate(NodeId node, Duration time) {
@@ -186,8 +189,8 @@ final class ClusterScript {
             recorder.catchUp();
         }
         if (until && !end.test(cluster)) {
-            throw new IllegalStateException(String.join(" ", words) + ": timed out after " + TIMEOUT.toSeconds() + " s: "
-                    + cluster.condition() + "\n" + String.join("\n", recorder.lines()));
+            throw new IllegalStateException(String.join(" ", words) + ": timed out after " + TIMEOUT.toSeconds()
+                    + " s: " + cluster.condition() + "\n" + String.join("\n", recorder.lines()));
         }
     }
 }

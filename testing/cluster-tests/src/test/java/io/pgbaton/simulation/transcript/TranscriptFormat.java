@@ -1,8 +1,8 @@
 package io.pgbaton.simulation.transcript;
 
-import io.pgbaton.agent.lease.FreezeReply;
 import io.pgbaton.agent.decide.Move;
 import io.pgbaton.agent.decide.PromotionStep;
+import io.pgbaton.agent.lease.FreezeReply;
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Phase;

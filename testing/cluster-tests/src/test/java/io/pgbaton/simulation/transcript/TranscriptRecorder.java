@@ -108,11 +108,9 @@ final class TranscriptRecorder {
     }
 
     private static String normalize(String text) {
-        String without =
-                INSTANT.matcher(LSN.matcher(text).replaceAll("<lsn>")).replaceAll("<time>");
+        String without = INSTANT.matcher(LSN.matcher(text).replaceAll("<lsn>")).replaceAll("<time>");
         String untimed = MILLIS.matcher(without).replaceAll("");
         String rounded = LARGE_LAG.matcher(untimed).replaceAll("behind by $1 MB");
-        return SMALL_LAG.matcher(AGO.matcher(rounded).replaceAll("<n> s ago"))
-                .replaceAll("behind by <n> bytes");
+        return SMALL_LAG.matcher(AGO.matcher(rounded).replaceAll("<n> s ago")).replaceAll("behind by <n> bytes");
     }
 }
