@@ -61,7 +61,7 @@ public final class Main {
         try {
             return runWith(Path.of(arguments.get(file + 1)), arguments);
         } catch (AgentConfigException | StateFileException e) {
-            String prefix = arguments.contains(TAKE_OVER) ? "not reloaded: " : "";
+            String prefix = arguments.contains(TAKE_OVER) ? "Failed to reload: " : "";
             System.err.println("pgbaton-agent: " + prefix + e.getMessage());
             return 1;
         }

@@ -66,7 +66,9 @@ public final class NodeChecks {
         if (node.role() != Role.STANDBY) {
             return CheckResult.ok("N/A - node is " + roleName(node.role())).with("lag", 0, limits(thresholds.lag()));
         }
-        Optional<String> replayStopped = issue(node.profile().name() + ": Replay has stopped:");
+        Optional<String> replayStopped = issue(node.profile().name() + ": Replay has stopped:")
+// the wording of older agents
+.or(() -> issue(node.profile().name() + ": it replays nothing more"));
         if (replayStopped.isPresent()) {
             return CheckResult.critical(replayStopped.get());
         }
@@ -125,7 +127,7 @@ public final class NodeChecks {
     /// Returns the monitor's issue about commits that are blocked waiting for a synchronous standby.
     private Optional<String> blockedCommits() {
         return node.node().equals(cluster.primary())
-                ? issue("Commits on " + node.profile().name() + " are blocked:")
+                ? issue("Nothing is committed on " + node.profile().name() + ":")
                 : Optional.empty();
     }
 

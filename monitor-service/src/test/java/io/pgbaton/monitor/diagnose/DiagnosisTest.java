@@ -77,7 +77,7 @@ class DiagnosisTest {
         assertFound(
                 healthy.with(description, NOW),
                 Health.DOWN,
-                "Commits on n1 are blocked: synchronous_standby_names = 'ANY 1 (\"n?\")' requires 1 standby, but"
+                "Nothing is committed on n1: synchronous_standby_names = 'ANY 1 (\"n?\")' requires 1 standby, but"
                         + " none is connected.");
         assertFound(healthy.with(description, NOW).with(N1.described(), NOW), Health.OK);
     }

@@ -78,6 +78,7 @@ public final class ChildNodes {
     }
 
     private static Change change(EventKind kind, String description, Map<String, String> data) {
-        return new Change(kind, Events.Content.succeeded("Standby " + description, data));
+        // The notifier parses the name from this text.
+return new Change(kind, Events.Content.succeeded("standby " + description, data));
     }
 }

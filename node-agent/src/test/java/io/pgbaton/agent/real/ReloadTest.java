@@ -67,7 +67,7 @@ class ReloadTest {
         String before = bootIdOf(cluster);
         node.reconfigure("lease", "soon");
         reload(node);
-        await().atMost(TIMEOUT).until(() -> node.log().contains("pgbaton-agent: not reloaded: "));
+        await().atMost(TIMEOUT).until(() -> node.log().contains("pgbaton-agent: Failed to reload: "));
         // the new agent logs the error before it exits
         await().atMost(TIMEOUT).until(() -> nextAgent(node).isEmpty());
         node.reconfigure("lease", "3s");

@@ -20,7 +20,7 @@ public record IncidentKey(ClusterId cluster, String what, String about) {
     private static final int MAX_ABOUT_LENGTH = 120;
 
     /// Matches the details text of the agent's `child_node_*` events, in either capitalization.
-    private static final Pattern STANDBY = Pattern.compile("[Ss]tandby (\\S+) .*");
+    private static final Pattern STANDBY = Pattern.compile("standby (\\S+) .*");
 
     public IncidentKey {
         about = PrintableText.shortened(about, MAX_ABOUT_LENGTH);

@@ -37,7 +37,7 @@ public final class CommitsUnconfirmed implements ClusterCheck {
                 .node(primary)
                 .unconfirmed()
                 .map(found -> KIND.found(
-                        primary, "Commits on %s are blocked: %s.".formatted(now.name(primary), found.words())))
+                        primary, "Nothing is committed on %s: %s.".formatted(now.name(primary), found.words())))
                 .stream();
     }
 }

@@ -36,6 +36,6 @@ public final class ReplayStalled implements ClusterCheck {
                                         .formatted(
                                                 now.name(node),
                                                 Objects.requireNonNullElse(
-                                                        condition.details(), Reason.REPLICATION_STALLED.meaning())))));
+                                                        condition.details(), Reason.REPLICATION_STALLED.meaning()).replaceFirst("\\.$", "")))));
     }
 }
