@@ -66,12 +66,7 @@ public final class JsonCodec {
         if (json == null) {
             return new Malformed<>("no value");
         }
-        if (type == Report.class) {
-            Optional<Heartbeat> heartbeat = HeartbeatReader.read(json);
-            if (heartbeat.isPresent()) {
-                return new Known<>(type.cast(heartbeat.get()));
-            }
-        }
+        
         try {
             T value = JSON.readValue(json, type);
             return value == null ? new Malformed<>("JSON null") : new Known<>(value);
