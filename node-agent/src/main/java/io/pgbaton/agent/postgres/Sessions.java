@@ -2,7 +2,6 @@ package io.pgbaton.agent.postgres;
 
 import io.pgbaton.agent.config.AgentConfig;
 import io.pgbaton.agent.config.Conninfo;
-import io.pgbaton.credentials.SaltedPasswords;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -76,8 +75,6 @@ public final class Sessions {
     private Connection connect(
             Conninfo server, Properties properties, BiFunction<SessionSettings, Conninfo, Conninfo> applySettings)
             throws SQLException {
-        // Not done at startup, where a restarted agent must renew its lease first.
-        SaltedPasswords.install();
         SessionSettings tried = settings;
         while (true) {
             applySettings

@@ -1,6 +1,5 @@
 package io.pgbaton.fleet.bench;
 
-import io.pgbaton.credentials.SaltedPasswords;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import picocli.CommandLine;
@@ -39,8 +38,6 @@ public final class Main {
 
     public static void main(String[] arguments) {
         ROOT.setLevel(Level.SEVERE);
-        // The client competes for CPU with the processes that it measures.
-        SaltedPasswords.install();
         CommandLine line =
                 io.pgbaton.fleet.sandbox.Main.withErrorHandler(new CommandLine(new Main()).setUsageHelpWidth(100));
         System.exit(line.execute(arguments));
