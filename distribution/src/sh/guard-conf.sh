@@ -83,10 +83,10 @@ millis_of() {
     strip "${1#"$number"}"
     case ${number:-x}$stripped in
         x*) return 1 ;;
-        *ms) millis=$number ;;
-        *min) millis=$((number * 60000)) ;;
-        *h) millis=$((number * 3600000)) ;;
-        *d) millis=$((number * 86400000)) ;;
+        *[Mm][Ss]) millis=$number ;;
+        *[Mm] | *[Mm][Ii][Nn]) millis=$((number * 60000)) ;;
+        *[Hh]) millis=$((number * 3600000)) ;;
+        *[Dd]) millis=$((number * 86400000)) ;;
         *) millis=$((number * 1000)) ;;
     esac
 }

@@ -1,5 +1,6 @@
 package io.pgbaton.cli.notify;
 
+import io.pgbaton.contracts.conf.Units;
 import io.pgbaton.cli.client.NotifierClient;
 import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.cli.outcome.ExitCode;
@@ -68,7 +69,7 @@ public final class NotifyReplayCommand implements Verb {
     /// Parses `--since`, which is either a duration before now or a point in time.
     static Instant parseSince(String text) {
         Instant now = Instant.now();
-        return text.matches("\\d+(s|min|h|d)")
+        return Units.duration(text).isPresent()
                 ? now.minus(TimeSpan.parse("--since", text))
                 : past(PointInTime.parse("--since", text, now, ZoneId.systemDefault()), now);
     }

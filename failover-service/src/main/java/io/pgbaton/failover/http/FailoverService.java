@@ -1,5 +1,6 @@
 package io.pgbaton.failover.http;
 
+import io.pgbaton.contracts.conf.Units;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.pgbaton.contracts.id.ClusterId;
@@ -81,7 +82,7 @@ class FailoverService implements CommandLabels {
                         config.promotionTimeout(),
                         config.switchoverTimeout(),
                         config.tailRescueTimeout()),
-                ByteSize.parse("pgbaton.failover.maximum-lag", config.maximumLag()),
+                bytes("pgbaton.failover.maximum-lag", config.maximumLag()),
                 new FailoverRules.Options(
                         config.minimumFailoverInterval(),
                         config.failoverWhenPrimaryGone(),
@@ -90,7 +91,7 @@ class FailoverService implements CommandLabels {
                         new FailoverRules.SwitchoverLimits(
                                 config.switchoverArchiveReady(),
                                 config.switchoverOldestTransaction(),
-                                ByteSize.parse("pgbaton.failover.switchover-spare-wal", config.switchoverSpareWal()))));
+                                bytes("pgbaton.failover.switchover-spare-wal", config.switchoverSpareWal()))));
     }
 
     private static SynchronousRules synchronousRulesOf(FailoverConfig.Failover config) {
@@ -160,5 +161,9 @@ class FailoverService implements CommandLabels {
 
     FailoverPolicy policy() {
         return policy;
+    }
+
+    private static long bytes(String setting, String text) {
+        return Units.bytes(text).orElseThrow(() -> new IllegalArgumentException(setting + " is \"" + text + "\": use a number of bytes, or a number with KiB, MiB, GiB or TiB"));
     }
 }

@@ -1,5 +1,8 @@
 package io.pgbaton.monitor.fleet;
 
+import java.time.Duration;
+import java.util.Optional;
+import io.pgbaton.contracts.conf.Units;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -26,7 +29,7 @@ public enum Quantity {
             List.of(Map.entry("d", 86_400L), Map.entry("h", 3_600L), Map.entry("min", 60L), Map.entry("s", 1L))),
     COUNT("count", "1000000000", List.of(Map.entry("", 1L)));
 
-    private static final Pattern AMOUNT = Pattern.compile("(\\d{1,15})\\s*([A-Za-z]*)");
+    
 
     private final String unit;
     private final String example;
@@ -46,22 +49,13 @@ public enum Quantity {
 
     /// Parses an amount to the base unit. Throws `IllegalArgumentException` with an example if the text is invalid.
     public double parse(String text) {
-        Matcher amount = AMOUNT.matcher(text.strip());
-        Long factor = amount.matches() ? factor(amount.group(2)) : null;
-        if (factor == null) {
-            throw new IllegalArgumentException(
-                    "\"" + text.strip() + "\" is not a valid amount: expected a value such as " + example);
-        }
-        return (double) Long.parseLong(amount.group(1)) * factor;
-    }
-
-    private @Nullable Long factor(String written) {
-        return units.entrySet().stream()
-                .filter(entry -> entry.getKey().toLowerCase(Locale.ROOT).equals(written.toLowerCase(Locale.ROOT)))
-                .map(Map.Entry::getValue)
-                .findFirst()
-                .orElse(null);
-    }
+        Optional<Long> amount = switch (this) {
+case BYTES -> Units.bytes(text);
+case SECONDS -> Units.durationOrSeconds(text).map(Duration::toSeconds);
+case COUNT -> Optional.of(text.strip()).filter(digits -> digits.matches("\\d{1,15}")).map(Long::valueOf);
+};
+return amount.orElseThrow(() -> new IllegalArgumentException("\"" + text.strip() + "\" is not a valid amount: expected a value such as " + example));
+}
 
     /// Formats an amount for [#parse], in the largest unit that divides it evenly.
     public String written(double amount) {

@@ -23,7 +23,7 @@ final class FailoverSettings {
                     Duration minimumInterval,
             @ConfigProperty(name = "pgbaton.failover.maximum-lag", defaultValue = "16MiB") String maximumLag) {
         try {
-            double bytes = Quantity.BYTES.parse(maximumLag.replace("iB", "B"));
+            double bytes = Quantity.BYTES.parse(maximumLag);
             return new FailoverParameters(lease, drift, minimumInterval, (long) bytes);
         } catch (IllegalArgumentException e) {
             throw new ConfigurationException("pgbaton.failover.maximum-lag: " + e.getMessage());

@@ -1,5 +1,6 @@
 package io.pgbaton.agent.config;
 
+import io.pgbaton.contracts.conf.Units;
 import io.pgbaton.agent.state.FileModes;
 import io.pgbaton.contracts.conf.ConfLine;
 import io.pgbaton.credentials.CredentialsDirectory;
@@ -28,7 +29,7 @@ final class SettingsReader {
     /// The prefix of settings that are passed to the Kafka client.
     static final String KAFKA = "kafka.";
 
-    private static final Pattern DURATION = Pattern.compile("(\\d{1,9})\\s*(ms|s|min|h|d)?");
+    
 
     private static final Pattern SECRET = Pattern.compile("secret=|password\\s*=|://[^/@]*+:[^/@]*+@");
 
@@ -126,26 +127,8 @@ final class SettingsReader {
             return defaultValue;
         }
         String range = "expected a duration from " + format(from) + " to " + format(to) + ", such as 500ms, 3s or 2min";
-        Matcher matcher = DURATION.matcher(value.get());
-        if (!matcher.matches()) {
-            throw invalid(name, range);
-        }
-        Duration duration = of(Long.parseLong(matcher.group(1)), matcher.group(2) == null ? "s" : matcher.group(2));
-        if (duration.compareTo(from) < 0 || duration.compareTo(to) > 0) {
-            throw invalid(name, range);
-        }
-        return duration;
-    }
-
-    private static Duration of(long amount, String unit) {
-        return switch (unit) {
-            case "ms" -> Duration.ofMillis(amount);
-            case "min" -> Duration.ofMinutes(amount);
-            case "h" -> Duration.ofHours(amount);
-            case "d" -> Duration.ofDays(amount);
-            default -> Duration.ofSeconds(amount);
-        };
-    }
+        return Units.durationOrSeconds(value.get()).filter(duration -> duration.compareTo(from) >= 0 && duration.compareTo(to) <= 0).orElseThrow(() -> invalid(name, range));
+}
 
     private static String format(Duration duration) {
         return duration.toMillis() % 1000 == 0 ? duration.toSeconds() + "s" : duration.toMillis() + "ms";

@@ -1,5 +1,6 @@
 package io.pgbaton.notifier.config;
 
+import io.pgbaton.contracts.conf.Units;
 import io.pgbaton.notifier.config.section.ConfigNode;
 import io.pgbaton.notifier.config.section.InvalidSubscriptionsException;
 import io.pgbaton.notifier.config.section.KeyDefinition;
@@ -45,7 +46,7 @@ record SubscriptionReader(ReceiverListReader targets, ClusterLabels labels) {
 
     private static final int DEFAULT_FAILURES = 3;
     private static final int MAX_FAILURES = 100;
-    private static final Pattern DURATION = Pattern.compile("([1-9]\\d{0,3})(s|m|h|d)");
+    private static final Duration MAX_DELAY = Duration.ofDays(9999);
 
     Subscription read(ConfigNode section, Map<ReceiverId, NotificationReceiver> endpoints)
             throws InvalidSubscriptionsException {
@@ -103,16 +104,7 @@ record SubscriptionReader(ReceiverListReader targets, ClusterLabels labels) {
     }
 
     private static Duration duration(ConfigNode section) throws InvalidSubscriptionsException {
-        Matcher duration = DURATION.matcher(section.text());
-        if (!duration.matches()) {
-            throw section.invalid("\"" + section.text() + "\" is not a duration such as 15m, 90s, 2h or 1d");
-        }
-        long amount = Long.parseLong(duration.group(1));
-        return switch (duration.group(2)) {
-            case "s" -> Duration.ofSeconds(amount);
-            case "m" -> Duration.ofMinutes(amount);
-            case "h" -> Duration.ofHours(amount);
-            default -> Duration.ofDays(amount);
-        };
+        String text = section.text();
+return Units.duration(text).filter(delay -> delay.toSeconds() > 0 && delay.compareTo(MAX_DELAY) <= 0).orElseThrow(() -> section.invalid("\"" + text + "\" is not a duration such as 15m, 90s, 2h or 1d"));
     }
 }
