@@ -1,5 +1,6 @@
 package io.pgbaton.agent;
 
+import io.pgbaton.credentials.AtomicFiles;
 import io.pgbaton.agent.concurrent.Pause;
 import io.pgbaton.agent.config.AgentConfig;
 import io.pgbaton.agent.config.AgentConfigException;
@@ -137,11 +138,9 @@ final class AgentHandover {
     /// Returns false if no guard started this agent, or if the guard has already renamed the file.
     private boolean tryRename(String from, String to) {
         try {
-            Files.move(
+            AtomicFiles.move(
                     state.resolve(from),
-                    state.resolve(to),
-                    StandardCopyOption.ATOMIC_MOVE,
-                    StandardCopyOption.REPLACE_EXISTING);
+                    state.resolve(to));
             return true;
         } catch (IOException e) {
             return false;

@@ -1,5 +1,6 @@
 package io.pgbaton.cli.adopt;
 
+import io.pgbaton.credentials.AtomicFiles;
 import io.pgbaton.cli.outcome.CommandFailed;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,7 +29,7 @@ record AgentConfFile(Path file) {
             copyGroup(temporary, dataDirectory);
             Files.writeString(temporary, text);
             check.accept(temporary);
-            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+            AtomicFiles.move(temporary, file);
         } catch (IOException e) {
             throw CommandFailed.badConfig(
                     "cannot write " + file + " (" + e + "): run as root, or choose another path with --output");

@@ -1,5 +1,6 @@
 package io.pgbaton.authority;
 
+import io.pgbaton.credentials.AtomicFiles;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.json.JsonCodec;
@@ -108,7 +109,7 @@ public record JoinTokens(CaDirectory directory, InstantSource clock) {
     boolean consume(String id) throws IOException {
         Path file = directory.joins().resolve(id);
         try {
-            Files.move(file, used(file), StandardCopyOption.ATOMIC_MOVE);
+            AtomicFiles.move(file, used(file));
             return true;
         } catch (NoSuchFileException _) {
             return false;

@@ -117,7 +117,7 @@ public record CredentialsDirectory(Path path) {
         }
 
         private static void move(Path from, Path to) throws IOException {
-            Files.move(from, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            AtomicFiles.move(from, to);
         }
     }
 

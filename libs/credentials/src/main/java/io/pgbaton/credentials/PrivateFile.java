@@ -76,7 +76,7 @@ public final class PrivateFile {
             }
             view(next).setPermissions(permissions);
             copyOwner(directory, next);
-            Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            AtomicFiles.move(next, file);
         } finally {
             Files.deleteIfExists(next);
         }

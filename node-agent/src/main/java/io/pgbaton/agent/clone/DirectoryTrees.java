@@ -1,5 +1,6 @@
 package io.pgbaton.agent.clone;
 
+import io.pgbaton.credentials.AtomicFiles;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -48,6 +49,6 @@ public final class DirectoryTrees {
     }
 
     public static void move(Path from, Path to) throws IOException {
-        Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
+        AtomicFiles.move(from, to);
     }
 }

@@ -1,5 +1,6 @@
 package io.pgbaton.agent.clone;
 
+import io.pgbaton.credentials.AtomicFiles;
 import io.pgbaton.agent.postgres.DataDirectory;
 import io.pgbaton.contracts.request.CloneOptions.ExternalFiles;
 import java.io.IOException;
@@ -27,7 +28,7 @@ record ExternalConfiguration(SourceFiles.ExternalConfigFiles files, ExternalFile
                 Path temporary = target.resolveSibling(target.getFileName() + ".pgbaton");
                 Files.write(temporary, file.getValue());
                 Files.setPosixFilePermissions(temporary, PosixFilePermissions.fromString("rw-------"));
-                Files.move(temporary, target, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
+                AtomicFiles.move(temporary, target);
             } catch (IOException e) {
                 throw new IOException(
                         "cannot write " + target + " (" + e.getClass().getSimpleName()

@@ -1,5 +1,6 @@
 package io.pgbaton.agent.clone;
 
+import io.pgbaton.credentials.AtomicFiles;
 import java.io.IOException;
 import java.nio.file.AtomicMoveNotSupportedException;
 import java.nio.file.Files;
@@ -129,7 +130,7 @@ public record TargetLayout(Map<Path, TargetDirectory> tablespaces, Optional<Targ
 
     private static void move(Path from, Path to) throws IOException {
         try {
-            Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
+            AtomicFiles.move(from, to);
         } catch (AtomicMoveNotSupportedException e) {
             copy(from, to);
             DirectoryTrees.delete(from);

@@ -1,5 +1,6 @@
 package io.pgbaton.agent.postgres;
 
+import io.pgbaton.credentials.AtomicFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -117,7 +118,7 @@ public final class PreservedFiles {
         for (Path entry : localEntries()) {
             save(entry, staging.resolve(entry.getFileName()));
         }
-        Files.move(staging, backup, StandardCopyOption.ATOMIC_MOVE);
+        AtomicFiles.move(staging, backup);
     }
 
     private List<Path> localEntries() throws IOException {
@@ -184,7 +185,7 @@ public final class PreservedFiles {
         Path done = backup.resolveSibling("own-files.done");
         delete(done);
         if (areSaved()) {
-            Files.move(backup, done, StandardCopyOption.ATOMIC_MOVE);
+            AtomicFiles.move(backup, done);
             delete(done);
         }
     }

@@ -1,5 +1,6 @@
 package io.pgbaton.agent.report;
 
+import io.pgbaton.credentials.AtomicFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -61,7 +62,7 @@ public final class GuardJournal {
 
     private boolean rotate() throws IOException {
         try {
-            Files.move(journal, publishing, StandardCopyOption.ATOMIC_MOVE);
+            AtomicFiles.move(journal, publishing);
             return true;
         } catch (NoSuchFileException e) {
             return false;

@@ -1,5 +1,6 @@
 package io.pgbaton.agent.report;
 
+import io.pgbaton.credentials.AtomicFiles;
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.report.ServerState;
 import java.io.IOException;
@@ -93,13 +94,12 @@ public record ReportedState(ServerState state, Set<Reason> troubles, Set<String>
     /// unwritable state directory is reported separately.
     private static void write(Path file, ReportedState reported) {
         try {
-            Path temporary = file.resolveSibling("told.new");
-            Files.writeString(
-                    temporary,
+            
+            AtomicFiles.replace(file,
                     "state=" + reported.state() + "\ntroubles="
                             + joined(reported.troubles().stream().map(Reason::name)) + "\nslots="
                             + joined(reported.slots().stream()) + "\n");
-            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            
         } catch (IOException e) {
             LOG.debug("Failed to write {}: {}", file, e.toString());
         }

@@ -1,5 +1,6 @@
 package io.pgbaton.agent.state;
 
+import io.pgbaton.credentials.AtomicFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -41,7 +42,7 @@ public final class DurableFiles {
             }
             channel.force(true);
         }
-        Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        AtomicFiles.move(temporary, file);
         sync(directoryOf(file));
     }
 

@@ -1,5 +1,6 @@
 package io.pgbaton.agent.state;
 
+import io.pgbaton.credentials.AtomicFiles;
 import io.pgbaton.agent.lease.LeaseRecord;
 import io.pgbaton.agent.lease.LeaseStore;
 import io.pgbaton.contracts.decision.ClusterView;
@@ -52,10 +53,9 @@ public final class LeaseFile implements LeaseStore {
     }
 
     private static void replace(Path file, String content) {
-        Path temporary = file.resolveSibling(file.getFileName() + ".new");
+        
         try {
-            Files.writeString(temporary, content);
-            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            AtomicFiles.replace(file, content);
         } catch (IOException e) {
             throw new StateFileException("cannot write " + file + ": " + e.getMessage());
         }

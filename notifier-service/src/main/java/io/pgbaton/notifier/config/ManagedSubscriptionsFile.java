@@ -1,5 +1,6 @@
 package io.pgbaton.notifier.config;
 
+import io.pgbaton.credentials.AtomicFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -39,10 +40,10 @@ final class ManagedSubscriptionsFile {
 
     /// Replaces the file atomically.
     void write(ManagedSubscriptions subscriptions) {
-        Path temporary = file.resolveSibling(NAME + ".new");
+        
         try {
-            Files.writeString(temporary, ManagedSubscriptionsJson.write(subscriptions));
-            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            AtomicFiles.replace(file, ManagedSubscriptionsJson.write(subscriptions));
+            
         } catch (IOException e) {
             LOG.warn(
                     "Failed to write {}: {}. API-managed subscriptions will be missing if the notifier restarts while the"

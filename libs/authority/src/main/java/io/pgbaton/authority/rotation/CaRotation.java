@@ -1,5 +1,6 @@
 package io.pgbaton.authority.rotation;
 
+import io.pgbaton.credentials.AtomicFiles;
 import io.pgbaton.authority.CaDirectory;
 import io.pgbaton.authority.CertificateAuthority;
 import io.pgbaton.authority.IssuedCertificates;
@@ -99,8 +100,8 @@ public record CaRotation(SecurityDirectory fleet, InstantSource clock) implement
         all.remove(next);
         all.addFirst(next);
         writeAuthorities(all);
-        Files.move(
-                files().nextKey(), files().key(), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        AtomicFiles.move(
+                files().nextKey(), files().key());
         CertificateAuthority authority = CertificateAuthority.open(files(), clock);
         authority.revoke(List.of());
         if (Files.exists(files().tokenKey())) {

@@ -1,5 +1,6 @@
 package io.pgbaton.fleet.plan;
 
+import io.pgbaton.credentials.AtomicFiles;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.fleet.FleetException;
@@ -45,9 +46,7 @@ public final class StateFile {
 
     public synchronized void write(FleetState state) {
         try {
-            Path next = file.resolveSibling(file.getFileName() + ".new");
-            JSON.writerWithDefaultPrettyPrinter().writeValue(next.toFile(), state);
-            Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            AtomicFiles.replace(file, JSON.writerWithDefaultPrettyPrinter().writeValueAsString(state));
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot write " + file, e);
         }

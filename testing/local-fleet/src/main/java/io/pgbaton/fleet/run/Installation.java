@@ -1,5 +1,6 @@
 package io.pgbaton.fleet.run;
 
+import io.pgbaton.credentials.AtomicFiles;
 import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.plan.FleetDirectory;
 import io.pgbaton.fleet.process.ExternalCommand;
@@ -107,7 +108,7 @@ public record Installation(Path javaHome, Path distribution, String fleetJars) {
         Path next = link.resolveSibling(link.getFileName() + ".new");
         try {
             Files.createSymbolicLink(next, distribution);
-            Files.move(next, link, StandardCopyOption.ATOMIC_MOVE);
+            AtomicFiles.move(next, link);
         } catch (IOException e) {
             throw new UncheckedIOException("Failed to link " + link + " to " + distribution, e);
         }

@@ -1,5 +1,6 @@
 package io.pgbaton.fleet.sink;
 
+import io.pgbaton.credentials.AtomicFiles;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.fleet.process.TestDirectories;
@@ -38,7 +39,7 @@ public final class SinkInbox {
             TestDirectories.create(directory);
             Path unfinished = directory.resolve("." + name);
             JSON.writerWithDefaultPrettyPrinter().writeValue(unfinished.toFile(), message);
-            Files.move(unfinished, directory.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+            AtomicFiles.move(unfinished, directory.resolve(name));
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot store a message in " + directory, e);
         }
