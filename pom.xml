@@ -29,6 +29,7 @@
     <module>notifier-service</module>
     <module>cli</module>
     <module>distribution</module>
+    <module>testing/service-benchmarks</module>
     <module>testing/cluster-tests</module>
     <module>testing/container-tests</module>
   </modules>

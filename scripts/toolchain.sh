@@ -71,8 +71,8 @@ find_jdk() {
             return
         fi
     fi
-    refuse "needs a JDK $oldest_java or newer (looked at JAVA_HOME, the PATH and /usr/lib/jvm): install $package, or\
- Temurin $oldest_java from https://adoptium.net, and set JAVA_HOME to it"
+    refuse "JDK $oldest_java or later not found in JAVA_HOME, PATH or /usr/lib/jvm: install $package, or install\
+ Temurin $oldest_java from https://adoptium.net and set JAVA_HOME"
 }
 
 has_postgres() {
@@ -87,7 +87,7 @@ search_postgres() {
     local folder folders
     if [ -n "${PG_BINDIR:-}" ]; then
         has_postgres "$PG_BINDIR" ||
-            refuse "PG_BINDIR is $PG_BINDIR, where there are no PostgreSQL server programs >= $oldest_postgres"
+            refuse "PG_BINDIR ($PG_BINDIR) does not contain the server programs of PostgreSQL $oldest_postgres or later"
         return 0
     fi
     IFS=: read -r -a folders <<<"$PATH"
@@ -113,15 +113,15 @@ find_postgres() {
         fi
         [ -z "$without_cluster" ] || rm -f /etc/postgresql-common/createcluster.conf
     fi
-    refuse "needs PostgreSQL server programs >= $oldest_postgres (looked at PG_BINDIR, the PATH and\
- /usr/lib/postgresql/*/bin): install the package postgresql"
+    refuse "PostgreSQL $oldest_postgres or later not found in PG_BINDIR, PATH or\
+ /usr/lib/postgresql/*/bin: install the package postgresql"
 }
 
 # For the linter of the API's description.
 find_npm() {
     command -v npm >/dev/null 2>&1 && return
     can_install && install_packages npm && return
-    refuse "needs npm: install the package npm"
+    refuse "npm is required: install the package npm"
 }
 
 # Sets the array `maven`.
@@ -139,7 +139,7 @@ find_maven() {
     elif can_install && install_packages maven; then
         return
     else
-        refuse "needs Maven $oldest_maven or newer: install the package maven"
+        refuse "Maven $oldest_maven or later is required: install the package maven"
     fi
 }
 
@@ -163,7 +163,7 @@ build_programs() {
     mkdir -p "$repository/target"
     exec {lock}>"$repository/target/build.lock"
     if ! flock -n "$lock"; then
-        say "another command builds already: waiting for it ..."
+        say "waiting for another build to finish ..."
         flock "$lock"
         if ! sources_changed distribution testing/local-fleet; then
             exec {lock}>&-
@@ -171,10 +171,10 @@ build_programs() {
         fi
     fi
     : >"$repository/target/building"
-    say "building (the first time also downloads the libraries: a few minutes) ..."
+    say "building (the first build downloads dependencies and takes a few minutes) ..."
     # Java's second compiler would take one of two processors, and the build be over before that pays.
     (cd "$repository" && MAVEN_OPTS="-XX:TieredStopAtLevel=1 ${MAVEN_OPTS:-}" \
-        exec "${maven[@]}" -B -ntp -Dquick -Dmaven.test.skip -pl distribution,testing/local-fleet -am package) \
+        exec "${maven[@]}" -B -ntp -Dquick -Dmaven.test.skip -pl distribution,testing/local-fleet,testing/service-benchmarks -am package) \
         </dev/null >"$log" 2>&1 &
     local build=$!
     trap 'kill "$build" 2>/dev/null; exit 130' INT TERM
@@ -244,7 +244,7 @@ find_chromium() {
         export CHROMIUM
         return
     fi
-    refuse "needs Chromium for the tests of the page (looked at CHROMIUM and the PATH): install the package chromium"
+    refuse "Chromium, which the web UI tests use, not found in CHROMIUM or PATH: install the package chromium"
 }
 
 # What hosts in network namespaces need. Without it `./bench chaos` says so, and the tests of real faults are skipped
@@ -254,14 +254,14 @@ want_network_tools() {
         return
     fi
     if ! can_install || ! install_packages iproute2 nftables; then
-        say "without ip and nft (packages iproute2 and nftables) there are no tests of real faults"
+        say "skipping the fault injection tests: install the packages iproute2 and nftables"
     fi
 }
 
 want_promtool() {
     command -v promtool >/dev/null 2>&1 && return
     if ! can_install || ! install_packages prometheus; then
-        say "without promtool (package prometheus) the alert rules are not tested"
+        say "skipping the alert rule tests: install the package prometheus"
     fi
 }
 
@@ -271,10 +271,10 @@ find_alertmanager() {
     if can_install && install_packages prometheus-alertmanager; then
         return
     fi
-    refuse "needs Alertmanager (looked at the PATH): install the package prometheus-alertmanager"
+    refuse "Alertmanager not found in PATH: install the package prometheus-alertmanager"
 }
 
-# Kafka's client for Python, for the programs of docs/subscribe.md.
+# Kafka's client for Python, for the programs of docs/monitoring/consuming-events.md.
 find_python_kafka() {
     local python
     for python in /usr/bin/python3 python3; do
@@ -283,13 +283,13 @@ find_python_kafka() {
     if can_install && install_packages python3-confluent-kafka; then
         return
     fi
-    refuse "needs Python's confluent_kafka: install the package python3-confluent-kafka"
+    refuse "the Python module confluent_kafka is required: install the package python3-confluent-kafka"
 }
 
 want_gnupg() {
     command -v gpg >/dev/null 2>&1 && return
     if ! can_install || ! install_packages gnupg; then
-        refuse "needs gpg, to sign a release: install the package gnupg"
+        refuse "gpg is required to sign a release: install the package gnupg"
     fi
 }
 
@@ -303,7 +303,7 @@ find_repmgr() {
     if can_install && install_packages "postgresql-$release-repmgr" && [ -x "$folder/repmgrd" ]; then
         return
     fi
-    refuse "needs repmgr beside $folder/postgres, to take a cluster of it over: install the package\
+    refuse "repmgr, which the migration tests use, not found in $folder: install the package\
  postgresql-$release-repmgr"
 }
 
@@ -337,7 +337,7 @@ find_backup_tools() {
     if can_install && install_packages "${missing[@]}"; then
         return
     fi
-    refuse "needs pgBackRest and Barman, to clone out of their backups: install the packages ${missing[*]}"
+    refuse "the clone tests require pgBackRest and Barman: install the packages ${missing[*]}"
 }
 
 # PgBouncer, which switchovers are measured and tested through.
@@ -346,7 +346,7 @@ find_pgbouncer() {
     if can_install && install_packages pgbouncer; then
         return
     fi
-    refuse "needs PgBouncer (looked at the PATH and /usr/sbin): install the package pgbouncer"
+    refuse "PgBouncer not found in PATH or /usr/sbin: install the package pgbouncer"
 }
 
 # A container engine with Compose 2, and what makes images where none can be pulled. Without it the tests of containers
@@ -354,13 +354,13 @@ find_pgbouncer() {
 want_container_engine() {
     command -v docker >/dev/null && docker compose version >/dev/null 2>&1 && docker info >/dev/null 2>&1 && return
     if ! can_install; then
-        say "without a container engine that answers, and Docker's Compose 2, there are no tests of containers"
+        say "skipping the container tests: they require a running container engine and Docker Compose 2"
         return
     fi
     { command -v dockerd && command -v debootstrap; } >/dev/null || install_packages docker.io debootstrap ||
-        say "without the packages docker.io and debootstrap there are no tests of containers"
+        say "skipping the container tests: failed to install docker.io and debootstrap"
     docker compose version >/dev/null 2>&1 || install_compose ||
-        say "without Docker's Compose 2 there are no tests of containers"
+        say "skipping the container tests: failed to install Docker Compose 2"
 }
 
 # Where this host's own packages come from.

@@ -1,6 +1,9 @@
 package io.pgbaton.notifier.httpclient;
 
 import io.pgbaton.notifier.delivery.AttemptOutcome;
+import io.vertx.core.AbstractVerticle;
+import io.vertx.core.http.HttpClient;
+import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -8,12 +11,8 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.file.FileSystemOptions;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.core.http.PoolOptions;
-import io.vertx.core.impl.VertxInternal;
 import io.vertx.core.net.PemKeyCertOptions;
 import io.vertx.core.net.PemTrustOptions;
-import io.vertx.ext.web.client.WebClient;
-import io.vertx.ext.web.client.WebClientOptions;
-import io.vertx.ext.web.client.impl.WebClientInternal;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Clock;
@@ -47,13 +46,10 @@ public final class HttpSender implements AutoCloseable {
             .setUseDaemonThread(true)
             .setFileSystemOptions(
                     new FileSystemOptions().setFileCachingEnabled(false).setClassPathResolvingEnabled(false)));
-    private final List<Context> loops = Stream.generate(((VertxInternal) vertx)::createEventLoopContext)
-            .limit(LOOPS)
-            .map(Context.class::cast)
-            .toList();
+    private final List<Context> loops = Stream.generate(this::newEventLoopContext).limit(LOOPS).toList();
     private final AtomicInteger sent = new AtomicInteger();
-    private final HttpClientCache<ClientKey, WebClient> clients =
-            new HttpClientCache<>(this::client, WebClient::close, System::nanoTime);
+    private final HttpClientCache<ClientKey, HttpClient> clients =
+            new HttpClientCache<>(this::client, HttpClient::close, System::nanoTime);
     private final DnsCache hosts = new DnsCache(System::nanoTime);
     private final Duration timeout;
     private final Clock clock;
@@ -115,10 +111,8 @@ public final class HttpSender implements AutoCloseable {
                         : describe(error, post));
     }
 
-    private WebClient client(ClientKey key) {
-        WebClientOptions options =
-                new WebClientOptions().setUserAgent("pgbaton-notifier").setFollowRedirects(false);
-        options.setConnectTimeout((int) Math.min(CONNECT_TIMEOUT.toMillis(), timeout.toMillis()))
+    private HttpClient client(ClientKey key) {
+        HttpClientOptions options = new HttpClientOptions().setConnectTimeout((int) Math.min(CONNECT_TIMEOUT.toMillis(), timeout.toMillis()))
                 .setKeepAliveTimeout(IDLE_SECONDS)
                 .setHttp2KeepAliveTimeout(IDLE_SECONDS)
                 .setUseAlpn(key.secure)
@@ -133,10 +127,20 @@ public final class HttpSender implements AutoCloseable {
                     .addKeyValue(Buffer.buffer(key.tls.key())));
         }
         PoolOptions pool = new PoolOptions().setHttp1MaxSize(MAX_CONNECTIONS / LOOPS);
-        WebClient client = WebClient.wrap(vertx.createHttpClient(options, pool), options);
-        ((WebClientInternal) client).addInterceptor(InFlightRequest::intercept);
-        return client;
-    }
+        return vertx.createHttpClient(options, pool);
+}
+
+/// Deploying a verticle is the public way to obtain a context on the next event loop.
+private Context newEventLoopContext() {
+CompletableFuture<Context> deployed = new CompletableFuture<>();
+vertx.deployVerticle(new AbstractVerticle() {
+@Override
+public void start() {
+deployed.complete(context);
+}
+}).onFailure(deployed::completeExceptionally);
+return deployed.join();
+}
 
     /// Describes a failure without the URL path, which may contain a secret.
     private static String describe(Throwable failure, PostRequest post) {

@@ -1,5 +1,6 @@
 package io.pgbaton.notifier.httpclient;
 
+import java.nio.charset.StandardCharsets;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -9,10 +10,8 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.core.net.SocketAddress;
-import io.vertx.ext.web.client.HttpRequest;
-import io.vertx.ext.web.client.HttpResponse;
-import io.vertx.ext.web.client.WebClient;
-import io.vertx.ext.web.client.impl.HttpContext;
+import io.vertx.core.http.HttpClient;
+import java.io.ByteArrayOutputStream;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
@@ -25,9 +24,12 @@ import org.jspecify.annotations.Nullable;
 /// loop.
 final class InFlightRequest {
 
-    private final PostRequest post;
+    private static final int MAX_TEXT_LENGTH = 200;
+private static final int MAX_BODY_BYTES = 4096;
+
+private final PostRequest post;
     private final Vertx vertx;
-    private final TruncatingBodyCodec body = new TruncatingBodyCodec(this);
+    private final ByteArrayOutputStream body = new ByteArrayOutputStream();
     private final CompletableFuture<ReceiverResponse> responseFuture = new CompletableFuture<>();
     private @Nullable HttpClientRequest request;
     private @Nullable HttpClientResponse head;
@@ -43,14 +45,13 @@ final class InFlightRequest {
         return responseFuture;
     }
 
-    void start(WebClient client, List<InetAddress> addresses, Duration timeout) {
+    void start(HttpClient client, List<InetAddress> addresses, Duration timeout) {
         long timer = vertx.setTimer(Math.max(1, timeout.toMillis()), _ -> abort());
-        Future<HttpResponse<Void>> sent = send(client, addresses.getFirst());
+        Future<HttpClientRequest> connected = connect(client, addresses.getFirst());
         for (InetAddress next : addresses.subList(1, addresses.size())) {
-            sent = sent.recover(failure ->
-                    request != null || responseFuture.isDone() ? Future.failedFuture(failure) : send(client, next));
+            connected = connected.recover(failure -> responseFuture.isDone() ? Future.failedFuture(failure) : connect(client, next));
         }
-        sent.onComplete(result -> {
+        connected.compose(this::send).onComplete(result -> {
             vertx.cancelTimer(timer);
             if (!complete()) {
                 responseFuture.completeExceptionally(result.cause());
@@ -59,54 +60,51 @@ final class InFlightRequest {
     }
 
     /// Connects to the validated address without resolving the name again. TLS still verifies the host name.
-    private Future<HttpResponse<Void>> send(WebClient client, InetAddress address) {
+    private Future<HttpClientRequest> connect(HttpClient client, InetAddress address) {
         try {
-            return prepared(client, address).sendBuffer(Buffer.buffer(post.body()));
+            RequestOptions options = new RequestOptions()
+                    .setMethod(HttpMethod.POST)
+                    .setServer(SocketAddress.inetSocketAddress(post.to().port(), address.getHostAddress()))
+                    .setHost(post.to().url().getHost())
+                    .setPort(post.to().port())
+                    .setSsl(post.to().isSecure())
+                    .setURI(post.to().path())
+                    .putHeader("user-agent", "pgbaton-notifier");
+            post.headers().forEach(options::putHeader);
+            return client.request(options);
         } catch (RuntimeException e) {
             // For example, an illegal header value or an invalid private key.
             return Future.failedFuture(e);
         }
     }
 
-    private HttpRequest<Void> prepared(WebClient client, InetAddress address) {
-        HttpRequest<Void> prepared = client.request(
-                        HttpMethod.POST,
-                        SocketAddress.inetSocketAddress(post.to().port(), address.getHostAddress()),
-                        new RequestOptions()
-                                .setHost(post.to().url().getHost())
-                                .setPort(post.to().port())
-                                .setSsl(post.to().isSecure())
-                                .setURI(post.to().path()))
-                .as(body);
-        post.headers().forEach(prepared::putHeader);
-        return prepared;
-    }
-
-    /// Intercepts the client's phases to capture the request and response. The client otherwise exposes them only
-    /// after the end of the body, which may never arrive.
-    static void intercept(HttpContext<?> step) {
-        if (step.request().bodyCodec() instanceof TruncatingBodyCodec codec) {
-            switch (step.phase()) {
-                case SEND_REQUEST -> codec.post().connected(step.clientRequest());
-                case RECEIVE_RESPONSE -> codec.post().head = step.clientResponse();
-                default -> {
-                    // No state to capture.
-                }
-            }
-        }
-        step.next();
-    }
-
-    /// Cancels the request if it timed out while connecting.
-    private void connected(HttpClientRequest connected) {
+    private Future<Void> send(HttpClientRequest connected) {
         request = connected;
         if (responseFuture.isDone()) {
             connected.reset();
+            return Future.failedFuture(new TimeoutException());
+        }
+        return connected.send(Buffer.buffer(post.body())).compose(response -> {
+            head = response;
+            return response.handler(this::append).end();
+        });
+    }
+
+    private void append(Buffer chunk) {
+        body.write(chunk.getBytes(), 0, Math.min(chunk.length(), MAX_BODY_BYTES - body.size()));
+        if (body.size() >= MAX_BODY_BYTES) {
+            abort();
         }
     }
 
+    /// Returns the start of the body as a single line.
+    private String text() {
+        String text = body.toString(StandardCharsets.UTF_8);
+        return text.substring(0, Math.min(text.length(), MAX_TEXT_LENGTH)).replaceAll("[\\p{Cntrl}\\s]+", " ").strip();
+    }
+
     /// Aborts the request and completes with whatever has been received.
-    void abort() {
+    private void abort() {
         if (!complete()) {
             responseFuture.completeExceptionally(new TimeoutException());
         }
@@ -121,7 +119,7 @@ final class InFlightRequest {
         if (response != null) {
             String retryAfter = response.getHeader(HttpHeaders.RETRY_AFTER);
             responseFuture.complete(
-                    new ReceiverResponse(response.statusCode(), body.text(), retryAfter == null ? "" : retryAfter));
+                    new ReceiverResponse(response.statusCode(), text(), retryAfter == null ? "" : retryAfter));
         }
         return response != null;
     }

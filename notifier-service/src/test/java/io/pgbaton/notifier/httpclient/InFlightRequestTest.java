@@ -7,8 +7,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.dns.AddressResolverOptions;
-import io.vertx.ext.web.client.WebClient;
-import io.vertx.ext.web.client.impl.WebClientInternal;
+import io.vertx.core.http.HttpClient;
 import java.net.InetAddress;
 import java.net.URI;
 import java.time.Duration;
@@ -39,8 +38,7 @@ class InFlightRequestTest {
         PostRequest post = PostRequest.json(
                 new HttpAddress(url, HttpAddress.AddressPolicy.PRIVATE_TOO, HttpTls.DEFAULT), Map.of());
         List<InetAddress> checked = List.of(InetAddress.getLoopbackAddress());
-        WebClient client = WebClient.create(vertx);
-        ((WebClientInternal) client).addInterceptor(InFlightRequest::intercept);
+        HttpClient client = vertx.createHttpClient();
         InFlightRequest inFlight = new InFlightRequest(post, vertx);
 
         vertx.runOnContext(_ -> inFlight.start(client, checked, Duration.ofSeconds(30)));

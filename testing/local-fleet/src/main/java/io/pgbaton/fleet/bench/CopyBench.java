@@ -39,7 +39,7 @@ final class CopyBench implements Runnable {
     @Override
     public void run() {
         Installation installation = Installation.find();
-        Path monitor = installation.distribution().resolve("lib").resolve("monitor");
+        
         try (Teardown teardown = Teardown.begin()) {
             PostgresServer server =
                     teardown.register(PostgresServer.in(TestDirectories.temporary("copy")), PostgresServer::close);
@@ -47,20 +47,7 @@ final class CopyBench implements Runnable {
             server.start();
             String line = ExternalCommand.run(
                     TIMEOUT.plusSeconds(seconds),
-                    List.of(
-                            installation
-                                    .javaHome()
-                                    .resolve("bin")
-                                    .resolve("java")
-                                    .toString(),
-                            "-Xmx512m",
-                            "-cp",
-                            monitor.resolve("app") + "/*:"
-                                    + monitor.resolve("lib").resolve("main") + "/*",
-                            "io.pgbaton.monitor.kafka.HistoryBench",
-                            server.jdbcUrl(),
-                            Integer.toString(rows),
-                            Integer.toString(seconds)));
+                    installation.benchmarkCommand("monitor", "512m", "io.pgbaton.monitor.kafka.HistoryBench", server.jdbcUrl(), rows, seconds));
             bench.print(measurements(line));
         }
     }

@@ -113,18 +113,10 @@ public final class NotifyBench implements Runnable {
     }
 
     private double bareLoop(Installation installation, String url) {
-        Path notifier = installation.distribution().resolve("lib").resolve("notifier");
+        
         String output = ExternalCommand.run(
                 TIMEOUT,
-                List.of(
-                        installation.javaHome().resolve("bin").resolve("java").toString(),
-                        "-Xmx256m",
-                        "-cp",
-                        notifier.resolve("app") + "/*:"
-                                + notifier.resolve("lib").resolve("main") + "/*",
-                        "io.pgbaton.notifier.httpclient.PostLoop",
-                        url,
-                        Integer.toString(events * NotifierLoad.SUBSCRIPTIONS)));
+                installation.benchmarkCommand("notifier", "256m", "io.pgbaton.notifier.bench.PostLoop", url, events * NotifierLoad.SUBSCRIPTIONS));
         return Double.parseDouble(
                 output.strip().lines().reduce((_, last) -> last).orElse("0"));
     }

@@ -45,6 +45,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.record.TimestampType;
 import org.flywaydb.core.Flyway;
+import org.jspecify.annotations.NullMarked;
 import org.postgresql.PGConnection;
 
 /// Compares the rate at which the monitor stores samples in PostgreSQL with a bare COPY of the same rows. `./bench
@@ -52,6 +53,7 @@ import org.postgresql.PGConnection;
 ///
 /// The measurement starts from raw Kafka records and includes parsing, sampling, COPY and commit, in batches of one
 /// poll. Use a dedicated database, because tables in its `repmgr` schema are truncated.
+@NullMarked
 public final class HistoryBench {
 
     private static final int BATCH = 10_000;
