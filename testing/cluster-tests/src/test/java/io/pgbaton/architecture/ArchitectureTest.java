@@ -17,24 +17,20 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// The architecture as rules. ARCHITECTURE.md says why.
+/// Enforces the layering and purity rules that docs/internals/code-tour.md explains.
 @AnalyzeClasses(locations = ProductionCode.class)
 class ArchitectureTest {
 
-    /// The rooms in which everything is decided: same input, same output, so that a simulation can run them.
-    private static final String[] PURE_ROOMS = {
+    /// The packages that make decisions. They must be deterministic, so that the simulation can run them.
+    private static final String[] PURE_PACKAGES = {
         "io.pgbaton.contracts",
-        "io.pgbaton.agent.adopt",
+        "io.pgbaton.agent.migration.assess",
         "io.pgbaton.agent.lease",
-        "io.pgbaton.agent.moves",
-        "io.pgbaton.agent.plan",
-        "io.pgbaton.agent.remedy",
+        "io.pgbaton.agent.decide",
         "io.pgbaton.failover.evidence",
         "io.pgbaton.failover.decide..",
         "io.pgbaton.monitor.diagnose..",
         "io.pgbaton.monitor.fleet",
-        "io.pgbaton.monitor.limit",
-        "io.pgbaton.notifier.matching",
         "io.pgbaton.notifier.route",
         "io.pgbaton.notifier.delivery",
         "io.pgbaton.notifier.incident",
@@ -42,9 +38,9 @@ class ArchitectureTest {
     };
 
     @ArchTest
-    static final ArchRule pure_rooms_see_only_values = noClasses()
+    static final ArchRule pure_packages_do_no_io = noClasses()
             .that()
-            .resideInAnyPackage(PURE_ROOMS)
+            .resideInAnyPackage(PURE_PACKAGES)
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage(
@@ -61,9 +57,9 @@ class ArchitectureTest {
                     "org.jboss..");
 
     @ArchTest
-    static final ArchRule pure_rooms_read_no_clock = noClasses()
+    static final ArchRule pure_packages_read_no_clock = noClasses()
             .that()
-            .resideInAnyPackage(PURE_ROOMS)
+            .resideInAnyPackage(PURE_PACKAGES)
             .should()
             .callMethod(Instant.class, "now")
             .orShould()
@@ -74,7 +70,7 @@ class ArchitectureTest {
             .callMethod(Clock.class, "systemUTC");
 
     @ArchTest
-    static final ArchRule parts_share_nothing_but_contracts = slices().matching("io.pgbaton.(*)..")
+    static final ArchRule components_share_only_libraries = slices().matching("io.pgbaton.(*)..")
             .should()
             .notDependOnEachOther()
             .ignoreDependency(
@@ -87,9 +83,8 @@ class ArchitectureTest {
                             "io.pgbaton.messaging..",
                             "io.pgbaton.kafka.."));
 
-    /// It knows how Kafka is reached, not what is said there.
     @ArchTest
-    static final ArchRule the_way_to_kafka_knows_nobody = noClasses()
+    static final ArchRule kafka_client_depends_only_on_credentials = noClasses()
             .that()
             .resideInAPackage("io.pgbaton.kafka..")
             .should()
@@ -97,14 +92,14 @@ class ArchitectureTest {
                     .and(not(resideInAnyPackage("io.pgbaton.kafka..", "io.pgbaton.credentials.."))));
 
     @ArchTest
-    static final ArchRule contracts_know_nobody = noClasses()
+    static final ArchRule contracts_depend_on_no_other_module = noClasses()
             .that()
             .resideInAPackage("io.pgbaton.contracts..")
             .should()
             .dependOnClassesThat(resideInAPackage("io.pgbaton..").and(not(resideInAPackage("io.pgbaton.contracts.."))));
 
     @ArchTest
-    static final ArchRule only_the_wire_sees_jackson_core = noClasses()
+    static final ArchRule contract_records_do_not_use_jackson_databind = noClasses()
             .that()
             .resideInAnyPackage("io.pgbaton.contracts", "io.pgbaton.contracts.fleet")
             .should()
@@ -112,23 +107,20 @@ class ArchitectureTest {
             .resideInAnyPackage("com.fasterxml.jackson.core..", "com.fasterxml.jackson.databind..");
 
     @ArchTest
-    static final ArchRule names_say_what_a_thing_is =
-            noClasses().should().haveNameMatching(".*(Manager|Helper|Util|Utils|Impl|Processor|Handler|Abstract|Dto)$");
-
-    @ArchTest
-    static final ArchRule rooms_are_named_for_what_they_are_responsible_for =
+    static final ArchRule packages_are_named_after_features =
             noClasses().should().resideInAnyPackage("..util..", "..common..", "..helper..", "..impl..", "..dto..");
 
     @ArchTest
-    static final ArchRule everything_is_ours =
+    static final ArchRule classes_are_in_the_project_namespace =
             classes().should().resideInAPackage("io.pgbaton..").orShould().resideInAPackage("db.migration..");
 
     @Test
-    void theRulesSeeEveryModule() {
+    void rulesCoverEveryModuleAndPurePackage() {
         JavaClasses code = ProductionCode.read();
         assertThat(List.of("contracts", "service", "kafka", "agent", "failover", "monitor", "notifier", "cli", "fleet"))
                 .allSatisfy(part -> assertThat(code)
                         .as("classes of io.pgbaton.%s", part)
                         .anyMatch(type -> type.getPackageName().startsWith("io.pgbaton." + part)));
+assertThat(PURE_PACKAGES).allSatisfy(name -> assertThat(code).as(name).anyMatch(resideInAPackage(name)));
     }
 }

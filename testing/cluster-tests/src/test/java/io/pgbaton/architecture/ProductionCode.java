@@ -1,35 +1,56 @@
 package io.pgbaton.architecture;
 
+import java.util.stream.Collectors;
+import java.nio.file.Files;
+import java.io.IOException;
+import java.util.List;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+import java.util.Set;
+import java.util.stream.Stream;
+import java.io.UncheckedIOException;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.LocationProvider;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Set;
-import java.util.stream.Collectors;
 
-/// Locates the compiled main classes of every module. Reading them as files keeps the libraries of six programs off
-/// a single class path.
+/// The main code of every module. Classes are read as files, which keeps the modules' dependencies off this class
+/// path.
 final class ProductionCode implements LocationProvider {
 
-    private static final Path ROOT = Path.of("../..");
+    static final Path ROOT = Path.of("../..");
+    private static final Pattern MODULE = Pattern.compile("<module>(.+)</module>");
 
     @Override
     public Set<Location> get(Class<?> testClass) {
-        try (var modules = Files.list(ROOT)) {
-            return modules.map(module -> module.resolve("target").resolve("classes"))
-                    .filter(Files::isDirectory)
-                    .map(Location::of)
-                    .collect(Collectors.toSet());
+        return inModules("target/classes").map(Location::of).collect(Collectors.toSet());
+    }
+
+    static JavaClasses read() {
+        return new ClassFileImporter().importLocations(new ProductionCode().get(ProductionCode.class));
+    }
+
+    static List<Path> sources() {
+        return inModules("src/main/java").flatMap(directory -> files(directory, ".java").stream()).toList();
+    }
+
+    static List<Path> files(Path directory, String suffix) {
+        try (Stream<Path> files = Files.walk(directory)) {
+            return files.filter(file -> Files.isRegularFile(file) && file.toString().endsWith(suffix)).sorted().toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    static JavaClasses read() {
-        return new ClassFileImporter().importLocations(new ProductionCode().get(ProductionCode.class));
+    static String text(Path file) {
+        try {
+            return Files.readString(file);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static Stream<Path> inModules(String directory) {
+        return MODULE.matcher(text(ROOT.resolve("pom.xml"))).results().map(module -> ROOT.resolve(module.group(1)).resolve(directory)).filter(Files::isDirectory);
     }
 }
