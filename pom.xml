@@ -38,16 +38,16 @@
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-23T00:00:00Z</project.build.outputTimestamp>
-    <!-- side by side in a module; two where tests wait for real servers most of the time -->
+    <!-- Parallel test JVMs. Modules whose tests mostly wait for servers use two. -->
     <test.processes>1</test.processes>
-    <!-- what only verify with its option long and -Dtest=... run, comma-separated: minutes each, and beside it quicker ones -->
-    <test.long>none</test.long>
+    <!-- The JUnit tags to skip. The profiles quick-tests and long-tests select the other tiers. -->
+    <test.skipped>long</test.skipped>
 
     <pgbaton.docs.write>false</pgbaton.docs.write>
-    <!-- `-am -Dtest=X`: the modules before it have no X -->
+    <!-- Allows `-am -Dtest=X`, where only the last module contains X. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <quarkus.version>3.34.1</quarkus.version>
-    <!-- newer than Quarkus' own, which have known holes -->
+    <!-- Newer than the versions in the Quarkus BOM, which have known vulnerabilities. -->
     <kafka.version>4.1.2</kafka.version>
     <postgresql.version>42.7.14</postgresql.version>
     <netty.version>4.1.138.Final</netty.version>
@@ -87,7 +87,7 @@
 
   <dependencyManagement>
     <dependencies>
-      <!-- before Quarkus' list: the first one that names a library counts -->
+      <!-- Must precede the Quarkus BOM, because the first declaration wins. -->
       <dependency>
         <groupId>io.netty</groupId>
         <artifactId>netty-bom</artifactId>
@@ -95,7 +95,7 @@
         <type>pom</type>
         <scope>import</scope>
       </dependency>
-      <!-- Java itself checks certificates, and makes none -->
+      <!-- The JDK can verify certificates but cannot issue them. -->
       <dependency>
         <groupId>org.bouncycastle</groupId>
         <artifactId>bc-jdk18on-bom</artifactId>
@@ -166,7 +166,7 @@
           </exclusion>
         </exclusions>
       </dependency>
-      <!-- annotations in pgjdbc's classes: javac warns when it cannot see them -->
+      <!-- pgjdbc uses these annotations, and javac warns if they are missing. -->
       <dependency>
         <groupId>org.checkerframework</groupId>
         <artifactId>checker-qual</artifactId>
@@ -182,7 +182,7 @@
         <artifactId>assertj-core</artifactId>
         <version>${assertj.version}</version>
       </dependency>
-      <!-- docs/json is printed from the records, and what the command line prints is compared with it -->
+      <!-- Generates the schemas in docs/json, against which the tests validate CLI output. -->
       <dependency>
         <groupId>com.github.victools</groupId>
         <artifactId>jsonschema-generator</artifactId>
@@ -193,7 +193,7 @@
         <artifactId>jsonschema-module-jackson</artifactId>
         <version>${jsonschema-generator.version}</version>
       </dependency>
-      <!-- what a receiver of webhooks verifies with -->
+      <!-- The reference library for verifying webhook signatures. -->
       <dependency>
         <groupId>com.standardwebhooks</groupId>
         <artifactId>standardwebhooks</artifactId>
@@ -234,7 +234,7 @@
         <artifactId>playwright</artifactId>
         <version>${axe.version}</version>
         <exclusions>
-          <!-- of it only the script is wanted that runs in a page -->
+          <!-- Only the script that runs in the browser is needed. -->
           <exclusion>
             <groupId>*</groupId>
             <artifactId>*</artifactId>
@@ -307,7 +307,7 @@
             <parameters>true</parameters>
             <showWarnings>true</showWarnings>
             <compilerArgs>
-              <!-- A + between strings is linked when it first runs: in a failover, of all times. -->
+              <!-- By default, string concatenation is linked on first use, which would delay a failover. -->
               <arg>-XDstringConcat=inline</arg>
             </compilerArgs>
           </configuration>
@@ -317,10 +317,7 @@
           <version>${surefire-plugin.version}</version>
           <configuration>
             <forkCount>${test.processes}</forkCount>
-            <excludes>
-              <exclude>**/*$*</exclude>
-              <exclude>${test.long}</exclude>
-            </excludes>
+            <excludedGroups>${test.skipped}</excludedGroups>
             <argLine>-Xmx1g -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
@@ -350,7 +347,19 @@
   </build>
 
   <profiles>
-    <!-- A release says what it consists of. -->
+    <profile>
+      <id>quick-tests</id>
+      <properties>
+        <test.skipped>integration | long</test.skipped>
+      </properties>
+    </profile>
+    <profile>
+      <id>long-tests</id>
+      <properties>
+        <test.skipped />
+      </properties>
+    </profile>
+    <!-- Adds a software bill of materials to a release. -->
     <profile>
       <id>tarball</id>
       <build>
@@ -379,7 +388,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- The house rules of CONTRIBUTING.md, all of them errors. `-Dquick` leaves them out. -->
+    <!-- The static checks described in CONTRIBUTING.md. `-Dquick` skips them. -->
     <profile>
       <id>checks</id>
       <activation>
@@ -441,16 +450,16 @@
                         <exclude>commons-logging:commons-logging</exclude>
                       </excludes>
                     </bannedDependencies>
-                    <!-- Known advisories, each with what it allows; looked through on 2026-12-24. Where a fixed version is not
-                         to be had, take the line out and say here why, and until when. -->
+                    <!-- Known advisories, last reviewed on 2026-12-24. If no fixed version is available, remove the line
+                         and state here why and until when. -->
                     <bannedDependencies>
-                      <message>a library has a known hole: take a newer version (SECURITY.md)</message>
+                      <message>A dependency has a known vulnerability. Upgrade it (see SECURITY.md).</message>
                       <excludes>
-                        <!-- CVE-2026-35554: a record's bytes end up in another topic -->
+                        <!-- CVE-2026-35554: records can be written to the wrong topic -->
                         <exclude>org.apache.kafka:*:(,4.1.2)</exclude>
-                        <!-- CVE-2026-42198: a server can keep a client busy for ever at its login -->
+                        <!-- CVE-2026-42198: a server can stall a client indefinitely during authentication -->
                         <exclude>org.postgresql:postgresql:(,42.7.11)</exclude>
-                        <!-- CVE-2026-33870, -33871, -42580 and later: smuggled requests, floods over HTTP/2 -->
+                        <!-- CVE-2026-33870, -33871, -42580 and later: request smuggling and HTTP/2 floods -->
                         <exclude>io.netty:netty-*:(,4.1.138)</exclude>
                       </excludes>
                     </bannedDependencies>
@@ -496,7 +505,7 @@
                 <configuration>
                   <failOnWarning>true</failOnWarning>
                   <ignoreNonCompile>true</ignoreNonCompile>
-                  <!-- An extension is declared for what it brings; JUnit's aggregate for its parts. -->
+                  <!-- These are declared for their transitive dependencies or resources. -->
                   <ignoredUnusedDeclaredDependencies>
                     <dependency>io.quarkus:*</dependency>
                     <dependency>org.junit.jupiter:junit-jupiter</dependency>
@@ -516,7 +525,7 @@
                     <dependency>org.eclipse.microprofile*:*</dependency>
                     <dependency>org.jboss.*:*</dependency>
                   </ignoredUsedUndeclaredDependencies>
-                  <!-- The services need them where they run; their own code may use them in tests only. -->
+                  <!-- Required at run time, although some services reference them only in tests. -->
                   <ignoredNonTestScopedDependencies>
                     <dependency>io.pgbaton:credentials</dependency>
                     <dependency>io.micrometer:micrometer-registry-*</dependency>

@@ -11,7 +11,7 @@
   <name>pgbaton distribution</name>
   <description>What a user unpacks on a host: target/pgbaton-(version), and with -Ptarball the same as a tar.gz</description>
 
-  <!-- Their poms only: they order the build, the files come from each module's target folder. -->
+  <!-- These dependencies only order the build. The files come from each module's target directory. -->
   <dependencies>
     <dependency>
       <groupId>io.pgbaton</groupId>
@@ -82,8 +82,7 @@
 
   <build>
     <plugins>
-      <!-- The assembly adds and never removes: a jar of an earlier version must not stay on a class path,
-           nor the manual page of a command that is gone. -->
+      <!-- The assembly plugin never removes files. Delete the old output, so that no outdated jar stays on a class path. -->
       <plugin>
         <artifactId>maven-clean-plugin</artifactId>
         <executions>

@@ -12,7 +12,6 @@
 
   <properties>
     <test.processes>2</test.processes>
-    <test.long>**/LostTopicTest.java</test.long>
   </properties>
 
   <dependencies>

@@ -12,7 +12,6 @@
 
   <properties>
     <keycloak.version>26.7.3</keycloak.version>
-    <test.long>**/OidcLoginTest.java,**/FleetAtScaleTest.java,**/ChannelRecoveryTest.java</test.long>
   </properties>
 
   <dependencies>
@@ -228,12 +227,7 @@
   <profiles>
     <!-- A real OIDC provider (170 MB) for the long tests. -->
     <profile>
-      <id>provider-of-logins</id>
-      <activation>
-        <property>
-          <name>test.long</name>
-        </property>
-      </activation>
+      <id>long-tests</id>
       <build>
         <plugins>
           <plugin>

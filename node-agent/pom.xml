@@ -12,7 +12,6 @@
 
   <properties>
     <test.processes>2</test.processes>
-    <test.long>**/RecloneTest.java,**/RejectedAgentLoginTest.java,**/WaitingTest.java,**/CloneTest.java,**/HostLossTest.java,**/RestoredCloneTest.java,**/BlockedLoginsTest.java,**/AgentKafkaOutageTest.java</test.long>
   </properties>
 
   <dependencies>
@@ -92,7 +91,7 @@
       <artifactId>local-fleet</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- How it asks a real agent. -->
+    <!-- Used to test the CLI against a real agent. -->
     <dependency>
       <groupId>io.pgbaton</groupId>
       <artifactId>cli</artifactId>

@@ -11,7 +11,7 @@
   <description>Sends notifications for cluster events by email, chat, paging services and signed webhooks</description>
 
   <properties>
-    <test.long>**/KilledNotifiersTest.java,**/StormDrillTest.java,**/SubscribeGuideTest.java</test.long>
+    <test.processes>2</test.processes>
   </properties>
 
   <dependencies>

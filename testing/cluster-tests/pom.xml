@@ -11,10 +11,6 @@
   <name>pgbaton cluster tests</name>
   <description>Architecture rules, the simulation and end-to-end tests with real fleets</description>
 
-  <properties>
-    <test.long>**/KilledMonitorsTest.java,**/SwitchoverFaultsTest.java,**/OutagesTest.java,**/AdoptionTest.java,**/EveryCommandTest.java,**/LeastPrivilegeTest.java,**/TutorialTest.java,**/LoginMatrixTest.java</test.long>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.pgbaton</groupId>

@@ -11,10 +11,6 @@
   <name>pgbaton container tests</name>
   <description>Tests the fleet of docker-compose.yml, whose dozen containers need the machine to themselves</description>
 
-  <properties>
-    <test.long>**/ContainersTest.java</test.long>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.pgbaton</groupId>

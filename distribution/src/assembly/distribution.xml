@@ -100,7 +100,7 @@
       <outputDirectory>lib/notifier</outputDirectory>
     </fileSet>
 
-    <!-- There with -Ptarball. -->
+    <!-- These files exist only with -Ptarball. -->
     <fileSet>
       <directory>../node-agent/target</directory>
       <outputDirectory>lib/agent</outputDirectory>

@@ -1,5 +1,6 @@
 package io.pgbaton.cli;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Runs `scripts/release` with a temporary GnuPG key and a small tarball, and verifies the result as SECURITY.md
 /// describes.
+@Tag("integration")
 class ReleaseScriptTest {
 
     private static final String SCRIPT =

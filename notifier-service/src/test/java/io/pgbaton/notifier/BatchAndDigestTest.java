@@ -1,5 +1,6 @@
 package io.pgbaton.notifier;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Tests batch webhooks and email digests.
 @RealKafka
 @RealPostgres
+@Tag("integration")
 class BatchAndDigestTest {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(1);

@@ -1,5 +1,6 @@
 package io.pgbaton.notifier;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Tests that a grouped PagerDuty alert is resolved by the successor of the notifier that opened it.
 @RealKafka
 @RealPostgres
+@Tag("integration")
 class GroupedAlertTest {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(4);

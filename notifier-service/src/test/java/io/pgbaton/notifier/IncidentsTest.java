@@ -1,5 +1,6 @@
 package io.pgbaton.notifier;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Tests incident notifications to email and webhook receivers against a real broker and database.
 @RealKafka
 @RealPostgres
+@Tag("integration")
 class IncidentsTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(90);

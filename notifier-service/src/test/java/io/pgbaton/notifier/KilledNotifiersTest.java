@@ -1,5 +1,6 @@
 package io.pgbaton.notifier;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Kills one of two notifiers at random, fifty times, while ten thousand events are delivered.
 @RealKafka
 @RealPostgres
+@Tag("long")
 class KilledNotifiersTest {
 
     private static final int KILLS = Integer.getInteger("pgbaton.test.kills", 50);

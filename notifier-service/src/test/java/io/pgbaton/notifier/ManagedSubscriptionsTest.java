@@ -1,5 +1,6 @@
 package io.pgbaton.notifier;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Tests that API-managed subscriptions are the same on all notifiers, regardless of their files.
 @RealKafka
 @RealPostgres
+@Tag("integration")
 class ManagedSubscriptionsTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -1,5 +1,6 @@
 package io.pgbaton.notifier;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -44,6 +45,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @QuarkusTestResource(value = ServiceTestResources.class, restrictToAnnotatedClass = true)
 // The test that counts deliveries must run first.
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("integration")
 class NotifierServiceTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -1,5 +1,6 @@
 package io.pgbaton.notifier;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Tests the whole notifier against a real broker, database and receivers.
 @RealKafka
 @RealPostgres
+@Tag("integration")
 class NotifierTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -1,5 +1,6 @@
 package io.pgbaton.notifier;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Tests the notifier against two real Alertmanager replicas.
 @RealKafka
 @RealPostgres
+@Tag("integration")
 class RealAlertmanagerTest {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(1);

@@ -1,5 +1,6 @@
 package io.pgbaton.notifier;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.Test;
 /// Tests the service under Quarkus with authentication enabled.
 @QuarkusTest
 @QuarkusTestResource(value = SecuredNotifier.class, restrictToAnnotatedClass = true)
+@Tag("integration")
 class SecuredNotifierTest {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);

@@ -1,5 +1,6 @@
 package io.pgbaton.notifier;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Simulates a thousand clusters that lose their primaries within one second and then fail over.
 @RealKafka
 @RealPostgres
+@Tag("long")
 class StormDrillTest {
 
     private static final int CLUSTERS = 1_000;

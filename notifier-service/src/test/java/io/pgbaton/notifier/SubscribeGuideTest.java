@@ -1,5 +1,6 @@
 package io.pgbaton.notifier;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Runs the example programs and files of the manual's page on consuming events.
 @RealKafka
 @RealPostgres
+@Tag("long")
 class SubscribeGuideTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(90);

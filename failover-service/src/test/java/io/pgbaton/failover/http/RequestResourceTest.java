@@ -1,5 +1,6 @@
 package io.pgbaton.failover.http;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.Test;
 
 /// Calls the resource methods directly, as Quarkus does, against a real Kafka broker.
 @RealKafka
+@Tag("integration")
 class RequestResourceTest {
 
     private static final String UNREACHABLE = "127.0.0.1:1";

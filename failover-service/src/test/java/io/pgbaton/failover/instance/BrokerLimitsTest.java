@@ -1,5 +1,6 @@
 package io.pgbaton.failover.instance;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.fleet.kafka.BrokerSettings;
@@ -14,6 +15,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("integration")
 class BrokerLimitsTest {
 
     private static final Duration LEASE = Duration.ofSeconds(3);

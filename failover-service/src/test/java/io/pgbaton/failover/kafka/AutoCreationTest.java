@@ -1,5 +1,6 @@
 package io.pgbaton.failover.kafka;
 
+import org.junit.jupiter.api.Tag;
 import static io.pgbaton.failover.kafka.KafkaProbe.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Three brokers that auto-create topics with one partition and one replica, as Kafka does by default.
+@Tag("integration")
 class AutoCreationTest {
 
     private static final int PARTITIONS = 2;

@@ -1,5 +1,6 @@
 package io.pgbaton.failover.kafka;
 
+import org.junit.jupiter.api.Tag;
 import static io.pgbaton.failover.kafka.KafkaProbe.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
 /// H6: any client that joins the failover services' consumer group receives partitions, whose clusters then have no
 /// owner.
 @RealKafka
+@Tag("integration")
 class ForeignGroupMemberTest {
 
     private static final Duration SESSION = Duration.ofSeconds(6);

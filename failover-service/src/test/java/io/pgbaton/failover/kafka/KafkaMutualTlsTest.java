@@ -1,5 +1,6 @@
 package io.pgbaton.failover.kafka;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.authority.CaDirectory;
@@ -39,6 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests the errors reported for a broker that authenticates clients with the fleet's certificates.
+@Tag("integration")
 class KafkaMutualTlsTest {
 
     private static final String LOOPBACK = "127.0.0.1";

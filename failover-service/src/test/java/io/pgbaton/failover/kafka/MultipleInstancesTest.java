@@ -1,5 +1,6 @@
 package io.pgbaton.failover.kafka;
 
+import org.junit.jupiter.api.Tag;
 import static io.pgbaton.failover.kafka.KafkaProbe.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /// Two instances that share one Kafka cluster (rules O1 to O4).
 @RealKafka
+@Tag("integration")
 class MultipleInstancesTest {
 
     private final KafkaSettings settings;

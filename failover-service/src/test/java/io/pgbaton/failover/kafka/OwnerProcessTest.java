@@ -1,5 +1,6 @@
 package io.pgbaton.failover.kafka;
 
+import org.junit.jupiter.api.Tag;
 import static io.pgbaton.failover.kafka.KafkaProbe.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Suspends and kills instances that run in separate processes. They do not leave the consumer group, so the group
 /// must detect the failure (rule O3).
+@Tag("integration")
 class OwnerProcessTest {
 
     private static final int PARTITIONS = 1;

@@ -1,5 +1,6 @@
 package io.pgbaton.failover.kafka;
 
+import org.junit.jupiter.api.Tag;
 import static io.pgbaton.failover.kafka.KafkaProbe.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -41,6 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Rule D3: a client that can write to Kafka but has no keys cannot affect a cluster.
 @RealKafka
+@Tag("integration")
 class SignedRecordsFailoverTest {
 
     private final KafkaSettings plain;

@@ -1,5 +1,6 @@
 package io.pgbaton.monitor.api;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
@@ -35,6 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Tests the browser security headers, and that the web UI works with them. Does not need the history database.
 @QuarkusTest
 @QuarkusTestResource(SharedKafkaAndHistory.class)
+@Tag("integration")
 class BrowserSecurityTest {
 
     private static final double TIMEOUT_MILLIS = 60_000;

@@ -1,5 +1,6 @@
 package io.pgbaton.monitor.api;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quarkus.test.common.QuarkusTestResource;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
 @QuarkusTest
 @QuarkusTestResource(SharedKafkaAndHistory.class)
 @QuarkusTestResource(value = InsecureListenerTest.Insecure.class, restrictToAnnotatedClass = true)
+@Tag("integration")
 class InsecureListenerTest {
 
     private static final String WARNING = "This service listens on 0.0.0.0 without TLS and authentication";

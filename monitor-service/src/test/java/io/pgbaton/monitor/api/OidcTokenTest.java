@@ -1,5 +1,6 @@
 package io.pgbaton.monitor.api;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 @QuarkusTest
 @QuarkusTestResource(SharedKafkaAndHistory.class)
 @QuarkusTestResource(value = FakeOidcProviderResource.class, restrictToAnnotatedClass = true)
+@Tag("integration")
 class OidcTokenTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -1,5 +1,6 @@
 package io.pgbaton.monitor.api;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -49,6 +50,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @QuarkusTest
 @QuarkusTestResource(SharedKafkaAndHistory.class)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("integration")
 class RunningMonitorTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -1,5 +1,6 @@
 package io.pgbaton.monitor.api;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.Test;
 /// Tests Prometheus and the shipped dashboard against a running monitor. One of the clusters has two primaries.
 @QuarkusTest
 @QuarkusTestResource(SharedKafkaAndHistory.class)
+@Tag("integration")
 class ScrapedMonitorTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -1,5 +1,6 @@
 package io.pgbaton.monitor.api;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Test;
 /// Runs the stream example from docs/monitoring/consuming-events.md verbatim.
 @QuarkusTest
 @QuarkusTestResource(SharedKafkaAndHistory.class)
+@Tag("integration")
 class StreamGuideTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(90);

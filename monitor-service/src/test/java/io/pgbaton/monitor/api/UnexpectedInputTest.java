@@ -1,5 +1,6 @@
 package io.pgbaton.monitor.api;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Test;
 /// document. The class name sorts after [RunningMonitorTest], which must start without the history database.
 @QuarkusTest
 @QuarkusTestResource(SharedKafkaAndHistory.class)
+@Tag("integration")
 class UnexpectedInputTest {
 
     private static final List<String> VALUES = List.of(

@@ -1,5 +1,6 @@
 package io.pgbaton.monitor.api;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -45,6 +46,7 @@ import org.junit.jupiter.api.Test;
 /// description and the documented examples.
 @QuarkusTest
 @QuarkusTestResource(SharedKafkaAndHistory.class)
+@Tag("integration")
 class WebApiTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -1,5 +1,6 @@
 package io.pgbaton.monitor.findings;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.postgresql.ds.PGSimpleDataSource;
 
 @RealPostgres
+@Tag("integration")
 class FindingReporterTest {
 
     /// Other tests publish events to the same broker, so this cluster name is unique.

@@ -1,5 +1,6 @@
 package io.pgbaton.monitor.history;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.postgresql.ds.PGSimpleDataSource;
 
 @RealPostgres
+@Tag("integration")
 class AuditTest {
 
     private final PostgresServer server;

@@ -1,5 +1,6 @@
 package io.pgbaton.monitor.history;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -44,6 +45,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 
 /// Tests rollups, partitions and retention. Each test uses a new database.
 @RealPostgres
+@Tag("integration")
 class HistoryRetentionTest {
 
     private static final ClusterId ORDERS = new ClusterId("orders");

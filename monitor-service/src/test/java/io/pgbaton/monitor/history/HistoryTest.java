@@ -1,5 +1,6 @@
 package io.pgbaton.monitor.history;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -40,6 +41,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 
 @RealPostgres
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("integration")
 class HistoryTest {
 
     private static final AtomicInteger CLUSTERS = new AtomicInteger();

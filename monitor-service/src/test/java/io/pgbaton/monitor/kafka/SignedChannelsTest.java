@@ -1,5 +1,6 @@
 package io.pgbaton.monitor.kafka;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Test;
 @QuarkusTest
 @QuarkusTestResource(value = DedicatedKafkaAndHistory.class, restrictToAnnotatedClass = true)
 @QuarkusTestResource(value = RequiredSignatures.class, restrictToAnnotatedClass = true)
+@Tag("integration")
 class SignedChannelsTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -1,5 +1,6 @@
 package io.pgbaton.monitor.kafka;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -27,6 +28,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 /// Opens a history database whose offsets were stored without topic IDs.
 @RealKafka
 @RealPostgres
+@Tag("integration")
 class TopicIdUpgradeTest {
 
     private static final String KEPT = "upgrade-kept";

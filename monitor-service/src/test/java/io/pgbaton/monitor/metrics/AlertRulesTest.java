@@ -1,5 +1,6 @@
 package io.pgbaton.monitor.metrics;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Tests the shipped alerting rules with promtool.
+@Tag("integration")
 class AlertRulesTest {
 
     private static final Path DIRECTORY = Path.of("..", "distribution", "src", "prometheus");

@@ -1,5 +1,6 @@
 package io.pgbaton.monitor.web;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Test;
 /// Measures the fleet page with 5,000 clusters, or as set by `-Dpgbaton.test.clusters`. Requires an idle machine.
 @QuarkusTest
 @QuarkusTestResource(value = LargeFleet.class, restrictToAnnotatedClass = true)
+@Tag("long")
 class FleetAtScaleTest {
 
     private static final int CLUSTERS = Integer.getInteger("pgbaton.test.clusters", 5_000);

@@ -1,5 +1,6 @@
 package io.pgbaton.monitor.web;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.contracts.EventKind;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests the web UI's scripts in Node.js, where the order of responses can be controlled.
+@Tag("integration")
 class PageScriptsTest {
 
     private static final Path ASSETS = Path.of("src", "main", "resources", "META-INF", "resources", "assets");

@@ -1,5 +1,6 @@
 package io.pgbaton.monitor.web;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.Test;
 /// Tests the web UI with 2,000 clusters. Responses of the other services are stubbed in the browser.
 @QuarkusTest
 @QuarkusTestResource(value = LargeFleet.class, restrictToAnnotatedClass = true)
+@Tag("integration")
 class WebUiTest {
 
     private static final int CLUSTERS = 2_000;

@@ -1,5 +1,6 @@
 package io.pgbaton.agent.guard;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// SIGHUP makes the guard switch to a new agent once that is ready, or change nothing. The agents are stubs.
+@Tag("integration")
 class GuardReloadTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -1,5 +1,6 @@
 package io.pgbaton.agent.guard;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests agent supervision and lease handling in the guard, with a stub agent and no PostgreSQL server.
+@Tag("integration")
 class GuardTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -1,5 +1,6 @@
 package io.pgbaton.agent.guard;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /// Tests the guard with a real PostgreSQL server that it started (rules L3, L5, L6).
+@Tag("integration")
 class GuardedServerTest {
 
     private static final Path DIRECTORY = TestDirectories.temporary("guarded");

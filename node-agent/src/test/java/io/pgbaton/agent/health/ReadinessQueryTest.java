@@ -1,5 +1,6 @@
 package io.pgbaton.agent.health;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.contracts.report.Readiness;
@@ -13,6 +14,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 @RealPostgres
+@Tag("integration")
 class ReadinessQueryTest {
 
     private static final List<ServerVitals.Volume> DISKS = List.of(new ServerVitals.Volume("data", 5, 9));

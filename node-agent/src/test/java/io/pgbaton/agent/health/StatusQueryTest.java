@@ -1,5 +1,6 @@
 package io.pgbaton.agent.health;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -19,6 +20,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 @RealPostgres
+@Tag("integration")
 class StatusQueryTest {
 
     private static final String RECOVERY_HAS_ENDED = "55000";

@@ -1,5 +1,6 @@
 package io.pgbaton.agent.migration;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.agent.config.Conninfo;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.condition.EnabledIf;
 
 /// Queries the privileges of a role on a real server.
 @RealPostgres
+@Tag("integration")
 class PrivilegeQueryTest {
 
     private static PrivilegeQuery.Privileges queryRights(PostgresServer server, String role, Optional<String> streaming)

@@ -1,5 +1,6 @@
 package io.pgbaton.agent.postgres;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.Test;
 
 /// Tests how an agent with credentials authenticates to another node's server, which has a certificate of the same
 /// fleet.
+@Tag("integration")
 class FleetLoginTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(20);

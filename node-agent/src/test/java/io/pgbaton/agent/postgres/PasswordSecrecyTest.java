@@ -1,5 +1,6 @@
 package io.pgbaton.agent.postgres;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// A server that requests a cleartext or MD5 password receives nothing.
+@Tag("integration")
 class PasswordSecrecyTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(20);

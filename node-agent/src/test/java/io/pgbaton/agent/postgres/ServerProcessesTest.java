@@ -1,5 +1,6 @@
 package io.pgbaton.agent.postgres;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.fleet.postgres.PostgresServer;
@@ -10,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
+@Tag("integration")
 class ServerProcessesTest {
 
     /// A term is released when no server process is left. A process that is missed could keep writing alongside the

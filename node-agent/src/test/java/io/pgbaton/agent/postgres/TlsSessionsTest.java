@@ -1,5 +1,6 @@
 package io.pgbaton.agent.postgres;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The agent's connections handle TLS keywords as libpq does. Runs against a real server with TLS.
+@Tag("integration")
 class TlsSessionsTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(20);

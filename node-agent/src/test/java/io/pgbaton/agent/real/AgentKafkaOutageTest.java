@@ -1,5 +1,6 @@
 package io.pgbaton.agent.real;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
+@Tag("integration")
 class AgentKafkaOutageTest {
 
     @Test
@@ -51,6 +53,7 @@ class AgentKafkaOutageTest {
     }
 
     @Test
+    @Tag("long")
     void resumesHeartbeatsAndLosesNoEventAfterOutage() {
         Path directory = TestDirectories.temporary("kafka-away");
         try (KafkaBroker broker = KafkaBroker.startIn(directory);

@@ -1,5 +1,6 @@
 package io.pgbaton.agent.real;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 /// A primary that serves its open sessions while a lock on `pg_authid` blocks every login and every query of
 /// `pg_stat_activity`. A `VACUUM FULL` that waits for an open transaction can cause this.
 @RealKafka
+@Tag("long")
 class BlockedLoginsTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);

@@ -1,5 +1,6 @@
 package io.pgbaton.agent.real;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -25,6 +26,7 @@ import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
 
 @RealKafka
+@Tag("integration")
 class CloneTest {
 
     private static final String RATE_LIMIT = "pg_basebackup_options = '--max-rate=8M'";
@@ -60,6 +62,7 @@ class CloneTest {
     }
 
     @Test
+    @Tag("long")
     void retriesKilledBaseBackup(KafkaBroker broker) throws Exception {
         try (TestCluster cluster = new TestCluster(broker)) {
             cluster.primary(1);
@@ -78,6 +81,7 @@ class CloneTest {
 
     /// Simulates a data directory that is a mount point and cannot be renamed.
     @Test
+    @Tag("long")
     void clonesInPlaceIfDirectoryCannotBeRenamed(KafkaBroker broker) throws Exception {
         try (TestCluster cluster = new TestCluster(broker)) {
             cluster.primary(1);
@@ -102,6 +106,7 @@ class CloneTest {
     }
 
     @Test
+    @Tag("long")
     void appliesTablespaceMappingAfterInterruptedClone(KafkaBroker broker) throws Exception {
         try (TestCluster cluster = new TestCluster(broker)) {
             TestNode primary = cluster.primary(1);
@@ -158,6 +163,7 @@ class CloneTest {
 
     /// The copy is as large as the primary and would leave no disk space for the next attempt.
     @Test
+    @Tag("long")
     void removesCloneThatCannotBeCompleted(KafkaBroker broker) throws Exception {
         try (TestCluster cluster = new TestCluster(broker)) {
             TestNode primary = cluster.primaryWithExternalHbaFile(1);
@@ -187,6 +193,7 @@ class CloneTest {
     /// PostgreSQL starts the WAL receiver only after it has replayed the local WAL, which takes as long as the
     /// delay.
     @Test
+    @Tag("long")
     void leavesRestartedDelayedStandbyAlone(KafkaBroker broker) throws Exception {
         try (TestCluster cluster = new TestCluster(broker)) {
             TestNode primary = cluster.primary(1);

@@ -1,5 +1,6 @@
 package io.pgbaton.agent.real;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.contracts.EventKind;
@@ -12,6 +13,7 @@ import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
 @RealKafka
+@Tag("integration")
 class FirstJoinTest {
 
     /// A manually created standby joins a cluster whose last primary change was a failover that it took no part in.

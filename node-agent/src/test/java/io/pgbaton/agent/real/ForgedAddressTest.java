@@ -1,5 +1,6 @@
 package io.pgbaton.agent.real;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /// An attacker writes a view with a false address for the primary to Kafka.
 @RealKafka
+@Tag("integration")
 class ForgedAddressTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -1,5 +1,6 @@
 package io.pgbaton.agent.real;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -23,6 +24,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 @RealKafka
+@Tag("integration")
 class HostLossTest {
 
     @Test
@@ -67,6 +69,7 @@ class HostLossTest {
     }
 
     @Test
+    @Tag("long")
     void reclonesServerThatCannotBeRewound(KafkaBroker broker) throws InterruptedException {
         try (TestCluster cluster = new TestCluster(broker)) {
             TestNode first = cluster.primaryThatCannotBeRewound(1);
@@ -119,6 +122,7 @@ class HostLossTest {
     }
 
     @Test
+    @Tag("long")
     void r2NextAgentReportsRewindOfKilledAgent(KafkaBroker broker) throws IOException {
         try (TestCluster cluster = new TestCluster(broker)) {
             TestNode first = cluster.primary(1);
@@ -159,6 +163,7 @@ class HostLossTest {
     }
 
     @Test
+    @Tag("long")
     void r4ClonesInsteadOfRewindingIfAnotherTermOpenedSameTimeline(KafkaBroker broker) {
         try (TestCluster cluster = new TestCluster(broker)) {
             TestNode first = cluster.primary(1);

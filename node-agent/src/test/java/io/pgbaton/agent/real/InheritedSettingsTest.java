@@ -1,5 +1,6 @@
 package io.pgbaton.agent.real;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
 /// Recovery settings that a restore left in a server's configuration. They matter because the agent always starts
 /// the server as a standby.
 @RealKafka
+@Tag("integration")
 class InheritedSettingsTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

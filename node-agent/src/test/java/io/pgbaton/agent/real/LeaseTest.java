@@ -1,5 +1,6 @@
 package io.pgbaton.agent.real;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Test;
 
 /// A primary accepts writes only while its lease is valid.
 @RealKafka
+@Tag("integration")
 class LeaseTest {
 
     private static final Duration LEASE = Duration.ofSeconds(6);

@@ -1,5 +1,6 @@
 package io.pgbaton.agent.real;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -26,6 +27,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 
 /// A running agent detects that the decision log has lost its view, and offers the stored one (rule O6).
+@Tag("integration")
 class LostLogTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(90);

@@ -1,5 +1,6 @@
 package io.pgbaton.agent.real;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.contracts.EventKind;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
 /// PostgreSQL stops replay on a standby with lower limits than its primary, and cannot promote it until they are
 /// raised.
 @RealKafka
+@Tag("integration")
 class LowSettingsTest {
 
     private static final String TOO_LOW = "max_connections is 100 on this standby but 120 on its primary";

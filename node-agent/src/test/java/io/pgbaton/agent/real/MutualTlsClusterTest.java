@@ -1,5 +1,6 @@
 package io.pgbaton.agent.real;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.Test;
 
 /// Agents that communicate over mutual TLS. Kafka and PostgreSQL do not use TLS in this test.
 @RealKafka
+@Tag("integration")
 class MutualTlsClusterTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -1,5 +1,6 @@
 package io.pgbaton.agent.real;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Test;
 
 /// Agents report which servers and agents are reachable from their hosts.
 @RealKafka
+@Tag("integration")
 class ReachTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);

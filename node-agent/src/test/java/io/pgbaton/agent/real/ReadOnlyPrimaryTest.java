@@ -1,5 +1,6 @@
 package io.pgbaton.agent.real;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.contracts.EventKind;
@@ -9,6 +10,7 @@ import io.pgbaton.fleet.kafka.KafkaBroker;
 import org.junit.jupiter.api.Test;
 
 @RealKafka
+@Tag("integration")
 class ReadOnlyPrimaryTest {
 
     /// A read replica with `default_transaction_read_only` keeps the setting when it is promoted.

@@ -1,5 +1,6 @@
 package io.pgbaton.agent.real;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /// Replaces an existing server with a clone when the primary has removed the WAL that the server needs.
 @RealKafka
+@Tag("long")
 class RecloneTest {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);

@@ -1,5 +1,6 @@
 package io.pgbaton.agent.real;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /// A server that rejects its agent's login is alive. It is not fenced, and the cause is reported.
 @RealKafka
+@Tag("long")
 class RejectedAgentLoginTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -1,5 +1,6 @@
 package io.pgbaton.agent.real;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 /// A rejoin is reported only if it succeeded. If neither following nor rewinding can work, the node is cloned, and
 /// this is reported once.
 @RealKafka
+@Tag("integration")
 class RejoinMethodTest {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(3);

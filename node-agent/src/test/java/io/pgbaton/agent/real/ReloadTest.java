@@ -1,5 +1,6 @@
 package io.pgbaton.agent.real;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /// Sends HUP to the guard of a primary. A new agent takes over the lease without any interruption.
 @RealKafka
+@Tag("integration")
 class ReloadTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -1,5 +1,6 @@
 package io.pgbaton.agent.real;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /// A server that presents the node's certificate, as configured by `pgbaton node enrol --postgres`.
 @RealKafka
+@Tag("integration")
 class RenewedCertificateTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);

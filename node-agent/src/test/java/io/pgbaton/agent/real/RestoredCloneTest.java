@@ -1,5 +1,6 @@
 package io.pgbaton.agent.real;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.EnumSource.Mode;
 
 /// Clones from backups taken with the real pgBackRest and Barman.
 @RealKafka
+@Tag("long")
 class RestoredCloneTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

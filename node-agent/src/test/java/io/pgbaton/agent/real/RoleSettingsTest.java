@@ -1,5 +1,6 @@
 package io.pgbaton.agent.real;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.contracts.EventKind;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /// `ALTER ROLE … SET` on the agent's role has no effect on the agent.
 @RealKafka
+@Tag("integration")
 class RoleSettingsTest {
 
     private static final List<String> SETTINGS = List.of(

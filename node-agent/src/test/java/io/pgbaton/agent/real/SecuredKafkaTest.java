@@ -1,5 +1,6 @@
 package io.pgbaton.agent.real;
 
+import org.junit.jupiter.api.Tag;
 import static org.apache.kafka.common.acl.AclOperation.READ;
 import static org.apache.kafka.common.acl.AclOperation.WRITE;
 import static org.apache.kafka.common.resource.ResourceType.TOPIC;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.TestInstance;
 
 /// Runs an agent with TLS, SASL authentication and the ACLs that docs/installation/kafka.md lists for an agent.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("integration")
 class SecuredKafkaTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(90);

@@ -1,5 +1,6 @@
 package io.pgbaton.agent.real;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /// Operator commands for one server, sent through Kafka. Each is executed once and confirmed by an event.
 @RealKafka
+@Tag("integration")
 class ServiceCommandsTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -1,5 +1,6 @@
 package io.pgbaton.agent.real;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -40,6 +41,7 @@ import org.junit.jupiter.api.Test;
 
 /// Rule D3: a failover service that requires signatures accepts the records of an agent with credentials.
 @RealKafka
+@Tag("integration")
 class SignedAgentTest {
 
     private static final String FLEET = "prod";

@@ -1,5 +1,6 @@
 package io.pgbaton.agent.real;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /// The port for load balancer health checks is also reachable by other clients.
 @RealKafka
+@Tag("integration")
 class SlowClientsTest {
 
     private static final int CLIENTS = 250;

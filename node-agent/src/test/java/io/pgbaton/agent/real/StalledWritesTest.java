@@ -1,5 +1,6 @@
 package io.pgbaton.agent.real;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.contracts.ClusterEvent;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /// A server that responds to every query but cannot commit.
 @RealKafka
+@Tag("integration")
 class StalledWritesTest {
 
     @Test

@@ -1,5 +1,6 @@
 package io.pgbaton.agent.real;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.contracts.decision.Phase;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /// Rule D2: an agent that finds a server but no state directory.
 @RealKafka
+@Tag("integration")
 class StateLostTest {
 
     @Test

@@ -1,5 +1,6 @@
 package io.pgbaton.agent.real;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /// The agent waits for slow operations instead of discarding the data directory.
 @RealKafka
+@Tag("long")
 class WaitingTest {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);

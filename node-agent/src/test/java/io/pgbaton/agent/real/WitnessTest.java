@@ -1,5 +1,6 @@
 package io.pgbaton.agent.real;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.contracts.decision.Phase;
@@ -12,6 +13,7 @@ import io.pgbaton.fleet.kafka.KafkaBroker;
 import org.junit.jupiter.api.Test;
 
 @RealKafka
+@Tag("integration")
 class WitnessTest {
 
     @Test

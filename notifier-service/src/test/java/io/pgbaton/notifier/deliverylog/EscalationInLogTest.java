@@ -1,5 +1,6 @@
 package io.pgbaton.notifier.deliverylog;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.fleet.junit.RealPostgres;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /// Tests the ordering of deliveries when a regular receiver is also an escalation receiver.
 @RealPostgres
+@Tag("integration")
 class EscalationInLogTest {
 
     private final String incident = "inc_" + UUID.randomUUID();

@@ -1,5 +1,6 @@
 package io.pgbaton.notifier.deliverylog;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.contracts.json.JsonCodec;
@@ -25,6 +26,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 /// Tests a rolling upgrade, in which old and new notifiers share the delivery log. The SQL is the previous
 /// release's.
 @RealPostgres
+@Tag("integration")
 class LastReleaseTest {
 
     private static final String INSERT = """

@@ -1,5 +1,6 @@
 package io.pgbaton.notifier.deliverylog;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.postgresql.ds.PGSimpleDataSource;
 
 @RealPostgres
+@Tag("integration")
 class OutcomeWriterTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

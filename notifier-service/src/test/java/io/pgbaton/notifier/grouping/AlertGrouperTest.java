@@ -1,5 +1,6 @@
 package io.pgbaton.notifier.grouping;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.contracts.ClusterEvent;
@@ -56,6 +57,7 @@ import org.junit.jupiter.api.Test;
 
 /// Tests grouping for one receiver while many clusters lose their primaries, with a manual clock.
 @RealPostgres
+@Tag("integration")
 class AlertGrouperTest {
 
     private static final String ALL = "all";

@@ -1,5 +1,6 @@
 package io.pgbaton.notifier.grouping;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.contracts.EventKind;
@@ -30,6 +31,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /// Alertmanager identifies an alert by its labels, so the resolution must carry the same labels.
+@Tag("integration")
 class AlertmanagerIncidentsTest extends ClusterFixtureTestBase {
 
     @Test

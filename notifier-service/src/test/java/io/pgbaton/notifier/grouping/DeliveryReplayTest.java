@@ -1,5 +1,6 @@
 package io.pgbaton.notifier.grouping;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.contracts.EventKind;
@@ -11,6 +12,7 @@ import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
 /// Tests that a replay neither opens an alert that is never resolved nor resolves an active one.
+@Tag("integration")
 class DeliveryReplayTest extends ClusterFixtureTestBase {
 
     private void emitAndFailDelivery(EventKind kind) {

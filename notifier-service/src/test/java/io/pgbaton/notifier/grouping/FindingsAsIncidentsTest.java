@@ -1,5 +1,6 @@
 package io.pgbaton.notifier.grouping;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.contracts.ClusterEvent;
@@ -16,6 +17,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /// Tests that the monitor's findings are opened, acknowledged and resolved like other incidents.
+@Tag("integration")
 class FindingsAsIncidentsTest extends ClusterFixtureTestBase {
 
     private void openFinding(String finding, Severity severity, String thing) {

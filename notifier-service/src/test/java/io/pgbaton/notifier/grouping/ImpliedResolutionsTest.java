@@ -1,5 +1,6 @@
 package io.pgbaton.notifier.grouping;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.contracts.ClusterEvent;
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// Tests incidents that are resolved without their usual resolving event.
+@Tag("integration")
 class ImpliedResolutionsTest extends ClusterFixtureTestBase {
 
     @Test

@@ -1,5 +1,6 @@
 package io.pgbaton.notifier.grouping;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.contracts.EventKind;
@@ -7,6 +8,7 @@ import io.pgbaton.contracts.Severity;
 import org.junit.jupiter.api.Test;
 
 /// Tests that only the consequences of another incident are inhibited.
+@Tag("integration")
 class InhibitionTest extends ClusterFixtureTestBase {
 
     @Test

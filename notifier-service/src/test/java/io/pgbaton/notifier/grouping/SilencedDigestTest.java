@@ -1,5 +1,6 @@
 package io.pgbaton.notifier.grouping;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.contracts.EventKind;
@@ -23,6 +24,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /// Tests that a silence applies to when an event occurs, not to when its digest is sent.
+@Tag("integration")
 class SilencedDigestTest extends ClusterFixtureTestBase {
 
     private DigestScheduler digests() {

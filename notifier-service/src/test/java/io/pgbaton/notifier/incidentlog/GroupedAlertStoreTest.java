@@ -1,5 +1,6 @@
 package io.pgbaton.notifier.incidentlog;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.fleet.junit.RealPostgres;
@@ -15,6 +16,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 @RealPostgres
+@Tag("integration")
 class GroupedAlertStoreTest {
 
     private final String incident = "inc_" + UUID.randomUUID();

@@ -1,5 +1,6 @@
 package io.pgbaton.adoption;
 
+import org.junit.jupiter.api.Tag;
 import static io.pgbaton.adoption.RepmgrCluster.NODES;
 import static io.pgbaton.adoption.RepmgrCluster.PRIMARY;
 import static io.pgbaton.adoption.RepmgrCluster.STANDBY;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 /// Runs `pgbaton adopt` against a real repmgr cluster: a primary, a standby and a witness, each with repmgrd.
 @RealKafka
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("long")
 class AdoptionTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(90);

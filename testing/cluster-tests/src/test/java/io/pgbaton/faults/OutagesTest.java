@@ -1,5 +1,6 @@
 package io.pgbaton.faults;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// The outage scenarios of `./bench chaos`, except the one in [ZoneLossTest] and the rolling upgrade, which needs an
 /// older distribution. Each scenario checks its own expectations; time limits are left to the bench.
+@Tag("long")
 class OutagesTest {
 
     /// Each group shares one fleet. Seed 2 makes the standbys lag before the power loss.

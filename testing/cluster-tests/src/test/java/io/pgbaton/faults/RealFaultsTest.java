@@ -1,5 +1,6 @@
 package io.pgbaton.faults;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Runs a representative subset of `./bench chaos --short` with real servers on separate hosts. It checks what
 /// clients observe, which must hold on any machine. Only the benchmark checks durations.
+@Tag("integration")
 class RealFaultsTest {
 
     /// The scenarios that share one fleet, which are all except `agent-killed`.

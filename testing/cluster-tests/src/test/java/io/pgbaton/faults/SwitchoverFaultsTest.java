@@ -1,5 +1,6 @@
 package io.pgbaton.faults;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.FieldSource;
 
 /// Runs a representative subset of `./bench switchover --faults`, in which one step of a switchover fails. Each
 /// scenario also checks that the CLI's exit status matches the resulting primary.
+@Tag("long")
 class SwitchoverFaultsTest {
 
     private static final List<String> BACK = List.of("switchover-pooler-busy");

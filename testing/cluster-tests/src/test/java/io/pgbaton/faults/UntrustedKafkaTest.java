@@ -1,5 +1,6 @@
 package io.pgbaton.faults;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.FieldSource;
 
 /// Runs the short `./bench chaos` scenarios in which unauthorized clients write to a secured fleet's Kafka, and
 /// those in which keys are rotated under load. They share one fleet and need no root privileges.
+@Tag("long")
 class UntrustedKafkaTest {
 
     private static final List<String> FORGERIES = List.of("forged-records", "replayed-records");

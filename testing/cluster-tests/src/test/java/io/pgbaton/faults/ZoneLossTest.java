@@ -1,5 +1,6 @@
 package io.pgbaton.faults;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -11,6 +12,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /// The loss of a zone on brokers with default settings. Write gaps are measured by `./bench chaos`, not here.
+@Tag("integration")
 class ZoneLossTest {
 
     /// Kafka needs at least 7 s to fence the lost broker, so a lease of 6 s survives only through the grace period.

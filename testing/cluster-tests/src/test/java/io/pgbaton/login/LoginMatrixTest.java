@@ -1,5 +1,6 @@
 package io.pgbaton.login;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// the same roles for all clusters. A: allowed (the resource need not exist), L: login required, R: refused, H:
 /// hidden, C: allowed only with a certificate.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("long")
 class LoginMatrixTest {
 
     private static final String SUBSCRIPTION = "{\"to\":{\"topic\":\"ours\"}}";

@@ -1,5 +1,6 @@
 package io.pgbaton.realcluster;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 /// Runs `./sandbox demo` on one fleet and checks the result in the CLI, the history database, the mail, the webhook
 /// and a web UI that stays open throughout. Only `./bench` checks durations.
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("integration")
 class EndToEndTest {
 
     private static final double TIMEOUT_MILLIS = 60_000;

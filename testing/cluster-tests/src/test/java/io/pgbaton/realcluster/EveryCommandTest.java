@@ -1,5 +1,6 @@
 package io.pgbaton.realcluster;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// healthy cluster can produce, with its exit code. The tests are ordered because each builds on the previous
 /// state.
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("long")
 class EveryCommandTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

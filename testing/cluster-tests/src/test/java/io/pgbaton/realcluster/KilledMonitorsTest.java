@@ -1,5 +1,6 @@
 package io.pgbaton.realcluster;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
 /// Two monitors share a history database and are killed repeatedly. Every sample in Kafka must be stored exactly
 /// once.
 @RealPostgres
+@Tag("long")
 class KilledMonitorsTest {
 
     private static final int CLUSTERS = 200;

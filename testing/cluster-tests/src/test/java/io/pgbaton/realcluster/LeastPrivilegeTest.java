@@ -1,5 +1,6 @@
 package io.pgbaton.realcluster;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 /// Three agents promote, follow, fail over, rewind and clone with only the privileges that `primary register
 /// --create-roles` grants. The superuser's login is disabled.
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("long")
 class LeastPrivilegeTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(90);

@@ -1,5 +1,6 @@
 package io.pgbaton.realcluster;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.fleet.process.ExternalCommand;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Starts the distribution's services with configurations that make them exit immediately, without Kafka or a
 /// database.
+@Tag("integration")
 class ServiceStartTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(90);

@@ -1,5 +1,6 @@
 package io.pgbaton.realcluster;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 
 /// Runs the commands of docs/getting-started/tutorial.md exactly as they are written.
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("integration")
 class TutorialTest {
 
     private static final int MAX_LINES = 60;

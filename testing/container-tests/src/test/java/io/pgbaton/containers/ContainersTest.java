@@ -1,5 +1,6 @@
 package io.pgbaton.containers;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 /// Runs Kafka, PostgreSQL, the agents and the services from docker-compose.yml, and tests failover when the
 /// primary's container is killed, paused or disconnected.
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("long")
 class ContainersTest {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(4);

@@ -1,5 +1,6 @@
 package io.pgbaton.monitor.history.series;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.postgresql.ds.PGSimpleDataSource;
 
 @RealPostgres
+@Tag("integration")
 class SeriesHistoryTest {
 
     private static final ClusterId ORDERS = new ClusterId("orders");

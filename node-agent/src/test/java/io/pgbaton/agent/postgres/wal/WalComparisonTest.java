@@ -1,5 +1,6 @@
 package io.pgbaton.agent.postgres.wal;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.agent.config.Conninfo;
@@ -18,6 +19,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
 /// Rule R4: two servers that were promoted at the same LSN to the same timeline ID.
+@Tag("integration")
 class WalComparisonTest {
 
     private static final Timeline SECOND = new Timeline(2);

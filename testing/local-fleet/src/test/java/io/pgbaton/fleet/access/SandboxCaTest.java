@@ -1,5 +1,6 @@
 package io.pgbaton.fleet.access;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("integration")
 class SandboxCaTest {
 
     private static final FleetPlan PLAN = FleetPlan.defaults(21_000, 1);

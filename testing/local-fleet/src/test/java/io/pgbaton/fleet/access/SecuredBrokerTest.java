@@ -1,5 +1,6 @@
 package io.pgbaton.fleet.access;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests authentication and ACLs on a broker that is configured as in a secured fleet.
+@Tag("integration")
 class SecuredBrokerTest {
 
     @TempDir

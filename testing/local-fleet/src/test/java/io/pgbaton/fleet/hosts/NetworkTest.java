@@ -1,5 +1,6 @@
 package io.pgbaton.fleet.hosts;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /// Tests the network harness: partitions work in the requested directions, and cleanup leaves nothing behind.
+@Tag("integration")
 class NetworkTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);

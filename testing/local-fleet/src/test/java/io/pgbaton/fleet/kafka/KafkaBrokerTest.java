@@ -1,5 +1,6 @@
 package io.pgbaton.fleet.kafka;
 
+import org.junit.jupiter.api.Tag;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -14,6 +15,7 @@ import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.Test;
 
+@Tag("integration")
 class KafkaBrokerTest {
 
     private static final ConfigResource VIEWS = new ConfigResource(ConfigResource.Type.TOPIC, Topic.VIEWS.topicName());

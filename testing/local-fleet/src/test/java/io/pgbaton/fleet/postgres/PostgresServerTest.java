@@ -1,5 +1,6 @@
 package io.pgbaton.fleet.postgres;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.fleet.junit.RealPostgres;
@@ -9,6 +10,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 @RealPostgres
+@Tag("integration")
 class PostgresServerTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
