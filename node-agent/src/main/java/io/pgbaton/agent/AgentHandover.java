@@ -1,6 +1,5 @@
 package io.pgbaton.agent;
 
-import io.pgbaton.credentials.AtomicFiles;
 import io.pgbaton.agent.concurrent.Pause;
 import io.pgbaton.agent.config.AgentConfig;
 import io.pgbaton.agent.config.AgentConfigException;
@@ -8,6 +7,7 @@ import io.pgbaton.agent.guard.Guard;
 import io.pgbaton.agent.state.StateDirectory;
 import io.pgbaton.agent.state.StateFileException;
 import io.pgbaton.contracts.Topic;
+import io.pgbaton.credentials.AtomicFiles;
 import io.pgbaton.kafka.RecordSigning;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -15,7 +15,6 @@ import java.net.ServerSocket;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -138,9 +137,7 @@ final class AgentHandover {
     /// Returns false if no guard started this agent, or if the guard has already renamed the file.
     private boolean tryRename(String from, String to) {
         try {
-            AtomicFiles.move(
-                    state.resolve(from),
-                    state.resolve(to));
+            AtomicFiles.move(state.resolve(from), state.resolve(to));
             return true;
         } catch (IOException e) {
             return false;

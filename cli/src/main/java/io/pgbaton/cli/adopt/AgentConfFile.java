@@ -1,11 +1,10 @@
 package io.pgbaton.cli.adopt;
 
-import io.pgbaton.credentials.AtomicFiles;
 import io.pgbaton.cli.outcome.CommandFailed;
+import io.pgbaton.credentials.AtomicFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;

@@ -67,8 +67,8 @@ public final class NodeChecks {
             return CheckResult.ok("N/A - node is " + roleName(node.role())).with("lag", 0, limits(thresholds.lag()));
         }
         Optional<String> replayStopped = issue(node.profile().name() + ": Replay has stopped:")
-// the wording of older agents
-.or(() -> issue(node.profile().name() + ": it replays nothing more"));
+                // the wording of older agents
+                .or(() -> issue(node.profile().name() + ": it replays nothing more"));
         if (replayStopped.isPresent()) {
             return CheckResult.critical(replayStopped.get());
         }

@@ -1,6 +1,5 @@
 package io.pgbaton.cli.notify;
 
-import io.pgbaton.contracts.conf.Units;
 import io.pgbaton.cli.client.NotifierClient;
 import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.cli.outcome.ExitCode;
@@ -8,6 +7,7 @@ import io.pgbaton.cli.session.PointInTime;
 import io.pgbaton.cli.session.Session;
 import io.pgbaton.cli.session.TimeSpan;
 import io.pgbaton.cli.session.Verb;
+import io.pgbaton.contracts.conf.Units;
 import io.pgbaton.contracts.id.ClusterId;
 import java.time.Instant;
 import java.time.ZoneId;

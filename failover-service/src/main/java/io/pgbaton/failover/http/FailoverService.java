@@ -1,8 +1,8 @@
 package io.pgbaton.failover.http;
 
-import io.pgbaton.contracts.conf.Units;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.pgbaton.contracts.conf.Units;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.failover.decide.FailoverPolicy;
 import io.pgbaton.failover.decide.state.FailoverRules;
@@ -164,6 +164,8 @@ class FailoverService implements CommandLabels {
     }
 
     private static long bytes(String setting, String text) {
-        return Units.bytes(text).orElseThrow(() -> new IllegalArgumentException(setting + " is \"" + text + "\": use a number of bytes, or a number with KiB, MiB, GiB or TiB"));
+        return Units.bytes(text)
+                .orElseThrow(() -> new IllegalArgumentException(setting + " is \"" + text
+                        + "\": use a number of bytes, or a number with KiB, MiB, GiB or TiB"));
     }
 }

@@ -1,6 +1,5 @@
 package io.pgbaton.failover.kafka;
 
-import org.junit.jupiter.api.Tag;
 import static io.pgbaton.failover.kafka.KafkaProbe.until;
 import static org.awaitility.Awaitility.await;
 
@@ -13,6 +12,7 @@ import io.pgbaton.kafka.KafkaEndpoint;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

@@ -1,6 +1,5 @@
 package io.pgbaton.failover.kafka;
 
-import org.junit.jupiter.api.Tag;
 import static io.pgbaton.failover.kafka.KafkaProbe.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,6 +11,7 @@ import io.pgbaton.kafka.KafkaEndpoint;
 import java.time.Duration;
 import java.util.List;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// H6: any client that joins the failover services' consumer group receives partitions, whose clusters then have no

@@ -1,9 +1,9 @@
 package io.pgbaton.authority;
 
-import io.pgbaton.credentials.AtomicFiles;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.json.JsonCodec;
+import io.pgbaton.credentials.AtomicFiles;
 import io.pgbaton.credentials.CredentialsException;
 import io.pgbaton.credentials.PemFile;
 import io.pgbaton.credentials.PrivateFile;
@@ -13,7 +13,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.SecureRandom;

@@ -1,15 +1,11 @@
 package io.pgbaton.monitor.fleet;
 
-import java.time.Duration;
-import java.util.Optional;
 import io.pgbaton.contracts.conf.Units;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
+import java.util.Optional;
 
 /// The unit of a threshold and its notation: `16MB` (powers of 1024, as in PostgreSQL), `5min` or `1000000000`.
 @SuppressWarnings("ImmutableEnumChecker") // the map is private and never modified
@@ -28,8 +24,6 @@ public enum Quantity {
             "30s, 5min, 12h or 2d",
             List.of(Map.entry("d", 86_400L), Map.entry("h", 3_600L), Map.entry("min", 60L), Map.entry("s", 1L))),
     COUNT("count", "1000000000", List.of(Map.entry("", 1L)));
-
-    
 
     private final String unit;
     private final String example;
@@ -50,12 +44,16 @@ public enum Quantity {
     /// Parses an amount to the base unit. Throws `IllegalArgumentException` with an example if the text is invalid.
     public double parse(String text) {
         Optional<Long> amount = switch (this) {
-case BYTES -> Units.bytes(text);
-case SECONDS -> Units.durationOrSeconds(text).map(Duration::toSeconds);
-case COUNT -> Optional.of(text.strip()).filter(digits -> digits.matches("\\d{1,15}")).map(Long::valueOf);
-};
-return amount.orElseThrow(() -> new IllegalArgumentException("\"" + text.strip() + "\" is not a valid amount: expected a value such as " + example));
-}
+            case BYTES -> Units.bytes(text);
+            case SECONDS -> Units.durationOrSeconds(text).map(Duration::toSeconds);
+            case COUNT ->
+                Optional.of(text.strip())
+                        .filter(digits -> digits.matches("\\d{1,15}"))
+                        .map(Long::valueOf);
+        };
+        return amount.orElseThrow(() -> new IllegalArgumentException(
+                "\"" + text.strip() + "\" is not a valid amount: expected a value such as " + example));
+    }
 
     /// Formats an amount for [#parse], in the largest unit that divides it evenly.
     public String written(double amount) {

@@ -1,6 +1,5 @@
 package io.pgbaton.monitor.web;
 
-import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
@@ -23,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Measures the fleet page with 5,000 clusters, or as set by `-Dpgbaton.test.clusters`. Requires an idle machine.

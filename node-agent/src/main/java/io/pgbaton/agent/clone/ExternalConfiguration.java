@@ -1,12 +1,11 @@
 package io.pgbaton.agent.clone;
 
-import io.pgbaton.credentials.AtomicFiles;
 import io.pgbaton.agent.postgres.DataDirectory;
 import io.pgbaton.contracts.request.CloneOptions.ExternalFiles;
+import io.pgbaton.credentials.AtomicFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.LinkedHashMap;
 import java.util.Map;

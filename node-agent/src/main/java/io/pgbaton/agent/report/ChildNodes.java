@@ -79,6 +79,6 @@ public final class ChildNodes {
 
     private static Change change(EventKind kind, String description, Map<String, String> data) {
         // The notifier parses the name from this text.
-return new Change(kind, Events.Content.succeeded("standby " + description, data));
+        return new Change(kind, Events.Content.succeeded("standby " + description, data));
     }
 }

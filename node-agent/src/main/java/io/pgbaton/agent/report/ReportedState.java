@@ -1,12 +1,11 @@
 package io.pgbaton.agent.report;
 
-import io.pgbaton.credentials.AtomicFiles;
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.report.ServerState;
+import io.pgbaton.credentials.AtomicFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -94,12 +93,13 @@ public record ReportedState(ServerState state, Set<Reason> troubles, Set<String>
     /// unwritable state directory is reported separately.
     private static void write(Path file, ReportedState reported) {
         try {
-            
-            AtomicFiles.replace(file,
+
+            AtomicFiles.replace(
+                    file,
                     "state=" + reported.state() + "\ntroubles="
                             + joined(reported.troubles().stream().map(Reason::name)) + "\nslots="
                             + joined(reported.slots().stream()) + "\n");
-            
+
         } catch (IOException e) {
             LOG.debug("Failed to write {}: {}", file, e.toString());
         }

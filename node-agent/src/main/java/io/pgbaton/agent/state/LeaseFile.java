@@ -1,17 +1,16 @@
 package io.pgbaton.agent.state;
 
-import io.pgbaton.credentials.AtomicFiles;
 import io.pgbaton.agent.lease.LeaseRecord;
 import io.pgbaton.agent.lease.LeaseStore;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.contracts.report.PrimaryPosition;
+import io.pgbaton.credentials.AtomicFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,7 +52,7 @@ public final class LeaseFile implements LeaseStore {
     }
 
     private static void replace(Path file, String content) {
-        
+
         try {
             AtomicFiles.replace(file, content);
         } catch (IOException e) {

@@ -1,6 +1,5 @@
 package io.pgbaton.agent.real;
 
-import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.contracts.decision.Phase;
@@ -11,6 +10,7 @@ import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.fleet.process.TestDirectories;
 import java.time.Duration;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Rule D2: an agent that finds a server but no state directory.

@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,10 +39,10 @@ final class ManagedSubscriptionsFile {
 
     /// Replaces the file atomically.
     void write(ManagedSubscriptions subscriptions) {
-        
+
         try {
             AtomicFiles.replace(file, ManagedSubscriptionsJson.write(subscriptions));
-            
+
         } catch (IOException e) {
             LOG.warn(
                     "Failed to write {}: {}. API-managed subscriptions will be missing if the notifier restarts while the"

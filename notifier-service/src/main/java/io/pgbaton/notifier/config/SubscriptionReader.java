@@ -13,8 +13,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /// Parses one entry of `subscriptions`.
 record SubscriptionReader(ReceiverListReader targets, ClusterLabels labels) {
@@ -105,6 +103,8 @@ record SubscriptionReader(ReceiverListReader targets, ClusterLabels labels) {
 
     private static Duration duration(ConfigNode section) throws InvalidSubscriptionsException {
         String text = section.text();
-return Units.duration(text).filter(delay -> delay.toSeconds() > 0 && delay.compareTo(MAX_DELAY) <= 0).orElseThrow(() -> section.invalid("\"" + text + "\" is not a duration such as 15m, 90s, 2h or 1d"));
+        return Units.duration(text)
+                .filter(delay -> delay.toSeconds() > 0 && delay.compareTo(MAX_DELAY) <= 0)
+                .orElseThrow(() -> section.invalid("\"" + text + "\" is not a duration such as 15m, 90s, 2h or 1d"));
     }
 }

@@ -2,13 +2,13 @@ package io.pgbaton.notifier.httpclient;
 
 import io.pgbaton.notifier.delivery.AttemptOutcome;
 import io.vertx.core.AbstractVerticle;
-import io.vertx.core.http.HttpClient;
-import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.file.FileSystemOptions;
+import io.vertx.core.http.HttpClient;
+import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.core.http.PoolOptions;
 import io.vertx.core.net.PemKeyCertOptions;
@@ -46,7 +46,8 @@ public final class HttpSender implements AutoCloseable {
             .setUseDaemonThread(true)
             .setFileSystemOptions(
                     new FileSystemOptions().setFileCachingEnabled(false).setClassPathResolvingEnabled(false)));
-    private final List<Context> loops = Stream.generate(this::newEventLoopContext).limit(LOOPS).toList();
+    private final List<Context> loops =
+            Stream.generate(this::newEventLoopContext).limit(LOOPS).toList();
     private final AtomicInteger sent = new AtomicInteger();
     private final HttpClientCache<ClientKey, HttpClient> clients =
             new HttpClientCache<>(this::client, HttpClient::close, System::nanoTime);
@@ -112,7 +113,8 @@ public final class HttpSender implements AutoCloseable {
     }
 
     private HttpClient client(ClientKey key) {
-        HttpClientOptions options = new HttpClientOptions().setConnectTimeout((int) Math.min(CONNECT_TIMEOUT.toMillis(), timeout.toMillis()))
+        HttpClientOptions options = new HttpClientOptions()
+                .setConnectTimeout((int) Math.min(CONNECT_TIMEOUT.toMillis(), timeout.toMillis()))
                 .setKeepAliveTimeout(IDLE_SECONDS)
                 .setHttp2KeepAliveTimeout(IDLE_SECONDS)
                 .setUseAlpn(key.secure)
@@ -128,19 +130,20 @@ public final class HttpSender implements AutoCloseable {
         }
         PoolOptions pool = new PoolOptions().setHttp1MaxSize(MAX_CONNECTIONS / LOOPS);
         return vertx.createHttpClient(options, pool);
-}
+    }
 
-/// Deploying a verticle is the public way to obtain a context on the next event loop.
-private Context newEventLoopContext() {
-CompletableFuture<Context> deployed = new CompletableFuture<>();
-vertx.deployVerticle(new AbstractVerticle() {
-@Override
-public void start() {
-deployed.complete(context);
-}
-}).onFailure(deployed::completeExceptionally);
-return deployed.join();
-}
+    /// Deploying a verticle is the public way to obtain a context on the next event loop.
+    private Context newEventLoopContext() {
+        CompletableFuture<Context> deployed = new CompletableFuture<>();
+        vertx.deployVerticle(new AbstractVerticle() {
+                    @Override
+                    public void start() {
+                        deployed.complete(context);
+                    }
+                })
+                .onFailure(deployed::completeExceptionally);
+        return deployed.join();
+    }
 
     /// Describes a failure without the URL path, which may contain a secret.
     private static String describe(Throwable failure, PostRequest post) {

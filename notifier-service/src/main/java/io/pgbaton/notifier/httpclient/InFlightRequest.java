@@ -1,18 +1,18 @@
 package io.pgbaton.notifier.httpclient;
 
-import java.nio.charset.StandardCharsets;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.core.net.SocketAddress;
-import io.vertx.core.http.HttpClient;
 import java.io.ByteArrayOutputStream;
 import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -25,9 +25,9 @@ import org.jspecify.annotations.Nullable;
 final class InFlightRequest {
 
     private static final int MAX_TEXT_LENGTH = 200;
-private static final int MAX_BODY_BYTES = 4096;
+    private static final int MAX_BODY_BYTES = 4096;
 
-private final PostRequest post;
+    private final PostRequest post;
     private final Vertx vertx;
     private final ByteArrayOutputStream body = new ByteArrayOutputStream();
     private final CompletableFuture<ReceiverResponse> responseFuture = new CompletableFuture<>();
@@ -49,7 +49,8 @@ private final PostRequest post;
         long timer = vertx.setTimer(Math.max(1, timeout.toMillis()), _ -> abort());
         Future<HttpClientRequest> connected = connect(client, addresses.getFirst());
         for (InetAddress next : addresses.subList(1, addresses.size())) {
-            connected = connected.recover(failure -> responseFuture.isDone() ? Future.failedFuture(failure) : connect(client, next));
+            connected = connected.recover(
+                    failure -> responseFuture.isDone() ? Future.failedFuture(failure) : connect(client, next));
         }
         connected.compose(this::send).onComplete(result -> {
             vertx.cancelTimer(timer);
@@ -100,7 +101,9 @@ private final PostRequest post;
     /// Returns the start of the body as a single line.
     private String text() {
         String text = body.toString(StandardCharsets.UTF_8);
-        return text.substring(0, Math.min(text.length(), MAX_TEXT_LENGTH)).replaceAll("[\\p{Cntrl}\\s]+", " ").strip();
+        return text.substring(0, Math.min(text.length(), MAX_TEXT_LENGTH))
+                .replaceAll("[\\p{Cntrl}\\s]+", " ")
+                .strip();
     }
 
     /// Aborts the request and completes with whatever has been received.

@@ -1,6 +1,5 @@
 package io.pgbaton.notifier.deliverylog;
 
-import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.fleet.junit.RealPostgres;
@@ -20,6 +19,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests the ordering of deliveries when a regular receiver is also an escalation receiver.

@@ -1,6 +1,5 @@
 package io.pgbaton.notifier.deliverylog;
 
-import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.contracts.json.JsonCodec;
@@ -20,6 +19,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import org.flywaydb.core.Flyway;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.postgresql.ds.PGSimpleDataSource;
 

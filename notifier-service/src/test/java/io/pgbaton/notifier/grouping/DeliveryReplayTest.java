@@ -1,6 +1,5 @@
 package io.pgbaton.notifier.grouping;
 
-import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.contracts.EventKind;
@@ -9,6 +8,7 @@ import io.pgbaton.notifier.delivery.AttemptOutcome;
 import io.pgbaton.notifier.deliverylog.DeliveryLogException;
 import io.pgbaton.notifier.deliverylog.ReplayFilter;
 import java.time.Instant;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests that a replay neither opens an alert that is never resolved nor resolves an active one.

@@ -1,6 +1,5 @@
 package io.pgbaton.notifier.grouping;
 
-import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.contracts.ClusterEvent;
@@ -9,6 +8,7 @@ import io.pgbaton.contracts.Severity;
 import io.pgbaton.notifier.delivery.Delivery;
 import io.pgbaton.notifier.delivery.QueuedDelivery;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;

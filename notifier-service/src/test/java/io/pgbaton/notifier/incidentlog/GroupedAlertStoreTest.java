@@ -1,6 +1,5 @@
 package io.pgbaton.notifier.incidentlog;
 
-import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.fleet.junit.RealPostgres;
@@ -13,6 +12,7 @@ import io.pgbaton.notifier.deliverylog.DeliveryLog;
 import io.pgbaton.notifier.deliverylog.DisabledReceivers;
 import java.util.Map;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @RealPostgres

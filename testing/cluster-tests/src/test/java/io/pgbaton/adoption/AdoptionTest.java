@@ -1,6 +1,5 @@
 package io.pgbaton.adoption;
 
-import org.junit.jupiter.api.Tag;
 import static io.pgbaton.adoption.RepmgrCluster.NODES;
 import static io.pgbaton.adoption.RepmgrCluster.PRIMARY;
 import static io.pgbaton.adoption.RepmgrCluster.STANDBY;
@@ -22,6 +21,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 

@@ -121,6 +121,6 @@ class ArchitectureTest {
                 .allSatisfy(part -> assertThat(code)
                         .as("classes of io.pgbaton.%s", part)
                         .anyMatch(type -> type.getPackageName().startsWith("io.pgbaton." + part)));
-assertThat(PURE_PACKAGES).allSatisfy(name -> assertThat(code).as(name).anyMatch(resideInAPackage(name)));
+        assertThat(PURE_PACKAGES).allSatisfy(name -> assertThat(code).as(name).anyMatch(resideInAPackage(name)));
     }
 }

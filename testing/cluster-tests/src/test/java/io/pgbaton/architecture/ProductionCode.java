@@ -1,18 +1,18 @@
 package io.pgbaton.architecture;
 
-import java.util.stream.Collectors;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.List;
-import java.nio.file.Path;
-import java.util.regex.Pattern;
-import java.util.Set;
-import java.util.stream.Stream;
-import java.io.UncheckedIOException;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.LocationProvider;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The main code of every module. Classes are read as files, which keeps the modules' dependencies off this class
 /// path.
@@ -31,12 +31,17 @@ final class ProductionCode implements LocationProvider {
     }
 
     static List<Path> sources() {
-        return inModules("src/main/java").flatMap(directory -> files(directory, ".java").stream()).toList();
+        return inModules("src/main/java")
+                .flatMap(directory -> files(directory, ".java").stream())
+                .toList();
     }
 
     static List<Path> files(Path directory, String suffix) {
         try (Stream<Path> files = Files.walk(directory)) {
-            return files.filter(file -> Files.isRegularFile(file) && file.toString().endsWith(suffix)).sorted().toList();
+            return files.filter(
+                            file -> Files.isRegularFile(file) && file.toString().endsWith(suffix))
+                    .sorted()
+                    .toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -51,6 +56,9 @@ final class ProductionCode implements LocationProvider {
     }
 
     private static Stream<Path> inModules(String directory) {
-        return MODULE.matcher(text(ROOT.resolve("pom.xml"))).results().map(module -> ROOT.resolve(module.group(1)).resolve(directory)).filter(Files::isDirectory);
+        return MODULE.matcher(text(ROOT.resolve("pom.xml")))
+                .results()
+                .map(module -> ROOT.resolve(module.group(1)).resolve(directory))
+                .filter(Files::isDirectory);
     }
 }

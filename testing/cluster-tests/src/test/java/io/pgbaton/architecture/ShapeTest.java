@@ -1,11 +1,12 @@
 package io.pgbaton.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import java.util.Set;
-import org.junit.jupiter.api.Test;
+
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
 
 class ShapeTest {
 
@@ -24,11 +25,19 @@ class ShapeTest {
 
     @Test
     void sourceFilesAreShort() {
-        assertThat(ProductionCode.sources()).isNotEmpty().filteredOn(file -> ProductionCode.text(file).lines().count() > MAX_LINES).as("files longer than %d lines", MAX_LINES).isEmpty();
+        assertThat(ProductionCode.sources())
+                .isNotEmpty()
+                .filteredOn(file -> ProductionCode.text(file).lines().count() > MAX_LINES)
+                .as("files longer than %d lines", MAX_LINES)
+                .isEmpty();
     }
 
     @Test
     void packagesHaveNoCycles() {
-        SlicesRuleDefinition.slices().matching("io.pgbaton.(**)").should().beFreeOfCycles().check(CODE);
+        SlicesRuleDefinition.slices()
+                .matching("io.pgbaton.(**)")
+                .should()
+                .beFreeOfCycles()
+                .check(CODE);
     }
 }

@@ -1,6 +1,5 @@
 package io.pgbaton.faults;
 
-import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -9,6 +8,7 @@ import io.pgbaton.fleet.hosts.HostRequirements;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The loss of a zone on brokers with default settings. Write gaps are measured by `./bench chaos`, not here.

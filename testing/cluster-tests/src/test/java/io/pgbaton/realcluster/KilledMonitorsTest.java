@@ -1,6 +1,5 @@
 package io.pgbaton.realcluster;
 
-import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -16,6 +15,7 @@ import io.pgbaton.fleet.simulated.SimulatedFleet;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Two monitors share a history database and are killed repeatedly. Every sample in Kafka must be stored exactly

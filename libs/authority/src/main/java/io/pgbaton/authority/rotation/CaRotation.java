@@ -1,11 +1,11 @@
 package io.pgbaton.authority.rotation;
 
-import io.pgbaton.credentials.AtomicFiles;
 import io.pgbaton.authority.CaDirectory;
 import io.pgbaton.authority.CertificateAuthority;
 import io.pgbaton.authority.IssuedCertificates;
 import io.pgbaton.authority.SecurityDirectory;
 import io.pgbaton.authority.TokenIssuer;
+import io.pgbaton.credentials.AtomicFiles;
 import io.pgbaton.credentials.Credentials;
 import io.pgbaton.credentials.PemFile;
 import io.pgbaton.credentials.PrivateFile;
@@ -13,7 +13,6 @@ import io.pgbaton.credentials.TrustedAuthorities;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
-import java.nio.file.StandardCopyOption;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -100,8 +99,7 @@ public record CaRotation(SecurityDirectory fleet, InstantSource clock) implement
         all.remove(next);
         all.addFirst(next);
         writeAuthorities(all);
-        AtomicFiles.move(
-                files().nextKey(), files().key());
+        AtomicFiles.move(files().nextKey(), files().key());
         CertificateAuthority authority = CertificateAuthority.open(files(), clock);
         authority.revoke(List.of());
         if (Files.exists(files().tokenKey())) {

@@ -2,8 +2,8 @@ package io.pgbaton.contracts.conf;
 
 import java.time.Duration;
 import java.util.Locale;
-import java.util.regex.Matcher;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// Parses the sizes and durations in settings and options, so that every component accepts the same spellings. Units
@@ -11,12 +11,13 @@ import java.util.regex.Pattern;
 public final class Units {
 
     private static final Pattern SIZE = Pattern.compile("(\\d{1,15})\\s*(?:([kmgt])i?)?b?", Pattern.CASE_INSENSITIVE);
-    private static final Pattern DURATION = Pattern.compile("(\\d{1,15})\\s*(ms|s|m|min|h|d)", Pattern.CASE_INSENSITIVE);
+    private static final Pattern DURATION =
+            Pattern.compile("(\\d{1,15})\\s*(ms|s|m|min|h|d)", Pattern.CASE_INSENSITIVE);
 
     private Units() {}
 
-    /// Parses `1048576`, `16M`, `16MB` or `16MiB` to bytes. As in PostgreSQL, all multiples are powers of 1024. Returns
-    /// empty if the text is invalid or too large.
+    /// Parses `1048576`, `16M`, `16MB` or `16MiB` to bytes. As in PostgreSQL, all multiples are powers of 1024.
+    /// Returns empty if the text is invalid or too large.
     public static Optional<Long> bytes(String text) {
         Matcher size = SIZE.matcher(text.strip());
         if (!size.matches()) {

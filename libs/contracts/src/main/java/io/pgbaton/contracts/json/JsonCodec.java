@@ -8,12 +8,9 @@ import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.exc.InvalidTypeIdException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
-import io.pgbaton.contracts.report.Heartbeat;
-import io.pgbaton.contracts.report.Report;
 import io.pgbaton.contracts.text.PrintableText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.Optional;
 import java.util.regex.Pattern;
 
 /// Serializes and deserializes records as JSON. Unknown fields are ignored. Unknown record types and malformed
@@ -66,7 +63,7 @@ public final class JsonCodec {
         if (json == null) {
             return new Malformed<>("no value");
         }
-        
+
         try {
             T value = JSON.readValue(json, type);
             return value == null ? new Malformed<>("JSON null") : new Known<>(value);

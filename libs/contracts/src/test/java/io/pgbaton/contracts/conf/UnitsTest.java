@@ -1,6 +1,7 @@
 package io.pgbaton.contracts.conf;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
@@ -27,12 +28,26 @@ class UnitsTest {
 
     @Test
     void everyDurationSpellingHasTheSameValue() {
-        Map<String, Duration> units = Map.of("ms", Duration.ofMillis(1), "s", Duration.ofSeconds(1), "m", Duration.ofMinutes(1), "min", Duration.ofMinutes(1), "h", Duration.ofHours(1), "d", Duration.ofDays(1));
+        Map<String, Duration> units = Map.of(
+                "ms",
+                Duration.ofMillis(1),
+                "s",
+                Duration.ofSeconds(1),
+                "m",
+                Duration.ofMinutes(1),
+                "min",
+                Duration.ofMinutes(1),
+                "h",
+                Duration.ofHours(1),
+                "d",
+                Duration.ofDays(1));
         for (int i = 0; i < 2_000; i++) {
             long amount = random.nextInt(1_000_000);
             String unit = pick("ms", "s", "m", "min", "h", "d");
             String text = vary(amount, unit);
-            assertThat(Units.duration(text)).as(text).contains(Objects.requireNonNull(units.get(unit)).multipliedBy(amount));
+            assertThat(Units.duration(text))
+                    .as(text)
+                    .contains(Objects.requireNonNull(units.get(unit)).multipliedBy(amount));
         }
     }
 
@@ -43,14 +58,18 @@ class UnitsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "MB", "-1", "-1s", "1.5h", "1 2s", "1PB", "1w", "999999999999999TB", "999999999999999d"})
+    @ValueSource(
+            strings = {"", "MB", "-1", "-1s", "1.5h", "1 2s", "1PB", "1w", "999999999999999TB", "999999999999999d"})
     void rejectsInvalidAndOverflowingValues(String text) {
         assertThat(Units.bytes(text)).isEmpty();
         assertThat(Units.durationOrSeconds(text)).isEmpty();
     }
 
     private String vary(long amount, String unit) {
-        return pick("", " ") + amount + pick("", " ") + pick(unit, unit.toUpperCase(Locale.ROOT), unit.toLowerCase(Locale.ROOT));
+        return pick("", " ")
+                + amount
+                + pick("", " ")
+                + pick(unit, unit.toUpperCase(Locale.ROOT), unit.toLowerCase(Locale.ROOT));
     }
 
     private String pick(String... choices) {

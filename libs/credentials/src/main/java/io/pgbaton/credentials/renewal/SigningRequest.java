@@ -1,7 +1,9 @@
 package io.pgbaton.credentials.renewal;
 
 import java.io.IOException;
+import java.security.KeyPair;
 import java.util.List;
+import javax.security.auth.x500.X500Principal;
 import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
 import org.bouncycastle.asn1.x509.Extension;
 import org.bouncycastle.asn1.x509.ExtensionsGenerator;
@@ -11,8 +13,6 @@ import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.bouncycastle.pkcs.PKCS10CertificationRequestBuilder;
 import org.bouncycastle.pkcs.jcajce.JcaPKCS10CertificationRequestBuilder;
-import java.security.KeyPair;
-import javax.security.auth.x500.X500Principal;
 
 /// Builds a PKCS #10 certificate signing request in DER. The CA ignores the subject and determines the identity
 /// itself.
@@ -22,15 +22,21 @@ public final class SigningRequest {
 
     /// `hosts` are host names and IP address literals.
     public static byte[] of(KeyPair pair, List<String> hosts) {
-        PKCS10CertificationRequestBuilder request = new JcaPKCS10CertificationRequestBuilder(new X500Principal("CN=pgbaton"), pair.getPublic());
+        PKCS10CertificationRequestBuilder request =
+                new JcaPKCS10CertificationRequestBuilder(new X500Principal("CN=pgbaton"), pair.getPublic());
         String algorithm = pair.getPrivate().getAlgorithm().equals("EC") ? "SHA256withECDSA" : "Ed25519";
         try {
             if (!hosts.isEmpty()) {
                 ExtensionsGenerator extensions = new ExtensionsGenerator();
-                extensions.addExtension(Extension.subjectAlternativeName, false, new GeneralNames(hosts.stream().map(SigningRequest::name).toArray(GeneralName[]::new)));
+                extensions.addExtension(
+                        Extension.subjectAlternativeName,
+                        false,
+                        new GeneralNames(
+                                hosts.stream().map(SigningRequest::name).toArray(GeneralName[]::new)));
                 request.addAttribute(PKCSObjectIdentifiers.pkcs_9_at_extensionRequest, extensions.generate());
             }
-            return request.build(new JcaContentSignerBuilder(algorithm).build(pair.getPrivate())).getEncoded();
+            return request.build(new JcaContentSignerBuilder(algorithm).build(pair.getPrivate()))
+                    .getEncoded();
         } catch (IOException | OperatorCreationException e) {
             throw new IllegalStateException("Failed to build a certificate signing request", e);
         }

@@ -36,6 +36,8 @@ public final class ReplayStalled implements ClusterCheck {
                                         .formatted(
                                                 now.name(node),
                                                 Objects.requireNonNullElse(
-                                                        condition.details(), Reason.REPLICATION_STALLED.meaning()).replaceFirst("\\.$", "")))));
+                                                                condition.details(),
+                                                                Reason.REPLICATION_STALLED.meaning())
+                                                        .replaceFirst("\\.$", "")))));
     }
 }

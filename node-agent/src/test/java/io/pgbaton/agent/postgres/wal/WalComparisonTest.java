@@ -1,6 +1,5 @@
 package io.pgbaton.agent.postgres.wal;
 
-import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.agent.config.Conninfo;
@@ -16,6 +15,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Optional;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Rule R4: two servers that were promoted at the same LSN to the same timeline ID.

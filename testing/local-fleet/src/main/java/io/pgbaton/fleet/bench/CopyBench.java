@@ -9,7 +9,6 @@ import io.pgbaton.fleet.process.ExternalCommand;
 import io.pgbaton.fleet.process.Teardown;
 import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.run.Installation;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import picocli.CommandLine.Mixin;
@@ -39,7 +38,7 @@ final class CopyBench implements Runnable {
     @Override
     public void run() {
         Installation installation = Installation.find();
-        
+
         try (Teardown teardown = Teardown.begin()) {
             PostgresServer server =
                     teardown.register(PostgresServer.in(TestDirectories.temporary("copy")), PostgresServer::close);
@@ -47,7 +46,13 @@ final class CopyBench implements Runnable {
             server.start();
             String line = ExternalCommand.run(
                     TIMEOUT.plusSeconds(seconds),
-                    installation.benchmarkCommand("monitor", "512m", "io.pgbaton.monitor.kafka.HistoryBench", server.jdbcUrl(), rows, seconds));
+                    installation.benchmarkCommand(
+                            "monitor",
+                            "512m",
+                            "io.pgbaton.monitor.kafka.HistoryBench",
+                            server.jdbcUrl(),
+                            rows,
+                            seconds));
             bench.print(measurements(line));
         }
     }

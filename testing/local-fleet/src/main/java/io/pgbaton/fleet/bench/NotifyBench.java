@@ -113,10 +113,15 @@ public final class NotifyBench implements Runnable {
     }
 
     private double bareLoop(Installation installation, String url) {
-        
+
         String output = ExternalCommand.run(
                 TIMEOUT,
-                installation.benchmarkCommand("notifier", "256m", "io.pgbaton.notifier.bench.PostLoop", url, events * NotifierLoad.SUBSCRIPTIONS));
+                installation.benchmarkCommand(
+                        "notifier",
+                        "256m",
+                        "io.pgbaton.notifier.bench.PostLoop",
+                        url,
+                        events * NotifierLoad.SUBSCRIPTIONS));
         return Double.parseDouble(
                 output.strip().lines().reduce((_, last) -> last).orElse("0"));
     }

@@ -1,15 +1,14 @@
 package io.pgbaton.fleet.plan;
 
-import io.pgbaton.credentials.AtomicFiles;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.pgbaton.contracts.json.JsonCodec;
+import io.pgbaton.credentials.AtomicFiles;
 import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.process.ProcessId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;

@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -140,7 +139,11 @@ public record Installation(Path javaHome, Path distribution, String fleetJars) {
     /// Returns the command that runs a class of the `service-benchmarks` module on the class path of `service`.
     public List<String> benchmarkCommand(String service, String heap, String mainClass, Object... arguments) {
         Path jars = distribution.resolve("lib").resolve(service);
-        String classPath = repository().resolve("testing/service-benchmarks/target/classes") + ":" + jars + "/app/*:" + jars + "/lib/main/*";
-        return Stream.concat(Stream.of(javaHome + "/bin/java", "-Xmx" + heap, "-cp", classPath, mainClass), Stream.of(arguments).map(String::valueOf)).toList();
+        String classPath = repository().resolve("testing/service-benchmarks/target/classes") + ":" + jars + "/app/*:"
+                + jars + "/lib/main/*";
+        return Stream.concat(
+                        Stream.of(javaHome + "/bin/java", "-Xmx" + heap, "-cp", classPath, mainClass),
+                        Stream.of(arguments).map(String::valueOf))
+                .toList();
     }
 }

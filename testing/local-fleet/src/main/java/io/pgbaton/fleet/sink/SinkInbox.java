@@ -1,15 +1,14 @@
 package io.pgbaton.fleet.sink;
 
-import io.pgbaton.credentials.AtomicFiles;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.pgbaton.contracts.json.JsonCodec;
+import io.pgbaton.credentials.AtomicFiles;
 import io.pgbaton.fleet.process.TestDirectories;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;

@@ -1,12 +1,12 @@
 package io.pgbaton.fleet.postgres;
 
-import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.fleet.junit.RealPostgres;
 import io.pgbaton.fleet.process.Deadline;
 import io.pgbaton.fleet.process.TestDirectories;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @RealPostgres

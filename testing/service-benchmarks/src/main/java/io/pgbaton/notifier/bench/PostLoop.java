@@ -54,14 +54,16 @@ public final class PostLoop extends AbstractVerticle {
         AtomicInteger unsent = new AtomicInteger(posts);
         CountDownLatch unanswered = new CountDownLatch(posts);
         long start = System.nanoTime();
-        vertx.deployVerticle(() -> new PostLoop(url, unsent, unanswered), new DeploymentOptions().setInstances(LOOPS)).onFailure(PostLoop::abort);
+        vertx.deployVerticle(() -> new PostLoop(url, unsent, unanswered), new DeploymentOptions().setInstances(LOOPS))
+                .onFailure(PostLoop::abort);
         unanswered.await();
         return posts * 1e9 / (System.nanoTime() - start);
     }
 
     @Override
     public void start() {
-        HttpClient client = vertx.createHttpClient(new HttpClientOptions(), new PoolOptions().setHttp1MaxSize(CONNECTIONS_PER_LOOP));
+        HttpClient client = vertx.createHttpClient(
+                new HttpClientOptions(), new PoolOptions().setHttp1MaxSize(CONNECTIONS_PER_LOOP));
         for (int i = 0; i < REQUESTS_PER_LOOP; i++) {
             sendNext(client);
         }
