@@ -16,11 +16,11 @@ import java.util.OptionalInt;
 @ConfigMapping(prefix = "pgbaton")
 interface FailoverConfig {
 
-    /// Kafka's bootstrap servers.
+    /// Kafka bootstrap servers as comma-separated `host:port` pairs. The default is `127.0.0.1:9092`.
     @WithDefault(ServiceCredentials.DEFAULT_BOOTSTRAP_SERVERS)
     String bus();
 
-    /// Kafka client settings for security, reconnect back-off and the connection setup timeout.
+    /// Kafka client settings; see "Kafka client settings".
     Map<String, String> kafka();
 
     Topics topics();
@@ -42,32 +42,35 @@ interface FailoverConfig {
     }
 
     interface Http {
-        /// The host names under which clients reach this service.
+        /// The host names under which clients reach this service, other than the host's own name. Requests for
+        /// any other name are rejected.
         Optional<List<String>> hosts();
     }
 
     interface Topics {
-        /// The partition count of new topics. It does not change existing topics.
+        /// The partition count of new topics. It does not change existing topics. Range: 1 to 1000.
         @WithDefault("24")
         int partitions();
 
         /// The replication factor of new topics. The default is 3, or the size of a smaller Kafka cluster.
+        /// Range: 1 to 9.
         @WithName("replication-factor")
         OptionalInt replicationFactor();
     }
 
     interface Failover {
-        /// How long a primary may accept writes without a lease renewal. The agents must use the same value.
+        /// How long a primary may accept writes without a lease renewal. The agents must use the same value. At
+        /// least 100ms.
         @WithDefault("3s")
         Duration lease();
 
         /// How long a primary keeps its lease on grants from a majority while Kafka is unavailable. Zero
-        /// disables the grace period and standalone operation.
+        /// disables the grace period and standalone operation. At most 1h.
         @WithName("lease-grace")
         @WithDefault("30s")
         Duration leaseGrace();
 
-        /// The maximum relative drift between two monotonic clocks. 0.01 is one percent.
+        /// The maximum relative drift between two monotonic clocks. 0.01 is one percent. Range: 0 to 0.5.
         @WithDefault("0.01")
         double drift();
 
@@ -130,12 +133,13 @@ interface FailoverConfig {
         @WithDefault("promote")
         FailoverRules.OnServerCrash onServerCrash();
 
-        /// Whether commits wait for standbys. With `off`, pgbaton does not change `synchronous_standby_names`.
+        /// Whether commits wait for standbys: `off`, `on`, `strict`. With `off`, pgbaton does not change
+        /// `synchronous_standby_names`.
         @WithName("synchronous-mode")
         @WithDefault("off")
         SynchronousRules.Mode synchronousMode();
 
-        /// The number of standbys that must confirm a commit.
+        /// The number of standbys that must confirm a commit. At least 1.
         @WithName("synchronous-standbys")
         @WithDefault("1")
         int synchronousStandbys();
@@ -146,9 +150,11 @@ interface FailoverConfig {
 
     /// The settings that can be overridden for one cluster.
     interface ClusterOverrides {
+        /// Overrides `synchronous-mode` for the cluster NAME.
         @WithName("synchronous-mode")
         Optional<SynchronousRules.Mode> synchronousMode();
 
+        /// Overrides `synchronous-standbys` for the cluster NAME.
         @WithName("synchronous-standbys")
         Optional<Integer> synchronousStandbys();
     }

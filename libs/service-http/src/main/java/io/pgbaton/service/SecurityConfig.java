@@ -27,12 +27,12 @@ public interface SecurityConfig {
     boolean insecure();
 
     /// Whether HTTP uses TLS. With `auto`, TLS is enabled if the service has credentials and listens on a
-    /// non-loopback address.
+    /// non-loopback address. The other values are `on` and `off`.
     @WithDefault("auto")
     Choice https();
 
     /// Whether callers must authenticate. With `auto`, authentication is required if credentials or an OIDC
-    /// provider (`quarkus.oidc.auth-server-url`) are configured.
+    /// provider (`quarkus.oidc.auth-server-url`) are configured. The other values are `on` and `off`.
     @WithDefault("auto")
     Choice login();
 

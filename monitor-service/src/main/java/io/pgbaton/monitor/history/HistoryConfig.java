@@ -9,19 +9,19 @@ import java.time.Duration;
 public interface HistoryConfig {
 
     /// How long to keep raw samples. Kafka retains heartbeats for an hour, so a shorter period would drop samples
-    /// that are stored after a database outage.
+    /// that are stored after a database outage. At least 2h.
     @WithDefault("6h")
     Duration keepSamples();
 
-    /// How long to keep the per-minute rollups.
+    /// How long to keep the per-minute rollups. At least 2h.
     @WithDefault("30d")
     Duration keep();
 
-    /// How long to keep the hourly rollups.
+    /// How long to keep the hourly rollups. At least 2h.
     @WithDefault("400d")
     Duration keepHours();
 
-    /// How long to keep events.
+    /// How long to keep events. At least 2h.
     @WithDefault("730d")
     Duration keepEvents();
 }

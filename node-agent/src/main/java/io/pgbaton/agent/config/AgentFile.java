@@ -41,7 +41,11 @@ public final class AgentFile {
     }
 
     public static AgentConfig.Loaded load(Path file) {
-        AgentFile parser = new AgentFile(SettingsReader.unambiguous(ConfFile.read(file)));
+        return load(SettingsReader.unambiguous(ConfFile.read(file)));
+    }
+
+    static AgentConfig.Loaded load(SettingsReader settings) {
+        AgentFile parser = new AgentFile(settings);
         AgentConfig.Node node = parser.node();
         parser.network.requireMatchingCredentials(node);
         AgentConfig config = new AgentConfig(

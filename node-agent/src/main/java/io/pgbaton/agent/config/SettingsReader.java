@@ -1,8 +1,8 @@
 package io.pgbaton.agent.config;
 
-import io.pgbaton.contracts.conf.Units;
 import io.pgbaton.agent.state.FileModes;
 import io.pgbaton.contracts.conf.ConfLine;
+import io.pgbaton.contracts.conf.Units;
 import io.pgbaton.credentials.CredentialsDirectory;
 import io.pgbaton.credentials.CredentialsException;
 import io.pgbaton.credentials.LiveCredentials;
@@ -11,14 +11,12 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -29,12 +27,13 @@ final class SettingsReader {
     /// The prefix of settings that are passed to the Kafka client.
     static final String KAFKA = "kafka.";
 
-    
-
     private static final Pattern SECRET = Pattern.compile("secret=|password\\s*=|://[^/@]*+:[^/@]*+@");
 
     private final Map<String, ConfFile.Entry> entries = new LinkedHashMap<>();
-    private final Set<String> requested = new HashSet<>();
+    private final Map<String, Definition> requested = new LinkedHashMap<>();
+
+    /// How a setting is read, for the configuration reference. Empty means no default or no limits.
+    record Definition(String type, String defaultValue, String limits) {}
 
     SettingsReader(List<ConfFile.Entry> read) {
         read.forEach(entry -> entries.put(entry.name(), entry));
@@ -53,12 +52,22 @@ final class SettingsReader {
         return new SettingsReader(read);
     }
 
+    /// Returns the settings that have been read so far.
+    Map<String, Definition> definitions() {
+        return Map.copyOf(requested);
+    }
+
+    private void define(String name, String type, Object defaultValue, String limits) {
+        requested.putIfAbsent(name, new Definition(type, defaultValue.toString(), limits));
+    }
+
     Optional<String> text(String name) {
-        requested.add(name);
+        define(name, "string", "", "");
         return Optional.ofNullable(entries.get(name)).map(ConfFile.Entry::value).filter(value -> !value.isEmpty());
     }
 
     String text(String name, String defaultValue) {
+        define(name, "string", defaultValue, "");
         return text(name).orElse(defaultValue);
     }
 
@@ -67,10 +76,15 @@ final class SettingsReader {
     }
 
     int number(String name, int from, int defaultValue) {
+        define(name, "integer", defaultValue, "at least " + from);
         return text(name).isEmpty() ? defaultValue : requiredNumber(name, from);
     }
 
     int requiredNumber(String name, int from) {
+        requested.merge(
+                name,
+                new Definition("integer", "", "at least " + from),
+                (known, typed) -> known.limits().isEmpty() ? typed : known);
         String value = required(name, "an integer of at least " + from);
         try {
             int number = Integer.parseInt(value);
@@ -85,6 +99,7 @@ final class SettingsReader {
 
     /// Reads a number from 0 to `max`.
     double fraction(String name, double defaultValue, double max) {
+        define(name, "number", defaultValue, "0 to " + max);
         Optional<String> value = text(name);
         if (value.isEmpty()) {
             return defaultValue;
@@ -101,6 +116,7 @@ final class SettingsReader {
     }
 
     boolean bool(String name, boolean defaultValue) {
+        define(name, "boolean", defaultValue, "");
         Optional<String> value = text(name).map(text -> text.toLowerCase(Locale.ROOT));
         if (value.isEmpty()) {
             return defaultValue;
@@ -113,6 +129,7 @@ final class SettingsReader {
     }
 
     String oneOf(String name, String defaultValue, String... allowed) {
+        define(name, "choice", defaultValue, String.join(", ", allowed));
         String value = text(name, defaultValue);
         return Arrays.stream(allowed)
                 .filter(value::equalsIgnoreCase)
@@ -122,13 +139,16 @@ final class SettingsReader {
 
     /// A number without a unit means seconds, as in repmgr's timeouts.
     Duration duration(String name, Duration defaultValue, Duration from, Duration to) {
+        define(name, "duration", format(defaultValue), format(from) + " to " + format(to));
         Optional<String> value = text(name);
         if (value.isEmpty()) {
             return defaultValue;
         }
         String range = "expected a duration from " + format(from) + " to " + format(to) + ", such as 500ms, 3s or 2min";
-        return Units.durationOrSeconds(value.get()).filter(duration -> duration.compareTo(from) >= 0 && duration.compareTo(to) <= 0).orElseThrow(() -> invalid(name, range));
-}
+        return Units.durationOrSeconds(value.get())
+                .filter(duration -> duration.compareTo(from) >= 0 && duration.compareTo(to) <= 0)
+                .orElseThrow(() -> invalid(name, range));
+    }
 
     private static String format(Duration duration) {
         return duration.toMillis() % 1000 == 0 ? duration.toSeconds() + "s" : duration.toMillis() + "ms";
@@ -184,7 +204,7 @@ final class SettingsReader {
     }
 
     private boolean isKnown(String name, Set<String> others) {
-        return requested.contains(name) || others.contains(name) || name.startsWith(KAFKA);
+        return requested.containsKey(name) || others.contains(name) || name.startsWith(KAFKA);
     }
 
     private static Optional<String> exposedSecretWarning(ConfFile.Entry entry) {

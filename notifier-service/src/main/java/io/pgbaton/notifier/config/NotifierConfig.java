@@ -14,7 +14,8 @@ public interface NotifierConfig {
     /// Kafka bootstrap servers. Defaults to `pgbaton.bus`.
     String bus();
 
-    /// Path of the subscriptions file.
+    /// Path of the subscriptions file. The default is `subscriptions.yaml`. The notifier reloads the file when it
+    /// changes.
     String subscriptions();
 
     /// Directory for state that this instance keeps across restarts. Defaults to the directory of the subscriptions
@@ -26,7 +27,7 @@ public interface NotifierConfig {
     String group();
 
     /// Name under which this instance claims deliveries in the delivery log. It must be stable across restarts. A
-    /// leading `auto` is replaced by the host name.
+    /// leading `auto` is replaced by the host name. The default is `auto:PORT`.
     String instance();
 
     /// Maximum age of events that are still notified when the consumer group starts for the first time.
