@@ -150,14 +150,8 @@ final class Agent implements AutoCloseable {
     }
 
     void start(Consumer<StateFileException> onFatalError) {
-        cluster.events()
-                .emit(
-                        EventKind.AGENT_START,
-                        Events.Content.succeeded(
-                                "Agent of node " + config.node().name() + " started"));
-        config.securityWarnings()
-                .forEach(
-                        warning -> cluster.events().emit(EventKind.CONFIG_INSECURE, Events.Content.succeeded(warning)));
+        emit(EventKind.AGENT_START, "Agent of node " + config.node().name() + " started");
+        config.securityWarnings().forEach(warning -> emit(EventKind.CONFIG_INSECURE, warning));
         // A resumed lease is about to expire, so renew it before starting most other work (rule V2).
         LeaseAfterRestart restart = leases.restart();
         kafka.startReports();
@@ -248,11 +242,7 @@ final class Agent implements AutoCloseable {
     public void close() {
         threads.interrupt();
         http.close();
-        cluster.events()
-                .emit(
-                        EventKind.AGENT_SHUTDOWN,
-                        Events.Content.succeeded(
-                                "Agent of node " + config.node().name() + " stopped"));
+        emit(EventKind.AGENT_SHUTDOWN, "Agent of node " + config.node().name() + " stopped");
         if (started
                 && threads.awaitWorkers()
                 && AgentThreads.awaitTermination(kafka.stopRenewing(FINAL_REPORT_TIMEOUT))) {
@@ -268,6 +258,10 @@ final class Agent implements AutoCloseable {
         } catch (IOException e) {
             // The lock is released when the process exits.
         }
+    }
+
+    private void emit(EventKind kind, String details) {
+        cluster.events().emit(kind, Events.Content.succeeded(details));
     }
 
     private void describe() {

@@ -9,7 +9,6 @@ import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ServerState;
 import io.pgbaton.contracts.request.CloneOptions;
-import io.pgbaton.contracts.request.ServiceAction;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -26,15 +25,17 @@ public final class Reconciler {
     private final MoveSituation situation;
     private final DecisionLog log;
     private final ClusterView view;
-    private final NodeState standing;
+    private final NodeState state;
     private final FenceRules fences;
+    private final ServiceRules services;
 
     private Reconciler(MoveSituation situation) {
         this.situation = situation;
         this.log = situation.log();
         this.view = log.view();
-        this.standing = situation.state();
+        this.state = situation.state();
         this.fences = new FenceRules(situation);
+        this.services = new ServiceRules(situation);
     }
 
     public static Move next(MoveSituation situation) {
@@ -73,7 +74,7 @@ public final class Reconciler {
         return log.orders()
                 .openElection()
                 .filter(_ -> !bound && situation.server().state() != ServerState.RUNNING)
-                .filter(election -> election.term().isAbove(standing.promised()))
+                .filter(election -> election.term().isAbove(state.promised()))
                 .filter(election -> election.released() || !situation.lease().granted())
                 .map(election -> new Move.Freeze(election, log.orders().freezeCount()));
     }
@@ -103,13 +104,12 @@ public final class Reconciler {
         if (fence.isPresent()) {
             return fence.get();
         }
-        Optional<Move> stopOrResume = stopOrResume();
+        Optional<Move> stopOrResume = services.stopOrResume();
         if (stopOrResume.isPresent()) {
             return stopOrResume.get();
         }
         Optional<NodeId> upstream = mayFollow() ? log.upstream() : Optional.empty();
-        if (upstream.isPresent()
-                && (situation.history().rebuildIncomplete() || standing.wasFencedBefore(view.term()))) {
+        if (upstream.isPresent() && (situation.history().rebuildIncomplete() || state.wasFencedBefore(view.term()))) {
             return new Move.Rejoin(upstream.get(), cloneAllowed());
         }
         if (situation.history().rebuildIncomplete()) {
@@ -138,13 +138,15 @@ public final class Reconciler {
     private Move whileHung() {
         if (!situation.server().is(Role.PRIMARY)) {
             // Nothing depends on a hung standby, so an operator's stop or restart is forced.
-            return stopOrResume().or(this::requestedRestart).orElse(new Move.Stay("the standby is not responding"));
+            return services.stopOrResume()
+                    .or(services::requestedRestart)
+                    .orElse(new Move.Stay("the standby is not responding"));
         }
         if (log.otherPrimary().isPresent()) {
             return fences.fenceForOtherPrimary();
         }
         // A hung server releases the term only once it is killed and fenced (rules F1, L4).
-        return log.isSelfPrimary() && standing.mayWrite(view.term())
+        return log.isSelfPrimary() && state.mayWrite(view.term())
                 ? new Move.Fence(view.term(), Move.ShutdownMode.AT_ONCE, "PostgreSQL stopped responding and was killed")
                 : new Move.Stay("PostgreSQL is not responding");
     }
@@ -160,7 +162,7 @@ public final class Reconciler {
         if (!log.isSelfPrimary()) {
             return fences.fenceForOtherPrimary();
         }
-        if (!standing.mayWrite(view.term())) {
+        if (!state.mayWrite(view.term())) {
             return new Move.Fence(
                     view.term(), Move.ShutdownMode.AT_ONCE, "the server became writable in a fenced term");
         }
@@ -169,14 +171,16 @@ public final class Reconciler {
             return superseded.get();
         }
         Optional<Decision.Promote> promote = log.orders().pending(Decision.Promote.class);
-        if (promote.isPresent() && view.term().isAbove(standing.term())) {
+        if (promote.isPresent() && view.term().isAbove(state.term())) {
             return new Move.Promote(promote.get());
         }
-        return adoptIfBehind().or(this::pendingServiceAction).orElse(new Move.Stay("primary in term " + view.term()));
+        return adoptIfBehind()
+                .or(services::pendingServiceAction)
+                .orElse(new Move.Stay("primary in term " + view.term()));
     }
 
     private Move whileStandby() {
-        Optional<Move> first = fences.whileStandby().or(this::stopOrResume);
+        Optional<Move> first = fences.whileStandby().or(services::stopOrResume);
         if (first.isPresent()) {
             return first.get();
         }
@@ -189,7 +193,7 @@ public final class Reconciler {
             if (promote.filter(this::hasActiveGrant).isPresent()) {
                 return new Move.Stay("waiting for this node's grant to the previous primary to expire");
             }
-            return promote.filter(command -> standing.mayPromote(command.term()))
+            return promote.filter(command -> state.mayPromote(command.term()))
                     .<Move>map(Move.Promote::new)
                     .orElse(new Move.Stay(
                             "fenced in term " + view.term() + "; waiting to be promoted or assigned an upstream"));
@@ -204,19 +208,19 @@ public final class Reconciler {
     /// forgotten and the node may have granted again.
     private boolean hasActiveGrant(Decision.Promote command) {
         boolean first = view.phase() instanceof Phase.Promoting promoting && promoting.former() == null;
-        return situation.lease().granted() && !first && command.term().isAbove(standing.promised());
+        return situation.lease().granted() && !first && command.term().isAbove(state.promised());
     }
 
     /// Handles a standby that rejects the agent's connections. Nothing can be changed over SQL, so a service action
     /// either uses a signal or fails with an error.
     private Move whileRejected() {
-        return pendingServiceAction().orElse(new Move.Stay("the standby rejects the agent's connections"));
+        return services.pendingServiceAction().orElse(new Move.Stay("the standby rejects the agent's connections"));
     }
 
     /// Responds to every freeze, because a repeated freeze means that the response may have been lost.
     private Move whileElecting(Decision.Freeze election) {
         long requested = log.orders().freezeCount();
-        return standing.mayPromise(election.term()) && situation.history().answeredFreezes() < requested
+        return state.mayPromise(election.term()) && situation.history().answeredFreezes() < requested
                 ? new Move.Freeze(election, requested)
                 : new Move.Stay("frozen for the election of term " + election.term());
     }
@@ -232,7 +236,7 @@ public final class Reconciler {
         if (upstream.isEmpty()) {
             return new Move.Stay("no upstream to follow");
         }
-        if (standing.wasFencedBefore(view.term())) {
+        if (state.wasFencedBefore(view.term())) {
             return new Move.Rejoin(upstream.get(), cloneAllowed());
         }
         if (!upstream.get().equals(current.node())) {
@@ -240,13 +244,13 @@ public final class Reconciler {
         }
         if (current.attached()) {
             return adoptIfBehind()
-                    .or(this::pendingServiceAction)
+                    .or(services::pendingServiceAction)
                     .orElse(new Move.Stay("following " + view.nameOf(upstream.get())));
         }
         // A node that has adopted the command's view has streamed since, so this is a new loss of its upstream.
         boolean requested = log.orders()
                 .pending(Decision.Rejoin.class)
-                .filter(rejoin -> rejoin.basedOn() > standing.view())
+                .filter(rejoin -> rejoin.basedOn() > state.view())
                 .isPresent();
         return requested || current.detachedMillis() > DETACHED_TIMEOUT_MILLIS
                 ? new Move.Rejoin(upstream.get(), cloneAllowed())
@@ -258,32 +262,8 @@ public final class Reconciler {
         // A lease that was resumed after a restart (rule L7) has no view yet.
         boolean leadsOlder =
                 lease.leads() && view.version() > lease.leadership().view();
-        boolean behind = view.term().isAbove(standing.term()) || view.version() != standing.view() || leadsOlder;
+        boolean behind = view.term().isAbove(state.term()) || view.version() != state.view() || leadsOlder;
         return behind ? Optional.of(new Move.Adopt(view.term(), view.version())) : Optional.empty();
-    }
-
-    private Optional<Move> pendingServiceAction() {
-        return Optional.ofNullable(log.orders().serve()).map(Move.Serve::new);
-    }
-
-    private Optional<Move> requestedRestart() {
-        return pendingServiceAction()
-                .filter(move -> move instanceof Move.Serve(Decision.Serve order)
-                        && order.service().action() == ServiceAction.RESTART);
-    }
-
-    private Optional<Move> stopOrResume() {
-        return switch (log.orders().desiredState()) {
-            case UNSAID -> standing.atRest() ? keepStopped() : Optional.empty();
-            case STOPPED -> keepStopped();
-            case RUNNING -> standing.atRest() ? Optional.of(new Move.Resume()) : Optional.empty();
-        };
-    }
-
-    private Optional<Move> keepStopped() {
-        ServerState state = situation.server().state();
-        boolean done = standing.atRest() && state != ServerState.RUNNING && state != ServerState.HUNG;
-        return Optional.of(done ? new Move.Stay("stopped by an operator") : new Move.Stop());
     }
 
     private boolean mayFollow() {

@@ -7,17 +7,13 @@ import io.pgbaton.notifier.delivery.ReceiverId;
 import io.pgbaton.notifier.dispatch.DeliverySender;
 import io.pgbaton.notifier.incident.IncidentKind;
 import io.pgbaton.notifier.incident.IncidentTransition;
-import io.pgbaton.notifier.incident.InitialIncidentState;
 import io.pgbaton.notifier.incident.Notice;
 import io.pgbaton.notifier.incidentlog.GroupedAlertStore;
 import io.pgbaton.notifier.incidentlog.IncidentTracker;
 import io.pgbaton.notifier.incidentlog.SilenceTracker;
-import io.pgbaton.notifier.route.Escalation;
 import io.pgbaton.notifier.route.GroupingWindow;
-import io.pgbaton.notifier.route.IncidentFacts;
 import io.pgbaton.notifier.route.NotificationVerdict;
 import io.pgbaton.notifier.route.Routing;
-import io.pgbaton.notifier.route.SuppressionPolicy;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -41,9 +37,8 @@ public final class AlertGrouper implements DeliverySender {
 
     private final DeliverySender sender;
     private final IncidentTracker incidents;
-    private final SilenceTracker silences;
+    private final DeliveryEvaluator evaluator;
     private final GroupedAlertStore alerts;
-    private final Supplier<Routing> routing;
     private final Clock clock;
     private final Map<ReceiverId, GroupingWindow> windows = new HashMap<>();
     private final BatchCollector collector = new BatchCollector(GROUP_POLL_INTERVAL);
@@ -51,15 +46,17 @@ public final class AlertGrouper implements DeliverySender {
     private final Map<ReceiverId, AtomicInteger> evaluating = new ConcurrentHashMap<>();
     private final Map<ReceiverId, GroupedResolutions> grouped = new HashMap<>();
 
-    /// The incident, silence and grouped-alert state that decisions are based on.
-    public record Trackers(IncidentTracker incidents, SilenceTracker silences, GroupedAlertStore alerts) {}
-
-    public AlertGrouper(DeliverySender sender, Trackers trackers, Supplier<Routing> routing, Clock clock) {
+    public AlertGrouper(
+            DeliverySender sender,
+            IncidentTracker incidents,
+            SilenceTracker silences,
+            GroupedAlertStore alerts,
+            Supplier<Routing> routing,
+            Clock clock) {
         this.sender = sender;
-        this.incidents = trackers.incidents;
-        this.silences = trackers.silences;
-        this.alerts = trackers.alerts;
-        this.routing = routing;
+        this.incidents = incidents;
+        this.evaluator = new DeliveryEvaluator(incidents, silences, routing, clock);
+        this.alerts = alerts;
         this.clock = clock;
     }
 
@@ -73,88 +70,24 @@ public final class AlertGrouper implements DeliverySender {
         if (!delivery.target().followsIncidents()) {
             return sender.deliver(delivery);
         }
-        if (!belongsInDigest(delivery) && wasResolvedInGroup(delivery)) {
+        if (!evaluator.belongsInDigest(delivery) && wasResolvedInGroup(delivery)) {
             return new AttemptOutcome.Withheld("the resolution was already sent in a grouped message");
         }
-        Evaluated evaluated = evaluated(delivery);
-        return switch (evaluated.verdict) {
+        DeliveryEvaluator.Evaluated evaluated = evaluated(delivery);
+        return switch (evaluated.verdict()) {
             case NotificationVerdict.Send _
-            when belongsInDigest(delivery) -> new AttemptOutcome.Withheld(DigestRows.WAITING_REASON);
+            when evaluator.belongsInDigest(delivery) -> new AttemptOutcome.Withheld(DigestRows.WAITING_REASON);
             case NotificationVerdict.Send _ ->
-                delivery.target().isForPeople() ? send(evaluated.delivery) : sender.deliver(evaluated.delivery);
+                delivery.target().isHumanFacing() ? send(evaluated.delivery()) : sender.deliver(evaluated.delivery());
             case NotificationVerdict.Postpone(Instant at, String reason) -> new AttemptOutcome.Postponed(at, reason);
             case NotificationVerdict.Suppress(String reason) -> new AttemptOutcome.Withheld(reason);
         };
     }
 
-    /// Whether the delivery becomes a line in a digest instead of a separate message.
-    private boolean belongsInDigest(Delivery delivery) {
-        return delivery.target().isForPeople() && routing.get().isForDigest(delivery) && !isDigest(delivery);
-    }
-
-    /// A delivery with its incident's initial state, and the decision whether to send it.
-    private record Evaluated(Delivery delivery, NotificationVerdict verdict) {}
-
-    private Evaluated evaluate(Delivery due) {
-        IncidentTracker.IncidentContext context = incidents.contextOf(due);
-        Delivery delivery = withInitialState(due, context);
-        return new Evaluated(delivery, evaluate(delivery, context));
-    }
-
-    /// The delivery log stores only the event, so take the initial state from the incident.
-    private Delivery withInitialState(Delivery due, IncidentTracker.IncidentContext context) {
-        Notice notice = due.notice();
-        if (isDigest(due)
-                || (notice.initialState() != null && context.incident().isEmpty())) {
-            return due;
-        }
-        InitialIncidentState initialState = context.incident()
-                .map(incident -> incident.timeline().initialState())
-                .orElseGet(() -> InitialIncidentState.of(
-                        due.event(), routing.get().labels().of(due.event())));
-        return new Delivery(due.id(), notice.withInitialState(initialState), due.subscription(), due.target());
-    }
-
-    private NotificationVerdict evaluate(Delivery delivery, IncidentTracker.IncidentContext context) {
-        Instant now = clock.instant();
-        // A periodic resend may have fired the alert, and resolving an alert that is not firing is harmless.
-        boolean reminded =
-                delivery.target().isReminded() && delivery.notice().transition() == IncidentTransition.RESOLVES;
-        IncidentFacts.NotificationState notificationState = context.notified() || reminded
-                ? IncidentFacts.NotificationState.HEARD
-                : routing.get().stateIfNotNotified(delivery);
-        IncidentFacts facts =
-                new IncidentFacts(context.incident(), context.others(), notificationState, silences.active());
-        if (belongsInDigest(delivery)) {
-            return new SuppressionPolicy(facts, now).ofDigestLine(delivery.notice());
-        }
-        Instant activeFrom = routing.get().nextActiveTime(delivery, now);
-        boolean pages = !(delivery.target().keepsAlerts()
-                && delivery.notice().transition().isAcknowledgedOrResolved());
-        if (activeFrom.isAfter(now) && delivery.target().isForPeople() && pages) {
-            return new NotificationVerdict.Postpone(
-                    activeFrom, "outside the active hours of " + delivery.subscription());
-        }
-        if (isDigest(delivery)) {
-            // Its lines were evaluated when they occurred, so later silences do not apply.
-            return new NotificationVerdict.Send();
-        }
-        NotificationVerdict verdict = new SuppressionPolicy(facts, now).of(delivery.notice());
-        return verdict instanceof NotificationVerdict.Send
-                        && delivery.notice().transition() == IncidentTransition.ESCALATES
-                ? incidents
-                        .firstNotifiedAt(delivery)
-                        .or(() -> routing.get().matchesDirectly(delivery) ? Optional.empty() : Optional.of(Instant.MAX))
-                        .map(notifiedAt ->
-                                Escalation.due(notifiedAt, routing.get().delay(delivery), now))
-                        .orElse(verdict)
-                : verdict;
-    }
-
-    private Evaluated evaluated(Delivery delivery) {
+    private DeliveryEvaluator.Evaluated evaluated(Delivery delivery) {
         evaluating.computeIfAbsent(delivery.target(), _ -> new AtomicInteger()).incrementAndGet();
         try {
-            return evaluate(delivery);
+            return evaluator.evaluate(delivery);
         } finally {
             evaluating
                     .computeIfAbsent(delivery.target(), _ -> new AtomicInteger())
@@ -169,7 +102,7 @@ public final class AlertGrouper implements DeliverySender {
                     ? new AttemptOutcome.Withheld("the incident belongs to a grouped alert")
                     : grouped(delivery);
         }
-        if (closesOwnAlert(delivery) || isDigest(delivery) || hasOwnAlert(delivery)) {
+        if (closesOwnAlert(delivery) || DeliveryEvaluator.isDigest(delivery) || hasOwnAlert(delivery)) {
             return sender.deliver(delivery);
         }
         return switch (route(delivery)) {
@@ -182,23 +115,20 @@ public final class AlertGrouper implements DeliverySender {
 
     /// Whether this acknowledges or resolves an individual alert. That pages no one, so it is never grouped.
     private static boolean closesOwnAlert(Delivery delivery) {
-        return delivery.target().keepsAlerts() && delivery.notice().transition().isAcknowledgedOrResolved();
-    }
-
-    /// Whether this is a periodic digest. Grouping it would discard its lines.
-    private static boolean isDigest(Delivery delivery) {
-        return delivery.event().subject().kind().equals(SummaryMessages.PERIOD);
+        return delivery.target().isPagingService()
+                && delivery.notice().transition().isAcknowledgedOrResolved();
     }
 
     /// Whether the incident already has its own alert. An update does not page again, and grouping it would leave
     /// that alert open forever.
     private boolean hasOwnAlert(Delivery delivery) {
-        return delivery.target().keepsAlerts() && incidents.contextOf(delivery).notified();
+        return delivery.target().isPagingService()
+                && incidents.contextOf(delivery).notified();
     }
 
     /// Whether the receiver was notified of the incident in a grouped message.
     private boolean isInGroupedAlert(Delivery delivery) {
-        return delivery.target().keepsAlerts()
+        return delivery.target().isPagingService()
                 && alerts.isOpen(delivery.target(), delivery.notice().incident());
     }
 
@@ -285,7 +215,7 @@ public final class AlertGrouper implements DeliverySender {
     /// Paging services still get the alert, which the following resolution closes.
     private Delivery withCurrentState(Delivery delivery) {
         Notice notice = delivery.notice();
-        boolean isOver = !delivery.target().keepsAlerts()
+        boolean isOver = !delivery.target().isPagingService()
                 && notice.kind().filter(IncidentKind::isUrgent).isPresent()
                 && incidents.isResolved(notice);
         return isOver
