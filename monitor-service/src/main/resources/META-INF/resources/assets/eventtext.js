@@ -1,3 +1,4 @@
+// @ts-check
 // Titles and descriptions of events, as the web UI displays them. Does not use the DOM.
 
 /**

@@ -207,7 +207,7 @@ public final class MoveLoop {
                         observation.status() != null),
                 new MoveSituation.AgentHistory(
                         cluster.decisions().isCaughtUp(),
-                        server.state().halfRebuilt(),
+                        server.state().isRebuildIncomplete(),
                         elections.answered(),
                         server.config().server().replication().cloneAllowed(),
                         fencing.millisSinceFence(),

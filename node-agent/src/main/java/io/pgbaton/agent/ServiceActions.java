@@ -125,7 +125,7 @@ final class ServiceActions {
 
     /// Stops the server and keeps it stopped until an operator starts it.
     MoveResult stop() {
-        boolean newlyStopped = !cluster.durable().current().atRest();
+        boolean newlyStopped = !cluster.durable().current().keptStopped();
         MoveResult setStopped = setStopped(true);
         Postgres.Outcome killed = stopServer();
         stopped(killed, newlyStopped);

@@ -119,7 +119,7 @@ public record IncidentAcknowledger(NotifierOperations operations) {
             return published;
         }
         LOG.info("{} acknowledged the failover of {}", by, incident.key().cluster());
-        return operations.transport().ways().records().submit(request(incident, by));
+        return operations.transport().clients().records().submit(request(incident, by));
     }
 
     private AttemptOutcome publish(Incident incident, String by) {
@@ -130,7 +130,7 @@ public record IncidentAcknowledger(NotifierOperations operations) {
                 by + " acknowledged this incident: "
                         + incident.latest().outcome().details(),
                 Map.of("by", by));
-        return operations.transport().ways().records().write(Topic.EVENTS.topicName(), event);
+        return operations.transport().clients().records().write(Topic.EVENTS.topicName(), event);
     }
 
     /// Whether the cluster opted in, and a failover either completed or is blocked by the minimum failover

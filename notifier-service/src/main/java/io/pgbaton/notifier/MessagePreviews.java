@@ -52,10 +52,8 @@ public record MessagePreviews(Subscriptions subscriptions, Instant now) {
                 subscriptions.directory().link(notice.event().cluster())));
         Map<String, String> head = new LinkedHashMap<>();
         preview.head()
-                .forEach((name, value) ->
-                        head.put(name, subscriptions.confidential().masked(value)));
-        return new NotificationReceiver.Preview(
-                head, subscriptions.confidential().masked(indented(preview.body())));
+                .forEach((name, value) -> head.put(name, subscriptions.masker().masked(value)));
+        return new NotificationReceiver.Preview(head, subscriptions.masker().masked(indented(preview.body())));
     }
 
     /// Pretty-prints only objects and arrays, because the parser reads text that starts with a digit as a number.

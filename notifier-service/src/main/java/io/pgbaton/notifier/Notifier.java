@@ -107,7 +107,9 @@ public final class Notifier {
                 new NotifierOperations(shared, subscriptions::current, transport, log, incidentTable, silenceTable);
         DeliverySender sender = new AlertGrouper(
                 new BatchingSender(subscriptions::current, transport),
-                new AlertGrouper.Trackers(incidents, silences, new GroupedAlertStore(database, deliveryLog)),
+                incidents,
+                silences,
+                new GroupedAlertStore(database, deliveryLog),
                 () -> subscriptions.current().routing(),
                 clock);
         mirror = new SilenceSynchronizer(() -> subscriptions.current().directory(), silenceTable, settings.timeout());
@@ -126,7 +128,7 @@ public final class Notifier {
                 new Outbox.Limits(settings.memoryLimit(), clock));
         reader = new EventsReader(bus, outbox, offsetTracker, new EventLogTable(database, deliveryLog), counters);
         DeliveryGauges gauges = new DeliveryGauges(resources.meters(), queue, deliveryLog, clock);
-        Gauge.builder("notifier.reader.holding", reader, it -> it.isHolding() ? 1 : 0)
+        Gauge.builder("notifier.reader.holding", reader, it -> it.isBackpressured() ? 1 : 0)
                 .description("1 while the in-memory delivery queue is full and event consumption is paused")
                 .register(resources.meters());
         DeliveryLogReader logReader = new DeliveryLogReader(resources.database());

@@ -88,7 +88,7 @@ public record NotifierOperations(
                 Instant.now(),
                 by + " resolved this incident: " + incident.latest().outcome().details(),
                 Map.of("by", by));
-        return transport.ways().records().write(Topic.EVENTS.topicName(), event);
+        return transport.clients().records().write(Topic.EVENTS.topicName(), event);
     }
 
     /// Renders a receiver's message for an event, with secrets masked. Returns empty if the receiver does not

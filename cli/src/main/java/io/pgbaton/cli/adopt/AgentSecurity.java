@@ -10,7 +10,7 @@ import java.util.Set;
 /// How an adopted agent authenticates itself.
 ///
 /// @param credentials the directory with its certificate and keys
-/// @param made whether `--join` created the credentials, in which case `--undo` removes them
+/// @param createdByJoin whether `--join` created the credentials, in which case `--undo` removes them
 /// @param insecure whether other hosts may connect without certificates
 /// @param secret the cluster secret, or empty if there is none
 record AgentSecurity(Optional<Path> credentials, boolean createdByJoin, boolean insecure, String secret) {

@@ -29,7 +29,7 @@ public final class ArchiveCatchUp {
 
     /// Returns whether the server is catching up from the archive and making progress.
     public boolean isProgressing(Observation observation) {
-        if (!server.state().catchesUp() || observation.status() == null) {
+        if (!server.state().isCatchingUp() || observation.status() == null) {
             return false;
         }
         long now = System.nanoTime();
@@ -43,7 +43,7 @@ public final class ArchiveCatchUp {
 
     /// Removes `restore_command` once the server streams or has become primary.
     public void finishIfStreaming(Observation observation) {
-        if (!server.state().catchesUp() || !(observation.streams() || observation.runsAs(Role.PRIMARY))) {
+        if (!server.state().isCatchingUp() || !(observation.streams() || observation.runsAs(Role.PRIMARY))) {
             return;
         }
         try {

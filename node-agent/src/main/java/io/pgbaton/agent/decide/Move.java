@@ -17,7 +17,7 @@ public sealed interface Move {
 
     /// Takes no action, because the data directory belongs to another database system or the node to another agent.
     /// `shouldReport` is true if no other component reports the problem.
-    record Refuse(String why, boolean isNews) implements Move {
+    record Refuse(String why, boolean shouldReport) implements Move {
         Refuse(String reason) {
             this(reason, true);
         }
@@ -65,7 +65,7 @@ public sealed interface Move {
     /// Runs a one-time service action requested by an operator on the running server.
     record Serve(Decision.Serve order) implements Move {}
 
-    /// Promises the election's term, stops the WAL receiver and responds (rule F4). `requestNumber` distinguishes
+    /// Promises the election's term, stops the WAL receiver and responds (rule F4). `asked` distinguishes
     /// repeated freezes.
     record Freeze(Decision.Freeze election, long asked) implements Move {}
 

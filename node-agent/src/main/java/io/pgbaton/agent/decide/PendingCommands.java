@@ -19,14 +19,15 @@ public record PendingCommands(
         DesiredState desiredState,
         Decision.@Nullable Serve serve) {
 
-    /// Whether an operator last requested the server to run or to stop. `UNSAID` keeps the state that is on disk.
+    /// Whether an operator last requested the server to run or to stop. `UNSPECIFIED` keeps the state that is on
+    /// disk.
     public enum DesiredState {
-        UNSAID,
+        UNSPECIFIED,
         STOPPED,
         RUNNING
     }
 
-    static final PendingCommands NONE = new PendingCommands(null, 0, null, DesiredState.UNSAID, null);
+    static final PendingCommands NONE = new PendingCommands(null, 0, null, DesiredState.UNSPECIFIED, null);
 
     PendingCommands with(Decision.Freeze opened) {
         return new PendingCommands(opened, freezeCount + 1, command, desiredState, serve);

@@ -47,7 +47,7 @@ public sealed interface PromotionStep {
     /// The state of fetching the WAL tail.
     enum TailFetch {
         NOT_YET,
-        WHOLE,
+        COMPLETE,
         MISSED
     }
 
@@ -56,7 +56,7 @@ public sealed interface PromotionStep {
         public static final Progress NONE = new Progress(TailFetch.NOT_YET, Term.NONE, false, false, false);
 
         public Progress withTail(boolean complete) {
-            return new Progress(complete ? TailFetch.WHOLE : TailFetch.MISSED, armed, called, writable, timedOut);
+            return new Progress(complete ? TailFetch.COMPLETE : TailFetch.MISSED, armed, called, writable, timedOut);
         }
 
         public Progress armedFor(Term term) {

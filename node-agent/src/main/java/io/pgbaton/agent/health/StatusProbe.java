@@ -81,7 +81,8 @@ public final class StatusProbe implements AutoCloseable {
             return connect();
         } catch (SQLException e) {
             close();
-            if (SessionFailure.of(e) == SessionFailure.UNREACHED && postgres.ping(PING_TIMEOUT) == Ping.Result.LIVES) {
+            if (SessionFailure.of(e) == SessionFailure.UNREACHED
+                    && postgres.ping(PING_TIMEOUT) == Ping.Result.RESPONDING) {
                 return connect();
             }
             throw e;
@@ -138,11 +139,11 @@ public final class StatusProbe implements AutoCloseable {
             // The connection failed, so ping the address in postmaster.pid.
             case UNREACHED ->
                 switch (postgres.ping(PING_TIMEOUT)) {
-                    case LIVES, ASKS_OTHERS -> new Rejected(SessionFailure.sqlState(e), reason, false);
-                    case NOBODY, SILENT -> new NoResponse(reason);
+                    case RESPONDING, EXTERNAL_AUTHENTICATION -> new Rejected(SessionFailure.sqlState(e), reason, false);
+                    case NOT_LISTENING, SILENT -> new NoResponse(reason);
                 };
             case TIMED_OUT ->
-                postgres.ping(PING_TIMEOUT) == Ping.Result.ASKS_OTHERS
+                postgres.ping(PING_TIMEOUT) == Ping.Result.EXTERNAL_AUTHENTICATION
                         ? new Rejected(
                                 SessionFailure.sqlState(e),
                                 "authentication is waiting for an external service (see pg_hba.conf): " + reason,

@@ -9,8 +9,8 @@ import io.pgbaton.contracts.id.Term;
 /// @param fenced the highest term in which it may never write again
 /// @param term its current term
 /// @param view the version of the view that it has adopted
-/// @param atRest set when an operator stops the server, and cleared by a start
-public record NodeState(Term promised, Term fenced, Term term, long view, boolean atRest) {
+/// @param keptStopped set when an operator stops the server, and cleared by a start
+public record NodeState(Term promised, Term fenced, Term term, long view, boolean keptStopped) {
 
     public static final NodeState NEW = new NodeState(Term.NONE, Term.NONE, Term.NONE, 0, false);
 
@@ -37,20 +37,24 @@ public record NodeState(Term promised, Term fenced, Term term, long view, boolea
     }
 
     public NodeState promise(Term requested) {
-        return new NodeState(Term.highest(promised, requested), fenced, term, view, atRest);
+        return new NodeState(Term.highest(promised, requested), fenced, term, view, keptStopped);
     }
 
     /// Fences every term up to `upTo` (rules L3, L4). Only a promotion in a higher term makes the node writable
     /// again.
     public NodeState fence(Term upTo) {
-        return new NodeState(promised, Term.highest(fenced, upTo), term, view, atRest);
+        return new NodeState(promised, Term.highest(fenced, upTo), term, view, keptStopped);
     }
 
     /// Adopts a term and a view version. The version decreases only if an older view was restored (rule O6).
     public NodeState adopt(Term adopted, long version) {
         Term newTerm = Term.highest(term, adopted);
         return new NodeState(
-                Term.highest(promised, newTerm), fenced, newTerm, adopted.isAtLeast(term) ? version : view, atRest);
+                Term.highest(promised, newTerm),
+                fenced,
+                newTerm,
+                adopted.isAtLeast(term) ? version : view,
+                keptStopped);
     }
 
     public NodeState withStopped(boolean stopped) {

@@ -153,20 +153,20 @@ public final class LocalSessions {
     public Ping.Result ping(Duration timeout) {
         Optional<DataDirectory.Postmaster> found = processes.postmaster();
         if (found.isEmpty()) {
-            return Ping.Result.NOBODY;
+            return Ping.Result.NOT_LISTENING;
         }
         List<String> startup = ServerRoute.of(conninfo).startup();
         Path socket =
                 Path.of(found.get().socketDirectory(), ".s.PGSQL." + found.get().port());
         if (!found.get().socketDirectory().isEmpty() && Files.exists(socket)) {
             Ping.Result result = Ping.at(UnixDomainSocketAddress.of(socket), startup, timeout);
-            if (result != Ping.Result.NOBODY) {
+            if (result != Ping.Result.NOT_LISTENING) {
                 return result;
             }
         }
         return local().map(route -> new InetSocketAddress(
                         route.server().host(), route.server().port()))
                 .map(address -> Ping.at(address, startup, timeout))
-                .orElse(Ping.Result.NOBODY);
+                .orElse(Ping.Result.NOT_LISTENING);
     }
 }

@@ -26,11 +26,11 @@ public final class Ping {
     public enum Result {
         /// The server rejected the connection or requested a password that it verifies itself, so a login is
         /// quick.
-        LIVES,
+        RESPONDING,
         /// The server uses external authentication (LDAP, RADIUS, PAM or Kerberos), which can delay a login.
-        ASKS_OTHERS,
+        EXTERNAL_AUTHENTICATION,
         /// Nothing is listening at the address.
-        NOBODY,
+        NOT_LISTENING,
         SILENT
     }
 
@@ -48,7 +48,7 @@ public final class Ping {
             return Result.SILENT;
         } catch (ExecutionException e) {
             return e.getCause() instanceof ConnectException || e.getCause() instanceof java.net.SocketException
-                    ? Result.NOBODY
+                    ? Result.NOT_LISTENING
                     : Result.SILENT;
         } catch (InterruptedException e) {
             thread.interrupt();
@@ -76,8 +76,8 @@ public final class Ping {
         }
         boolean authenticationRequest = response.remaining() == RESPONSE_BYTES && response.get() == 'R';
         return authenticationRequest && EXTERNAL_METHODS.contains(response.getInt(5))
-                ? Result.ASKS_OTHERS
-                : Result.LIVES;
+                ? Result.EXTERNAL_AUTHENTICATION
+                : Result.RESPONDING;
     }
 
     /// Cleartext password, GSSAPI and SSPI.

@@ -165,7 +165,7 @@ final class DataDirectoryRebuild {
     /// moved into place. Returns true if a complete copy was installed.
     boolean cleanUp() {
         try {
-            if (!server.state().halfRebuilt()) {
+            if (!server.state().isRebuildIncomplete()) {
                 preservedFiles.discard();
                 return false;
             }

@@ -75,7 +75,7 @@ final class RejoinProcedure {
 
     MoveResult rejoin(Move.Rejoin move, MoveScope scope) throws SQLException, IOException {
         Attempt attempt = new Attempt(move, Optional.empty(), scope);
-        if (server.state().halfRebuilt()) {
+        if (server.state().isRebuildIncomplete()) {
             return applyRemedy(
                     new StandbyDiagnosis.Lost(HALF_REBUILT, "the data directory is only partially rebuilt"), attempt);
         }

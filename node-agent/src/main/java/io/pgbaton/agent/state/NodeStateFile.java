@@ -51,7 +51,7 @@ public final class NodeStateFile implements NodeStateStore {
                 view=%d
                 at_rest=%s
                 end
-                """.formatted(state.promised(), state.fenced(), state.term(), state.view(), state.atRest());
+                """.formatted(state.promised(), state.fenced(), state.term(), state.view(), state.keptStopped());
     }
 
     private static NodeState parse(String format) {

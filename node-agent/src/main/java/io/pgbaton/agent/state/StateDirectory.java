@@ -183,7 +183,7 @@ public final class StateDirectory implements AutoCloseable {
     }
 
     /// Whether a rewind or clone is incomplete. PostgreSQL must not start on such a data directory (rule R2).
-    public boolean halfRebuilt() {
+    public boolean isRebuildIncomplete() {
         return Files.exists(marker());
     }
 
@@ -193,7 +193,7 @@ public final class StateDirectory implements AutoCloseable {
 
     /// Returns the argument of [#markRebuilding], or an empty string if no rebuild is incomplete.
     public String rebuildMethod() throws IOException {
-        return halfRebuilt() ? Files.readString(marker()).strip() : "";
+        return isRebuildIncomplete() ? Files.readString(marker()).strip() : "";
     }
 
     public void markRebuilt() throws IOException {
@@ -216,7 +216,7 @@ public final class StateDirectory implements AutoCloseable {
 
     /// Whether the server was restored from a backup and is not streaming yet, so that it fetches WAL from the
     /// archive.
-    public boolean catchesUp() {
+    public boolean isCatchingUp() {
         return Files.exists(path.resolve(CATCHING_UP));
     }
 

@@ -50,7 +50,7 @@ class ObserverTest {
         return (Postgres) Proxy.newProxyInstance(
                 Postgres.class.getClassLoader(), new Class<?>[] {Postgres.class}, (_, method, _) -> {
                     if (method.getName().equals("ping")) {
-                        return Ping.Result.LIVES;
+                        return Ping.Result.RESPONDING;
                     }
                     throw new SQLException("refused", "08001", new ConnectException("Connection refused"));
                 });

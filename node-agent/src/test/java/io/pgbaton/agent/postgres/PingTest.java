@@ -20,10 +20,10 @@ class PingTest {
 
     @Test
     void anyResponseMeansServerIsAlive() throws IOException {
-        assertThat(answer(ERROR_RESPONSE)).isEqualTo(Ping.Result.LIVES);
-        assertThat(answer(AUTHENTICATION_OK)).isEqualTo(Ping.Result.LIVES);
-        assertThat(answer(SCRAM_REQUEST)).isEqualTo(Ping.Result.LIVES);
-        assertThat(answer(CLEARTEXT_REQUEST)).isEqualTo(Ping.Result.ASKS_OTHERS);
+        assertThat(answer(ERROR_RESPONSE)).isEqualTo(Ping.Result.RESPONDING);
+        assertThat(answer(AUTHENTICATION_OK)).isEqualTo(Ping.Result.RESPONDING);
+        assertThat(answer(SCRAM_REQUEST)).isEqualTo(Ping.Result.RESPONDING);
+        assertThat(answer(CLEARTEXT_REQUEST)).isEqualTo(Ping.Result.EXTERNAL_AUTHENTICATION);
     }
 
     @Test
@@ -37,7 +37,7 @@ class PingTest {
         try (ServerSocket free = listening()) {
             closed = address(free);
         }
-        assertThat(Ping.at(closed, List.of("user", "u"), Duration.ofSeconds(5))).isEqualTo(Ping.Result.NOBODY);
+        assertThat(Ping.at(closed, List.of("user", "u"), Duration.ofSeconds(5))).isEqualTo(Ping.Result.NOT_LISTENING);
     }
 
     private static Ping.Result answer(byte[] answer) throws IOException {

@@ -172,7 +172,7 @@ class ServerEventsTest {
                                 "pgbaton-backup:streaming")))
                 .isEmpty();
         assertThat(observe(serverEvents, primary("n2:streaming", "n3:streaming")))
-                .containsExactly("child_node_new_connect Standby n3 connected");
+                .containsExactly("child_node_new_connect standby n3 connected");
         assertThat(observe(serverEvents, primary("n3:streaming")))
                 .containsExactly("child_node_disconnect Standby n2 disconnected");
         assertThat(observe(serverEvents, primary("n2:streaming", "n3:streaming")))

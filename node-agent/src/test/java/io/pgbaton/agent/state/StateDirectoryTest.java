@@ -135,9 +135,9 @@ class StateDirectoryTest {
             held.markRebuilding("clone");
         }
         try (StateDirectory again = StateDirectory.acquire(directory, "node 3")) {
-            assertThat(again.halfRebuilt()).isTrue();
+            assertThat(again.isRebuildIncomplete()).isTrue();
             again.markRebuilt();
-            assertThat(again.halfRebuilt()).isFalse();
+            assertThat(again.isRebuildIncomplete()).isFalse();
         }
     }
 

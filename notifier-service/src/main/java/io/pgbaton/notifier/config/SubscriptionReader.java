@@ -67,7 +67,7 @@ record SubscriptionReader(ReceiverListReader targets, ClusterLabels labels) {
             return Optional.empty();
         }
         for (ReceiverId target : to) {
-            if (!target.isForPeople() || target.keepsAlerts()) {
+            if (!target.isHumanFacing() || target.isPagingService()) {
                 throw section.invalid(target + " does not support digests; only email and chat receivers do");
             }
         }
@@ -92,7 +92,7 @@ record SubscriptionReader(ReceiverListReader targets, ClusterLabels labels) {
         section.allowOnly(ESCALATE);
         List<ReceiverId> to = targets.read(section.at("to"), endpoints);
         for (ReceiverId target : to) {
-            if (!target.isForPeople()) {
+            if (!target.isHumanFacing()) {
                 throw section.at("to")
                         .invalid(target
                                 + " is an automated receiver and cannot be used for escalation; subscribe it directly");

@@ -21,7 +21,7 @@ public record Subscriptions(
         Routing routing,
         ReceiverRegistry directory,
         List<Glob> acknowledgedFailovers,
-        SecretMasker confidential,
+        SecretMasker masker,
         ManagedSubscriptions shared) {
 
     public Subscriptions {
@@ -38,12 +38,12 @@ public record Subscriptions(
 
     /// Makes one attempt to deliver a batch to a single receiver. Secrets are masked in the outcome.
     public AttemptOutcome deliver(List<Delivery> all, DeliveryTransport transport) throws InterruptedException {
-        return confidential.masked(directory.deliver(all, transport));
+        return masker.masked(directory.deliver(all, transport));
     }
 
     /// Makes one delivery attempt. Secrets are masked in the outcome.
     public AttemptOutcome deliver(Delivery delivery, DeliveryTransport transport) throws InterruptedException {
-        return confidential.masked(directory.deliver(delivery, transport));
+        return masker.masked(directory.deliver(delivery, transport));
     }
 
     /// Starts a non-blocking attempt, or returns empty if the receiver does not support it.
@@ -51,6 +51,6 @@ public record Subscriptions(
         return directory
                 .of(delivery.target())
                 .flatMap(endpoint -> endpoint.deliverAsync(delivery, transport))
-                .map(pending -> pending.thenApply(confidential::masked));
+                .map(pending -> pending.thenApply(masker::masked));
     }
 }

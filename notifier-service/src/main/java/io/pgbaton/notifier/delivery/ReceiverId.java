@@ -31,27 +31,27 @@ public record ReceiverId(String kind, String name) {
 
     /// Whether deliveries that are due together are sent as one message, so that concurrency needs no limit.
     public boolean supportsBatching() {
-        return isForPeople() || kind.equals(BATCH);
+        return isHumanFacing() || kind.equals(BATCH);
     }
 
     /// Whether the receiver notifies people. Such receivers get deduplicated, grouped messages; automated receivers
     /// get every event immediately.
-    public boolean isForPeople() {
-        return MESSAGE_KINDS.contains(kind) || keepsAlerts();
+    public boolean isHumanFacing() {
+        return MESSAGE_KINDS.contains(kind) || isPagingService();
     }
 
-    public boolean keepsAlerts() {
+    public boolean isPagingService() {
         return PAGING_KINDS.contains(kind);
     }
 
     /// Whether a receiver that was notified of an incident also gets its resolution, regardless of its event
     /// filter.
     public boolean followsIncidents() {
-        return isForPeople() || isReminded();
+        return isHumanFacing() || needsPeriodicResend();
     }
 
     /// Whether open incidents are re-sent periodically. These resends are not recorded in the delivery log.
-    public boolean isReminded() {
+    public boolean needsPeriodicResend() {
         return kind.equals("alertmanager");
     }
 

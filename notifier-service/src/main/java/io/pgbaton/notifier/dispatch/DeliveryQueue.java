@@ -186,7 +186,7 @@ public final class DeliveryQueue {
     /// Returns the human-facing or automated receivers that have more than `share` queued deliveries.
     synchronized Set<ReceiverId> receiversOver(int share, boolean humanFacing) {
         return sizes.entrySet().stream()
-                .filter(each -> each.getKey().isForPeople() == humanFacing && each.getValue() > share)
+                .filter(each -> each.getKey().isHumanFacing() == humanFacing && each.getValue() > share)
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
     }
@@ -233,7 +233,7 @@ public final class DeliveryQueue {
     private void put(QueuedDelivery queued) {
         queuedDeliveries.put(queued.id(), queued);
         sizes.merge(queued.delivery().target(), 1, Integer::sum);
-        humanFacingCount += queued.delivery().target().isForPeople() ? 1 : 0;
+        humanFacingCount += queued.delivery().target().isHumanFacing() ? 1 : 0;
         OrderingKey key = queued.delivery().lane();
         lanes.computeIfAbsent(key, _ -> new Lane()).add(queued);
         markReady(key);
@@ -243,7 +243,7 @@ public final class DeliveryQueue {
         OrderingKey key = queued.delivery().lane();
         Lane lane = lanes.get(key);
         if (queuedDeliveries.remove(queued.id()) != null && lane != null) {
-            humanFacingCount -= key.target().isForPeople() ? 1 : 0;
+            humanFacingCount -= key.target().isHumanFacing() ? 1 : 0;
             sizes.computeIfPresent(key.target(), (_, size) -> size > 1 ? size - 1 : null);
             lane.remove(queued);
             if (lane.isEmpty()) {

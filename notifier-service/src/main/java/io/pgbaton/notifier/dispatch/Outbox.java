@@ -165,7 +165,7 @@ public final class Outbox {
                 && !queue.older().has(target)
                 && queue.isClosed(target, now)
                 && queued.isDue(now.plus(HORIZON))
-                && (!target.isForPeople() || queue.humanFacingSize() < limits.queue);
+                && (!target.isHumanFacing() || queue.humanFacingSize() < limits.queue);
     }
 
     private int hold(List<ReceivedRecord> records, List<List<QueuedDelivery>> planned, int limit) {

@@ -32,7 +32,7 @@ public final class BatchingSender implements DeliverySender {
 
     @Override
     public AttemptOutcome deliver(Delivery delivery) throws InterruptedException {
-        if (delivery.target().isForPeople() || !delivery.target().supportsBatching()) {
+        if (delivery.target().isHumanFacing() || !delivery.target().supportsBatching()) {
             return subscriptions.get().deliver(delivery, transport);
         }
         return collector.join(delivery, () -> 0, this::sendBatches);

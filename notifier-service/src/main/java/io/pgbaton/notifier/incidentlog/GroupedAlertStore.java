@@ -31,7 +31,7 @@ public final class GroupedAlertStore {
 
     /// Returns the IDs of the incidents that keep the receiver's grouped alert open.
     public synchronized Set<String> open(ReceiverId target) {
-        if (target.keepsAlerts() && deliveryLog.isAvailable()) {
+        if (target.isPagingService() && deliveryLog.isAvailable()) {
             try {
                 save(target);
                 cache.put(target, database.inTransaction(connection -> stored(connection, target, "")));
@@ -49,7 +49,7 @@ public final class GroupedAlertStore {
         if (changed != null) {
             return changed;
         }
-        if (target.keepsAlerts() && deliveryLog.isAvailable()) {
+        if (target.isPagingService() && deliveryLog.isAvailable()) {
             try {
                 return !database.inTransaction(connection -> stored(connection, target, incident))
                         .isEmpty();
@@ -63,7 +63,7 @@ public final class GroupedAlertStore {
     /// Records that the receiver was sent these incidents. The values specify whether each one is open.
     public synchronized void recordSent(ReceiverId target, Map<String, Boolean> incidents) {
         apply(incidents, cache.computeIfAbsent(target, _ -> new HashSet<>()));
-        if (!target.keepsAlerts()) {
+        if (!target.isPagingService()) {
             return;
         }
         unsaved.computeIfAbsent(target, _ -> new HashMap<>()).putAll(incidents);

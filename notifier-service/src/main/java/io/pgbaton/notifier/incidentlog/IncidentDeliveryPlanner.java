@@ -51,6 +51,6 @@ public record IncidentDeliveryPlanner(
 
     private Duration delay(Delivery delivery) {
         Duration escalation = routing.get().delay(delivery);
-        return delivery.target().isForPeople() ? escalation.plus(rules.delay(delivery.notice())) : escalation;
+        return delivery.target().isHumanFacing() ? escalation.plus(rules.delay(delivery.notice())) : escalation;
     }
 }

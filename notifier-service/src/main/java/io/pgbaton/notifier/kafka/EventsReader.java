@@ -111,7 +111,7 @@ public final class EventsReader {
     }
 
     /// Whether consumption is paused because the outbox is full.
-    public boolean isHolding() {
+    public boolean isBackpressured() {
         return backpressured;
     }
 

@@ -10,7 +10,7 @@ import java.util.Optional;
 /// Resources shared by all attempts: the timeout, the wall clock, the HTTP and Kafka clients, and the current SMTP
 /// settings and web UI URL.
 public record DeliveryTransport(
-        Duration patience, Clock clock, Clients ways, Optional<SmtpConfig> smtp, Optional<URI> page) {
+        Duration timeout, Clock clock, Clients clients, Optional<SmtpConfig> smtp, Optional<URI> page) {
 
     public record Clients(HttpSender http, RecordWriter records) {}
 
@@ -19,7 +19,7 @@ public record DeliveryTransport(
     }
 
     DeliveryTransport configuredBy(ReceiverRegistry directory) {
-        return new DeliveryTransport(patience, clock, ways, directory.smtp(), directory.page());
+        return new DeliveryTransport(timeout, clock, clients, directory.smtp(), directory.page());
     }
 
     /// Returns the link to a cluster in the web UI, or empty if `page` is not configured.

@@ -46,6 +46,6 @@ public interface HttpReceiver extends NotificationReceiver {
                 delivery,
                 transport.clock().instant(),
                 transport.link(delivery.event().cluster()));
-        return transport.ways().http().send(post(context));
+        return transport.clients().http().send(post(context));
     }
 }

@@ -31,7 +31,7 @@ public record ReceiverRegistry(
     public Map<ReceiverId, Integer> perSecond() {
         Map<ReceiverId, Integer> rates = new HashMap<>();
         endpoints.forEach((target, receiver) -> {
-            if (receiver.perSecond() > 0 && !target.isForPeople()) {
+            if (receiver.perSecond() > 0 && !target.isHumanFacing()) {
                 rates.put(target, receiver.perSecond());
             }
         });

@@ -14,11 +14,11 @@ public record IncidentFacts(
 
     public enum NotificationState {
         /// The receiver was notified that the incident opened.
-        HEARD,
+        NOTIFIED,
         /// The receiver subscribed to the opening event but was not notified.
         MISSED,
         /// The receiver did not subscribe to the opening event.
-        NOT_ASKED,
+        NOT_SUBSCRIBED,
         /// The receiver is an escalation or fallback receiver that was not needed.
         SPARED
     }

@@ -151,7 +151,7 @@ public record Routing(List<Subscription> subscriptions, ClusterLabels labels) {
         }
         return routesIncident(delivery.notice(), delivery.target())
                 ? IncidentFacts.NotificationState.MISSED
-                : IncidentFacts.NotificationState.NOT_ASKED;
+                : IncidentFacts.NotificationState.NOT_SUBSCRIBED;
     }
 
     private Optional<Subscription> subscription(Delivery delivery) {

@@ -85,7 +85,7 @@ public record SuppressionPolicy(IncidentFacts facts, Instant now) {
         if (resolvedBeforeSending(notice)) {
             return Optional.of("the incident was resolved before the notification was due");
         }
-        boolean notified = facts.notificationState() == IncidentFacts.NotificationState.HEARD;
+        boolean notified = facts.notificationState() == IncidentFacts.NotificationState.NOTIFIED;
         return notified && notice.transition() == IncidentTransition.UPDATES && !isUrgent(notice)
                 ? Optional.of("the receiver was already notified")
                 : Optional.empty();
@@ -99,7 +99,7 @@ public record SuppressionPolicy(IncidentFacts facts, Instant now) {
             return new NotificationVerdict.Suppress("the incident reopened");
         }
         return switch (facts.notificationState()) {
-            case HEARD -> new NotificationVerdict.Send();
+            case NOTIFIED -> new NotificationVerdict.Send();
             case SPARED -> new NotificationVerdict.Suppress("the incident was not escalated");
             // A new primary is reported even if the loss was not.
             case MISSED ->
@@ -109,7 +109,7 @@ public record SuppressionPolicy(IncidentFacts facts, Instant now) {
                                         ? new NotificationVerdict.Send()
                                         : new NotificationVerdict.Suppress(
                                                 "the receiver was not notified of the incident"));
-            case NOT_ASKED ->
+            case NOT_SUBSCRIBED ->
                 silence.<NotificationVerdict>map(one -> new NotificationVerdict.Suppress(one.describe()))
                         .orElse(new NotificationVerdict.Send());
         };

@@ -94,6 +94,6 @@ class SubscriptionValidationTest {
 
         file.check(posting("${env:PASSWORD}"));
 
-        assertThat(file.read().confidential().masked(PASSWORD)).isEqualTo(PASSWORD);
+        assertThat(file.read().masker().masked(PASSWORD)).isEqualTo(PASSWORD);
     }
 }

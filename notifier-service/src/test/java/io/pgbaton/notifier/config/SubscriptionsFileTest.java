@@ -250,7 +250,7 @@ class SubscriptionsFileTest {
     void reportsInvisibleWhitespace() {
         assertThatThrownBy(() -> read("subscriptions:\n\t- name: one\n")).hasMessageContaining("Do not use \\t(TAB)");
         assertThatThrownBy(() -> read("subscriptions:\n  - name:\u00A0one\n    match: {}\n"))
-                .hasMessageContaining("line 2 has a non-breaking space (U+00A0)");
+                .hasMessageContaining("line 2 contains a non-breaking space (U+00A0)");
     }
 
     @Test

@@ -111,10 +111,9 @@ class AlertGrouperTest {
                         Optional.of(new Escalation(AFTER, List.of(pager))))));
         grouper = new AlertGrouper(
                 this::receive,
-                new AlertGrouper.Trackers(
-                        incidents,
-                        new SilenceTracker(new SilenceTable(database), log),
-                        new GroupedAlertStore(database, log)),
+                incidents,
+                new SilenceTracker(new SilenceTable(database), log),
+                new GroupedAlertStore(database, log),
                 () -> routing,
                 clock);
     }

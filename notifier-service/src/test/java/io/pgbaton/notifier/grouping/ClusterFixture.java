@@ -82,7 +82,9 @@ final class ClusterFixture {
         InstantSource clock = () -> now;
         grouper = new AlertGrouper(
                 this::receive,
-                new AlertGrouper.Trackers(incidents, silences, new GroupedAlertStore(database, log)),
+                incidents,
+                silences,
+                new GroupedAlertStore(database, log),
                 () -> routing,
                 clock.withZone(ZoneOffset.UTC));
     }

@@ -39,7 +39,7 @@ class NoticeTest {
     @Test
     void identifiesStandbyByNameInEventDetails() {
         Notice detached = Notice.of(Events.of(EventKind.CHILD_NODE_DISCONNECT, "orders", "standby n3 detached"));
-        Notice reattached = Notice.of(Events.of(EventKind.CHILD_NODE_RECONNECT, "orders", "Standby n3 attached again"));
+        Notice reattached = Notice.of(Events.of(EventKind.CHILD_NODE_RECONNECT, "orders", "standby n3 reconnected"));
 
         assertThat(detached.key().text()).isEqualTo("orders/standby_detached/n3");
         assertThat(reattached.key()).isEqualTo(detached.key());

@@ -66,7 +66,7 @@ class SuppressionPolicyTest {
         assertThat(reason(evaluate(
                         notice(EventKind.STANDBY_FAILURE, IncidentTransition.UPDATES),
                         Incident.Status.OPEN,
-                        NotificationState.HEARD)))
+                        NotificationState.NOTIFIED)))
                 .isEqualTo("the receiver was already notified");
     }
 
@@ -85,7 +85,7 @@ class SuppressionPolicyTest {
         assertThat(evaluate(
                         notice(EventKind.SERVER_UP, IncidentTransition.RESOLVES),
                         Incident.Status.RESOLVED,
-                        NotificationState.NOT_ASKED))
+                        NotificationState.NOT_SUBSCRIBED))
                 .isEqualTo(new NotificationVerdict.Send());
     }
 
@@ -99,7 +99,7 @@ class SuppressionPolicyTest {
         assertThat(evaluate(
                         notice(EventKind.FAILOVER_REFUSED, IncidentTransition.UPDATES),
                         Incident.Status.OPEN,
-                        NotificationState.HEARD))
+                        NotificationState.NOTIFIED))
                 .isEqualTo(new NotificationVerdict.Send());
         assertThat(evaluate(
                         notice(EventKind.FAILOVER_PROMOTE, IncidentTransition.RESOLVES),
@@ -113,7 +113,7 @@ class SuppressionPolicyTest {
         assertThat(reason(evaluate(
                         notice(EventKind.SERVER_UP, IncidentTransition.RESOLVES),
                         Incident.Status.OPEN,
-                        NotificationState.HEARD)))
+                        NotificationState.NOTIFIED)))
                 .isEqualTo("the incident reopened");
     }
 
@@ -138,14 +138,17 @@ class SuppressionPolicyTest {
                 .isEqualTo("silenced by alice until 2026-11-23T13:00:00Z: new disks");
         assertThat(new SuppressionPolicy(
                                 new IncidentFacts(
-                                        Optional.empty(), List.of(), NotificationState.NOT_ASKED, List.of(MAINTENANCE)),
+                                        Optional.empty(),
+                                        List.of(),
+                                        NotificationState.NOT_SUBSCRIBED,
+                                        List.of(MAINTENANCE)),
                                 NOON)
                         .of(refused))
                 .isInstanceOf(NotificationVerdict.Suppress.class);
         assertThat(evaluate(
                         notice(EventKind.SERVER_UP, IncidentTransition.RESOLVES),
                         Incident.Status.RESOLVED,
-                        NotificationState.HEARD,
+                        NotificationState.NOTIFIED,
                         List.of(),
                         MAINTENANCE))
                 .as("a notified receiver gets the resolution")

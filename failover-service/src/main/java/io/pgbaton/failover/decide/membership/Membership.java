@@ -127,8 +127,7 @@ public final class Membership {
         NodeId upstream = new CascadingReplication(situation).upstreamOf(member, profile);
         if (upstream != null && !upstream.equals(member.upstream())) {
             changes.add(new DecisionBuilder.Justification(
-                    Reason.UPSTREAM_CHANGED,
-                    profile.name() + " changes its upstream to " + situation.name(upstream) + ""));
+                    Reason.UPSTREAM_CHANGED, profile.name() + " changes its upstream to " + situation.name(upstream)));
         }
         boolean direct = upstream == null || situation.view().isPrimary(upstream);
         boolean electable = direct && electableNow(member, profile);

@@ -80,7 +80,7 @@ public final class RefusedAgents {
     private String describeSecondAgent(NodeEvidence node, SecondAgent secondAgent) {
         String where = secondAgent
                 .profile()
-                .map(profile -> " at " + profile.address().url() + "")
+                .map(profile -> " at " + profile.address().url())
                 .orElse("");
         String registered = situation
                 .view()

@@ -113,8 +113,7 @@ class CommitProofTest {
         assertThat(world.last(EventKind.FAILOVER_HALTED).outcome().data().get("advice"))
                 .contains("n3")
                 .contains("n1")
-                .contains("accept-loss");
-        assertThat(world.last(EventKind.FAILOVER_HALTED).outcome().details())
+                .contains("accept-loss")
                 .contains("docs/troubleshooting/cluster-halted.md");
         world.run(LONG);
         assertThat(world.phase()).isInstanceOf(Phase.Halted.class);

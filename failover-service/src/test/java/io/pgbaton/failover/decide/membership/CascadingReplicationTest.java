@@ -49,7 +49,7 @@ class CascadingReplicationTest {
         assertThat(third().upstream()).isEqualTo(N2);
         assertThat(world.get(3).upstream).isEqualTo(N2);
         assertThat(world.logged(Decision.ViewChanged.class))
-                .anyMatch(change -> change.explanation().contains("n3 streams from n2"));
+                .anyMatch(change -> change.explanation().contains("n3 changes its upstream to n2"));
     }
 
     @Test

@@ -62,7 +62,7 @@ public record Alertmanager(String name, HttpAddress address, Map<String, String>
                                     transport.link(notice.event().cluster())))
                             .toList();
             // A failed request is covered by the next periodic resend.
-            transport.ways().http().send(post(alerts));
+            transport.clients().http().send(post(alerts));
         }
     }
 

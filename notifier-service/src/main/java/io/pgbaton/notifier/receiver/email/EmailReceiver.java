@@ -54,7 +54,7 @@ public record EmailReceiver(String address, Optional<Template> subject, Optional
                 new HttpReceiver.MessageContext(delivery, transport.clock().instant(), link));
         return transport
                 .smtp()
-                .map(smtp -> new SmtpSender(transport.patience()).deliver(delivery, render, smtp))
+                .map(smtp -> new SmtpSender(transport.timeout()).deliver(delivery, render, smtp))
                 .orElse(new AttemptOutcome.Refused("the subscriptions file has no smtp section"));
     }
 }

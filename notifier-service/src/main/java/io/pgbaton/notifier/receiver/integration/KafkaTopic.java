@@ -32,6 +32,6 @@ record KafkaTopic(String topic) implements NotificationReceiver {
 
     @Override
     public AttemptOutcome deliver(Delivery delivery, DeliveryTransport transport) {
-        return transport.ways().records().write(topic, delivery.event());
+        return transport.clients().records().write(topic, delivery.event());
     }
 }

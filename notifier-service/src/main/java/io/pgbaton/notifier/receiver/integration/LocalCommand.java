@@ -68,9 +68,9 @@ record LocalCommand(String name, String command) implements NotificationReceiver
     private static AttemptOutcome run(Process process, DeliveryTransport transport) throws InterruptedException {
         CommandOutput output = CommandOutput.of(process);
         try {
-            if (!process.waitFor(transport.patience().toMillis(), TimeUnit.MILLISECONDS)) {
+            if (!process.waitFor(transport.timeout().toMillis(), TimeUnit.MILLISECONDS)) {
                 return AttemptOutcome.Failed.because(
-                        "the command timed out after " + transport.patience().toSeconds() + " s and was killed");
+                        "the command timed out after " + transport.timeout().toSeconds() + " s and was killed");
             }
         } finally {
             process.descendants().forEach(ProcessHandle::destroyForcibly);

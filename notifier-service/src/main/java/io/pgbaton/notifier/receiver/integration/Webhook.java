@@ -36,7 +36,7 @@ public record Webhook(String name, HttpAddress address, WebhookFormat payload, L
     @Override
     public Optional<CompletionStage<AttemptOutcome>> deliverAsync(Delivery delivery, DeliveryTransport transport) {
         return transport
-                .ways()
+                .clients()
                 .http()
                 .sendAsync(address, () -> post(delivery, transport.clock().instant()));
     }
@@ -54,7 +54,10 @@ public record Webhook(String name, HttpAddress address, WebhookFormat payload, L
         String id = all.size() == 1
                 ? all.getFirst().id()
                 : StableId.of("batch_", all.stream().map(Delivery::id).toArray(String[]::new));
-        return transport.ways().http().send(signed(post, id, transport.clock().instant()));
+        return transport
+                .clients()
+                .http()
+                .send(signed(post, id, transport.clock().instant()));
     }
 
     private PostRequest signed(PostRequest post, String id, Instant at) {

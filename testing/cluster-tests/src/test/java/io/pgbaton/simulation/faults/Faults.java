@@ -128,7 +128,7 @@ public final class Faults {
             }
             case SWITCHOVER -> cluster.submit(new Request.Switchover(chance.percent(50) ? null : host.node()));
             case STARTED_BY_HAND -> {
-                if (host.isPowered() && !host.server().files().halfRebuilt) {
+                if (host.isPowered() && !host.server().files().isRebuildIncomplete) {
                     host.server().start();
                 }
             }
@@ -376,7 +376,7 @@ public final class Faults {
     private void restoreBackup(SimulatedHost host, long time) {
         DataFiles backup = host.server().files().copy();
         undo(time, () -> {
-            if (host.server().inRecovery() && host.isPowered() && !host.server().files().halfRebuilt) {
+            if (host.server().inRecovery() && host.isPowered() && !host.server().files().isRebuildIncomplete) {
                 cluster.invariants().backupRestored();
                 host.server().kill();
                 host.server().files().replaceWith(backup);

@@ -116,7 +116,7 @@ final class MoveExecutor {
         agent.applyGuardFence();
         busy = true;
         wakeRequested = false;
-        if (agent.isCaughtUp() && !server.files().halfRebuilt && server.hasPostmaster()) {
+        if (agent.isCaughtUp() && !server.files().isRebuildIncomplete && server.hasPostmaster()) {
             server.files().signal = !env.world().mutations().has(Mutation.NO_SIGNAL_AT_REST) || server.inRecovery();
         }
         Move move = Reconciler.next(situation());
@@ -170,7 +170,7 @@ final class MoveExecutor {
                         new MoveSituation.Upstream(seen.upstream(), seen.streams(), seen.detachedMillis())),
                 new MoveSituation.AgentHistory(
                         agent.isCaughtUp(),
-                        server.files().halfRebuilt,
+                        server.files().isRebuildIncomplete,
                         freezeHandler.answered(),
                         true,
                         since,

@@ -298,7 +298,7 @@ public final class SimulatedAgent implements AgentEnvironment.Grantor {
                         current.boot, ++current.sequence, env.self().rules().heartbeat()),
                 new Heartbeat.Standing(standing.term(), standing.promised(), fenced, standing.view()),
                 current.observed.toHeartbeat(env.host().server().files(), current.wal));
-        current.wal = env.host().server().files().halfRebuilt
+        current.wal = env.host().server().files().isRebuildIncomplete
                 ? null
                 : heartbeat.server().wal();
         if (current.lease.clock().begun()) {

@@ -156,7 +156,7 @@ final class SimulatedPromoter {
             env.world().network().stream(env.host().address(), peerAddress, () -> {
                 SimulatedAgent old = env.world().peers().agent(tail.from());
                 SimulatedPostgres lost = env.world().peers().server(tail.from());
-                if (old == null || lost == null || !old.program().isRunning() || lost.files().halfRebuilt) {
+                if (old == null || lost == null || !old.program().isRunning() || lost.files().isRebuildIncomplete) {
                     return;
                 }
                 Wal log = lost.files().wal;

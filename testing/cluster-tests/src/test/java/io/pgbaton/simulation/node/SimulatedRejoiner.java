@@ -94,7 +94,7 @@ final class SimulatedRejoiner {
 
     void rejoin(NodeId upstream) {
         long interruptions = agent.interruptions();
-        if (server.files().halfRebuilt) {
+        if (server.files().isRebuildIncomplete) {
             source(upstream, interruptions, source -> rebuild(upstream, source, interruptions));
         } else if (server.isUp()) {
             reattach(upstream, interruptions, false);
@@ -226,7 +226,7 @@ final class SimulatedRejoiner {
             executor.failed();
             return;
         }
-        server.files().halfRebuilt = true;
+        server.files().isRebuildIncomplete = true;
         lineage.forget();
         rebuilding = true;
         program.after(env.world().chance().millis(100, 1500), () -> {

@@ -26,7 +26,7 @@ public final class DataFiles {
     public @Nullable NodeId upstream;
     public Role role = Role.STANDBY;
     public boolean clean = true;
-    public boolean halfRebuilt;
+    public boolean isRebuildIncomplete;
     /// `synchronous_standby_names`, or null if it is not set.
     public ClusterPolicy.@Nullable Synchronous commitsWaitFor;
     /// The database system identifier.
@@ -47,7 +47,7 @@ public final class DataFiles {
         signal = true;
         clean = true;
         role = Role.STANDBY;
-        halfRebuilt = false;
+        isRebuildIncomplete = false;
     }
 
     public DataFiles copy() {

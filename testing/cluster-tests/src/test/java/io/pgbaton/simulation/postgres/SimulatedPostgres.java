@@ -117,7 +117,7 @@ public final class SimulatedPostgres {
         if (program.isAlive()) {
             return postmaster;
         }
-        if (files.halfRebuilt || diskFull) {
+        if (files.isRebuildIncomplete || diskFull) {
             return false;
         }
         program.start();

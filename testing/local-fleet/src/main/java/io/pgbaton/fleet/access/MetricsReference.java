@@ -16,7 +16,8 @@ import java.util.stream.Collectors;
 /// Generates the tables of docs/reference/metrics.md, one per component, from the output of `/metrics`.
 public final class MetricsReference {
 
-    private static final Path FILE = Path.of("../..", "docs", "reference", "metrics.md");
+    private static final Path FILE =
+            Path.of(System.getProperty("pgbaton.repository"), "docs", "reference", "metrics.md");
     private static final String END = "\n\n<!-- end -->";
     private static final Pattern COMMENT = Pattern.compile("# (HELP|TYPE) (pgbaton_\\S+) (.*)");
     private static final Pattern SAMPLE = Pattern.compile("(pgbaton_\\w+)(?:\\{(.*)\\})? .*");
