@@ -8,7 +8,7 @@
   </parent>
   <artifactId>cli</artifactId>
   <name>pgbaton cli</name>
-  <description>The pgbaton command line, modeled on repmgr's</description>
+  <description>The pgbaton CLI, modeled on the repmgr command</description>
 
   <properties>
     <test.processes>2</test.processes>

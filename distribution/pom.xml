@@ -9,7 +9,7 @@
   <artifactId>distribution</artifactId>
   <packaging>pom</packaging>
   <name>pgbaton distribution</name>
-  <description>What a user unpacks on a host: target/pgbaton-(version), and with -Ptarball the same as a tar.gz</description>
+  <description>Assembles the installable distribution in target/pgbaton-(version), and a tar.gz of it with -Ptarball</description>
 
   <!-- These dependencies only order the build. The files come from each module's target directory. -->
   <dependencies>

@@ -8,7 +8,7 @@
   </parent>
   <artifactId>node-agent</artifactId>
   <name>pgbaton node-agent</name>
-  <description>One beside each PostgreSQL server: observes it, and carries out what the failover service decides</description>
+  <description>Runs on each PostgreSQL host, monitors the server and executes the failover service's commands</description>
 
   <properties>
     <test.processes>2</test.processes>

@@ -9,7 +9,7 @@
   </parent>
   <artifactId>contracts</artifactId>
   <name>pgbaton contracts</name>
-  <description>What the parts say to each other, and its form on the wire</description>
+  <description>Messages that the components exchange, and their wire format</description>
 
   <dependencies>
     <dependency>

@@ -9,7 +9,7 @@
   </parent>
   <artifactId>credentials</artifactId>
   <name>pgbaton credentials</name>
-  <description>Who a part is, whom it trusts, and how records on the bus are signed</description>
+  <description>Component identities, trusted certificates and Kafka record signatures</description>
 
   <dependencies>
     <dependency>

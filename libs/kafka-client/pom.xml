@@ -9,7 +9,7 @@
   </parent>
   <artifactId>kafka-client</artifactId>
   <name>pgbaton kafka-client</name>
-  <description>How every part reaches Kafka: settings, security, and where reading begins</description>
+  <description>Kafka client settings, security and start offsets shared by all components</description>
 
   <dependencies>
     <dependency>

@@ -9,7 +9,7 @@
   </parent>
   <artifactId>container-tests</artifactId>
   <name>pgbaton container tests</name>
-  <description>Tests the fleet of docker-compose.yml, whose dozen containers need the machine to themselves</description>
+  <description>Tests the fleet in docker-compose.yml, which must not share the machine with other tests</description>
 
   <dependencies>
     <dependency>
