@@ -84,7 +84,7 @@ class NodeCheckTest {
     /// The lag is still below the threshold when replay stops.
     @Test
     void stoppedReplayIsCriticalImmediately() {
-        String issue = "orders-3: Replay has stopped: max_connections is 100 here, but 120 on the primary.";
+        String issue = "orders-3: it replays nothing more: max_connections is 100 here, but 120 on the primary.";
         ClusterStatus stalled = ClusterFixtures.orders(
                 ClusterStatus.Health.DEGRADED, List.of(issue), standby(Role.STANDBY, 200L, 1_000L, 1));
         assertThat(check(stalled, "--node-id", "3", "--replication-lag").out()).isEqualTo("CRITICAL (" + issue + ")\n");

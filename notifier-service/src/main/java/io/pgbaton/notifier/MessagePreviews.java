@@ -47,7 +47,7 @@ public record MessagePreviews(Subscriptions subscriptions, Instant now) {
     NotificationReceiver.Preview of(NotificationReceiver endpoint, EventKind kind) {
         Notice notice = SampleEvent.of(kind, now);
         NotificationReceiver.Preview preview = endpoint.preview(new HttpReceiver.MessageContext(
-                Delivery.of(notice, "preview", endpoint.target()),
+                Delivery.of(notice, "a preview", endpoint.target()),
                 now,
                 subscriptions.directory().link(notice.event().cluster())));
         Map<String, String> head = new LinkedHashMap<>();

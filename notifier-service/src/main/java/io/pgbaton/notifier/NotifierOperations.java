@@ -73,7 +73,7 @@ public record NotifierOperations(
                 new ClusterEvent.Outcome(
                         true, Severity.NOTICE, "test notification sent by " + by + "; no action is needed", Map.of()));
         return Optional.of(
-                subscriptions.get().deliver(Delivery.of(Notice.of(event), "test", receiverId.get()), transport));
+                subscriptions.get().deliver(Delivery.of(Notice.of(event), "a test", receiverId.get()), transport));
     }
 
     /// Resolves an incident manually. It publishes an event, which the instance that owns the cluster's partition

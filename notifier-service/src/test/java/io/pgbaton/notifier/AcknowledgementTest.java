@@ -134,7 +134,7 @@ class AcknowledgementTest {
         assertThat(notifier.read(Topic.REQUESTS, cluster))
                 .singleElement()
                 .asString()
-                .contains("\"by\":\"Alice via PagerDuty\"", "{\"type\":\"acknowledge\"}");
+                .contains("\"by\":\"Alice by PagerDuty\"", "{\"type\":\"acknowledge\"}");
         assertThat(acknowledged(key, Instant.now(), HOOK_KEY)).isInstanceOf(IncidentAcknowledger.Acknowledged.class);
         assertThat(notifier.read(Topic.EVENTS, cluster))
                 .filteredOn(event -> event.contains("incident_acknowledged"))

@@ -66,9 +66,7 @@ public final class NodeChecks {
         if (node.role() != Role.STANDBY) {
             return CheckResult.ok("N/A - node is " + roleName(node.role())).with("lag", 0, limits(thresholds.lag()));
         }
-        Optional<String> replayStopped = issue(node.profile().name() + ": Replay has stopped:")
-                // the wording of older agents
-                .or(() -> issue(node.profile().name() + ": it replays nothing more"));
+        Optional<String> replayStopped = issue(node.profile().name() + ": it replays nothing more");
         if (replayStopped.isPresent()) {
             return CheckResult.critical(replayStopped.get());
         }

@@ -177,10 +177,12 @@ public final class ServerProblemDetector {
         }
         String blocked = observation.status().receiver().replayBlockedBy();
         if (observation.status().receiver().settingsTooLow()) {
+            // `node check` recognizes this problem by the prefix of the text.
             return problem(
                     Reason.REPLICATION_STALLED,
-                    "Replay has stopped: " + blocked
-                            + ". Raise the setting on this standby and restart it. Until then, it is the last choice in a failover.");
+                    "it replays nothing more: " + blocked
+                            + ". Raise the setting on this standby and restart it."
+                            + " Until then, it is the last choice in a failover.");
         }
         if (stall.isStalled(nowMillis) && blocked != null) {
             return problem(

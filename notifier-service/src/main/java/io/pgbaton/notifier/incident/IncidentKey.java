@@ -19,7 +19,7 @@ public record IncidentKey(ClusterId cluster, String what, String about) {
     private static final String ABOUT = "incident_about";
     private static final int MAX_ABOUT_LENGTH = 120;
 
-    /// Matches the details text of the agent's `child_node_*` events, in either capitalization.
+    /// Matches the details text of the agent's `child_node_*` events.
     private static final Pattern STANDBY = Pattern.compile("standby (\\S+) .*");
 
     public IncidentKey {

@@ -76,7 +76,7 @@ public enum RequiredPrivilege {
     Finding missingFor(String role, int version) {
         boolean impossible = version < 150000 && (this == ALTER_SYSTEM || this == CHECKPOINT);
         String change = impossible ? "ALTER ROLE " + role + " SUPERUSER;" : grantTo(role);
-        return new Finding(level, "privilege " + label(), "missing", reason, change, false);
+        return new Finding(level, "right " + label(), "lacking", reason, change, false);
     }
 
     private String label() {

@@ -177,7 +177,7 @@ class AssessmentTest {
                 .singleElement()
                 .satisfies(finding -> {
                     assertThat(finding.what())
-                            .isEqualTo("privilege "
+                            .isEqualTo("right "
                                     + privilege.name().toLowerCase(Locale.ROOT).replace('_', ' '));
                     assertThat(finding.change())
                             .contains("repmgr")

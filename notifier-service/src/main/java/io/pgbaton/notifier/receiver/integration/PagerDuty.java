@@ -73,9 +73,9 @@ public record PagerDuty(String name, HttpAddress address, Secret routingKey, Lis
             if (!event.path("event_type").asText().equals("incident.acknowledged") || incident.isEmpty()) {
                 return new Ignored();
             }
-            String by = PrintableText.shortened(
-                    event.path("agent").path("summary").asText("unknown user"), MAX_NAME_LENGTH);
-            return new Acknowledged(incident, by + " via PagerDuty", at);
+            String by =
+                    PrintableText.shortened(event.path("agent").path("summary").asText("somebody"), MAX_NAME_LENGTH);
+            return new Acknowledged(incident, by + " by PagerDuty", at);
         } catch (JsonProcessingException | DateTimeException e) {
             return new Ignored();
         }

@@ -131,8 +131,8 @@ public record Slack(String name, HttpAddress address, List<Secret> signingKeys)
                 return new Ignored();
             }
             JsonNode user = payload.path("user");
-            String name = user.path("username").asText(user.path("name").asText("unknown user"));
-            return new Acknowledged(incident, PrintableText.shortened(name, MAX_NAME_LENGTH) + " via Slack", now);
+            String name = user.path("username").asText(user.path("name").asText("somebody"));
+            return new Acknowledged(incident, PrintableText.shortened(name, MAX_NAME_LENGTH) + " by Slack", now);
         } catch (JsonProcessingException | IllegalArgumentException e) {
             return new Ignored();
         }

@@ -127,7 +127,7 @@ class PagerDutyTest {
         // PagerDuty sends two signatures during key rotation.
         assertThat(callback(body, "v1=00ff,v1=" + CallbackFixtures.hmac(WEBHOOK_KEY, body)))
                 .isEqualTo(new AcknowledgementWebhook.Acknowledged(
-                        "orders/primary_lost", "Earline Greenholt via PagerDuty", before));
+                        "orders/primary_lost", "Earline Greenholt by PagerDuty", before));
         String other = webhook("incident.triggered", before);
         assertThat(callback(other, "v1=" + CallbackFixtures.hmac(WEBHOOK_KEY, other)))
                 .isEqualTo(new AcknowledgementWebhook.Ignored());

@@ -104,7 +104,7 @@ class SlackTest {
 
         assertThat(callback(body, now, signature(body, now)))
                 .isEqualTo(new AcknowledgementWebhook.Acknowledged(
-                        "orders/node_down/2", "alice via Slack", ContractServer.NOW));
+                        "orders/node_down/2", "alice by Slack", ContractServer.NOW));
     }
 
     @Test
