@@ -110,9 +110,9 @@ public final class FailoverWarmUp {
         move(ServerState.RUNNING, Role.STANDBY);
         leases.reply(freeze, null);
         FreezeAnswer.Position end = new FreezeAnswer.Position(new Timeline(1), new Lsn(1), new Lsn(1));
-        Report respond =
+        Report answer =
                 FreezeAnswer.promised(CLUSTER, SELF, freeze.term(), end).after(ElectionResponder.warmUp(freeze.term()));
-        JsonCodec.read(JsonCodec.write(respond), Report.class);
+        JsonCodec.read(JsonCodec.write(answer), Report.class);
     }
 
     private void promote() {

@@ -126,10 +126,10 @@ final class ServiceActions {
     /// Stops the server and keeps it stopped until an operator starts it.
     MoveResult stop() {
         boolean newlyStopped = !cluster.durable().current().keptStopped();
-        MoveResult setStopped = setStopped(true);
-        Postgres.Outcome killed = stopServer();
-        stopped(killed, newlyStopped);
-        return killed.done() ? setStopped : MoveResult.failed(killed.message());
+        MoveResult recorded = setStopped(true);
+        Postgres.Outcome outcome = stopServer();
+        stopped(outcome, newlyStopped);
+        return outcome.done() ? recorded : MoveResult.failed(outcome.message());
     }
 
     /// Allows the server to start again. A later move starts it.
@@ -153,18 +153,18 @@ final class ServiceActions {
     }
 
     /// Reports the stop once, and again if a server that could not be killed has finally exited.
-    private void stopped(Postgres.Outcome killed, boolean newlyStopped) {
-        boolean shouldReport = newlyStopped || killed.done() == stopFailed;
-        stopFailed = !killed.done();
+    private void stopped(Postgres.Outcome outcome, boolean newlyStopped) {
+        boolean shouldReport = newlyStopped || outcome.done() == stopFailed;
+        stopFailed = !outcome.done();
         if (!shouldReport) {
             return;
         }
         runAndReport(
                 ServiceAction.STOP,
                 System.nanoTime(),
-                () -> killed.done()
-                        ? Postgres.Outcome.done("server stopped until an operator starts it" + killed.message())
-                        : killed);
+                () -> outcome.done()
+                        ? Postgres.Outcome.done("server stopped until an operator starts it" + outcome.message())
+                        : outcome);
     }
 
     private void runAndReport(ServiceAction action, long startNanos, Work work) {

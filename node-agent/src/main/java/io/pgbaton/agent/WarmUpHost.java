@@ -27,7 +27,7 @@ final class WarmUpHost implements HostClock, LeaseStore {
             }
 
             @Override
-            public void write(NodeState stateStore) {}
+            public void write(NodeState state) {}
         };
     }
 

@@ -26,8 +26,8 @@ public final class FailoverClient {
     /// The body of `POST /api/v1/clusters/{cluster}/requests`.
     public record Submission(RequestId id, String by, boolean dryRun, Request.Wish wish) {}
 
-    public RequestStatus submit(ClusterId cluster, Submission submit) {
-        return service.post("/api/v1/clusters/" + cluster + "/requests", submit)
+    public RequestStatus submit(ClusterId cluster, Submission submission) {
+        return service.post("/api/v1/clusters/" + cluster + "/requests", submission)
                 .orThrow()
                 .as(RequestStatus.class);
     }

@@ -62,7 +62,7 @@ public final class MonitorClient {
         List<T> all = new ArrayList<>();
         List<PartialList.Unreadable> unreadable = new ArrayList<>();
         Optional<String> next = Optional.of("/api/v1/clusters?limit=" + CLUSTER_PAGE_SIZE);
-        for (int webUrl = 0; next.isPresent() && webUrl < MAX_PAGES; webUrl++) {
+        for (int page = 0; next.isPresent() && page < MAX_PAGES; page++) {
             ServiceResponse response = service.get(next.get()).orThrow();
             PartialList<T> read = response.each(type);
             all.addAll(read.all());

@@ -45,10 +45,10 @@ final class CloneProgressBar {
     }
 
     private static String bar(Copying progress, Terminal terminal) {
-        String describe = describe(progress);
-        int width = Math.min(MAX_WIDTH, terminal.remainingWidth(describe.length() + 4, MAX_WIDTH));
+        String label = describe(progress);
+        int width = Math.min(MAX_WIDTH, terminal.remainingWidth(label.length() + 4, MAX_WIDTH));
         int full = width * progress.percent() / 100;
-        return "[" + "#".repeat(full) + ".".repeat(width - full) + "] " + describe;
+        return "[" + "#".repeat(full) + ".".repeat(width - full) + "] " + label;
     }
 
     static String describe(Copying progress) {

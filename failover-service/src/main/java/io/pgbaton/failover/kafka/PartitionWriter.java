@@ -160,9 +160,9 @@ final class PartitionWriter implements AutoCloseable {
         }
         lastUsed = new MonotonicTime(System.nanoTime());
         try {
-            long closeProducer = store(producer.producer(), batch);
+            long endOffset = store(producer.producer(), batch);
             failure = "";
-            return Optional.of(new Journal.Stored(partition, closeProducer));
+            return Optional.of(new Journal.Stored(partition, endOffset));
         } catch (KafkaException | ExecutionException e) {
             return recover(e, delay);
         }
@@ -181,7 +181,7 @@ final class PartitionWriter implements AutoCloseable {
             open.beginTransaction();
             List<Future<RecordMetadata>> decisions = send(open, OutgoingRecord.decisionsOf(batch, partition));
             List<Future<RecordMetadata>> acknowledgments = send(open, with);
-            long closeProducer = endOf(decisions);
+            long endOffset = endOf(decisions);
             Set<Topic> failedTopics = failedTopics(with, acknowledgments);
             if (failedTopics.isEmpty()) {
                 open.commitTransaction();
@@ -189,7 +189,7 @@ final class PartitionWriter implements AutoCloseable {
                         .filter(each -> !writableTopics.contains(each.topic()))
                         .toList());
                 refused.clear();
-                return closeProducer;
+                return endOffset;
             }
             LOG.warn(
                     "Failed to write to partition {} of {}; storing the decisions and deferring those records",
@@ -211,11 +211,11 @@ final class PartitionWriter implements AutoCloseable {
     }
 
     private static long endOf(List<Future<RecordMetadata>> decisions) throws ExecutionException, InterruptedException {
-        long closeProducer = 0;
+        long endOffset = 0;
         for (Future<RecordMetadata> decision : decisions) {
-            closeProducer = Math.max(closeProducer, decision.get().offset() + 1);
+            endOffset = Math.max(endOffset, decision.get().offset() + 1);
         }
-        return closeProducer;
+        return endOffset;
     }
 
     /// Returns the topics that have not acknowledged their records within [#SECONDARY_TIMEOUT] after the decisions.

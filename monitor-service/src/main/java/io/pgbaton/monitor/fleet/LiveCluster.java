@@ -131,14 +131,14 @@ public final class LiveCluster {
     }
 
     private void replaceState(MonitoredCluster next) {
-        List<HeartbeatCounters> receivedAt = new ArrayList<>();
+        List<HeartbeatCounters> updated = new ArrayList<>();
         for (MonitoredNode node : next.nodes().all()) {
             if (node.last() != null && node.heard() != null) {
-                receivedAt.add(new HeartbeatCounters(node.last(), node.heard()));
+                updated.add(new HeartbeatCounters(node.last(), node.heard()));
             }
         }
         base = next;
-        counters = receivedAt.toArray(HeartbeatCounters[]::new);
+        counters = updated.toArray(HeartbeatCounters[]::new);
         stateHash = stateHashOf(next);
     }
 

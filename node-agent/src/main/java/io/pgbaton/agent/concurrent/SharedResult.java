@@ -46,14 +46,14 @@ public final class SharedResult<T> {
         if (current != null && (!current.isDone() || System.nanoTime() - endedNanos < maxAge.toNanos())) {
             return current;
         }
-        Future<T> submit = THREADS.submit(() -> {
+        Future<T> future = THREADS.submit(() -> {
             try {
                 return work.call();
             } finally {
                 endedNanos = System.nanoTime();
             }
         });
-        last = submit;
-        return submit;
+        last = future;
+        return future;
     }
 }

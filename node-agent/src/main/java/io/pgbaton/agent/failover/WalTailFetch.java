@@ -96,8 +96,8 @@ public final class WalTailFetch {
             }
             WalFiles files = WalFiles.of(directory, position.timeline());
             files.check(staged, position.furthest());
-            try (InputStream complete = Files.newInputStream(staged)) {
-                files.append(complete, position.furthest());
+            try (InputStream stagedWal = Files.newInputStream(staged)) {
+                files.append(stagedWal, position.furthest());
             }
             return new Result(
                     true,

@@ -74,13 +74,13 @@ public final class Observer {
         if (pendingSince == null) {
             pendingSince = System.nanoTime();
         }
-        Observation inspect = inspect();
-        last = inspect;
+        Observation observed = inspect();
+        last = observed;
         // A rejection or a successful commit also counts as a response.
         if (unresponsiveSince == null || refusal != null) {
             pendingSince = null;
         }
-        return inspect;
+        return observed;
     }
 
     /// Returns how long the server has not responded. Until it is considered hung, [#last] reports its previous
@@ -124,9 +124,9 @@ public final class Observer {
         if (processes.isSuspended(postmaster.get().pid())) {
             return unresponsive("the postmaster is suspended by a signal");
         }
-        Observation query = query(postmaster.get());
+        Observation observed = query(postmaster.get());
         // The postmaster may have exited during the query.
-        return processes.postmaster().isEmpty() ? down() : query;
+        return processes.postmaster().isEmpty() ? down() : observed;
     }
 
     /// Keeps the primary role when the data directory disappears, so that the term is still released (rule L4).
@@ -209,10 +209,10 @@ public final class Observer {
 
     private Observation unresponsive(String reason) {
         refusal = null;
-        long current = System.nanoTime();
-        Long since = unresponsiveSince == null ? Long.valueOf(current) : unresponsiveSince;
+        long now = System.nanoTime();
+        Long since = unresponsiveSince == null ? Long.valueOf(now) : unresponsiveSince;
         unresponsiveSince = since;
-        boolean hung = current - since >= hangTimeout.toNanos() || last.state() == ServerState.HUNG;
+        boolean hung = now - since >= hangTimeout.toNanos() || last.state() == ServerState.HUNG;
         if (hung && last.state() != ServerState.HUNG) {
             LOG.error(
                     "PostgreSQL is hung: the postmaster is running but did not respond within the hang timeout: {}",

@@ -55,13 +55,13 @@ final class GrantEndpoint {
         if (grantRequest.position() != null) {
             leases.facts().notePosition(grantRequest.position());
         }
-        Grants.Response handle =
+        Grants.Response result =
                 leases.grant(new Grants.Request(grantRequest.term(), grantRequest.view(), grantRequest.from()));
         GrantMessage.Response response = new GrantMessage.Response(
-                handle.granted(),
-                handle.promised(),
-                handle.reason(),
-                handle.granted() && votesFor.test(grantRequest.term()));
+                result.granted(),
+                result.promised(),
+                result.reason(),
+                result.granted() && votesFor.test(grantRequest.term()));
         String json = new String(JsonCodec.write(response), StandardCharsets.UTF_8);
         return WebResponse.json(200, response)
                 .withHeaders(

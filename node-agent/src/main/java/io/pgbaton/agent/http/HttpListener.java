@@ -168,15 +168,15 @@ public final class HttpListener implements AutoCloseable {
         }
     }
 
-    private void send(HttpServerRequest request, WebResponse dispatch) {
+    private void send(HttpServerRequest request, WebResponse reply) {
         Channel channel = channelOf(request);
         HttpServerResponse response = request.response();
         try {
-            response.setStatusCode(dispatch.status());
-            dispatch.headers().forEach(response::putHeader);
+            response.setStatusCode(reply.status());
+            reply.headers().forEach(response::putHeader);
             boolean withoutBody = !request.method().equals(HttpMethod.GET)
                     && !request.method().equals(HttpMethod.POST);
-            switch (dispatch.body()) {
+            switch (reply.body()) {
                 case WebResponse.Body _ when withoutBody -> response.end();
                 case WebResponse.Buffered(Buffer bytes) -> response.end(bytes);
                 case WebResponse.Streamed(long length, WebResponse.Source source) -> {

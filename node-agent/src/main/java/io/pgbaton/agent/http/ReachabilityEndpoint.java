@@ -24,8 +24,8 @@ final class ReachabilityEndpoint {
         }
     }
 
-    private static WebResponse toResponse(Reachability.Result handle) {
-        return switch (handle) {
+    private static WebResponse toResponse(Reachability.Result result) {
+        return switch (result) {
             case Reachability.Success looked -> WebResponse.json(200, looked.reach());
             case Reachability.NoSuchNode failure -> error(404, failure.message());
             case Reachability.NotRelayed failure -> error(502, failure.message());

@@ -47,9 +47,9 @@ public record LeaseRecord(
     }
 
     /// Parses a lease file. Returns empty for incomplete content, which proves no lease.
-    public static Optional<LeaseRecord> parse(String format) {
+    public static Optional<LeaseRecord> parse(String text) {
         Map<String, String> values = new HashMap<>();
-        format.lines()
+        text.lines()
                 .map(line -> line.split("=", 2))
                 .filter(pair -> pair.length == 2)
                 .forEach(pair -> values.put(pair[0], pair[1]));

@@ -175,13 +175,13 @@ public final class GrantClient implements Runnable {
             return "the response is not signed with this cluster's cluster_secret";
         }
         if (!(response.as(GrantMessage.Response.class)
-                instanceof JsonCodec.Known<GrantMessage.Response>(GrantMessage.Response lastProblems))) {
+                instanceof JsonCodec.Known<GrantMessage.Response>(GrantMessage.Response grant))) {
             return "the response is malformed";
         }
-        if (!lastProblems.granted()) {
-            return "refused: " + lastProblems.why() + " (promised term " + lastProblems.promised() + ")";
+        if (!grant.granted()) {
+            return "refused: " + grant.why() + " (promised term " + grant.promised() + ")";
         }
-        leases.change((lease, now) -> lease.granted(sent, Boolean.TRUE.equals(lastProblems.vote()), now));
+        leases.change((lease, now) -> lease.granted(sent, Boolean.TRUE.equals(grant.vote()), now));
         return "";
     }
 

@@ -62,25 +62,25 @@ final class DriverSettings {
 
     /// Sets the client key. Unlike libpq, the driver needs the key algorithm and has a different default file name.
     private static void setClientKey(Conninfo server, Properties properties) throws SQLException {
-        Optional<ClientKey> setClientKey =
+        Optional<ClientKey> clientKey =
                 server.get("sslkey").map(Path::of).map(ClientKey::new).or(() -> defaultKey(server));
-        if (setClientKey.isEmpty()) {
+        if (clientKey.isEmpty()) {
             return;
         }
-        Optional<String> problem = setClientKey.get().problem();
+        Optional<String> problem = clientKey.get().problem();
         if (problem.isPresent()) {
             throw new SQLException("sslkey: " + problem.get(), CANNOT_CONNECT);
         }
-        PGProperty.SSL_KEY.set(properties, setClientKey.get().file().toString());
-        setClientKey.get().algorithm().ifPresent(algorithm -> PGProperty.PEM_KEY_ALGORITHM.set(properties, algorithm));
+        PGProperty.SSL_KEY.set(properties, clientKey.get().file().toString());
+        clientKey.get().algorithm().ifPresent(algorithm -> PGProperty.PEM_KEY_ALGORITHM.set(properties, algorithm));
     }
 
     private static Optional<ClientKey> defaultKey(Conninfo server) {
         Path directory = Path.of(System.getProperty("user.home", "/"), ".postgresql");
         boolean hasCertificate = server.get("sslcert").isPresent() || Files.exists(directory.resolve("postgresql.crt"));
         return Optional.of(new ClientKey(directory.resolve("postgresql.key")))
-                .filter(setClientKey -> hasCertificate && Files.isReadable(setClientKey.file()))
-                .filter(setClientKey -> setClientKey.problem().isEmpty());
+                .filter(clientKey -> hasCertificate && Files.isReadable(clientKey.file()))
+                .filter(clientKey -> clientKey.problem().isEmpty());
     }
 
     private static String systemRoots() throws SQLException {

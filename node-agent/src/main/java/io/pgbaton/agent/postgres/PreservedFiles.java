@@ -226,8 +226,8 @@ public final class PreservedFiles {
     }
 
     private static List<Path> entries(Path directory) throws IOException {
-        try (Stream<Path> total = Files.list(directory)) {
-            return total.sorted().toList();
+        try (Stream<Path> paths = Files.list(directory)) {
+            return paths.sorted().toList();
         }
     }
 
@@ -235,11 +235,11 @@ public final class PreservedFiles {
         if (!Files.exists(root, LinkOption.NOFOLLOW_LINKS)) {
             return;
         }
-        List<Path> total;
+        List<Path> paths;
         try (Stream<Path> files = Files.walk(root)) {
-            total = files.sorted(Comparator.reverseOrder()).toList();
+            paths = files.sorted(Comparator.reverseOrder()).toList();
         }
-        for (Path file : total) {
+        for (Path file : paths) {
             Files.delete(file);
         }
     }

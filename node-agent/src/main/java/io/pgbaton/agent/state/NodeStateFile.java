@@ -54,11 +54,11 @@ public final class NodeStateFile implements NodeStateStore {
                 """.formatted(state.promised(), state.fenced(), state.term(), state.view(), state.keptStopped());
     }
 
-    private static NodeState parse(String format) {
-        if (!format.strip().endsWith(LAST_LINE)) {
+    private static NodeState parse(String text) {
+        if (!text.strip().endsWith(LAST_LINE)) {
             throw new IllegalArgumentException("the file is truncated");
         }
-        Map<String, String> values = format.lines()
+        Map<String, String> values = text.lines()
                 .filter(line -> line.contains("="))
                 .map(line -> line.split("=", 2))
                 .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));

@@ -47,14 +47,14 @@ final class ApiResponses {
     }
 
     /// Builds a 400 response that includes the line and field of the error.
-    private static Response invalid(InvalidSubscriptionsException badRequest) {
+    private static Response invalid(InvalidSubscriptionsException exception) {
         ObjectNode problem = JsonCodec.mapper()
                 .valueToTree(Problem.of(
-                        Response.Status.BAD_REQUEST.getStatusCode(), String.valueOf(badRequest.getMessage())));
-        if (badRequest.line() > 0) {
-            problem.put("line", badRequest.line());
+                        Response.Status.BAD_REQUEST.getStatusCode(), String.valueOf(exception.getMessage())));
+        if (exception.line() > 0) {
+            problem.put("line", exception.line());
         }
-        problem.put("field", badRequest.field());
+        problem.put("field", exception.field());
         return Response.status(Response.Status.BAD_REQUEST)
                 .entity(JsonCodec.write(problem))
                 .type(Problem.MEDIA_TYPE)

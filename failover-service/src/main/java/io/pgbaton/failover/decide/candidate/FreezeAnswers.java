@@ -96,8 +96,8 @@ public record FreezeAnswers(
                 .reign()
                 .held()
                 .filter(held -> heartbeat
-                        .filter(heartbeatSent -> heartbeatSent.node().equals(held.node()))
-                        .filter(heartbeatSent -> heartbeatSent.releases(held.term()))
+                        .filter(reported -> reported.node().equals(held.node()))
+                        .filter(reported -> reported.releases(held.term()))
                         .isPresent())
                 .isPresent();
     }

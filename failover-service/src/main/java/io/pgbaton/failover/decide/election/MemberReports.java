@@ -73,20 +73,19 @@ public record MemberReports(Situation situation, Term election) {
         return end == null ? "" : " at " + end;
     }
 
-    private void addFencing(Heartbeat.Standing addFencing, List<String> parts) {
-        if (addFencing.fenced().isAbove(Term.NONE)
-                && addFencing.fenced().isAtLeast(situation.view().term())) {
-            parts.add("fenced up to term " + addFencing.fenced());
+    private void addFencing(Heartbeat.Standing standing, List<String> parts) {
+        if (standing.fenced().isAbove(Term.NONE)
+                && standing.fenced().isAtLeast(situation.view().term())) {
+            parts.add("fenced up to term " + standing.fenced());
         }
     }
 
     private void addPeerContact(Heartbeat heartbeat, List<String> parts) {
-        Heartbeat.Sight addPeerContact = heartbeat.sight();
-        if (addPeerContact != null) {
-            String seen = addPeerContact.answeredMillisAgo() == null
-                    ? "never"
-                    : addPeerContact.answeredMillisAgo() + " ms earlier";
-            parts.add("last response from the agent of " + situation.name(addPeerContact.primary()) + ": " + seen);
+        Heartbeat.Sight peerContact = heartbeat.sight();
+        if (peerContact != null) {
+            String seen =
+                    peerContact.answeredMillisAgo() == null ? "never" : peerContact.answeredMillisAgo() + " ms earlier";
+            parts.add("last response from the agent of " + situation.name(peerContact.primary()) + ": " + seen);
         }
     }
 

@@ -59,8 +59,8 @@ public final class RefusedAgents {
     private void checkDuplicateId(NodeEvidence node) {
         Milestone emitted = Milestone.of(Milestone.Kind.DUPLICATED, node.node());
         // an old description that is read again does not prove that the agent is running
-        Optional<SecondAgent> secondAgent = node.activeSecondAgent(situation.moment())
-                .filter(describeSecondAgent -> describeSecondAgent.heartbeat() != null);
+        Optional<SecondAgent> secondAgent =
+                node.activeSecondAgent(situation.moment()).filter(second -> second.heartbeat() != null);
         boolean duplicate = secondAgent.isPresent() || node.isDuplicate(situation.moment());
         if (duplicate && !situation.isMarked(emitted)) {
             refuse(
@@ -69,7 +69,7 @@ public final class RefusedAgents {
                     "second agent "
                             + secondAgent.map(RefusedAgents::installationOf).orElseGet(() -> bootSuffix(node)),
                     secondAgent
-                            .map(describeSecondAgent -> describeSecondAgent(node, describeSecondAgent))
+                            .map(second -> describeSecondAgent(node, second))
                             .orElse("Two agents use node ID " + node.node() + ". Stop the incorrect one."));
             draft.mark(emitted);
         } else if (!duplicate && situation.isMarked(emitted)) {

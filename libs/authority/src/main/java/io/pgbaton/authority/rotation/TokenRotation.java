@@ -67,9 +67,9 @@ public record TokenRotation(SecurityDirectory fleet, InstantSource clock) implem
                 ? new RotationStep.Done("new tokens are signed with a new key")
                 : new RotationStep.Due(
                         "sign new tokens with a new key; existing tokens remain valid", KeyRotation.unchecked(() -> {
-                            String marker = IssuedCertificates.hex(issuer().replaceKey());
+                            String serial = IssuedCertificates.hex(issuer().replaceKey());
                             PrivateFile.write(
-                                    fleet.authority().tokenRotation(), marker.getBytes(StandardCharsets.US_ASCII));
+                                    fleet.authority().tokenRotation(), serial.getBytes(StandardCharsets.US_ASCII));
                         }));
     }
 

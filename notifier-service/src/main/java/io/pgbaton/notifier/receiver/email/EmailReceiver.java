@@ -40,21 +40,21 @@ public record EmailReceiver(String address, Optional<Template> subject, Optional
 
     @Override
     public Preview preview(HttpReceiver.MessageContext context) {
-        EmailText render = render(context);
+        EmailText email = render(context);
         Map<String, String> head = new LinkedHashMap<>();
         head.put("To", address);
-        head.put("Subject", render.subject());
-        return new Preview(head, render.plain());
+        head.put("Subject", email.subject());
+        return new Preview(head, email.plain());
     }
 
     @Override
     public AttemptOutcome deliver(Delivery delivery, DeliveryTransport transport) {
         Optional<URI> link = transport.link(delivery.event().cluster());
-        EmailText render = render(
+        EmailText email = render(
                 new HttpReceiver.MessageContext(delivery, transport.clock().instant(), link));
         return transport
                 .smtp()
-                .map(smtp -> new SmtpSender(transport.timeout()).deliver(delivery, render, smtp))
+                .map(smtp -> new SmtpSender(transport.timeout()).deliver(delivery, email, smtp))
                 .orElse(new AttemptOutcome.Refused("the subscriptions file has no smtp section"));
     }
 }
