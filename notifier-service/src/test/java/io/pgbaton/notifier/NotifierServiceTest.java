@@ -162,13 +162,15 @@ class NotifierServiceTest {
         assertThat(get("/api/v1/deliveries?cluster=service-test").body()).contains(event.id());
         assertThat(get("/api/v1/deliveries?cluster=another").body()).isEqualTo("[]");
         assertThat(MetricsLinter.problems(get("/metrics").body())).isEmpty();
-        assertThat(metrics())
-                .contains(
-                        "notifier_deliveries_total{result=\"delivered\",target_kind=\"webhook\"} 1.0",
-                        "notifier_backlog{place=\"memory\"} 0.0",
-                        "notifier_dead_letters_total",
-                        "notifier_retry_age_seconds",
-                        "notifier_breaker_state{target=\"webhook:sink\"} 0.0");
+        // the delivery leaves the backlog shortly after it is logged
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(metrics())
+                        .contains(
+                                "notifier_deliveries_total{result=\"delivered\",target_kind=\"webhook\"} 1.0",
+                                "notifier_backlog{place=\"memory\"} 0.0",
+                                "notifier_dead_letters_total",
+                                "notifier_retry_age_seconds",
+                                "notifier_breaker_state{target=\"webhook:sink\"} 0.0"));
         assertThat(get("/q/health/live").statusCode()).isEqualTo(200);
     }
 
