@@ -95,7 +95,12 @@ class FleetAtScaleTest {
             page.locator("[data-testid=cluster-" + name + "]").waitFor();
             long start = System.nanoTime();
             bus.publish(Views.labelled(
-                    Views.of(name, 1, 3, new Phase.Halted(Reason.LAG_ABOVE_LIMIT, "promote by hand")), Map.of()));
+                    Views.of(
+                            name,
+                            1,
+                            3,
+                            new Phase.Halted(Reason.LAG_ABOVE_LIMIT, "start n1 again, or accept the data loss.")),
+                    Map.of()));
             bus.publish(Views.event(name, name + "-halted", EventKind.FAILOVER_HALTED, "no candidate", Instant.now()));
             bus.flush();
             page.locator("[data-testid=cluster-" + name + "][data-health=halted]")

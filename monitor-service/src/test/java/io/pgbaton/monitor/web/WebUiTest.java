@@ -138,7 +138,12 @@ class WebUiTest {
         navigate("/?q=geo-3");
         isVisible("[data-testid=cluster-geo-3]");
         publisher.publish(Views.labelled(
-                Views.of("geo-3", 1, 3, new Phase.Halted(Reason.LAG_ABOVE_LIMIT, "promote by hand")), Map.of()));
+                Views.of(
+                        "geo-3",
+                        1,
+                        3,
+                        new Phase.Halted(Reason.LAG_ABOVE_LIMIT, "start n1 again, or accept the data loss.")),
+                Map.of()));
         publisher.flush();
 
         isVisible("[data-testid=cluster-geo-3][data-health=halted]");
