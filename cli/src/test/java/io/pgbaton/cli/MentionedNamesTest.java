@@ -23,7 +23,8 @@ class MentionedNamesTest {
     private static final Pattern LITERAL = Pattern.compile("\"((?:[^\"\\\\\\n]++|\\\\.)*+)\"");
     private static final Pattern COMMAND =
             Pattern.compile("(?m)(?:`|^ *(?:\\$ |sudo )?|\\b[Rr]un )pgbaton ((?:[a-z]|--)[^`\\n|;&#]*)");
-    private static final Pattern PROPERTY = Pattern.compile("(?<![\\w./-])pgbaton(?:\\.[a-z][\\w-]*){2,}");
+    private static final Pattern PROPERTY =
+            Pattern.compile("(?<![\\w./-])pgbaton(?!\\.rules\\.)(?:\\.[a-z][\\w-]*){2,}");
     private static final Pattern COMPOUND = Pattern.compile("(?<![\\w./-])[a-z]+(?:[-_][a-z]+)+(?![\\w-])");
 
     private final CommandLine root = ManPages.commandTree();

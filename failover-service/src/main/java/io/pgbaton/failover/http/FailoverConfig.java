@@ -99,8 +99,8 @@ interface FailoverConfig {
         @WithDefault("10m")
         Duration minimumFailoverInterval();
 
-        /// Whether to fail over within `minimum-failover-interval`, without an acknowledgment, if the primary's
-        /// whole host has gone silent.
+        /// Whether a second failover within `minimum-failover-interval` starts without an acknowledgment when
+        /// the primary's heartbeats stop and its lease expires.
         @WithName("failover-when-primary-gone")
         @WithDefault("false")
         boolean failoverWhenPrimaryGone();

@@ -49,7 +49,7 @@ public record KafkaStatus(
                 .toList();
     }
 
-    /// Whether any cluster is left without decisions.
+    /// Whether a Kafka problem prevents the service from making decisions for at least one cluster.
     public boolean stopsDecisions() {
         return !withoutOwner.isEmpty()
                 || TopicSurvey.REQUIRED.stream()

@@ -43,9 +43,9 @@ public final class LiveCluster {
     /// A cheap indicator that a cluster must be evaluated again. It changes with a view, an event, a missed
     /// heartbeat or a node state change, but not with WAL positions or lag.
     ///
-    /// @param told the number of views and events applied
+    /// @param updateCount the number of views and events applied
     /// @param states a hash of the node states and the view version
-    public record ChangeMarker(int told, int states) {}
+    public record ChangeMarker(int updateCount, int states) {}
 
     public ClusterId cluster() {
         return cluster;

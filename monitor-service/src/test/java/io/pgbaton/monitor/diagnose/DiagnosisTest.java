@@ -235,7 +235,7 @@ class DiagnosisTest {
     @Test
     void haltOutranksElectionWhichOutranksMissingPrimary() {
         Phase freezing = new Phase.Freezing(new Term(4), Reason.PRIMARY_RELEASED, true, null);
-        Phase halted = new Phase.Halted(Reason.NO_CANDIDATE, "Start n2.");
+        Phase halted = new Phase.Halted(Reason.NO_CANDIDATE, "start n2.");
 
         assertThat(Diagnosis.of(with(freezing).with(N1.fenced(2, 3), NOW).at(NOW))
                         .health())

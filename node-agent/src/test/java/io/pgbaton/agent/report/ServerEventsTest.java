@@ -174,9 +174,9 @@ class ServerEventsTest {
         assertThat(observe(serverEvents, primary("n2:streaming", "n3:streaming")))
                 .containsExactly("child_node_new_connect standby n3 connected");
         assertThat(observe(serverEvents, primary("n3:streaming")))
-                .containsExactly("child_node_disconnect Standby n2 disconnected");
+                .containsExactly("child_node_disconnect standby n2 disconnected");
         assertThat(observe(serverEvents, primary("n2:streaming", "n3:streaming")))
-                .containsExactly("child_node_reconnect Standby n2 reconnected");
+                .containsExactly("child_node_reconnect standby n2 reconnected");
     }
 
     @Test

@@ -196,8 +196,8 @@ public final class OutcomeRecorder {
         LOG.error("Permanently failed to deliver {}", describe(abandoned));
         counters.delivery(abandoned, "dead");
         counters.deadLetters().increment();
-        // Emit one event when a receiver is disabled, not one per later delivery, and none for a failed report of
-        // a failure.
+        // Emit one event when a receiver is disabled, not one per later delivery. Emit none if the undelivered
+        // event was itself about a failed delivery.
         if (hasReason && !Routing.isAboutDeliveries(abandoned.delivery().event())) {
             failureRouting.deadLetters.publishFailureEvent(abandoned, reason);
         }

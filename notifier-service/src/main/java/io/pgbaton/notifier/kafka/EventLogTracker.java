@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Tracks which log the consumer reads, and detects when the events topic is replaced. Earlier logs are known from
-/// memory, from committed offsets and from the history database. It works without the database.
+/// Detects when the events topic is deleted and recreated. It recognizes earlier topics from its in-memory state, from
+/// committed offsets and, if available, from the history database.
 final class EventLogTracker implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(EventLogTracker.class);

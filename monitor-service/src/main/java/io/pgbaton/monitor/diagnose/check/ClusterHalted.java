@@ -30,8 +30,12 @@ public final class ClusterHalted implements ClusterCheck {
     public Stream<ClusterFinding> evaluate(ClusterSnapshot now) {
         return now.view().phase() instanceof Phase.Halted halted
                 ? Stream.of(KIND.found("The cluster is halted: %s. %s"
-                        .formatted(halted.reason().meaning(), halted.advice())
+                        .formatted(halted.reason().meaning(), capitalize(halted.advice()))
                         .strip()))
                 : Stream.empty();
+    }
+
+    private static String capitalize(String text) {
+        return text.isEmpty() ? text : Character.toUpperCase(text.charAt(0)) + text.substring(1);
     }
 }

@@ -22,8 +22,8 @@ public final class SettingsDiffer implements VitalsCheck {
                     "settings_differ",
                     Severity.WARNING,
                     "a setting that affects failover differs between a standby and the primary",
-                    "Set the same value on all nodes with `ALTER SYSTEM`. Restart the standbys first when raising a value, and the"
-                            + " primary first when lowering it. See `docs/troubleshooting/replication-problems.md`.")
+                    "Set the same value on all nodes with `ALTER SYSTEM`. Raise the lower values and restart those"
+                            + " servers, standbys first. See `docs/troubleshooting/replication-problems.md`.")
             .withMinDuration(Duration.ofMinutes(10));
 
     @Override

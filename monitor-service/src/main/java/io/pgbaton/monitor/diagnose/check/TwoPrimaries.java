@@ -16,7 +16,7 @@ public final class TwoPrimaries implements ClusterCheck {
                     "two_primaries",
                     Severity.CRITICAL,
                     "split-brain: more than one node reports that it accepts writes",
-                    "Stop the node that is not the registered primary: run `pgbaton node service --action stop` on its"
+                    "Stop the node that is not the registered primary: run `systemctl stop pgbaton-agent` on its"
                             + " host. Recover any data written to it manually, because that data is lost when the node"
                             + " rejoins. See `docs/troubleshooting/cluster-halted.md`.")
             .withHealth(Health.HALTED)

@@ -63,7 +63,7 @@ final class AccessRules {
                 refused == null
                         ? fine(
                                 "password in conninfo",
-                                "omitted",
+                                "left out",
                                 "not copied to agent.conf: the password file has it, or none is required")
                         : new Finding(
                                 MUST,

@@ -19,7 +19,8 @@ import java.util.stream.Stream;
 /// `pg_waldump`.
 public final class DiscardedWal {
 
-    /// More than 1 GB is reported but not copied, to limit the load on the disk.
+    /// WAL that spans more segments than this (1 GiB by default) is reported but not copied, to limit the load on
+    /// the disk.
     private static final int MAX_SEGMENTS = 64;
 
     private static final int KEPT_REWINDS = 3;

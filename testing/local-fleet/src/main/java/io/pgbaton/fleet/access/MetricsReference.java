@@ -43,7 +43,7 @@ public final class MetricsReference {
                                     : labels.stream()
                                             .map(label -> "`" + label + "`")
                                             .collect(Collectors.joining(", ")),
-                            Character.toLowerCase(help.charAt(0)) + help.substring(1));
+                            help);
         }
     }
 
@@ -89,7 +89,7 @@ public final class MetricsReference {
         families.keySet()
                 .removeIf(name -> COMMON_METRICS.contains(name)
                         || (name.endsWith("_max") && families.containsKey(name.substring(0, name.length() - 4))));
-        return "| Metric | Type | Labels | Means |\n| --- | --- | --- | --- |\n"
+        return "| Metric | Type | Labels | Description |\n| --- | --- | --- | --- |\n"
                 + families.entrySet().stream()
                         .map(family -> family.getValue().row(family.getKey()))
                         .collect(Collectors.joining("\n"));
