@@ -40,7 +40,7 @@ export const EVENT_TITLES = {
   node_fenced: "Node fenced",
   failover_started: "Failover started",
   failover_promote: "Failover completed",
-  failover_follow: "Standby following new primary",
+  failover_follow: "Standby reattached",
   failover_refused: "Failover blocked",
   failover_aborted: "Failover aborted",
   failover_halted: "Cluster halted",
