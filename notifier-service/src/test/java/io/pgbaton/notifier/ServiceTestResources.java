@@ -1,5 +1,6 @@
 package io.pgbaton.notifier;
 
+import java.util.UUID;
 import io.pgbaton.contracts.Topic;
 import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.fleet.postgres.PostgresServer;
@@ -35,7 +36,8 @@ public class ServiceTestResources implements QuarkusTestResourceLifecycleManager
         return Map.of(
                 "pgbaton.bus", broker.bootstrapServers(),
                 "pgbaton.notifier.subscriptions", subscriptions(sink).toString(),
-                "pgbaton.notifier.group", "service-test",
+                // a new group, so that no test receives the events of an earlier one
+                "pgbaton.notifier.group", "service-test-" + UUID.randomUUID(),
                 "pgbaton.notifier.look-back", "0s",
                 "quarkus.datasource.jdbc.url", server.jdbcUrl());
     }
