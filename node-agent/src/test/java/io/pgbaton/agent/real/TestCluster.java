@@ -1,5 +1,6 @@
 package io.pgbaton.agent.real;
 
+import io.pgbaton.contracts.report.ArchiveBacklog;
 import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Reason;
@@ -20,6 +21,7 @@ import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ViewOffer;
 import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.fleet.kafka.KafkaTopics;
+import io.pgbaton.fleet.postgres.PostgresBinaries;
 import io.pgbaton.fleet.process.TestDirectories;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -47,6 +49,7 @@ final class TestCluster implements AutoCloseable {
     final ClusterId id = new ClusterId("c" + UUID.randomUUID().toString().substring(0, 8));
     private final List<TestNode> nodes = new ArrayList<>();
     private final String bootstrap;
+    private final PostgresBinaries binaries;
     private final TestKafkaClient kafka;
     /// The policy of all subsequent views.
     ClusterPolicy policy = ClusterPolicy.NONE;
@@ -58,6 +61,11 @@ final class TestCluster implements AutoCloseable {
     private ClusterView view = ClusterView.empty(id);
 
     TestCluster(KafkaBroker broker) {
+        this(broker, PostgresBinaries.find());
+    }
+
+    TestCluster(KafkaBroker broker, PostgresBinaries binaries) {
+        this.binaries = binaries;
         KafkaTopics.createAll(broker, 4);
         this.bootstrap = broker.bootstrapServers();
         this.kafka = new TestKafkaClient(bootstrap, id);
@@ -68,7 +76,7 @@ final class TestCluster implements AutoCloseable {
     }
 
     TestNode node(int number, String... settings) {
-        TestNode node = new TestNode(id, number, bootstrap, List.of(settings));
+        TestNode node = new TestNode(id, number, bootstrap, List.of(settings), binaries);
         nodes.add(node);
         return node;
     }
@@ -221,14 +229,18 @@ final class TestCluster implements AutoCloseable {
     }
 
     void choose(int number, Decision.@Nullable Tail tail) {
+        choose(number, tail, null);
+    }
+
+    void choose(int number, Decision.@Nullable Tail tail, @Nullable ArchiveBacklog unarchived) {
         Term next = view.term().next();
         NodeId former = view.primary().orElse(null);
         change(next.value(), number, new Phase.Promoting(former, Reason.FURTHEST_LSN, null));
-        decide(new Decision.Promote(id, version(), next, new NodeId(number), tail));
+        decide(new Decision.Promote(id, version(), next, new NodeId(number), tail, unarchived));
     }
 
     /// Rule R4: the view records which timeline this term opened.
-    private void awaitSteady(int number, Term next) {
+    void awaitSteady(int number, Term next) {
         Heartbeat primary = await(
                 number,
                 beat -> beat.servesAs(Role.PRIMARY)

@@ -2,6 +2,7 @@ package io.pgbaton.agent.real;
 
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.fleet.postgres.PostgresBinaries;
 import io.pgbaton.fleet.postgres.PostgresServer;
 import io.pgbaton.fleet.process.FreePort;
 import io.pgbaton.fleet.process.OsUser;
@@ -38,11 +39,10 @@ final class TestNode implements AutoCloseable {
     private final String scheme;
     private @Nullable Process agent;
 
-    TestNode(ClusterId cluster, int id, String bootstrap, List<String> settings) {
-        this.id = new NodeId(id);
+    TestNode(ClusterId cluster, int id, String bootstrap, List<String> settings, PostgresBinaries binaries) { this.id = new NodeId(id);
         this.directory = TestDirectories.temporary("node" + id);
         this.scheme = settings.stream().anyMatch(line -> line.startsWith("credentials =")) ? "https" : "http";
-        this.server = PostgresServer.in(directory.resolve("server"));
+        this.server = PostgresServer.in(directory.resolve("server"), FreePort.next(), binaries);
         OsUser.forServers().own(directory);
         String configuration = """
                 node_id = %d

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Assumptions;
 
 /// The PostgreSQL server binaries installed on this machine.
 public record PostgresBinaries(Path directory, int majorVersion) {
@@ -40,6 +41,24 @@ public record PostgresBinaries(Path directory, int majorVersion) {
                 .orElseThrow(() -> new FleetException(
                         "No PostgreSQL server binaries of version >= " + MIN_MAJOR_VERSION + " found on the PATH or in "
                                 + DEBIAN + "/*/bin. Install the postgresql package, or set PG_BINDIR."));
+    }
+
+    /// Finds one major version where Debian, the PGDG RPMs or `./sandbox --postgres` install it.
+    public static Optional<PostgresBinaries> ofVersion(int major) {
+        String version = Integer.toString(major);
+        return Stream.of(
+                        DEBIAN.resolve(version),
+                        Path.of("/usr/pgsql-" + version),
+                        Path.of("/opt/pgbaton-postgresql", version),
+                        Path.of(System.getenv().getOrDefault("HOME", "/"), ".cache", "pgbaton-postgresql", version))
+                .flatMap(home -> in(home.resolve("bin")).stream())
+                .filter(found -> found.majorVersion() == major)
+                .findFirst();
+    }
+
+    /// Like [#ofVersion], but skips the calling test, with the reason, if the version is not installed.
+    public static PostgresBinaries assumeVersion(int major) {
+        return ofVersion(major).orElseGet(() -> Assumptions.abort("PostgreSQL " + major + " is not installed; ./verify installs it if micromamba is available"));
     }
 
     /// Returns the conninfo parameters that verify the server's certificate against `caFile`. Before version 15,

@@ -62,10 +62,14 @@ public final class PostgresServer implements AutoCloseable {
     }
 
     public static PostgresServer in(Path directory, int port) {
+        return in(directory, port, PostgresBinaries.find());
+    }
+
+    public static PostgresServer in(Path directory, int port, PostgresBinaries binaries) {
         OsUser user = OsUser.forServers();
         TestDirectories.create(directory);
         user.own(directory);
-        return new PostgresServer(PostgresBinaries.find(), user, realPathOf(directory), port);
+        return new PostgresServer(binaries, user, realPathOf(directory), port);
     }
 
     /// Initializes and starts a server in a temporary directory, which `close` deletes. `settings` are lines for
