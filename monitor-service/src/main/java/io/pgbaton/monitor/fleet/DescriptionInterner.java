@@ -37,6 +37,15 @@ final class DescriptionInterner {
                 next.oldestTransactionMillis(),
                 next.spare(),
                 next.unconfirmed(),
-                new ServerVitals(now.volumes(), now.slots(), now.archiveFailedAt(), now.ages(), before.settings()));
+                new ServerVitals(
+                        now.volumes(),
+                        now.slots(),
+                        now.archiveFailedAt(),
+                        now.ages(),
+                        before.settings(),
+                        now.logicalSlots(),
+                        now.pendingRestart(),
+                        now.unloggedRelations()),
+                next.promotionBlocker());
     }
 }

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// `archiveReady` is the number of WAL segments waiting for `archive_command`, or null if unknown.
 /// `preparedTransactions` and `oldestTransactionMillis` apply to a primary. `unconfirmed` is set only if a
 /// primary's commits are waiting for standbys that are not connected. Older agents do not send `vitals`.
+/// `promotionBlocker` is why the agent would be unable to promote this server, or null.
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record Readiness(
         @Nullable Long archiveReady,
@@ -17,10 +18,21 @@ public record Readiness(
         long oldestTransactionMillis,
         Spare spare,
         @Nullable Unconfirmed unconfirmed,
-        @Nullable ServerVitals vitals) {
+        @Nullable ServerVitals vitals,
+        @Nullable String promotionBlocker) {
 
     @JsonCreator
     public Readiness {}
+
+    public Readiness(
+            @Nullable Long archiveReady,
+            int preparedTransactions,
+            long oldestTransactionMillis,
+            Spare spare,
+            @Nullable Unconfirmed unconfirmed,
+            @Nullable ServerVitals vitals) {
+        this(archiveReady, preparedTransactions, oldestTransactionMillis, spare, unconfirmed, vitals, null);
+    }
 
     public Readiness(
             @Nullable Long archiveReady,

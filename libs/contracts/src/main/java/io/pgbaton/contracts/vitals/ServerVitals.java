@@ -1,5 +1,6 @@
 package io.pgbaton.contracts.vitals;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Map;
@@ -10,14 +11,18 @@ import org.jspecify.annotations.Nullable;
 ///
 /// `slots` are the slots that retain the most WAL, at most [#MOST_SLOTS]. `archiveFailedAt` is the segment on which
 /// `archive_command` is failing, or null. `settings` holds the server's values of [#SETTINGS], as shown by
-/// `pg_settings.setting`.
+/// `pg_settings.setting`. `pendingRestart` names the settings whose configured value needs a restart.
+/// `unloggedRelations` counts unlogged tables, indexes and sequences, and is null if there are none.
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record ServerVitals(
         List<Volume> volumes,
         List<Slot> slots,
         @Nullable String archiveFailedAt,
         Ages ages,
-        Map<String, String> settings) {
+        Map<String, String> settings,
+        List<LogicalSlot> logicalSlots,
+        List<String> pendingRestart,
+        @Nullable Long unloggedRelations) {
 
     public static final int MOST_SLOTS = 8;
 
@@ -38,11 +43,34 @@ public record ServerVitals(
             "wal_level",
             "wal_log_hints");
 
+    @JsonCreator
     public ServerVitals {
         volumes = volumes == null ? List.of() : List.copyOf(volumes);
         slots = slots == null ? List.of() : List.copyOf(slots);
         settings = settings == null ? Map.of() : Map.copyOf(settings);
+        logicalSlots = logicalSlots == null ? List.of() : List.copyOf(logicalSlots);
+        pendingRestart = pendingRestart == null ? List.of() : List.copyOf(pendingRestart);
     }
+
+    public ServerVitals(
+            List<Volume> volumes,
+            List<Slot> slots,
+            @Nullable String archiveFailedAt,
+            Ages ages,
+            Map<String, String> settings) {
+        this(volumes, slots, archiveFailedAt, ages, settings, List.of(), List.of(), null);
+    }
+
+    /// Returns the logical slots of this primary that would not exist if `standby` were promoted.
+    public List<LogicalSlot> logicalSlotsMissingOn(ServerVitals standby) {
+        return logicalSlots.stream()
+                .filter(slot -> !standby.logicalSlots.contains(new LogicalSlot(slot.name(), true)))
+                .toList();
+    }
+
+    /// A valid, permanent logical replication slot. On a primary, `failover` is whether the slot is meant to
+    /// survive a failover. On a standby, it is whether the slot is a usable copy of the primary's.
+    public record LogicalSlot(String name, boolean failover) {}
 
     /// A file system, with its free and total bytes. `holds` is `data`, or `pg_wal` if that is on a separate one.
     public record Volume(String holds, long free, long size) {}
