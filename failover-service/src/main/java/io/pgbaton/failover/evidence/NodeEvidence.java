@@ -1,5 +1,6 @@
 package io.pgbaton.failover.evidence;
 
+import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.id.Boot;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.SystemId;
@@ -159,6 +160,16 @@ public record NodeEvidence(
     /// The server's readiness for a role change, at most ten seconds old.
     public Optional<Readiness> readiness() {
         return Optional.ofNullable(description).map(NodeDescribed::readiness);
+    }
+
+    /// Why the agent would be unable to promote its server, if it reports a reason.
+    public Optional<String> promotionBlocker() {
+        return readiness().map(Readiness::promotionBlocker);
+    }
+
+    /// The problem that the agent currently reports, if any.
+    public Optional<Reason> trouble() {
+        return Optional.ofNullable(description).map(NodeDescribed::condition).map(NodeDescribed.Condition::trouble);
     }
 
     /// The PgBouncer that the agent manages, if any.

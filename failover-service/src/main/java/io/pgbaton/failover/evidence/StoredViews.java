@@ -43,7 +43,7 @@ public record StoredViews(
     }
 
     public StoredViews recalling(ClusterView view) {
-        return new StoredViews(offers, view);
+        return view.wasRemoved() ? this : new StoredViews(offers, view);
     }
 
     public Optional<ClusterView> newest() {

@@ -47,6 +47,7 @@ record RequestBody(
         @Nullable
         NodeId node = switch (wish) {
             case Request.RegisterPrimary(NodeId named) -> named;
+            case Request.ReregisterPrimary again -> again.node();
             case Request.CloneStandby clone -> clone.node();
             case Request.RejoinNode(NodeId named) -> named;
             case Request.RepeatView(NodeId named) -> named;
@@ -61,6 +62,7 @@ record RequestBody(
                     Request.Resume _,
                     Request.Acknowledge _,
                     Request.LabelCluster _,
+                    Request.RemoveCluster _,
                     Request.AcceptLoss _ -> ANY;
         };
         if (node == null) {

@@ -84,6 +84,8 @@ public final class RequestLedger {
                 CompletionEvents.of(node, EventKind.STANDBY_FOLLOW, EventKind.NODE_REJOIN);
             case Request.ServeNode(NodeId node, ServiceAction _) -> CompletionEvents.of(node, EventKind.NODE_SERVICE);
             case Request.RegisterPrimary _,
+                    Request.ReregisterPrimary _,
+                    Request.RemoveCluster _,
                     Request.Switchover _,
                     Request.Pause _,
                     Request.Resume _,

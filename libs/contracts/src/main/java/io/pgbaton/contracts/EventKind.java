@@ -38,6 +38,7 @@ public enum EventKind {
     FAILOVER_ACKNOWLEDGED(Severity.NOTICE, "", "an operator acknowledged the last failover"),
     VIEW_RESTORED(Severity.WARNING, "", "the decision log was lost, and the cluster's view was restored"),
     CLUSTER_LABELLED(Severity.NOTICE, "", "an operator set or removed cluster labels"),
+    CLUSTER_REMOVED(Severity.NOTICE, "", "an operator removed the cluster from the fleet"),
     SYNCHRONOUS_CHANGED(Severity.NOTICE, "", "the set of synchronous standbys changed"),
     SYNCHRONOUS_DEGRADED(
             Severity.WARNING, "", "no synchronous standby is available: commits are either asynchronous or blocked"),
@@ -54,6 +55,8 @@ public enum EventKind {
             "PostgreSQL rejects its agent's login, or rejects connections that use the node's conninfo"),
     SERVER_RESTORED(Severity.NOTICE, "", "a problem with a server was resolved"),
     SETTING_OVERRULED(Severity.WARNING, "", "the agent overrode a conflicting setting in the PostgreSQL configuration"),
+    ARCHIVE_GAP(Severity.ERROR, "", "WAL that a former primary had not archived may be missing from the archive"),
+    UNLOGGED_TABLES_RESET(Severity.NOTICE, "", "starting a cleanly stopped primary emptied its unlogged tables"),
     STANDBY_FAILURE(Severity.ERROR, "standby_failure", "a standby is down"),
     STANDBY_RECOVERY(Severity.NOTICE, "standby_recovery", "a standby recovered"),
     CHILD_NODE_DISCONNECT(Severity.WARNING, "child_node_disconnect", "a standby disconnected from its upstream node"),

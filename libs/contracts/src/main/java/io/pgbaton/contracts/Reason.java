@@ -63,13 +63,16 @@ public enum Reason {
     STATE_NOT_WRITABLE("the agent cannot write to its state directory"),
     SLOT_UNUSED("an unused replication slot on a standby is retaining WAL"),
     TIMELINE_TAKEN("the node's timeline has the same number as a different timeline created in another term"),
-    VALIDATION_REFUSED("failover_validation_command rejected the candidate"),
+    VALIDATION_REFUSED("failover_validation_command rejected the candidate, or its agent is unable to promote it"),
     LEASE_TERMS_CHANGED("the voters or limits of the primary's lease changed, or the primary acknowledged them"),
     GRACE_PERIOD("too few voters have responded, so the primary may hold its lease until the grace period expires"),
     PRIMARY_MAY_BE_RUNNING("the unreachable primary had no electable standby, so it may still accept writes"),
     LAG_UNKNOWN("the primary's last WAL position is unknown, so the lag of the standbys cannot be checked"),
     VIEW_RESTORED("the decision log was lost, and the view was restored from a stored copy"),
     VIEW_UNCONFIRMED("the decision log was lost, and an unreachable node may hold a newer view"),
+    RESTORE_IN_PROGRESS("the server is replaying WAL toward the recovery target of a point-in-time recovery"),
+    RESTORE_COMPLETE("the server is paused at its recovery target until an operator registers it as the primary"),
+    CLUSTER_REMOVED("an operator removed the cluster"),
     /// A code from a newer version. This version never writes it.
     @JsonEnumDefaultValue
     UNKNOWN("the reason code is not known to this version");

@@ -326,6 +326,8 @@ final class Samples {
                         new Request.FollowUpstream(N2, N1),
                         new Request.FollowUpstream(N2, null),
                         new Request.ServeNode(N2, ServiceAction.RESTART),
+                        new Request.ReregisterPrimary(N2, true),
+                        new Request.RemoveCluster(null),
                         new Request.LabelCluster(Map.of("team", "payments"), List.of("tier")))
                 .map(wish -> new Request(REQUEST, ORDERS, new Request.Asked("alice", AT, true), wish));
     }

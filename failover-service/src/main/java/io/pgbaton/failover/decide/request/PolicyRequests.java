@@ -38,6 +38,8 @@ public final class PolicyRequests {
                         ? Feasibility.refused("there is no failover to acknowledge")
                         : Feasibility.possible("allow the next failover without waiting for minimum-failover-interval");
             case Request.RegisterPrimary _,
+                    Request.ReregisterPrimary _,
+                    Request.RemoveCluster _,
                     Request.Switchover _,
                     Request.CloneStandby _,
                     Request.RejoinNode _,

@@ -23,7 +23,9 @@ public record RequestCheck(Situation situation) {
             return Feasibility.notYet("the decision log was lost, and the view of this cluster is not restored yet");
         }
         return switch (wish) {
-            case Request.RegisterPrimary(NodeId node) -> register(node);
+            case Request.RegisterPrimary(NodeId node) -> new LifecycleRequests(situation).checkRegister(node);
+            case Request.ReregisterPrimary again -> new LifecycleRequests(situation).checkReregister(again);
+            case Request.RemoveCluster remove -> new LifecycleRequests(situation).checkRemove(remove);
             case Request.Switchover switchover -> new SwitchoverCheck(situation, switchover).check();
             case Request.CancelSwitchover _ -> PlannedSwitchover.checkCancel(situation);
             case Request.RegisterNode(NodeId node) -> new MembershipRequests(situation).register(node);
@@ -111,30 +113,6 @@ public record RequestCheck(Situation situation) {
                                 + situation.view().cluster() + " --to-node-id "
                                 + to + (situation.lease().hasCertainlyEnded() ? "" : " --unreachable-stopped")
                                 + "` to promote it anyway");
-    }
-
-    private Feasibility register(NodeId id) {
-        if (!(situation.view().phase() instanceof Phase.Unregistered)) {
-            String primary = situation.view().primary().map(situation::name).orElse("unknown");
-            return Feasibility.refused("the cluster already has a primary: " + primary);
-        }
-        NodeEvidence node = situation.of(id);
-        if (node.described().isEmpty() || node.lastHeartbeat().isEmpty() || !situation.isReporting(id)) {
-            return Feasibility.notYet("no recent heartbeat from the agent of node " + id);
-        }
-        if (node.isDuplicate(situation.moment())) {
-            return new Feasibility.Refused(Reason.DUPLICATE_NODE, "two agents use node ID " + id);
-        }
-        String name = situation.name(id);
-        return switch (node.lastHeartbeat().orElseThrow().condition()) {
-            case WRITABLE ->
-                Feasibility.possible("adopt " + name + ", which is already writable, as the first primary");
-            case STREAMING, DETACHED -> Feasibility.possible("promote " + name + " as the first primary");
-            case BUSY -> Feasibility.notYet("the server of " + name + " is starting");
-            case DOWN -> Feasibility.notYet("the server of " + name + " is not running");
-            case EMPTY -> Feasibility.refused(name + " has an empty data directory; run initdb first");
-            case WITNESS -> Feasibility.refused(name + " is a witness and has no server");
-        };
     }
 
     private Feasibility clone(NodeId id, @Nullable NodeId upstream) {

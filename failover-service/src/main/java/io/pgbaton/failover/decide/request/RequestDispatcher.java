@@ -3,12 +3,10 @@ package io.pgbaton.failover.decide.request;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.ClusterPolicy;
-import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.RequestId;
-import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.request.Request;
 import io.pgbaton.failover.decide.election.ElectionCommands;
 import io.pgbaton.failover.decide.membership.FollowCommands;
@@ -19,7 +17,6 @@ import io.pgbaton.failover.decide.state.Milestone;
 import io.pgbaton.failover.decide.state.ServiceMemory;
 import io.pgbaton.failover.decide.state.Situation;
 import io.pgbaton.failover.decide.state.SwitchoverEvents;
-import io.pgbaton.failover.evidence.NodeEvidence;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -134,7 +131,11 @@ public final class RequestDispatcher {
 
     private void execute(Request request) {
         switch (request.wish()) {
-            case Request.RegisterPrimary(NodeId node) -> register(request, node);
+            case Request.RegisterPrimary(NodeId node) ->
+                new LifecycleRequests(situation).register(draft, request, node);
+            case Request.ReregisterPrimary wish ->
+                new LifecycleRequests(situation).register(draft, request, wish.node());
+            case Request.RemoveCluster _ -> new LifecycleRequests(situation).remove(draft, request);
             case Request.Switchover wish -> switchOver(request, wish);
             case Request.CancelSwitchover _ -> PlannedSwitchover.cancel(situation, draft, request);
             case Request.RegisterNode _, Request.UnregisterNode _, Request.FollowUpstream _ ->
@@ -177,28 +178,6 @@ public final class RequestDispatcher {
                 draft,
                 new Phase.Freezing(situation.nextTerm(), why.reason(), released, wish),
                 why.explanation());
-    }
-
-    /// Starts the cluster's first term, above any term that the node promised earlier.
-    private void register(Request request, NodeId id) {
-        NodeEvidence node = situation.of(id);
-        Term first = situation.nextTerm();
-        ClusterView.Reign reign = new ClusterView.Reign(
-                first,
-                id,
-                node.systemId().orElse(null),
-                null,
-                situation.view().reign().opened(),
-                null);
-        ClusterView.Member member = new ClusterView.Member(id, node.described().orElseThrow(), true, null);
-        Phase promoting = new Phase.Promoting(null, Reason.PRIMARY_REGISTERED, new Phase.Switchover(request.id(), id));
-        draft.change(
-                reign,
-                promoting,
-                List.of(member),
-                new DecisionBuilder.Justification(
-                        Reason.PRIMARY_REGISTERED, request.asked().by() + " registered " + situation.name(id)));
-        ElectionCommands.sendPromote(situation, draft, first, new ElectionCommands.Target(id, null));
     }
 
     private void switchOver(Request request, Request.Switchover wish) {

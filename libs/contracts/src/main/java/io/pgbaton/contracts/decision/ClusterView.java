@@ -114,6 +114,11 @@ public record ClusterView(
         return new ClusterView(cluster, 0, Reign.NONE, new Phase.Unregistered(), List.of());
     }
 
+    /// Whether an operator removed this cluster, and no primary has been registered since (rule C2).
+    public boolean wasRemoved() {
+        return version > 0 && phase instanceof Phase.Unregistered;
+    }
+
     public Term term() {
         return reign.term();
     }

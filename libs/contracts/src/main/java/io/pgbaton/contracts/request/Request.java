@@ -38,12 +38,34 @@ public record Request(RequestId id, ClusterId cluster, Asked asked, Wish wish) {
         @JsonSubTypes.Type(value = ServeNode.class, name = "serve-node"),
         @JsonSubTypes.Type(value = CancelSwitchover.class, name = "cancel-switchover"),
         @JsonSubTypes.Type(value = LabelCluster.class, name = "label-cluster"),
+        @JsonSubTypes.Type(value = ReregisterPrimary.class, name = "reregister-primary"),
+        @JsonSubTypes.Type(value = RemoveCluster.class, name = "remove-cluster"),
     })
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     public sealed interface Wish {}
 
     /// Registers `node` as the first primary of its cluster.
     public record RegisterPrimary(NodeId node) implements Wish {}
+
+    /// Restarts the cluster's history from the data directory of `node`, after a point-in-time recovery or
+    /// `pg_upgrade` (rule C1). `unreachableStopped` is the operator's confirmation that an unreachable primary is
+    /// stopped.
+    @JsonInclude(JsonInclude.Include.NON_EMPTY)
+    public record ReregisterPrimary(NodeId node, @Nullable Boolean unreachableStopped) implements Wish {
+
+        public boolean confirmsStopped() {
+            return Boolean.TRUE.equals(unreachableStopped);
+        }
+    }
+
+    /// Removes a stopped cluster from the fleet (rule C2). See [ReregisterPrimary] for `unreachableStopped`.
+    @JsonInclude(JsonInclude.Include.NON_EMPTY)
+    public record RemoveCluster(@Nullable Boolean unreachableStopped) implements Wish {
+
+        public boolean confirmsStopped() {
+            return Boolean.TRUE.equals(unreachableStopped);
+        }
+    }
 
     /// Stops the primary cleanly and promotes `to`, or the best standby if that is null. It starts at `at`, or
     /// immediately if that is null. `force` proceeds despite conditions that prolong the outage: long transactions,

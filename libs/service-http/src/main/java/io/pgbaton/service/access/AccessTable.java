@@ -187,6 +187,8 @@ public final class AccessTable {
                     Request.RejoinNode _,
                     Request.RepeatView _ -> OPERATOR;
             case Request.RegisterPrimary _,
+                    Request.ReregisterPrimary _,
+                    Request.RemoveCluster _,
                     Request.RegisterNode _,
                     Request.UnregisterNode _,
                     Request.PromoteStandby _,
