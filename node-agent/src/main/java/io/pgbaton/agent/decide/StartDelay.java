@@ -34,7 +34,16 @@ final class StartDelay {
                 .filter(command -> situation.state().mayPromote(command.term()))
                 .isPresent();
         long delayMillis = isSwitchover() ? SWITCHOVER_DELAY_MILLIS : FAILOVER_DELAY_MILLIS;
-        return !chosen && situation.history().fencedMillisAgo() < delayMillis && canAnotherBeChosen();
+        return !chosen && !isRestart() && situation.history().fencedMillisAgo() < delayMillis && canAnotherBeChosen();
+    }
+
+    private boolean isRestart() {
+        Phase.Switchover switchover = switch (view.phase()) {
+            case Phase.Stopping stopping -> stopping.switchover();
+            case Phase.Freezing freezing -> freezing.switchover();
+            case Phase.Unregistered _, Phase.Steady _, Phase.Promoting _, Phase.Halted _ -> null;
+        };
+        return switchover != null && log.self().equals(switchover.to());
     }
 
     private boolean isSwitchover() {

@@ -51,13 +51,13 @@ public final class ElectionChoice {
     }
 
     public void choose(LeaseEndProof leaseEnd) {
-        if (freezing.cause() == Reason.FAILED_OVER_LATELY) {
+        OldPrimaryPreference old = new OldPrimaryPreference(situation, freezing, answers);
+        if (freezing.cause() == Reason.FAILED_OVER_LATELY || old.isRestarting()) {
             resumeOldPrimary();
             return;
         }
         RankingResult ranking = ranking(leaseEnd).rank(answers.promised());
         Optional<Candidate> chosen = ranking.chosen();
-        OldPrimaryPreference old = new OldPrimaryPreference(situation, freezing, answers);
         boolean automatic = initiator() instanceof ElectionInitiator.Automatic;
         boolean alone = old.isAlone(automatic);
         boolean oldFirst = alone || old.applies(automatic);
@@ -94,7 +94,7 @@ public final class ElectionChoice {
         handleNoCandidate(ranking);
     }
 
-    /// The flapping limit keeps the role where it is (rule F11).
+    /// The flapping limit (rule F11) and a restart in place keep the role where it is.
     private void resumeOldPrimary() {
         List<Candidate> old = formerPrimaries().stream()
                 .filter(former -> situation.view().isPrimary(former.node()))

@@ -38,6 +38,16 @@ record OldPrimaryPreference(Situation situation, Phase.Freezing freezing, Freeze
                 && situation.synchronousSets().isEmpty();
     }
 
+    /// Whether an operator restarts the primary in place. A standby takes over only if the primary does not return
+    /// within the promotion timeout.
+    boolean isRestarting() {
+        Phase.Switchover switchover = freezing.switchover();
+        return freezing.cause() == Reason.SWITCHOVER_REQUESTED
+                && switchover != null
+                && situation.primary().equals(switchover.to())
+                && !situation.phaseLasted(situation.rules().timeouts().promotion());
+    }
+
     /// Whether the old primary's agent is reporting and its server is about to return. The wait is limited to the
     /// promotion timeout.
     boolean isExpectedBack(boolean alone) {

@@ -7,6 +7,7 @@ import io.pgbaton.contracts.decision.Explanation;
 import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.Timeline;
+import io.pgbaton.contracts.request.ServiceAction;
 import io.pgbaton.failover.decide.state.DecisionBuilder;
 import io.pgbaton.failover.decide.state.EventDraft;
 import io.pgbaton.failover.decide.state.Situation;
@@ -29,6 +30,11 @@ public record PromotionEvents(Situation situation, Phase.Promoting promoting, De
                     .forRequest(switchover == null ? null : switchover.request()));
         } else if (promoting.cause() == Reason.PRIMARY_CAME_BACK) {
             emitAborted(switchover);
+        } else if (switchover != null && isRestart(switchover)) {
+            emitAndExplain(EventDraft.of(EventKind.NODE_SERVICE, name() + ": primary restarted" + total())
+                    .about(situation.primary())
+                    .with("action", ServiceAction.RESTART.word())
+                    .forRequest(switchover.request()));
         } else if (switchover != null) {
             emitAndExplain(switchover(switchover, timeline));
         } else {
@@ -38,6 +44,13 @@ public record PromotionEvents(Situation situation, Phase.Promoting promoting, De
             emitAndExplain(promotionEvent(EventKind.FAILOVER_PROMOTE, details, timeline));
         }
         PhaseTimes.reset(draft);
+    }
+
+    private boolean isRestart(Phase.Switchover switchover) {
+        return promoting.cause() == Reason.SWITCHOVER_REQUESTED
+                && isSamePrimary()
+                && !isNotRequestedNode(switchover)
+                && switchover.to() != null;
     }
 
     private void emitAndExplain(EventDraft promotionEvent) {

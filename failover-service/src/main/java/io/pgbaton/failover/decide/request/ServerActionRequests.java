@@ -3,6 +3,7 @@ package io.pgbaton.failover.decide.request;
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Decision;
+import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.decision.StandingOrders;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.report.NodeProfile;
@@ -15,7 +16,7 @@ import io.pgbaton.failover.evidence.NodeCondition;
 import java.util.Optional;
 
 /// Handles requests to start, stop, restart, reload or checkpoint one server. The primary cannot be stopped this
-/// way, because the end of its lease would cause a failover.
+/// way, because the end of its lease would cause a failover. It is restarted by a switchover to itself.
 final class ServerActionRequests {
 
     static final String HUNG_SERVER_ADVICE =
@@ -51,10 +52,20 @@ final class ServerActionRequests {
         return switch (wish.action()) {
             case RELOAD, CHECKPOINT -> Feasibility.possible(wish.action().word() + " " + name);
             case START -> Feasibility.refused(name + " is the primary and is already running");
-            case STOP, RESTART ->
-                Feasibility.refused(name + " is the primary; run `pgbaton standby switchover` first, then "
-                        + wish.action().word() + " it");
+            case STOP ->
+                Feasibility.refused(name + " is the primary; run `pgbaton standby switchover` first, then stop it");
+            case RESTART -> restartPrimary(name);
         };
+    }
+
+    private Feasibility restartPrimary(String name) {
+        return situation.of(situation.primary()).is(NodeCondition.WRITABLE)
+                ? Feasibility.possible(
+                        "stop primary " + name + " cleanly, which interrupts all clients",
+                        "start it, which empties unlogged tables, and promote it under term " + situation.nextTerm(),
+                        "promote a standby instead if it does not start within "
+                                + situation.rules().timeouts().promotion().toSeconds() + " s")
+                : Feasibility.notYet("primary " + name + " is unhealthy");
     }
 
     private Feasibility ofStandby(Request.ServeNode wish) {
@@ -130,7 +141,14 @@ final class ServerActionRequests {
                 draft.command(version -> new Decision.Start(
                         situation.view().cluster(), version, situation.view().term(), node));
             }
-            case RESTART, RELOAD, CHECKPOINT -> sendAction(draft, request, wish.node(), wish.action());
+            case RESTART -> {
+                if (situation.view().isPrimary(node)) {
+                    SwitchoverStart.begin(situation, draft, new Phase.Switchover(request.id(), node));
+                } else {
+                    sendAction(draft, request, node, ServiceAction.RESTART);
+                }
+            }
+            case RELOAD, CHECKPOINT -> sendAction(draft, request, wish.node(), wish.action());
         }
     }
 

@@ -14,10 +14,12 @@ public final class SwitchoverStart {
 
     public static void begin(Situation situation, DecisionBuilder draft, Phase.Switchover switchover) {
         String target = switchover.to() == null ? "the best standby" : situation.name(switchover.to());
+        String details = situation.primary().equals(switchover.to())
+                ? "Restart of primary " + target
+                : "Switchover from " + situation.primaryName() + " to " + target;
         draft.phase(
                 new Phase.Stopping(switchover),
-                new DecisionBuilder.Justification(
-                        Reason.SWITCHOVER_REQUESTED, "Switchover from " + situation.primaryName() + " to " + target));
+                new DecisionBuilder.Justification(Reason.SWITCHOVER_REQUESTED, details));
         draft.mark(Milestone.of(Milestone.Kind.SWITCHOVER_STARTED));
         if (!new Poolers(situation).exist()) {
             fence(situation, draft);

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public sealed interface Phase {
 
-    /// No primary has been registered yet.
+    /// No primary has been registered yet, or the cluster was removed.
     record Unregistered() implements Phase {}
 
     /// The cluster has a primary and no change is in progress.
@@ -48,7 +48,8 @@ public sealed interface Phase {
     /// Operator action is required. Only an operator request ends this phase; it never times out.
     record Halted(Reason reason, String advice) implements Phase {}
 
-    /// A switchover request. `to` is the standby to promote, or null for the best candidate.
+    /// A switchover request. `to` is the standby to promote, or null for the best candidate. If it is the primary,
+    /// the switchover restarts it in place.
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     record Switchover(RequestId request, @Nullable NodeId to) {}
 }
