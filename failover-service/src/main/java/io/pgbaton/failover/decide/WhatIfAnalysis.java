@@ -61,6 +61,12 @@ record WhatIfAnalysis(Situation live) {
         hold.ifPresent(one -> blockers.add(one.details() + "; " + one.advice()));
         if (chosen == null) {
             blockers.add(election.decided().reason().meaning());
+            live.view().members().stream()
+                    .map(ClusterView.Member::node)
+                    .filter(standby -> !standby.equals(node))
+                    .forEach(standby -> live.of(standby)
+                            .promotionBlocker()
+                            .ifPresent(why -> blockers.add(live.name(standby) + " cannot be promoted: " + why)));
         }
         Reason reason = hold.map(FailoverHold::reason).orElse(election.decided().reason());
         boolean failsOver = blockers.isEmpty();
@@ -165,7 +171,11 @@ record WhatIfAnalysis(Situation live) {
                 .of(node)
                 .heartbeat()
                 .flatMap(WhatIfAnalysis::position)
-                .map(position -> FreezeAnswer.promised(simulated.view().cluster(), node, next, position));
+                .map(position -> simulated
+                        .of(node)
+                        .promotionBlocker()
+                        .map(why -> FreezeAnswer.refused(simulated.view().cluster(), node, next, position, why))
+                        .orElseGet(() -> FreezeAnswer.promised(simulated.view().cluster(), node, next, position)));
     }
 
     private static Optional<FreezeAnswer.Position> position(Heartbeat heartbeat) {

@@ -9,6 +9,7 @@ import io.pgbaton.contracts.request.Request;
 import io.pgbaton.failover.decide.state.Situation;
 import io.pgbaton.failover.evidence.NodeCondition;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -72,10 +73,14 @@ record SwitchoverCheck(Situation situation, Request.Switchover wish) {
     }
 
     private Feasibility toBestStandby() {
-        boolean anyEligible = situation.view().members().stream()
+        List<NodeId> eligible = situation.view().members().stream()
                 .filter(member -> !situation.view().isPrimary(member.node()))
-                .anyMatch(member -> objection(member).isEmpty());
-        return anyEligible ? possible("the best standby") : notYet("no standby can take over: " + allObjections());
+                .filter(member -> objection(member).isEmpty())
+                .map(ClusterView.Member::node)
+                .toList();
+        return eligible.isEmpty()
+                ? notYet("no standby can take over: " + allObjections())
+                : possible("the best standby", eligible);
     }
 
     private String allObjections() {
@@ -97,7 +102,9 @@ record SwitchoverCheck(Situation situation, Request.Switchover wish) {
         if (member.get().profile().election().priority() == 0) {
             return refused(situation.name(to) + " has priority 0 and is never promoted");
         }
-        return objection(member.get()).map(SwitchoverCheck::notYet).orElseGet(() -> possible(situation.name(to)));
+        return objection(member.get())
+                .map(SwitchoverCheck::notYet)
+                .orElseGet(() -> possible(situation.name(to), List.of(to)));
     }
 
     /// Returns why this standby cannot be promoted at the moment.
@@ -129,12 +136,15 @@ record SwitchoverCheck(Situation situation, Request.Switchover wish) {
                 .orElse(0L);
     }
 
-    private Feasibility possible(String target) {
+    private Feasibility possible(String target, List<NodeId> candidates) {
         String first = new Poolers(situation).exist() ? "pause the poolers' clients; " : "";
-        return new Feasibility.Possible(List.of(
+        List<String> steps = new ArrayList<>(List.of(
                 first + "stop " + situation.primaryName() + " cleanly, after a checkpoint",
                 "promote " + target + " under term " + situation.nextTerm(),
                 "make the other standbys follow it, and rejoin " + situation.primaryName() + " as a standby"));
+        candidates.forEach(
+                node -> new SwitchoverObstacles(situation).lostSlots(node).ifPresent(steps::add));
+        return new Feasibility.Possible(steps);
     }
 
     private static Feasibility notYet(String missing) {

@@ -4,8 +4,10 @@ import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.report.NodeProfile;
 import io.pgbaton.contracts.report.Readiness;
+import io.pgbaton.contracts.vitals.ServerVitals;
 import io.pgbaton.failover.decide.state.FailoverRules;
 import io.pgbaton.failover.decide.state.Situation;
+import java.util.List;
 import java.util.Optional;
 
 /// Finds conditions that make a switchover slow or harmful, from the readiness that agents report every ten
@@ -24,7 +26,7 @@ record SwitchoverObstacles(Situation situation) {
         Long waiting = ready.archiveReady();
         if (waiting != null && waiting > limits.archiveReady()) {
             return Optional.of(waiting + " WAL segments of " + name + " are waiting to be archived (the limit is "
-                    + limits.archiveReady() + "), and a clean shutdown would wait for them");
+                    + limits.archiveReady() + "), and the new primary may no longer have them");
         }
         if (ready.preparedTransactions() > 0) {
             return Optional.of(name + " has " + ready.preparedTransactions()
@@ -40,6 +42,10 @@ record SwitchoverObstacles(Situation situation) {
     /// WAL senders or replication slots.
     Optional<String> find(NodeId candidate, boolean forced) {
         String name = situation.name(candidate);
+        Optional<String> blocker = situation.of(candidate).promotionBlocker();
+        if (blocker.isPresent()) {
+            return Optional.of(name + " cannot be promoted: " + blocker.get());
+        }
         Optional<Readiness.Spare> known = situation.of(candidate).readiness().map(Readiness::spare);
         if (known.isEmpty()) {
             return Optional.empty();
@@ -59,6 +65,24 @@ record SwitchoverObstacles(Situation situation) {
                 ? Optional.of(name + " has " + spare.walBytes() + " bytes of disk space free for WAL, less than "
                         + minimum + "; use --force to switch over anyway")
                 : Optional.empty();
+    }
+
+    /// Returns a warning that names the logical slots of the primary that `candidate` has no usable copy of.
+    Optional<String> lostSlots(NodeId candidate) {
+        List<String> lost = vitals(situation.primary()).stream()
+                .flatMap(primary ->
+                        vitals(candidate).map(primary::logicalSlotsMissingOn).orElse(primary.logicalSlots()).stream())
+                .map(ServerVitals.LogicalSlot::name)
+                .toList();
+        return lost.isEmpty()
+                ? Optional.empty()
+                : Optional.of("warning: " + situation.name(candidate)
+                        + " has no usable copy of these logical replication slots, which are lost if it is promoted: "
+                        + String.join(", ", lost));
+    }
+
+    private Optional<ServerVitals> vitals(NodeId node) {
+        return situation.of(node).readiness().map(Readiness::vitals);
     }
 
     /// Counts the nodes that will start to stream from the candidate.
