@@ -53,7 +53,12 @@ public record PendingCommands(
                         && command instanceof Decision.Promote before
                         && before.term().equals(promote.term())
                 ? new Decision.Promote(
-                        promote.cluster(), promote.basedOn(), promote.term(), promote.node(), before.tail())
+                        promote.cluster(),
+                        promote.basedOn(),
+                        promote.term(),
+                        promote.node(),
+                        before.tail(),
+                        promote.unarchived())
                 : promote;
     }
 

@@ -8,6 +8,7 @@ import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.Term;
+import io.pgbaton.contracts.report.ArchiveBacklog;
 import io.pgbaton.contracts.report.NodeProfile;
 import io.pgbaton.failover.decide.candidate.Candidate;
 import io.pgbaton.failover.decide.candidate.FreezeAnswers;
@@ -20,6 +21,7 @@ import io.pgbaton.failover.decide.state.SwitchoverEvents;
 import io.pgbaton.failover.evidence.LastHeartbeat;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// The steps of an election: open it, promote a candidate, or reaffirm the current primary.
@@ -114,8 +116,25 @@ public final class ElectionCommands {
 
     public static void sendPromote(Situation situation, DecisionBuilder draft, Term term, Target target) {
         draft.mark(Milestone.of(Milestone.Kind.PROMOTE_SENT));
-        draft.command(version ->
-                new Decision.Promote(situation.view().cluster(), version, term, target.node(), target.tail()));
+        ArchiveBacklog unarchived = unarchived(situation, target.node()).orElse(null);
+        draft.command(version -> new Decision.Promote(
+                situation.view().cluster(), version, term, target.node(), target.tail(), unarchived));
+    }
+
+    /// Returns the WAL that the last primary leaves for `successor` to archive (rule A1). The report of a stopped
+    /// primary is final. A silent one may have filled more segments since its last heartbeat.
+    private static Optional<ArchiveBacklog> unarchived(Situation situation, NodeId successor) {
+        NodeId last = situation.lastWriter();
+        if (last == null || last.equals(successor)) {
+            return Optional.empty();
+        }
+        boolean stopped = FreezeAnswers.wasPrimary(situation, situation.of(last));
+        return situation
+                .evidence()
+                .lastWal(last)
+                .flatMap(wal -> Optional.ofNullable(wal.unarchived())
+                        .or(() -> Optional.ofNullable(stopped ? null : wal.written())
+                                .map(end -> new ArchiveBacklog(end, null))));
     }
 
     /// No node has an upstream while there is no primary. A standby that promised this term is bound to it and

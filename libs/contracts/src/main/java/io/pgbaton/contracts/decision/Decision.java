@@ -9,6 +9,7 @@ import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.RequestId;
 import io.pgbaton.contracts.id.Term;
+import io.pgbaton.contracts.report.ArchiveBacklog;
 import io.pgbaton.contracts.report.PrimaryPosition;
 import io.pgbaton.contracts.request.CloneOptions;
 import io.pgbaton.contracts.request.ServiceAction;
@@ -92,13 +93,24 @@ public sealed interface Decision {
     }
 
     /// Promotes the node in `term` (rule F7). With `tail`, the node first fetches the WAL left on the old primary.
+    /// `unarchived` is the WAL that the node must archive in place of the old primary (rule A1).
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     record Promote(
             ClusterId cluster,
             long basedOn,
             Term term,
             NodeId node,
-            @Nullable Tail tail) implements NodeCommand {}
+            @Nullable Tail tail,
+            @Nullable ArchiveBacklog unarchived)
+            implements NodeCommand {
+
+        @JsonCreator
+        public Promote {}
+
+        public Promote(ClusterId cluster, long basedOn, Term term, NodeId node, @Nullable Tail tail) {
+            this(cluster, basedOn, term, node, tail, null);
+        }
+    }
 
     /// The remaining WAL of the old primary, fetched from its agent at `url` for at most `timeoutMillis` (rule
     /// F5a). A candidate that cannot fetch a `required` tail completely gives up the term, so that the old primary

@@ -71,14 +71,32 @@ public record Heartbeat(
     }
 
     /// The server's WAL positions. A primary reports `written` and `flushed`; a standby reports `received`,
-    /// `flushed` and `replayed`.
+    /// `flushed` and `replayed`. `unarchived` is null if no segment is waiting to be archived.
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     public record Wal(
             Timeline timeline,
             @Nullable Lsn written,
             @Nullable Lsn flushed,
             @Nullable Lsn received,
-            @Nullable Lsn replayed) {}
+            @Nullable Lsn replayed,
+            @Nullable ArchiveBacklog unarchived) {
+
+        @JsonCreator
+        public Wal {}
+
+        public Wal(
+                Timeline timeline,
+                @Nullable Lsn written,
+                @Nullable Lsn flushed,
+                @Nullable Lsn received,
+                @Nullable Lsn replayed) {
+            this(timeline, written, flushed, received, replayed, null);
+        }
+
+        public Wal with(@Nullable ArchiveBacklog backlog) {
+            return new Wal(timeline, written, flushed, received, replayed, backlog);
+        }
+    }
 
     /// The replication state. `upstream` and `receiver` (the status in `pg_stat_wal_receiver`) are set on standbys.
     /// `lagBytes` is the distance from the replay position to the upstream's last reported write position.
