@@ -38,6 +38,14 @@ public record TimelineHistory(Timeline current, Map<Timeline, Lsn> ends) {
                 .map(ends::get);
     }
 
+    /// Returns the timeline that contains `position`.
+    public Timeline timelineAt(Lsn position) {
+        return ends.keySet().stream()
+                .filter(timeline -> ends.getOrDefault(timeline, position).compareTo(position) > 0)
+                .min(Comparator.naturalOrder())
+                .orElse(current);
+    }
+
     /// Returns the divergence of a server whose WAL ends at `end` on `timeline`, or empty if it can follow this
     /// history.
     public Optional<Divergence> divergence(Timeline timeline, Lsn end) {

@@ -2,6 +2,7 @@ package io.pgbaton.agent.postgres;
 
 import io.pgbaton.agent.decide.TimelineHistory;
 import io.pgbaton.agent.state.DurableFiles;
+import io.pgbaton.contracts.id.PostgresVersion;
 import io.pgbaton.contracts.id.Timeline;
 import io.pgbaton.contracts.vitals.ServerVitals;
 import java.io.IOException;
@@ -14,6 +15,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -60,6 +62,10 @@ public final class DataDirectory {
         }
     }
 
+    public PostgresVersion version() {
+        return new PostgresVersion(majorVersion().orElse(0));
+    }
+
     public Optional<ControlFile> control() {
         return ControlFile.read(path);
     }
@@ -69,6 +75,15 @@ public final class DataDirectory {
         Path signal = path.resolve("standby.signal");
         if (!Files.exists(signal, LinkOption.NOFOLLOW_LINKS)) {
             DurableFiles.replace(signal, "");
+        }
+    }
+
+    <T> T withoutStandbySignal(Supplier<T> work) throws IOException {
+        Files.deleteIfExists(path.resolve("standby.signal"));
+        try {
+            return work.get();
+        } finally {
+            ensureStandbySignal();
         }
     }
 
@@ -180,12 +195,12 @@ public final class DataDirectory {
     }
 
     /// Returns the timeline of a history file, or empty for any other file.
-    static Optional<Timeline> timelineOf(Path file) {
+    public static Optional<Timeline> timelineOf(Path file) {
         Matcher name = HISTORY.matcher(file.getFileName().toString());
         return name.matches() ? Optional.of(new Timeline(Long.parseLong(name.group(1), 16))) : Optional.empty();
     }
 
-    static String historyFile(Timeline timeline) {
+    public static String historyFile(Timeline timeline) {
         return String.format("%08X.history", timeline.value());
     }
 

@@ -32,6 +32,13 @@ public final class SettingOverrideRules {
     /// @param archive whether the agent configured fetching from the archive, or the clone has not been started yet
     public record Context(int major, boolean undelayed, boolean archive) {}
 
+    /// Returns a `restore_command` without the agent's filter for history files.
+    public static String unfiltered(String restoreCommand) {
+        return restoreCommand.startsWith(SKIP_HISTORY_FILES)
+                ? restoreCommand.substring(SKIP_HISTORY_FILES.length())
+                : restoreCommand;
+    }
+
     /// Returns the names of the settings to check.
     public static List<String> names(Context context) {
         List<String> names = new ArrayList<>(ManagedSettings.RECOVERY_TARGETS);

@@ -190,6 +190,15 @@ public final class WalFiles {
         }
     }
 
+    long segmentSize() {
+        return segmentSize;
+    }
+
+    /// Returns the position at which the segment with this file name starts.
+    Lsn startOf(String name) {
+        return new Lsn((Long.parseLong(name, 8, 16, 16) << 32) + Long.parseLong(name, 16, 24, 16) * segmentSize);
+    }
+
     /// Returns the name of the segment that contains `lsn`.
     String nameAt(Lsn lsn) {
         return segmentOf(lsn.bytes()).getFileName().toString();
