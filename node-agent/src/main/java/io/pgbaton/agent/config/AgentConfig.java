@@ -89,14 +89,16 @@ public record AgentConfig(Node node, Server server, Network network, Local local
     public record Pooler(Conninfo console, Path databaseFile, List<String> databases) {}
 
     /// Replication settings. `user` is the replication role. `cloneAllowed` permits a new base backup when a rewind
-    /// is impossible. `applyDelay` is PostgreSQL's `recovery_min_apply_delay`.
+    /// is impossible. `applyDelay` is PostgreSQL's `recovery_min_apply_delay`. `failoverSlots` are the name
+    /// patterns of the logical slots that are copied to the standbys on PostgreSQL 16.
     public record Replication(
             String user,
             Optional<Path> passfile,
             boolean slots,
             boolean cloneAllowed,
             Optional<String> applyDelay,
-            Cloning cloning) {}
+            Cloning cloning,
+            List<String> failoverSlots) {}
 
     /// Clone settings: extra `pg_basebackup` options, the tablespace mapping, and the backups to restore from
     /// instead.

@@ -4,8 +4,10 @@ import io.pgbaton.contracts.request.CloneOptions;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Reads the settings for the PostgreSQL server: its location, cloning, replication and PgBouncer.
 final class ServerSettingsReader {
@@ -23,7 +25,8 @@ final class ServerSettingsReader {
                 settings.bool("use_replication_slots", false),
                 settings.bool("rejoin_by_clone", true),
                 applyDelay(),
-                new AgentConfig.Cloning(settings.text("pg_basebackup_options", ""), tablespaces(), backups()));
+                new AgentConfig.Cloning(settings.text("pg_basebackup_options", ""), tablespaces(), backups()),
+                failoverSlots());
         Path data = Path.of(
                 node.witness() ? "/nonexistent" : settings.required("data_directory", "the server's data directory"));
         if (!data.isAbsolute()) {
@@ -36,6 +39,19 @@ final class ServerSettingsReader {
         });
         Optional<Path> binaries = settings.text("pg_bindir").map(Path::of);
         return new AgentConfig.Server(data.normalize(), binaries, options, replication, pooler());
+    }
+
+    private List<String> failoverSlots() {
+        List<String> patterns = Stream.of(settings.text("failover_slots", "").split(",", -1))
+                .map(pattern -> pattern.strip().toLowerCase(Locale.ROOT).replaceAll("\\*+", "*"))
+                .filter(pattern -> !pattern.isEmpty())
+                .toList();
+        if (!patterns.stream()
+                .allMatch(pattern -> pattern.length() <= 63 && pattern.matches("[a-z0-9_]*(\\*[a-z0-9_]*){0,2}"))) {
+            throw settings.invalid(
+                    "failover_slots", "expected a comma-separated list of slot names, each with up to two * wildcards");
+        }
+        return patterns;
     }
 
     /// As in PostgreSQL, a number without a unit means milliseconds.

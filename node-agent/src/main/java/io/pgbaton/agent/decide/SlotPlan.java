@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /// The physical replication slots to create and drop on a primary or standby (rule R3). A server needs one slot for
 /// each node that streams from it according to the view. Active slots and slots with other names are never dropped.
@@ -45,6 +46,19 @@ public record SlotPlan(List<String> create, List<String> drop) {
                         .map(Slot::name)
                         .filter(name -> !wanted.contains(name))
                         .toList());
+    }
+
+    /// Returns `current`, the primary's `synchronized_standby_slots`, with the managed slots replaced by those of
+    /// the electable standbys. A list without managed slots is changed only if slot synchronization is `enabled`.
+    public static List<String> synchronizedSlots(ClusterView view, List<String> current, boolean enabled) {
+        if (!enabled && current.stream().noneMatch(SlotPlan::isManaged)) {
+            return current;
+        }
+        Stream<String> standbys = view.members().stream()
+                .filter(member -> member.electable() && !view.isPrimary(member.node()))
+                .map(member -> nameFor(member.node()));
+        return Stream.concat(current.stream().filter(slot -> !isManaged(slot)), standbys)
+                .toList();
     }
 
     /// A member without an upstream streams from the primary.

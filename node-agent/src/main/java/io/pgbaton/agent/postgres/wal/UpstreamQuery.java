@@ -52,8 +52,15 @@ public final class UpstreamQuery {
     /// Ensures that a physical slot with this name exists and returns the name. An invalidated slot (`wal_status`
     /// is `lost`) is replaced.
     public String createSlot(Conninfo upstream, String slot) throws SQLException {
-        try (Connection connection = sessions.open(upstream, TIMEOUT);
-                var lost = connection.prepareStatement("""
+        try (Connection connection = sessions.open(upstream, TIMEOUT)) {
+            ensureSlot(connection, slot);
+            return slot;
+        }
+    }
+
+    /// Like [#createSlot], on an open connection.
+    public static void ensureSlot(Connection connection, String slot) throws SQLException {
+        try (var lost = connection.prepareStatement("""
                         SELECT pg_catalog.pg_drop_replication_slot(slot_name) FROM pg_catalog.pg_replication_slots
                          WHERE slot_name = ? AND wal_status = 'lost' AND NOT active
                         """);
@@ -66,7 +73,6 @@ public final class UpstreamQuery {
             statement.setString(1, slot);
             statement.setString(2, slot);
             statement.execute();
-            return slot;
         }
     }
 }
