@@ -9,6 +9,7 @@ import io.pgbaton.agent.report.ChildNodes;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.NodeName;
+import io.pgbaton.contracts.id.PostgresVersion;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -18,7 +19,11 @@ import java.util.function.Supplier;
 /// them.
 public final class ReplicationSettings {
 
-    private static final String APPLY_DELAY = "recovery_min_apply_delay";
+    /// The settings of every managed server: no restart without the agent (rule L5), and following new timelines.
+    static final Map<String, String> ALWAYS =
+            Map.of("restart_after_crash", "off", "recovery_target_timeline", "latest");
+
+    static final String APPLY_DELAY = "recovery_min_apply_delay";
 
     private final AgentConfig config;
     private final Supplier<ClusterView> view;
@@ -58,10 +63,12 @@ public final class ReplicationSettings {
 
     public Map<String, String> toFollow(Conninfo upstream) {
         Map<String, String> settings = new LinkedHashMap<>();
-        int server = new DataDirectory(config.server().dataDirectory())
-                .majorVersion()
-                .orElse(0);
-        settings.put("primary_conninfo", forStreaming(upstream).formatForLibpq(server));
+        PostgresVersion version = new DataDirectory(config.server().dataDirectory()).version();
+        // PostgreSQL synchronizes logical slots over an ordinary connection to this database.
+        Conninfo streaming = version.synchronizesSlots()
+                ? forStreaming(upstream).with("dbname", upstream.database())
+                : forStreaming(upstream);
+        settings.put("primary_conninfo", streaming.formatForLibpq(version.major()));
         settings.put("primary_slot_name", config.server().replication().slots() ? slot() : "");
         return settings;
     }
@@ -76,19 +83,30 @@ public final class ReplicationSettings {
         return forStreaming(upstream).with("application_name", ChildNodes.BACKUP);
     }
 
-    /// Returns the settings that every managed server needs: no restart without the agent (rule L5), following new
-    /// timelines, and prompt detection of WAL that arrives in `pg_wal`.
+    /// Returns the settings that a server needs while it is a standby. A point-in-time recovery (`restoring`) keeps
+    /// its own target timeline.
+    public Map<String, String> required(boolean restoring) {
+        Map<String, String> settings = new LinkedHashMap<>(ALWAYS);
+        settings.putAll(standbyOnly());
+        if (restoring) {
+            settings.remove("recovery_target_timeline");
+        }
+        return settings;
+    }
+
+    /// Returns the timeouts of a standby. A primary must not have them, because they also apply to its logical
+    /// subscriptions.
     ///
     /// A WAL receiver pings a silent upstream after half of `wal_receiver_timeout`. With that timeout set to the
     /// lease, a standby always receives a message from an idle but healthy primary within one lease. Silence is
     /// then meaningful when the standby is asked for its promise (rule F3), which it would not be with the default
-    /// of 60 s.
-    public Map<String, String> required() {
+    /// of 60 s. The retry interval makes it notice WAL that arrives in `pg_wal` promptly.
+    Map<String, String> standbyOnly() {
         return Map.of(
-                "restart_after_crash", "off",
-                "recovery_target_timeline", "latest",
-                "wal_retrieve_retry_interval", "250ms",
-                "wal_receiver_timeout", config.timing().lease().toMillis() + "ms");
+                "wal_retrieve_retry_interval",
+                "250ms",
+                "wal_receiver_timeout",
+                config.timing().lease().toMillis() + "ms");
     }
 
     /// Returns the apply delay for a streaming server. The setting persists across restarts.

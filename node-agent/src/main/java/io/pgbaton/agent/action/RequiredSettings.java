@@ -1,18 +1,19 @@
 package io.pgbaton.agent.action;
 
-import io.pgbaton.agent.config.Conninfo;
 import io.pgbaton.agent.health.Observation;
-import io.pgbaton.agent.health.ServerStatus;
+import io.pgbaton.agent.postgres.AutoConf;
+import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ServerState;
 import java.io.IOException;
 import java.sql.SQLException;
-import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Enforces what every managed server needs: `standby.signal` at all times (rule L5), and the required settings
-/// once.
+/// once per role.
 ///
 /// A server that is already running gets the settings only when its cluster has a primary. Until then, a cluster
 /// can be handed back unchanged to its previous manager. A standby's apply delay is set only once it streams.
@@ -25,7 +26,10 @@ public final class RequiredSettings {
     private final ReplicationSettings replicationSettings;
     private final InheritedSettingsRepair inheritedSettings;
     private final InheritedSettingsRepair.SessionSupplier session;
-    private boolean applied;
+    private final ClusterMarker marker;
+    private final UpstreamSettingsRefresh refresh;
+    private final SynchronizedStandbySlots synchronizedSlots;
+    private @Nullable Role appliedFor;
     private boolean delayed;
     private String lastWarning = "";
 
@@ -37,6 +41,9 @@ public final class RequiredSettings {
         this.replicationSettings = new ReplicationSettings(
                 server.config(), () -> cluster.decisions().log().view());
         this.inheritedSettings = new InheritedSettingsRepair(server, cluster);
+        this.marker = new ClusterMarker(server, cluster.events());
+        this.refresh = new UpstreamSettingsRefresh(server, replicationSettings);
+        this.synchronizedSlots = new SynchronizedStandbySlots(server);
     }
 
     /// Called when the data directory may be replaced by a copy of another server.
@@ -53,10 +60,12 @@ public final class RequiredSettings {
         }
         try {
             server.directory().ensureStandbySignal();
+            ClusterView view = cluster.decisions().log().view();
+            marker.check(observation, view);
             boolean responding = (observation.runsAs(Role.PRIMARY) || observation.runsAs(Role.STANDBY))
                     && observation.status() != null;
-            if (responding && cluster.decisions().log().view().primary().isPresent()) {
-                apply(observation);
+            if (responding && view.primary().isPresent() && !server.isRestoring()) {
+                apply(observation, view);
             }
         } catch (IOException | SQLException | IllegalArgumentException e) {
             warn("Failed to apply the required PostgreSQL settings: " + ServerContext.oneLine(e));
@@ -71,13 +80,22 @@ public final class RequiredSettings {
         }
     }
 
-    private void apply(Observation observation) throws IOException, SQLException {
-        if (!applied) {
-            server.postgres().configure(replicationSettings.required());
-            applied = true;
+    private void apply(Observation observation, ClusterView view) throws IOException, SQLException {
+        boolean primary = observation.runsAs(Role.PRIMARY);
+        if (appliedFor != observation.role()) {
+            if (primary) {
+                applyToPrimary();
+            } else {
+                server.postgres().configure(replicationSettings.required(false));
+            }
+            appliedFor = observation.role();
         }
         inheritedSettings.check(session);
-        syncApplicationName(observation);
+        if (primary) {
+            synchronizedSlots.updateIfDue(session, view);
+        } else {
+            refresh.apply(observation, view);
+        }
         if (!delayed && observation.streams()) {
             if (!replicationSettings.delayed().isEmpty()) {
                 server.postgres().configure(replicationSettings.delayed());
@@ -86,29 +104,17 @@ public final class RequiredSettings {
         }
     }
 
-    /// Keeps the standby's `application_name` equal to its name in the view, which the primary uses for
-    /// `synchronous_standby_names`. Reads `primary_conninfo` from the file, because an election may have cleared it
-    /// since the last observation (rule F4).
-    private void syncApplicationName(Observation observation) throws IOException, SQLException {
-        ServerStatus status = observation.status();
-        if (!observation.streams() || status == null) {
-            return;
+    /// Removes only values in the agent's spelling, so that an operator's `ALTER SYSTEM` on the primary stays.
+    private void applyToPrimary() throws IOException, SQLException {
+        AutoConf file = server.directory().autoConf();
+        if (!ReplicationSettings.ALWAYS.keySet().stream()
+                .allMatch(name -> file.get(name).equals(Optional.ofNullable(ReplicationSettings.ALWAYS.get(name))))) {
+            server.postgres().configure(session.borrow(), ReplicationSettings.ALWAYS);
         }
-        String name = replicationSettings.applicationName();
-        String configured = server.directory()
-                .autoConf()
-                .get("primary_conninfo")
-                .orElse(status.receiver().primaryConninfo());
-        if (configured.isEmpty()) {
-            return;
-        }
-        Conninfo following = Conninfo.parse(configured);
-        if (following.get("application_name").filter(name::equals).isEmpty()) {
-            server.postgres()
-                    .configure(Map.of(
-                            "primary_conninfo",
-                            following.with("application_name", name).format()));
-            LOG.info("Changed application_name in primary_conninfo to {}", name);
+        for (String name : replicationSettings.standbyOnly().keySet()) {
+            if (file.get(name).filter(value -> value.matches("\\d+ms")).isPresent()) {
+                server.postgres().reset(name);
+            }
         }
     }
 }

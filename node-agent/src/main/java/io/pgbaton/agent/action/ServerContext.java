@@ -1,9 +1,11 @@
 package io.pgbaton.agent.action;
 
 import io.pgbaton.agent.config.AgentConfig;
+import io.pgbaton.agent.health.Observation;
 import io.pgbaton.agent.health.Observer;
 import io.pgbaton.agent.postgres.DataDirectory;
 import io.pgbaton.agent.postgres.Postgres;
+import io.pgbaton.agent.postgres.TargetedRecovery;
 import io.pgbaton.agent.state.StateDirectory;
 import java.io.IOException;
 import java.sql.SQLException;
@@ -14,6 +16,12 @@ public record ServerContext(
 
     public AgentConfig.Timeouts timeouts() {
         return config.timing().timeouts();
+    }
+
+    /// Whether the server is in a deliberate point-in-time recovery (rule C1).
+    public boolean isRestoring() {
+        Observation last = observer.last();
+        return new TargetedRecovery(directory).isRequested(last.state(), last.role());
     }
 
     /// Returns a one-line description of an exception for operators.

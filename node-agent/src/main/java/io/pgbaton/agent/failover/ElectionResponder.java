@@ -11,6 +11,7 @@ import io.pgbaton.agent.lease.FreezeReply;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.id.Lsn;
+import io.pgbaton.contracts.id.PostgresVersion;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.report.FreezeAnswer;
 import io.pgbaton.contracts.report.Heartbeat;
@@ -81,7 +82,10 @@ public final class ElectionResponder {
                 case FreezeReply.Promise _ -> steps.stepDone(FreezeAnswer.Step.PROMISE);
             }
             if (isReceiving(open)) {
-                open.receivers().stop();
+                open.receivers()
+                        .stop(
+                                server.postgres(),
+                                PostgresVersion.ofNumber(open.status().version()));
             }
             steps.stepDone(FreezeAnswer.Step.RECEIVER);
             FreezeAnswer.Position end = position(open.query().run());
@@ -108,7 +112,11 @@ public final class ElectionResponder {
     private MoveResult promised(Move.Freeze move, FreezeAnswer.Position end) {
         Term term = move.election().term();
         FreezeAnswer answer;
-        switch (validation.validate(move.election())) {
+        FailoverValidation.Verdict verdict = server.observer()
+                .promotionBlocker()
+                .<FailoverValidation.Verdict>map(FailoverValidation.Verdict.Refused::new)
+                .orElseGet(() -> validation.validate(move.election()));
+        switch (verdict) {
             case FailoverValidation.Verdict.Allowed _ -> answer = FreezeAnswer.promised(cluster(), node(), term, end);
             case FailoverValidation.Verdict.Refused(String reason) -> {
                 LOG.warn("Refusing promotion in term {}: {}", term, reason);

@@ -3,16 +3,20 @@ package io.pgbaton.agent.failover;
 import io.pgbaton.agent.action.ClusterContext;
 import io.pgbaton.agent.action.MoveResult;
 import io.pgbaton.agent.action.ServerContext;
+import io.pgbaton.agent.decide.DecisionLog;
 import io.pgbaton.agent.decide.Move;
 import io.pgbaton.agent.postgres.Postgres;
 import io.pgbaton.agent.report.Events;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.decision.Decision;
+import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.Term;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -64,7 +68,7 @@ public final class Fencing {
 
     private Postgres.Outcome stopServer(Move.ShutdownMode how) {
         switch (how) {
-            case CLEAN -> server.postgres().stopCleanly(cleanStopTimeout());
+            case CLEAN -> stopForSwitchover(cluster.decisions().log());
             case FAST ->
                 server.postgres()
                         .stopFast(Duration.ofMillis(cluster.leases()
@@ -73,6 +77,20 @@ public final class Fencing {
             case AT_ONCE -> {}
         }
         return server.postgres().kill(KILL_TIMEOUT);
+    }
+
+    private void stopForSwitchover(DecisionLog log) {
+        Set<String> standbys = log.view().members().stream()
+                .map(member -> member.profile().name())
+                .collect(Collectors.toSet());
+        server.postgres().handOver(standbys, cleanStopTimeout());
+        boolean restarts = log.view().phase() instanceof Phase.Stopping(Phase.Switchover switchover)
+                && log.self().equals(switchover.to());
+        if (restarts
+                && server.postgres().kill(KILL_TIMEOUT).done()
+                && cluster.leases().lease().isValid(cluster.leases().now())) {
+            server.postgres().recordLoweredSettings(cleanStopTimeout());
+        }
     }
 
     private Duration cleanStopTimeout() {

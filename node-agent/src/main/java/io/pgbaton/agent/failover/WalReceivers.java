@@ -1,13 +1,15 @@
 package io.pgbaton.agent.failover;
 
+import io.pgbaton.agent.action.ReplicationSettings;
 import io.pgbaton.agent.concurrent.Pause;
 import io.pgbaton.agent.health.PlannedStatement;
+import io.pgbaton.agent.postgres.Postgres;
+import io.pgbaton.contracts.id.PostgresVersion;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -21,7 +23,7 @@ final class WalReceivers {
                  + (SELECT pg_catalog.count(*) FROM pg_catalog.pg_stat_wal_receiver)
             """;
     private static final String PIDS = """
-            SELECT pid, pg_catalog.pg_backend_pid() FROM pg_catalog.pg_stat_activity WHERE backend_type = 'walreceiver'
+            SELECT pid, pg_catalog.pg_backend_pid() FROM pg_catalog.pg_stat_activity WHERE backend_type = ?
             """;
 
     private final Connection connection;
@@ -39,15 +41,16 @@ final class WalReceivers {
         }
     }
 
-    void stop() throws SQLException, IOException {
-        try (Statement statement = connection.createStatement()) {
-            statement.execute("ALTER SYSTEM SET primary_conninfo = ''");
-            statement.execute("SELECT pg_catalog.pg_reload_conf()");
-            if (!awaitStopped(STOP_TIMEOUT.dividedBy(4))) {
-                terminate(statement);
-                if (!awaitStopped(STOP_TIMEOUT)) {
-                    throw new IOException("the WAL receiver did not stop");
-                }
+    void stop(Postgres postgres, PostgresVersion version) throws SQLException, IOException {
+        postgres.configure(connection, ReplicationSettings.withoutUpstream());
+        if (version.synchronizesSlots()) {
+            // A promotion waits for this worker, which may be waiting for a response from the lost host.
+            terminate("slotsync worker");
+        }
+        if (!awaitStopped(STOP_TIMEOUT.dividedBy(4))) {
+            terminate("walreceiver");
+            if (!awaitStopped(STOP_TIMEOUT)) {
+                throw new IOException("the WAL receiver did not stop");
             }
         }
     }
@@ -65,15 +68,18 @@ final class WalReceivers {
 
     /// Sends a signal, because `pg_terminate_backend` does not handle WAL receivers, and a receiver keeps running
     /// while replay is paused. The parent check guards against pid reuse.
-    private static void terminate(Statement statement) throws SQLException {
-        try (ResultSet row = statement.executeQuery(PIDS)) {
-            while (row.next()) {
-                Optional<ProcessHandle> postmaster =
-                        ProcessHandle.of(row.getLong(2)).flatMap(ProcessHandle::parent);
-                ProcessHandle.of(row.getLong(1))
-                        .filter(receiver ->
-                                postmaster.isPresent() && receiver.parent().equals(postmaster))
-                        .ifPresent(ProcessHandle::destroy);
+    private void terminate(String backendType) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(PIDS)) {
+            statement.setString(1, backendType);
+            try (ResultSet row = statement.executeQuery()) {
+                while (row.next()) {
+                    Optional<ProcessHandle> postmaster =
+                            ProcessHandle.of(row.getLong(2)).flatMap(ProcessHandle::parent);
+                    ProcessHandle.of(row.getLong(1))
+                            .filter(process ->
+                                    postmaster.isPresent() && process.parent().equals(postmaster))
+                            .ifPresent(ProcessHandle::destroy);
+                }
             }
         }
     }

@@ -4,7 +4,9 @@ import io.pgbaton.agent.postgres.ControlFile;
 import io.pgbaton.agent.postgres.DataDirectory;
 import io.pgbaton.agent.postgres.Postgres;
 import io.pgbaton.agent.postgres.ServerProcesses;
+import io.pgbaton.agent.postgres.wal.ArchiveQueue;
 import io.pgbaton.contracts.id.SystemId;
+import io.pgbaton.contracts.report.ArchiveBacklog;
 import io.pgbaton.contracts.report.Copying;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ServerState;
@@ -31,6 +33,8 @@ public final class Observer {
     private volatile @Nullable Long pendingSince;
     private volatile @Nullable WriteProbe writes;
     private volatile StatusProbe.@Nullable Rejected refusal;
+    private volatile @Nullable ArchiveBacklog archiveBacklog;
+    private volatile @Nullable String promotionBlocker;
 
     public Observer(DataDirectory directory, ServerProcesses processes, Postgres postgres, Duration hangTimeout) {
         this.directory = directory;
@@ -51,6 +55,20 @@ public final class Observer {
     /// Returns why the server rejected the agent's last connection attempt, if it did.
     public Optional<StatusProbe.Rejected> refusal() {
         return Optional.ofNullable(refusal);
+    }
+
+    /// Returns the WAL that was waiting to be archived at the last observation, or null if there was none.
+    public @Nullable ArchiveBacklog archiveBacklog() {
+        return archiveBacklog;
+    }
+
+    /// Returns why the agent would be unable to promote the server, according to the last readiness check.
+    public Optional<String> promotionBlocker() {
+        return Optional.ofNullable(promotionBlocker);
+    }
+
+    public void promotionBlocker(@Nullable String reason) {
+        promotionBlocker = reason;
     }
 
     /// Returns the progress of a running clone, or null if it is unknown.
@@ -75,6 +93,7 @@ public final class Observer {
             pendingSince = System.nanoTime();
         }
         Observation observed = inspect();
+        checkArchive();
         last = observed;
         // A rejection or a successful commit also counts as a response.
         if (unresponsiveSince == null || refusal != null) {
@@ -105,12 +124,18 @@ public final class Observer {
 
     /// Checks, without SQL, whether the postmaster has exited. Called after a connection breaks.
     public void checkPostmaster() {
+        checkArchive();
         Observation before = last;
         if (before.state() == ServerState.RUNNING || before.state() == ServerState.HUNG) {
             if (processes.postmaster().isEmpty() && !rebuilding) {
                 last = down();
             }
         }
+    }
+
+    /// Called after the WAL position is read, so that all WAL before both is known to be archived.
+    private void checkArchive() {
+        archiveBacklog = new ArchiveQueue(directory).backlog().orElse(null);
     }
 
     private Observation inspect() {

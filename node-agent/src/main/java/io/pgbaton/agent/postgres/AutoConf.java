@@ -12,14 +12,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Edits `postgresql.auto.conf` while the server is down; a running server uses `ALTER SYSTEM`. The file takes
+/// Edits `postgresql.auto.conf` while the server is down, or if it refuses `ALTER SYSTEM`. The file takes
 /// precedence over `postgresql.conf`. Other tools also write to it, in any encoding, so unchanged lines are
 /// preserved byte for byte.
 public final class AutoConf {
 
     private final Path file;
 
-    AutoConf(Path file) {
+    public AutoConf(Path file) {
         this.file = file;
     }
 

@@ -12,6 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -72,9 +74,12 @@ public final class LocalPostgres implements Postgres {
         }
         try {
             directory.ensureStandbySignal();
+            new TimelinePlaceholders(directory).removeUnused();
         } catch (IOException e) {
             return Outcome.failed("cannot write to the data directory: " + e.getMessage());
         }
+        // The primary may have lowered its settings since the last start.
+        raisedOptions = raisedOptions.isEmpty() ? "" : minimums().options();
         Outcome first = startWith(raisedOptions, timeout);
         if (first.done()) {
             return first;
@@ -138,6 +143,17 @@ public final class LocalPostgres implements Postgres {
     }
 
     @Override
+    public void handOver(Set<String> standbys, Duration timeout) {
+        HandoverShutdown shutdown = HandoverShutdown.prepare(this, directory, standbys);
+        boolean _ = fastShutdown(timeout, shutdown::isFarEnough);
+    }
+
+    @Override
+    public void recordLoweredSettings(Duration timeout) {
+        minimums().recordLowered(directory, config.node().conninfo().database(), timeout);
+    }
+
+    @Override
     public void stopFast(Duration timeout) {
         boolean _ = fastShutdown(timeout);
     }
@@ -145,10 +161,17 @@ public final class LocalPostgres implements Postgres {
     /// Requests a fast shutdown, which terminates sessions and sends all committed WAL to the standbys. Returns
     /// whether the server stopped in time.
     private boolean fastShutdown(Duration timeout) {
+        return fastShutdown(timeout, () -> false);
+    }
+
+    private boolean fastShutdown(Duration timeout, BooleanSupplier farEnough) {
         long started = System.nanoTime();
         Optional<DataDirectory.Postmaster> running = processes.postmaster();
         running.ifPresent(found -> programs.run(List.of("pg_ctl", "kill", "INT", Long.toString(found.pid())), timeout));
-        return Pause.until(() -> processes.postmaster().isEmpty(), timeout.minusNanos(System.nanoTime() - started), 5);
+        return Pause.until(
+                () -> processes.postmaster().isEmpty() || farEnough.getAsBoolean(),
+                timeout.minusNanos(System.nanoTime() - started),
+                5);
     }
 
     @Override
@@ -205,13 +228,21 @@ public final class LocalPostgres implements Postgres {
             directory.autoConf().set(settings);
             return;
         }
-        try (Connection connection = connect(config.timing().hang());
-                Statement statement = connection.createStatement()) {
-            for (Map.Entry<String, String> setting : settings.entrySet()) {
-                statement.execute(
-                        "ALTER SYSTEM SET " + setting.getKey() + " = '" + AutoConf.escaped(setting.getValue()) + "'");
-            }
-            statement.execute("SELECT pg_catalog.pg_reload_conf()");
+        try (Connection connection = connect(config.timing().hang())) {
+            configure(connection, settings);
+        }
+    }
+
+    @Override
+    public void configure(Connection open, Map<String, String> settings) throws SQLException, IOException {
+        AlterSystem system = new AlterSystem(open, directory.autoConf());
+        system.set(settings);
+        reload(system);
+    }
+
+    private void reload(AlterSystem system) throws SQLException, IOException {
+        if (!system.reload() && reload() instanceof Outcome(boolean done, String message) && !done) {
+            throw new IOException(message);
         }
     }
 
@@ -221,10 +252,10 @@ public final class LocalPostgres implements Postgres {
             directory.autoConf().remove(setting);
             return;
         }
-        try (Connection connection = connect(config.timing().hang());
-                Statement statement = connection.createStatement()) {
-            statement.execute("ALTER SYSTEM RESET " + setting);
-            statement.execute("SELECT pg_catalog.pg_reload_conf()");
+        try (Connection connection = connect(config.timing().hang())) {
+            AlterSystem system = new AlterSystem(connection, directory.autoConf());
+            system.reset(setting);
+            reload(system);
         }
     }
 

@@ -7,6 +7,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /// The local PostgreSQL server. All operations are idempotent. Only [#promote] makes the server writable.
 public interface Postgres {
@@ -16,6 +17,14 @@ public interface Postgres {
 
     /// Shuts down with a checkpoint that standbys receive in full. Kills the server if that takes too long.
     Outcome stopCleanly(Duration timeout);
+
+    /// Shuts down a primary, but waits only until the named standbys have the shutdown checkpoint. Call [#kill]
+    /// afterwards.
+    void handOver(Set<String> standbys, Duration timeout);
+
+    /// Writes lowered limits, such as `max_connections`, to the control file of a cleanly stopped primary. This
+    /// writes WAL, so the caller must hold the lease.
+    void recordLoweredSettings(Duration timeout);
 
     /// Requests a fast shutdown and waits up to `timeout`, which may be less than a second. Call [#kill]
     /// afterwards.
@@ -51,9 +60,12 @@ public interface Postgres {
     /// Runs a checkpoint, or a restartpoint on a standby.
     void checkpoint(Duration timeout) throws SQLException;
 
-    /// Changes settings with `ALTER SYSTEM` and a reload, or by editing `postgresql.auto.conf` if the server is
-    /// down.
+    /// Changes settings with `ALTER SYSTEM` and a reload. Edits `postgresql.auto.conf` if the server is down or
+    /// refuses `ALTER SYSTEM`.
     void configure(Map<String, String> settings) throws SQLException, IOException;
+
+    /// Like [#configure], on a connection that is already open.
+    void configure(Connection open, Map<String, String> settings) throws SQLException, IOException;
 
     /// Reverts a setting made by [#configure].
     void reset(String setting) throws SQLException, IOException;

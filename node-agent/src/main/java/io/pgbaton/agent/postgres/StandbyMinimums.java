@@ -1,5 +1,6 @@
 package io.pgbaton.agent.postgres;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -8,11 +9,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// The settings that must be at least as high on a standby as on the server that wrote the WAL. Otherwise
 /// PostgreSQL refuses to start or pauses replay. A failed start is retried once with the values from the control
 /// file. `serverOptions` are the server's command-line options, such as the location of its configuration.
-record StandbyMinimums(PostgresPrograms programs, Path directory, List<String> serverOptions) {
+public record StandbyMinimums(PostgresPrograms programs, Path directory, List<String> serverOptions) {
+
+    private static final Logger LOG = LoggerFactory.getLogger(StandbyMinimums.class);
+
+    /// The guard recreates `standby.signal` every few seconds, which fails an attempt.
+    private static final int RECORD_ATTEMPTS = 3;
 
     private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(10);
 
@@ -24,12 +32,46 @@ record StandbyMinimums(PostgresPrograms programs, Path directory, List<String> s
             "max_prepared_transactions", "max_prepared_xacts setting",
             "max_locks_per_transaction", "max_locks_per_xact setting");
 
+    /// Returns those of the settings that the operator's `pg_ctl_options` do not set.
+    public static List<String> namesNotIn(String ctlOptions) {
+        String options = ctlOptions.replace('-', '_');
+        return CONTROL_FILE_LABELS.keySet().stream()
+                .filter(name -> !options.contains(name))
+                .toList();
+    }
+
     /// Returns command-line options that raise the settings, or an empty string if none is too low.
     String options() {
         return needed().entrySet().stream()
                 .filter(entry -> configured(entry.getKey()) < entry.getValue())
                 .map(entry -> "-c " + entry.getKey() + "=" + entry.getValue())
                 .collect(Collectors.joining(" "));
+    }
+
+    /// Records lower values in the control file and the WAL of a cleanly stopped primary. Only a start outside
+    /// recovery does that, so this starts the server in single-user mode, in which no client can connect.
+    void recordLowered(DataDirectory data, String database, Duration timeout) {
+        List<String> command = new ArrayList<>(List.of("postgres", "--single", "-D", directory.toString()));
+        command.addAll(serverOptions);
+        command.addAll(List.of("--", database));
+        for (int attempt = 0;
+                attempt < RECORD_ATTEMPTS && isCleanPrimary(data) && !options().isEmpty();
+                attempt++) {
+            try {
+                PostgresPrograms.Result result = data.withoutStandbySignal(() -> programs.run(command, timeout));
+                if (!result.succeeded()) {
+                    LOG.warn("Failed to apply the lowered settings in single-user mode: {}", result.lastLine());
+                }
+            } catch (IOException e) {
+                LOG.warn("Failed to apply the lowered settings: {}", e.toString());
+            }
+        }
+    }
+
+    private static boolean isCleanPrimary(DataDirectory data) {
+        return data.control()
+                .filter(file -> file.state() == ControlFile.DbState.SHUTDOWNED)
+                .isPresent();
     }
 
     /// Describes the settings in `running` that are too low.

@@ -186,7 +186,7 @@ final class DataDirectoryRebuild {
 
     private void prepare(Map<String, String> following) throws IOException, SQLException {
         server.directory().ensureStandbySignal();
-        server.postgres().configure(replicationSettings.required());
+        server.postgres().configure(replicationSettings.required(false));
         server.postgres().configure(following);
         if (!replicationSettings.delayed().isEmpty()) {
             server.postgres().configure(ReplicationSettings.undelayed());

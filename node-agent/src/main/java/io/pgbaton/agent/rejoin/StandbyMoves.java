@@ -145,7 +145,7 @@ public final class StandbyMoves {
             if (problem.isPresent()) {
                 return MoveResult.failed(problem.get());
             }
-            server.postgres().configure(replicationSettings.required());
+            server.postgres().configure(replicationSettings.required(server.isRestoring()));
             switch (source) {
                 case Move.AsConfigured _ -> {}
                 case Move.NoUpstream _ -> server.postgres().configure(ReplicationSettings.withoutUpstream());

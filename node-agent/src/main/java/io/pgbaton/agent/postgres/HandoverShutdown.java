@@ -1,0 +1,84 @@
+package io.pgbaton.agent.postgres;
+
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Tracks the shutdown of a primary in a switchover. PostgreSQL also waits for the archiver and for every replication
+/// client, but the promotion needs only the cluster's standbys to have the shutdown checkpoint.
+final class HandoverShutdown {
+
+    private static final Logger LOG = LoggerFactory.getLogger(HandoverShutdown.class);
+
+    /// How long other replication clients may take. A logical one delays the shutdown checkpoint itself.
+    private static final Duration CLIENT_GRACE = Duration.ofSeconds(1);
+
+    /// Lets a healthy archiver finish the last segment.
+    private static final Duration ARCHIVER_GRACE = Duration.ofMillis(200);
+
+    private final DataDirectory directory;
+    private final List<ProcessHandle> standbySenders = new ArrayList<>();
+    private final List<ProcessHandle> otherSenders = new ArrayList<>();
+    private long started;
+    private @Nullable Long deliveredAt;
+
+    private HandoverShutdown(DataDirectory directory) {
+        this.directory = directory;
+    }
+
+    /// Looks up the WAL senders. If none belongs to a standby, the shutdown runs to its end.
+    static HandoverShutdown prepare(Postgres postgres, DataDirectory directory, Set<String> standbys) {
+        HandoverShutdown shutdown = new HandoverShutdown(directory);
+        try (Connection connection = postgres.connect(Duration.ofSeconds(1));
+                Statement statement = connection.createStatement();
+                ResultSet row =
+                        statement.executeQuery("SELECT pid, application_name FROM pg_catalog.pg_stat_replication")) {
+            while (row.next()) {
+                List<ProcessHandle> senders = standbys.contains(String.valueOf(row.getString(2)))
+                        ? shutdown.standbySenders
+                        : shutdown.otherSenders;
+                ProcessHandle.of(row.getLong(1)).ifPresent(senders::add);
+            }
+        } catch (SQLException e) {
+            LOG.info("Failed to list the WAL senders; waiting for a complete shutdown: {}", e.getMessage());
+            shutdown.standbySenders.clear();
+            shutdown.otherSenders.clear();
+        }
+        shutdown.started = System.nanoTime();
+        return shutdown;
+    }
+
+    /// Whether the remaining processes can be killed. A WAL sender exits once its standby has flushed the
+    /// checkpoint.
+    boolean isFarEnough() {
+        if (standbySenders.isEmpty()) {
+            return false;
+        }
+        long now = System.nanoTime();
+        if (now - started > CLIENT_GRACE.toNanos()) {
+            otherSenders.forEach(ProcessHandle::destroy);
+            otherSenders.clear();
+        }
+        if (deliveredAt == null
+                && isCheckpointWritten()
+                && standbySenders.stream().noneMatch(ProcessHandle::isAlive)) {
+            deliveredAt = now;
+        }
+        return deliveredAt != null && now - deliveredAt > ARCHIVER_GRACE.toNanos();
+    }
+
+    private boolean isCheckpointWritten() {
+        return directory
+                .control()
+                .filter(file -> file.state() == ControlFile.DbState.SHUTDOWNED)
+                .isPresent();
+    }
+}
