@@ -1,6 +1,7 @@
 package io.pgbaton.agent;
 
 import io.pgbaton.agent.action.ClusterContext;
+import io.pgbaton.agent.action.LogicalSlotCopies;
 import io.pgbaton.agent.action.PgBouncerControl;
 import io.pgbaton.agent.action.ReplicationSlots;
 import io.pgbaton.agent.action.ServerContext;
@@ -178,6 +179,7 @@ final class Agent implements AutoCloseable {
                         observer, heartbeats, serverEvents, config.timing().heartbeat(), wakeUp::signal));
         threads.startWorker("heart", heartbeats);
         threads.startWorker("slots", slots);
+        threads.startObserver("logical slots", new LogicalSlotCopies(server, decisions));
         pgBouncer.ifPresent(control -> threads.startWorker("pooler", control));
         http.start();
         state.recordPorts(config.local().http().port(), config.local().peers().port());

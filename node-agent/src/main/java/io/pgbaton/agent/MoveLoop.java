@@ -1,6 +1,7 @@
 package io.pgbaton.agent;
 
 import io.pgbaton.agent.action.ArchiveCatchUp;
+import io.pgbaton.agent.action.ArchiveHandover;
 import io.pgbaton.agent.action.ClusterContext;
 import io.pgbaton.agent.action.LineageTracker;
 import io.pgbaton.agent.action.MoveResult;
@@ -16,6 +17,7 @@ import io.pgbaton.agent.failover.CommitQuorum;
 import io.pgbaton.agent.failover.ElectionResponder;
 import io.pgbaton.agent.failover.Fencing;
 import io.pgbaton.agent.failover.PreopenedSession;
+import io.pgbaton.agent.failover.PrimaryPreparation;
 import io.pgbaton.agent.failover.Promotion;
 import io.pgbaton.agent.health.Observation;
 import io.pgbaton.agent.health.ServerStatus;
@@ -55,6 +57,7 @@ public final class MoveLoop {
     private final ServiceActions serviceOrders;
     private final RequiredSettings requiredSettings;
     private final ArchiveCatchUp catchUp;
+    private final ArchiveHandover archive;
     private final MoveBackoff backoff = new MoveBackoff();
     private final MoveMessages messages;
     private @Nullable RequestId lastRequest;
@@ -75,7 +78,9 @@ public final class MoveLoop {
         CommitQuorum commits = new CommitQuorum(server);
         this.adoption = new ViewAdoption(cluster, commits);
         this.lineage = new LineageTracker(new LineageFile(server.state().path()));
-        this.promotion = new Promotion(server, cluster, session, commits, lineage);
+        this.archive = new ArchiveHandover(server, cluster.events());
+        this.promotion =
+                new Promotion(server, cluster, session, new PrimaryPreparation(server, commits, archive), lineage);
         this.standbyMoves = new StandbyMoves(server, cluster, lineage);
         this.messages = new MoveMessages(cluster.events(), standbyMoves, backoff);
         this.fencing = fencing;
@@ -145,6 +150,7 @@ public final class MoveLoop {
             trackRecovery(cluster.decisions().log());
             if (move instanceof Move.Stay || move instanceof Move.Refuse) {
                 session.maintain(server.observer().last());
+                archive.maintain(server.observer().last(), session::borrow);
                 lineage.update(cluster.decisions().log(), server.observer().last());
                 return POLL_MILLIS;
             }
@@ -204,7 +210,8 @@ public final class MoveLoop {
                         observation.role(),
                         observation.systemId(),
                         upstream,
-                        observation.status() != null),
+                        observation.status() != null,
+                        server.isRestoring()),
                 new MoveSituation.AgentHistory(
                         cluster.decisions().isCaughtUp(),
                         server.state().isRebuildIncomplete(),
@@ -226,6 +233,9 @@ public final class MoveLoop {
     }
 
     private MoveResult execute(Move move, MoveScope scope) {
+        if (move instanceof Move.Start || move instanceof Move.Rejoin) {
+            messages.reportUnloggedTables(server, cluster.durable().current().term());
+        }
         return switch (move) {
             case Move.Stay _, Move.Refuse _ -> MoveResult.DONE;
             case Move.Fence fence -> fencing.fence(fence);

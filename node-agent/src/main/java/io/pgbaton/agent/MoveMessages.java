@@ -1,9 +1,15 @@
 package io.pgbaton.agent;
 
+import io.pgbaton.agent.action.ServerContext;
 import io.pgbaton.agent.decide.Move;
+import io.pgbaton.agent.health.Observation;
+import io.pgbaton.agent.postgres.UnloggedRelations;
 import io.pgbaton.agent.rejoin.StandbyMoves;
 import io.pgbaton.agent.report.Events;
 import io.pgbaton.contracts.EventKind;
+import io.pgbaton.contracts.id.Term;
+import io.pgbaton.contracts.report.Role;
+import io.pgbaton.contracts.report.ServerState;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -76,6 +82,24 @@ final class MoveMessages {
             case Move.Stop _ -> "stop PostgreSQL";
             case Move.Serve _, Move.Stay _, Move.Refuse _ -> "manage PostgreSQL";
         };
+    }
+
+    /// Called before a start. After a crash, PostgreSQL would empty unlogged tables without pgbaton too.
+    void reportUnloggedTables(ServerContext server, Term term) {
+        Observation last = server.observer().last();
+        if (last.state() != ServerState.STOPPED || last.role() != Role.PRIMARY) {
+            return;
+        }
+        Thread.ofVirtual().start(() -> {
+            long count = new UnloggedRelations(server.directory()).count();
+            if (count > 0) {
+                events.emit(
+                        EventKind.UNLOGGED_TABLES_RESET,
+                        "term " + term + " of " + last.systemId(),
+                        Events.Content.succeeded("All unlogged tables are emptied (" + count
+                                + " relations, including indexes), because pgbaton starts every server in recovery"));
+            }
+        });
     }
 
     /// Reports a failed move, which is retried indefinitely. The first failures are warnings, the third also emits

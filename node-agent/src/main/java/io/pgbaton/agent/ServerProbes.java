@@ -55,7 +55,8 @@ final class ServerProbes {
                 conninfo,
                 writes,
                 new StorageCheck(server.directory().path()),
-                new StateDirectoryCheck(server.state().path()));
+                new StateDirectoryCheck(server.state().path()),
+                server::isRestoring);
     }
 
     void start(AgentThreads threads, WakeUp wakeUp) {

@@ -1,11 +1,20 @@
 package io.pgbaton.agent.action;
 
 import io.pgbaton.agent.concurrent.Pause;
+import io.pgbaton.agent.config.Conninfo;
+import io.pgbaton.agent.decide.LogicalSlot;
 import io.pgbaton.agent.decide.SlotPlan;
+import io.pgbaton.agent.health.LogicalSlotQuery;
 import io.pgbaton.agent.health.ReadinessQuery;
+import io.pgbaton.agent.postgres.Sessions;
+import io.pgbaton.agent.postgres.StandbyMinimums;
+import io.pgbaton.agent.postgres.UnloggedRelations;
 import io.pgbaton.agent.state.DecisionLogState;
 import io.pgbaton.contracts.report.Readiness;
+import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ServerState;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -16,7 +25,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,11 +61,13 @@ public final class ReplicationSlots implements Runnable {
     private @Nullable Connection session;
     private volatile @Nullable Long archiveReady;
     private volatile @Nullable Readiness readiness;
+    private final UnloggedRelations unlogged;
     private String lastFailure = "";
 
     public ReplicationSlots(ServerContext server, DecisionLogState decisions) {
         this.server = server;
         this.decisions = decisions;
+        this.unlogged = new UnloggedRelations(server.directory());
     }
 
     /// Returns the bytes of WAL that each physical slot retained at the last check.
@@ -103,7 +116,9 @@ public final class ReplicationSlots implements Runnable {
     private void reconcile() {
         try {
             Connection connection = session();
-            readiness = ReadinessQuery.run(connection, hostFacts());
+            Readiness current = ReadinessQuery.run(connection, hostFacts());
+            readiness = current;
+            server.observer().promotionBlocker(current.promotionBlocker());
             List<SlotPlan.Slot> existing = listSlots(connection);
             if (server.config().server().replication().slots()) {
                 SlotPlan plan =
@@ -111,8 +126,9 @@ public final class ReplicationSlots implements Runnable {
                 executeForEach(connection, plan.create(), CREATE, "Created");
                 executeForEach(connection, plan.drop(), DROP, "Dropped");
             }
+            dropSupersededSlots(connection);
             lastFailure = "";
-        } catch (SQLException e) {
+        } catch (SQLException | IOException e) {
             closeSession();
             readiness = null;
             String message = ServerContext.oneLine(e);
@@ -120,6 +136,37 @@ public final class ReplicationSlots implements Runnable {
                 lastFailure = message;
                 LOG.warn("Failed to update the replication slots to match the view: {}", message);
             }
+        }
+    }
+
+    /// A former primary keeps its own failover slots, and PostgreSQL does not synchronize a slot whose name is
+    /// taken. An unreachable primary is ignored until the next check.
+    private void dropSupersededSlots(Connection connection) throws SQLException, IOException {
+        Optional<Conninfo> primary = LogicalSlotCopies.steadyPrimary(server, decisions);
+        if (primary.isEmpty() || !server.directory().version().synchronizesSlots()) {
+            return;
+        }
+        List<LogicalSlot> own = LogicalSlotQuery.run(connection, List.of()).stream()
+                .filter(slot -> slot.failover() && !slot.synced() && !slot.active())
+                .toList();
+        if (own.isEmpty()) {
+            return;
+        }
+        try (Connection upstream = Sessions.of(server.config()).open(primary.get(), INTERVAL)) {
+            List<String> superseding = LogicalSlotQuery.run(upstream, List.of()).stream()
+                    .filter(LogicalSlot::failover)
+                    .map(LogicalSlot::name)
+                    .toList();
+            for (LogicalSlot slot : own) {
+                if (superseding.contains(slot.name())) {
+                    LogicalSlotCopies.drop(connection, slot);
+                    LOG.info(
+                            "Dropped logical replication slot {}, so that it is synchronized from the primary",
+                            slot.name());
+                }
+            }
+        } catch (SQLException e) {
+            LOG.debug("Failed to compare the logical slots with the primary's: {}", ServerContext.oneLine(e));
         }
     }
 
@@ -149,7 +196,13 @@ public final class ReplicationSlots implements Runnable {
                 archiveReady,
                 server.directory().walBytesFree(),
                 server.directory().volumes(),
-                server.config().server().replication().slots());
+                server.config().server().replication().slots(),
+                LogicalSlotCopies.patterns(server),
+                StandbyMinimums.namesNotIn(server.config().server().ctlOptions()),
+                server.observer().last().runsAs(Role.PRIMARY) ? unlogged.count() : 0,
+                Stream.of(server.directory().path(), server.state().path())
+                        .filter(path -> !Files.isWritable(path))
+                        .toList());
     }
 
     private List<SlotPlan.Slot> listSlots(Connection connection) throws SQLException {
@@ -165,7 +218,9 @@ public final class ReplicationSlots implements Runnable {
                     existing.add(new SlotPlan.Slot(slot, row.getBoolean(2)));
                     bytes.put(slot, retainedBytes);
                 }
-                if (row.getBoolean(5) && !SlotPlan.isManaged(slot)) {
+                if (row.getBoolean(5)
+                        && !SlotPlan.isManaged(slot)
+                        && (row.getBoolean(4) || !LogicalSlot.isChosen(slot, LogicalSlotCopies.patterns(server)))) {
                     unusedNow.put(slot, retainedBytes);
                 }
             }

@@ -46,7 +46,8 @@ public record DecisionLog(NodeId self, ClusterView view, PendingCommands orders,
     private boolean isSuccessor(Decision.ViewChanged changed) {
         long version = changed.view().version();
         // In a new decision log, only a restore takes this node back to an older view.
-        boolean replaces = lost && (version >= view.version() || changed.reason() == Reason.VIEW_RESTORED);
+        boolean replaces =
+                lost && (version >= view.version() || view.wasRemoved() || changed.reason() == Reason.VIEW_RESTORED);
         boolean first = view.version() == 0 || replaces;
         return version == changed.basedOn() + 1
                 && (first || changed.basedOn() == view.version())
@@ -87,7 +88,7 @@ public record DecisionLog(NodeId self, ClusterView view, PendingCommands orders,
     public Optional<ViewOffer> offer(Optional<ClusterView> stored, String boot, boolean leaseHeld) {
         Optional<ClusterView> known =
                 view.version() == 0 ? stored : Optional.of(view).filter(_ -> lost);
-        return known.filter(copy -> copy.cluster().equals(view.cluster()))
+        return known.filter(copy -> copy.cluster().equals(view.cluster()) && !copy.wasRemoved())
                 .map(copy -> new ViewOffer(
                         view.cluster(),
                         self,

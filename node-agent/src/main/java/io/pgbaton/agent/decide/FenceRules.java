@@ -77,6 +77,14 @@ final class FenceRules {
                         new Move.Fence(fence.term(), Move.ShutdownMode.CLEAN, "requested by the failover service"));
     }
 
+    /// Fences a primary whose cluster was removed while it was unreachable (rule C2).
+    Optional<Move> afterRemoval() {
+        LeaseClock lease = situation.lease().clock();
+        return view.wasRemoved() && lease.begun()
+                ? Optional.of(new Move.Fence(lease.term(), Move.ShutdownMode.AT_ONCE, "the cluster was removed"))
+                : Optional.empty();
+    }
+
     /// Releases the term immediately when the primary's server is down (rule L4).
     private Optional<Move> releaseAfterCrash() {
         return actsAsPrimary()

@@ -37,12 +37,23 @@ public record MoveSituation(DecisionLog log, NodeState state, Lease lease, Serve
     ///   WAL.
     /// @param responsive whether the running server accepts the agent's connections. If not, only the configured
     ///   upstream is known.
+    /// @param restoring whether it is in a deliberate point-in-time recovery (rule C1)
     public record Server(
             ServerState state,
             @Nullable Role role,
             @Nullable SystemId systemId,
             Upstream upstream,
-            boolean responsive) {
+            boolean responsive,
+            boolean restoring) {
+
+        public Server(
+                ServerState state,
+                @Nullable Role role,
+                @Nullable SystemId systemId,
+                Upstream upstream,
+                boolean responsive) {
+            this(state, role, systemId, upstream, responsive, false);
+        }
 
         public Server(ServerState state, @Nullable Role role, @Nullable SystemId systemId, Upstream upstream) {
             this(state, role, systemId, upstream, true);

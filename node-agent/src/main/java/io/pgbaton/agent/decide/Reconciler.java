@@ -51,7 +51,10 @@ public final class Reconciler {
         if (!situation.history().caughtUp()) {
             return new Move.Stay("waiting to catch up with the decision log");
         }
-        Optional<Move> first = new IdentityRules(situation).refuse().or(this::promiseWithoutServer);
+        Optional<Move> first = new IdentityRules(situation)
+                .refuse()
+                .or(this::promiseWithoutServer)
+                .or(new RestoreRules(situation)::hold);
         if (first.isPresent()) {
             return first.get();
         }
@@ -152,7 +155,7 @@ public final class Reconciler {
     }
 
     private Move whileWritable() {
-        Optional<Move> requested = fences.requested();
+        Optional<Move> requested = fences.requested().or(fences::afterRemoval);
         if (requested.isPresent()) {
             return requested.get();
         }

@@ -20,9 +20,7 @@ import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.report.FreezeAnswer;
 import io.pgbaton.contracts.report.Role;
 import java.io.IOException;
-import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -39,7 +37,7 @@ public final class Promotion {
     private final ServerContext server;
     private final ClusterContext cluster;
     private final PreopenedSession session;
-    private final CommitQuorum commits;
+    private final PrimaryPreparation preparation;
     private final LineageTracker lineage;
     private final StandbySettingsRaise settingsRaise;
     private Term lastReportedFailure = Term.NONE;
@@ -48,12 +46,12 @@ public final class Promotion {
             ServerContext server,
             ClusterContext cluster,
             PreopenedSession session,
-            CommitQuorum commits,
+            PrimaryPreparation preparation,
             LineageTracker lineage) {
         this.server = server;
         this.cluster = cluster;
         this.session = session;
-        this.commits = commits;
+        this.preparation = preparation;
         this.lineage = lineage;
         this.settingsRaise = new StandbySettingsRaise(server, cluster, session);
     }
@@ -69,6 +67,8 @@ public final class Promotion {
         } catch (SQLException | IOException e) {
             session.discard();
             return failed(command, ServerContext.oneLine(e));
+        } finally {
+            preparation.cleanUp();
         }
     }
 
@@ -82,6 +82,7 @@ public final class Promotion {
         private final Map<String, String> data = new HashMap<>();
         private final long claimDeadline =
                 cluster.leases().now() + cluster.leases().rules().claimTimeout();
+        private Lsn walEnd;
         private long calledAtNanos;
         private PromotionStep.Progress progress;
 
@@ -89,6 +90,7 @@ public final class Promotion {
             this.command = command;
             this.promotionSession = new PromotionSession(server, session, open);
             this.end = end;
+            this.walEnd = end.furthest();
             this.progress = PromotionStep.Progress.NONE.withObservation(isPrimary(open.status()), false);
         }
 
@@ -159,7 +161,8 @@ public final class Promotion {
             data.putAll(fetched.data());
             progress = progress.withTail(fetched.complete());
             if (fetched.bytes() > 0) {
-                reportExtendedWal(new Lsn(end.furthest().bytes() + fetched.bytes()));
+                walEnd = new Lsn(end.furthest().bytes() + fetched.bytes());
+                reportExtendedWal(walEnd);
             }
         }
 
@@ -171,12 +174,10 @@ public final class Promotion {
                     .report(FreezeAnswer.promised(command.cluster(), command.node(), command.term(), extended));
         }
 
-        /// Configures synchronous replication first, so that the very first commit waits as the view specifies
-        /// (rule F5).
         private void accept() throws SQLException, IOException {
             ClusterView view = cluster.decisions().log().view();
             if (!progress.writable()) {
-                commits.prepareNow(view);
+                details.append(preparation.prepare(command, view, promotionSession.open(), walEnd));
             }
             cluster.durable().change(standing -> standing.promise(command.term()));
             LeaseClock.Leadership leadership = new LeaseClock.Leadership(
@@ -214,9 +215,8 @@ public final class Promotion {
             }
         }
 
-        /// PostgreSQL deletes `standby.signal` at the end of recovery (L5).
         private MoveResult done() throws IOException {
-            server.directory().ensureStandbySignal();
+            preparation.complete();
             Observation observation = server.observer().observe();
             cluster.heartbeats().publish();
             ServerStatus status = observation.status();
@@ -224,7 +224,7 @@ public final class Promotion {
                 lineage.settle(status.wal().timeline());
             }
             if (progress.called()) {
-                checkpointInBackground();
+                preparation.checkpointInBackground();
                 if (status != null) {
                     data.put("timeline", status.wal().timeline().toString());
                     data.put("lsn", String.valueOf(status.wal().written()));
@@ -280,18 +280,5 @@ public final class Promotion {
                             Events.Content.failed("Promotion in term " + command.term() + " failed: " + reason));
         }
         return MoveResult.failed("promotion in term " + command.term() + " did not complete: " + reason);
-    }
-
-    /// Until the first checkpoint, the control file shows the old timeline, and `pg_rewind` on the other nodes
-    /// would find nothing to do.
-    private void checkpointInBackground() {
-        Thread.ofPlatform().daemon().name("checkpoint").start(() -> {
-            try (Connection connection = server.postgres().connect(Duration.ofMinutes(10));
-                    Statement statement = connection.createStatement()) {
-                statement.execute("CHECKPOINT");
-            } catch (SQLException e) {
-                LOG.warn("Failed to run a checkpoint after the promotion: {}", ServerContext.oneLine(e));
-            }
-        });
     }
 }

@@ -40,6 +40,10 @@ final class PromotionSession {
         return initialStatus;
     }
 
+    PreopenedSession.Open open() {
+        return open;
+    }
+
     void promote() throws SQLException {
         server.postgres().promote(open.connection());
     }

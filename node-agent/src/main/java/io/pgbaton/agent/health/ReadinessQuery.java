@@ -2,6 +2,7 @@ package io.pgbaton.agent.health;
 
 import io.pgbaton.contracts.report.Readiness;
 import io.pgbaton.contracts.vitals.ServerVitals;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -25,14 +26,32 @@ public final class ReadinessQuery {
                        - (SELECT pg_catalog.count(*) FROM pg_catalog.pg_stat_replication)::int,
                    pg_catalog.current_setting('max_replication_slots')::int
                        - (SELECT pg_catalog.count(*) FROM pg_catalog.pg_replication_slots)::int,
-                   pg_catalog.pg_is_in_recovery()
+                   pg_catalog.pg_is_in_recovery(),
+                   pg_catalog.has_function_privilege('pg_catalog.pg_promote(boolean, integer)', 'EXECUTE')
             """;
 
     private ReadinessQuery() {}
 
-    /// Facts from the file system, and whether the node's standbys use slots.
+    /// Facts from the file system and the agent's configuration.
+    ///
+    /// @param slots whether the node's standbys use slots
+    /// @param copiedSlots the patterns of the logical slots that the agent copies
+    /// @param raisable the settings that are on the server's command line only if the agent raised them
+    /// @param unwritable the directories that a promotion writes to and that are not writable
     public record HostFacts(
-            @Nullable Long archiveReady, long walBytes, List<ServerVitals.Volume> volumes, boolean slots) {}
+            @Nullable Long archiveReady,
+            long walBytes,
+            List<ServerVitals.Volume> volumes,
+            boolean slots,
+            List<String> copiedSlots,
+            List<String> raisable,
+            long unloggedRelations,
+            List<Path> unwritable) {
+
+        public HostFacts(@Nullable Long archiveReady, long walBytes, List<ServerVitals.Volume> volumes, boolean slots) {
+            this(archiveReady, walBytes, volumes, slots, List.of(), List.of(), 0, List.of());
+        }
+    }
 
     public static Readiness run(Connection connection, HostFacts host) throws SQLException {
         try (Statement statement = connection.createStatement();
@@ -46,7 +65,17 @@ public final class ReadinessQuery {
                     row.getLong(2),
                     new Readiness.Spare(row.getInt(3), slots, host.walBytes()),
                     primary ? SynchronousCommitState.unconfirmed(connection).orElse(null) : null,
-                    VitalsQuery.run(connection, host.volumes()).orElse(null));
+                    VitalsQuery.run(connection, host, primary).orElse(null),
+                    promotionBlocker(row.getBoolean(6), host));
         }
+    }
+
+    private static @Nullable String promotionBlocker(boolean mayPromote, HostFacts host) {
+        if (!mayPromote) {
+            return "the agent's role lacks the EXECUTE privilege on pg_promote";
+        }
+        return host.unwritable().isEmpty()
+                ? null
+                : "the agent cannot write to " + host.unwritable().getFirst();
     }
 }

@@ -18,6 +18,7 @@ public final class ServerProblemDetector {
     static final long CANCELLED_MILLIS = 10_000;
 
     private final Sources sources;
+    private final BooleanSupplier restoring;
     private Optional<ServerProblem> storageProblem = Optional.empty();
     private long storageCheckedAt = Long.MIN_VALUE;
     private ReplicationStall stall = ReplicationStall.NONE;
@@ -45,7 +46,13 @@ public final class ServerProblemDetector {
             LongFunction<Optional<String>> state) {}
 
     public ServerProblemDetector(Sources sources) {
+        this(sources, () -> false);
+    }
+
+    /// `restoring` is whether the server is in a deliberate point-in-time recovery.
+    public ServerProblemDetector(Sources sources, BooleanSupplier restoring) {
         this.sources = sources;
+        this.restoring = restoring;
     }
 
     public static ServerProblemDetector of(
@@ -53,16 +60,19 @@ public final class ServerProblemDetector {
             ConninfoProbe conninfoProbe,
             WriteProbe writes,
             StorageCheck storage,
-            StateDirectoryCheck state) {
-        return new ServerProblemDetector(new Sources(
-                observer::refusal,
-                conninfoProbe::rejection,
-                conninfoProbe::isReadOnly,
-                writes::isStalled,
-                writes::refused,
-                writes::unconfirmed,
-                storage::check,
-                state::check));
+            StateDirectoryCheck state,
+            BooleanSupplier restoring) {
+        return new ServerProblemDetector(
+                new Sources(
+                        observer::refusal,
+                        conninfoProbe::rejection,
+                        conninfoProbe::isReadOnly,
+                        writes::isStalled,
+                        writes::refused,
+                        writes::unconfirmed,
+                        storage::check,
+                        state::check),
+                restoring);
     }
 
     /// Returns the most important current problem, if any. `nowMillis` is monotonic.
@@ -76,8 +86,21 @@ public final class ServerProblemDetector {
                 storage(true, nowMillis).or(() -> problem(Reason.SERVER_CRASHED, "The postmaster is not running."));
             case HUNG -> Optional.of(hung(nowMillis));
             case STARTING -> starting(nowMillis);
-            case RUNNING -> running(observation, nowMillis);
+            case RUNNING -> restoring.getAsBoolean() ? restore(observation) : running(observation, nowMillis);
         };
+    }
+
+    private static Optional<ServerProblem> restore(Observation observation) {
+        ServerStatus status = observation.status();
+        return status != null && status.receiver().isPaused()
+                ? problem(
+                        Reason.RESTORE_COMPLETE,
+                        "Point-in-time recovery is paused at its target, "
+                                + status.wal().replayed()
+                                + ". Check the data, then run `pgbaton primary register --force` to make this node the primary.")
+                : problem(
+                        Reason.RESTORE_IN_PROGRESS,
+                        "Point-in-time recovery has not reached its target yet. See the server log for its progress, and for errors of restore_command.");
     }
 
     private ServerProblem hung(long nowMillis) {
@@ -169,7 +192,10 @@ public final class ServerProblemDetector {
         Long since = observation.detachedSince();
         boolean shouldStream =
                 !observation.status().receiver().primaryConninfo().isEmpty();
-        if (shouldStream && since != null && nowMillis - since / 1_000_000 >= DETACHED_MILLIS) {
+        if (shouldStream
+                && !observation.isDelayed()
+                && since != null
+                && nowMillis - since / 1_000_000 >= DETACHED_MILLIS) {
             return problem(
                     Reason.STANDBY_DETACHED,
                     "The standby has not been streaming for more than " + DETACHED_MILLIS / 1000

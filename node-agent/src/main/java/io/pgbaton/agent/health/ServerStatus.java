@@ -52,6 +52,11 @@ public record ServerStatus(Role role, int version, Heartbeat.Wal wal, Receiver r
             return "streaming".equals(state);
         }
 
+        /// Whether replay is paused on request or at a recovery target.
+        public boolean isPaused() {
+            return StatusQuery.PAUSED.equals(replayBlockedBy);
+        }
+
         /// Whether the receiver is connected to `upstream`, or its sender is unknown. After a change of
         /// upstream, the old receiver keeps running briefly.
         public boolean isConnectedTo(Conninfo upstream) {

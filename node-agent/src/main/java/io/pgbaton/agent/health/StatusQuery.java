@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
 /// Queries a server's status with a single statement.
 public final class StatusQuery {
 
+    static final String PAUSED = "replay is paused by pg_wal_replay_pause()";
+
     /// Whether the lock `h` blocks the lock `w` that the startup process is waiting for. `pg_blocking_pids` does
     /// not cover that process.
     public static final String LOCK_CONFLICT = """
@@ -68,7 +70,7 @@ public final class StatusQuery {
                           ORDER BY 1 LIMIT 32),
                    r.sender_host, r.sender_port,
                    CASE WHEN NOT me.recovery OR me.received IS NOT DISTINCT FROM me.replayed THEN NULL
-                        ELSE (SELECT CASE WHEN s.wait_event = 'RecoveryPause' THEN 'replay is paused by pg_wal_replay_pause()'
+                        ELSE (SELECT CASE WHEN s.wait_event = 'RecoveryPause' THEN '%s'
                                           WHEN s.wait_event_type = 'Lock' THEN 'a session holds a lock that replay needs'
                                           WHEN s.wait_event_type = 'BufferPin' THEN 'a session pins a buffer that replay needs'
                                           ELSE 'a query needs rows that replay would remove' END
@@ -91,7 +93,7 @@ public final class StatusQuery {
                            pg_catalog.pg_last_wal_replay_lsn() AS replayed) AS me
              CROSS JOIN pg_catalog.pg_control_checkpoint() AS p
               LEFT JOIN pg_catalog.pg_stat_wal_receiver AS r ON true
-            """.formatted(LOCK_CONFLICT);
+            """.formatted(PAUSED, LOCK_CONFLICT);
 
     /// `object_not_in_prerequisite_state`, "recovery is not in progress".
     private static final String RECOVERY_HAS_ENDED = "55000";

@@ -1,5 +1,6 @@
 package io.pgbaton.agent.health;
 
+import io.pgbaton.agent.decide.LogicalSlot;
 import io.pgbaton.contracts.vitals.ServerVitals;
 import java.sql.Array;
 import java.sql.Connection;
@@ -24,8 +25,11 @@ final class VitalsQuery {
                (SELECT coalesce(pg_catalog.max(
                            extract(epoch FROM pg_catalog.clock_timestamp() - prepared) * 1000), 0)::bigint
                   FROM pg_catalog.pg_prepared_xacts),
-               ARRAY(SELECT name || '=' || setting FROM pg_catalog.pg_settings WHERE name = ANY (?))
-        """;
+               ARRAY(SELECT name || '=' || setting FROM pg_catalog.pg_settings WHERE name = ANY (?)),
+                   ARRAY(SELECT name FROM pg_catalog.pg_settings
+                         WHERE (pending_restart AND name NOT LIKE 'recovery\\_target%')
+                            OR (source = 'command line' AND name = ANY (?)) ORDER BY 1)
+            """;
 
     private static final String SLOTS = """
         SELECT slot_name, active,
@@ -39,25 +43,31 @@ final class VitalsQuery {
     private VitalsQuery() {}
 
     /// Returns empty on any error, so that a role change never depends on these values.
-    static Optional<ServerVitals> run(Connection connection, List<ServerVitals.Volume> volumes) {
+    static Optional<ServerVitals> run(Connection connection, ReadinessQuery.HostFacts host, boolean primary) {
         try {
-            return Optional.of(query(connection, volumes));
+            return Optional.of(query(connection, host, primary));
         } catch (SQLException e) {
             return Optional.empty();
         }
     }
 
-    private static ServerVitals query(Connection connection, List<ServerVitals.Volume> volumes) throws SQLException {
+    private static ServerVitals query(Connection connection, ReadinessQuery.HostFacts host, boolean primary)
+            throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(SERVER)) {
             statement.setArray(1, connection.createArrayOf("text", ServerVitals.SETTINGS.toArray()));
+            statement.setArray(
+                    2, connection.createArrayOf("text", host.raisable().toArray()));
             try (ResultSet row = statement.executeQuery()) {
                 row.next();
                 return new ServerVitals(
-                        volumes,
+                        host.volumes(),
                         slots(connection),
                         row.getString(1),
                         new ServerVitals.Ages(row.getLong(2), row.getLong(3)),
-                        settings(row.getArray(4)));
+                        settings(row.getArray(4)),
+                        logicalSlots(connection, host.copiedSlots(), primary),
+                        List.of((String[]) row.getArray(5).getArray()),
+                        host.unloggedRelations() == 0 ? null : host.unloggedRelations());
             }
         }
     }
@@ -71,6 +81,16 @@ final class VitalsQuery {
             }
         }
         return slots;
+    }
+
+    /// On a standby, a slot with PostgreSQL's failover flag is a copy only if PostgreSQL has synchronized it.
+    private static List<ServerVitals.LogicalSlot> logicalSlots(
+            Connection connection, List<String> copied, boolean primary) throws SQLException {
+        return LogicalSlotQuery.run(connection, copied).stream()
+                .filter(LogicalSlot::isUsable)
+                .map(slot -> new ServerVitals.LogicalSlot(
+                        slot.name(), slot.failover() && (primary || slot.synced() || !copied.isEmpty())))
+                .toList();
     }
 
     private static Map<String, String> settings(Array values) throws SQLException {

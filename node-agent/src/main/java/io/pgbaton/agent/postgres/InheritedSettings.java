@@ -61,6 +61,9 @@ public final class InheritedSettings {
 
     /// Overrides leftover settings in the files of a stopped server and returns the overrides.
     public List<SettingOverride> beforeStart() throws IOException {
+        if (new TargetedRecovery(directory).prepare(this::configured)) {
+            return List.of();
+        }
         AutoConf file = directory.autoConf();
         List<SettingOverride> overrides =
                 SettingOverrideRules.of(context(), name -> file.get(name).orElseGet(() -> configured(name)));

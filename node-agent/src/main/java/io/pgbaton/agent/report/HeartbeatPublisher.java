@@ -165,7 +165,7 @@ public final class HeartbeatPublisher implements Runnable {
                 observation.state(),
                 status.role(),
                 observation.systemId(),
-                status.wal(),
+                withBacklog(status.wal()),
                 replication,
                 null,
                 unresponsiveMillis);
@@ -183,12 +183,17 @@ public final class HeartbeatPublisher implements Runnable {
                 observation.state(),
                 alive ? observation.role() : null,
                 observation.systemId(),
-                alive ? null : lastWal,
+                alive || lastWal == null ? null : withBacklog(lastWal),
                 null,
                 observation.state() == ServerState.REBUILDING
                         ? sources.details().observer().map(Observer::copying).orElse(null)
                         : null,
                 unresponsiveMillis);
+    }
+
+    private Heartbeat.Wal withBacklog(Heartbeat.Wal wal) {
+        return wal.with(
+                sources.details().observer().map(Observer::archiveBacklog).orElse(null));
     }
 
     private @Nullable Long serverDelayMillis() {
