@@ -23,9 +23,11 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,6 +38,7 @@ public final class LogicalSlotCopies implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(LogicalSlotCopies.class);
     private static final long INTERVAL_MILLIS = 1_000;
     private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(5);
+    private static final long RETRY_NANOS = Duration.ofSeconds(10).toNanos();
 
     /// A new slot waits until every transaction that is open on the primary has ended.
     private static final Duration STEP_TIMEOUT = Duration.ofMinutes(2);
@@ -47,6 +50,8 @@ public final class LogicalSlotCopies implements Runnable {
     /// A slot can be changed only from its own database, and a temporary slot lasts as long as its session.
     private final Map<Conninfo, Connection> connections = new HashMap<>();
 
+    private final Set<String> verified = new HashSet<>();
+    private final Map<String, Long> failedAt = new HashMap<>();
     private String lastFailure = "";
 
     public LogicalSlotCopies(ServerContext server, DecisionLogState decisions) {
@@ -96,7 +101,7 @@ public final class LogicalSlotCopies implements Runnable {
             closeAll();
             return;
         }
-        Connection local = local(server.config().node().conninfo().database());
+        Connection local = local(server.config().node().conninfo());
         if (!SettingQuery.current(local, "hot_standby_feedback").equals("on")) {
             warn("hot_standby_feedback is off, so the primary would invalidate the copies");
             return;
@@ -107,13 +112,20 @@ public final class LogicalSlotCopies implements Runnable {
         if (!SettingQuery.current(primary, "in_hot_standby").equals("off")) {
             return;
         }
-        for (SlotCopyStep step : SlotCopyStep.plan(wanted, LogicalSlotQuery.run(local, patterns), replayed)) {
+        List<LogicalSlot> existing = LogicalSlotQuery.run(local, patterns);
+        verified.retainAll(existing.stream().map(LogicalSlot::name).toList());
+        failedAt.values().removeIf(time -> System.nanoTime() - time > RETRY_NANOS);
+        for (SlotCopyStep step : SlotCopyStep.plan(wanted, existing, replayed, verified)) {
+            String name = step.slot().name();
             try {
-                if (steadyPrimary(server, decisions).equals(source)) {
+                if (!failedAt.containsKey(name)
+                        && steadyPrimary(server, decisions).equals(source)) {
                     execute(step, source.get());
                 }
             } catch (SQLException e) {
-                warn(step.slot().name() + ": " + ServerContext.oneLine(e));
+                close(sessionOf(step));
+                failedAt.put(name, System.nanoTime());
+                warn(name + ": " + ServerContext.oneLine(e));
             }
         }
     }
@@ -131,21 +143,36 @@ public final class LogicalSlotCopies implements Runnable {
 
     private void execute(SlotCopyStep step, Conninfo primary) throws SQLException {
         LogicalSlot slot = step.slot();
-        Connection connection = local(slot.database());
+        Connection connection = local(sessionOf(step));
         switch (step) {
             case SlotCopyStep.Stage _ -> stage(connection, slot, primary);
             case SlotCopyStep.Publish(LogicalSlot _, String name) -> {
                 call(connection, "pg_copy_logical_replication_slot(?::name, ?::name, false)", slot.name(), name);
+                verified.add(name);
                 drop(connection, slot);
+                close(sessionOf(step));
                 LOG.info("Logical replication slot {} is ready for a failover", name);
             }
-            case SlotCopyStep.Advance(LogicalSlot _, Lsn to) ->
+            case SlotCopyStep.Advance(LogicalSlot _, Lsn to) -> {
                 call(connection, "pg_replication_slot_advance(?::name, ?::pg_lsn)", slot.name(), to.toString());
+                verified.add(slot.name());
+            }
             case SlotCopyStep.Drop _ -> {
                 drop(connection, slot);
+                close(sessionOf(step));
                 LOG.info("Dropped the outdated copy {} of a logical replication slot", slot.name());
             }
         }
+    }
+
+    /// Each staged slot has a dedicated session, because an error drops all temporary slots of its session.
+    private Conninfo sessionOf(SlotCopyStep step) {
+        LogicalSlot slot = step.slot();
+        Conninfo shared = server.config().node().conninfo().with("dbname", slot.database());
+        if (step instanceof SlotCopyStep.Stage) {
+            return shared.with("application_name", SlotCopyStep.stagingName(slot.name()));
+        }
+        return slot.isStaged() ? shared.with("application_name", slot.name()) : shared;
     }
 
     private void stage(Connection connection, LogicalSlot slot, Conninfo primary) throws SQLException {
@@ -187,8 +214,7 @@ public final class LogicalSlotCopies implements Runnable {
         }
     }
 
-    private Connection local(String database) throws SQLException {
-        Conninfo conninfo = server.config().node().conninfo().with("dbname", database);
+    private Connection local(Conninfo conninfo) throws SQLException {
         return connection(conninfo, () -> {
             Connection connection = new LocalSessions(conninfo, new ServerProcesses(server.directory()), sessions)
                     .connect(STEP_TIMEOUT.plus(QUERY_TIMEOUT));
@@ -207,13 +233,17 @@ public final class LogicalSlotCopies implements Runnable {
     }
 
     private void closeAll() {
-        for (Connection connection : connections.values()) {
+        List.copyOf(connections.keySet()).forEach(this::close);
+    }
+
+    private void close(Conninfo key) {
+        Connection connection = connections.remove(key);
+        if (connection != null) {
             try {
                 connection.close();
             } catch (SQLException _) {
                 // The connection is unusable either way.
             }
         }
-        connections.clear();
     }
 }

@@ -25,6 +25,11 @@ public record LogicalSlot(
         return valid && !temporary && confirmed != null;
     }
 
+    /// Whether the agent created this slot as the first stage of a copy.
+    public boolean isStaged() {
+        return name.startsWith(SlotCopyStep.STAGING_PREFIX);
+    }
+
     /// Whether a name matches one of `patterns`, in which `*` stands for any text.
     public static boolean isChosen(String name, List<String> patterns) {
         return !name.startsWith(SlotCopyStep.STAGING_PREFIX)

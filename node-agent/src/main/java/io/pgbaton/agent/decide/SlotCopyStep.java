@@ -5,7 +5,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 
@@ -37,43 +39,52 @@ public sealed interface SlotCopyStep {
     }
 
     /// Returns the next steps for a standby that has the slots `local` and has replayed WAL up to `replayed`.
-    static List<SlotCopyStep> plan(List<LogicalSlot> primary, List<LogicalSlot> local, Lsn replayed) {
+    ///
+    /// `verified` names the copies that this agent has published or advanced. Only those may be ahead of the
+    /// primary's slot, which happens if the promoted standby had an older copy. Any other slot that is ahead may
+    /// skip changes that the client has never received.
+    static List<SlotCopyStep> plan(
+            List<LogicalSlot> primary, List<LogicalSlot> local, Lsn replayed, Set<String> verified) {
         Map<String, LogicalSlot> unmatched = new TreeMap<>();
         local.stream()
-                .filter(slot -> slot.failover() || slot.name().startsWith(STAGING_PREFIX))
+                .filter(slot -> slot.failover() || slot.isStaged())
                 .forEach(slot -> unmatched.put(slot.name(), slot));
         List<SlotCopyStep> steps = new ArrayList<>();
         for (LogicalSlot source : primary) {
             if (source.failover() && source.isUsable()) {
                 LogicalSlot copy = unmatched.remove(source.name());
                 LogicalSlot existing = copy == null ? unmatched.remove(stagingName(source.name())) : copy;
-                (existing == null ? Optional.of(new Stage(source)) : next(source, existing, replayed))
-                        .ifPresent(steps::add);
+                if (existing == null) {
+                    steps.add(new Stage(source));
+                } else if (isIdle(existing)) {
+                    next(source, existing, replayed, verified).ifPresent(steps::add);
+                }
             }
         }
         unmatched.values().stream().filter(SlotCopyStep::isIdle).map(Drop::new).forEach(steps::add);
         return steps;
     }
 
-    /// A temporary slot is always active, for the agent's own session.
+    /// A staged slot is always active, for the agent's own session.
     private static boolean isIdle(LogicalSlot slot) {
-        return !slot.active() || slot.temporary();
+        return !slot.active() || slot.isStaged();
     }
 
-    private static Optional<SlotCopyStep> next(LogicalSlot source, LogicalSlot copy, Lsn replayed) {
-        Lsn confirmed = source.confirmed();
+    private static Optional<SlotCopyStep> next(
+            LogicalSlot source, LogicalSlot copy, Lsn replayed, Set<String> verified) {
+        Lsn confirmed = Objects.requireNonNull(source.confirmed());
         Lsn reached = copy.confirmed();
-        if (!isIdle(copy) || confirmed == null) {
-            return Optional.empty();
-        }
         if (!copy.valid()
                 || reached == null
                 || !copy.database().equals(source.database())
                 || !copy.plugin().equals(source.plugin())) {
             return Optional.of(new Drop(copy));
         }
-        if (copy.temporary()) {
-            return reached.compareTo(confirmed) <= 0 ? Optional.of(new Publish(copy, source.name())) : Optional.empty();
+        if (reached.compareTo(confirmed) > 0) {
+            return copy.isStaged() || verified.contains(copy.name()) ? Optional.empty() : Optional.of(new Drop(copy));
+        }
+        if (copy.isStaged()) {
+            return Optional.of(new Publish(copy, source.name()));
         }
         Lsn target = confirmed.compareTo(replayed) < 0 ? confirmed : replayed;
         return target.compareTo(reached) > 0 ? Optional.of(new Advance(copy, target)) : Optional.empty();
