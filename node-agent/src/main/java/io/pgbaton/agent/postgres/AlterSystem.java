@@ -14,18 +14,25 @@ record AlterSystem(Connection connection, AutoConf file) {
     /// `feature_not_supported` and `insufficient_privilege`.
     private static final Set<String> REFUSED = Set.of("0A000", "42501");
 
+    /// An edit of the file bypasses PostgreSQL's lock, and would undo a concurrent change by another thread.
+    private static final Object FILE_LOCK = new Object();
+
     void set(Map<String, String> settings) throws SQLException, IOException {
-        for (Map.Entry<String, String> setting : settings.entrySet()) {
-            if (!execute("ALTER SYSTEM SET " + setting.getKey() + " = " + literal(setting.getValue()))) {
-                file.set(settings);
-                return;
+        synchronized (FILE_LOCK) {
+            for (Map.Entry<String, String> setting : settings.entrySet()) {
+                if (!execute("ALTER SYSTEM SET " + setting.getKey() + " = " + literal(setting.getValue()))) {
+                    file.set(settings);
+                    return;
+                }
             }
         }
     }
 
     void reset(String setting) throws SQLException, IOException {
-        if (!execute("ALTER SYSTEM RESET " + setting)) {
-            file.remove(setting);
+        synchronized (FILE_LOCK) {
+            if (!execute("ALTER SYSTEM RESET " + setting)) {
+                file.remove(setting);
+            }
         }
     }
 
