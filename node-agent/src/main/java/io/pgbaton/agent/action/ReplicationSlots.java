@@ -142,8 +142,10 @@ public final class ReplicationSlots implements Runnable {
     /// A former primary keeps its own failover slots, and PostgreSQL does not synchronize a slot whose name is
     /// taken. An unreachable primary is ignored until the next check.
     private void dropSupersededSlots(Connection connection) throws SQLException, IOException {
-        Optional<Conninfo> primary = LogicalSlotCopies.steadyPrimary(server, decisions);
-        if (primary.isEmpty() || !server.directory().version().synchronizesSlots()) {
+        Optional<Conninfo> primary = server.directory().version().synchronizesSlots()
+                ? LogicalSlotCopies.steadyPrimary(server, decisions)
+                : Optional.empty();
+        if (primary.isEmpty()) {
             return;
         }
         List<LogicalSlot> own = LogicalSlotQuery.run(connection, List.of()).stream()

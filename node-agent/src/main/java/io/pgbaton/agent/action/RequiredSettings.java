@@ -3,6 +3,7 @@ package io.pgbaton.agent.action;
 import io.pgbaton.agent.health.Observation;
 import io.pgbaton.agent.postgres.AutoConf;
 import io.pgbaton.contracts.decision.ClusterView;
+import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ServerState;
 import java.io.IOException;
@@ -30,6 +31,7 @@ public final class RequiredSettings {
     private final UpstreamSettingsRefresh refresh;
     private final SynchronizedStandbySlots synchronizedSlots;
     private @Nullable Role appliedFor;
+    private Term appliedIn = Term.NONE;
     private boolean delayed;
     private String lastWarning = "";
 
@@ -82,18 +84,22 @@ public final class RequiredSettings {
 
     private void apply(Observation observation, ClusterView view) throws IOException, SQLException {
         boolean primary = observation.runsAs(Role.PRIMARY);
-        if (appliedFor != observation.role()) {
+        // A primary that is promoted again has started with a standby's settings, possibly unobserved.
+        Term term = cluster.durable().current().term();
+        if (appliedFor != observation.role() || (primary && !term.equals(appliedIn))) {
             if (primary) {
                 applyToPrimary();
             } else {
                 server.postgres().configure(replicationSettings.required(false));
             }
             appliedFor = observation.role();
+            appliedIn = term;
         }
         inheritedSettings.check(session);
-        if (primary) {
+        if (primary == view.isPrimary(server.config().node().id())) {
             synchronizedSlots.updateIfDue(session, view);
-        } else {
+        }
+        if (!primary) {
             refresh.apply(observation, view);
         }
         if (!delayed && observation.streams()) {

@@ -1,9 +1,12 @@
 package io.pgbaton.agent.action;
 
+import io.pgbaton.agent.decide.LogicalSlot;
 import io.pgbaton.agent.decide.SlotPlan;
+import io.pgbaton.agent.health.LogicalSlotQuery;
 import io.pgbaton.agent.postgres.SettingQuery;
 import io.pgbaton.agent.postgres.wal.UpstreamQuery;
 import io.pgbaton.contracts.decision.ClusterView;
+import io.pgbaton.contracts.decision.Phase;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -31,12 +34,13 @@ public final class SynchronizedStandbySlots {
         this.server = server;
     }
 
+    /// Does nothing during a change of primary, which must not wait for these queries.
     void updateIfDue(InheritedSettingsRepair.SessionSupplier session, ClusterView view)
             throws SQLException, IOException {
         if (view.version() != checkedVersion || System.nanoTime() - checkedAt > INTERVAL_NANOS) {
             checkedVersion = view.version();
             checkedAt = System.nanoTime();
-            if (isSupported() && view.isPrimary(server.config().node().id())) {
+            if (isSupported() && view.phase() instanceof Phase.Steady) {
                 update(session.borrow(), view);
             }
         }
@@ -47,7 +51,7 @@ public final class SynchronizedStandbySlots {
                 && server.directory().version().synchronizesSlots();
     }
 
-    /// Applies `view`, in which this node is the primary.
+    /// Applies `view`. A standby that `view` promotes gets the primary's list.
     public void update(Connection connection, ClusterView view) throws SQLException, IOException {
         if (!isSupported()) {
             return;
@@ -58,8 +62,10 @@ public final class SynchronizedStandbySlots {
                 .filter(name -> !name.isEmpty())
                 .toList();
         boolean enabled =
-                SettingQuery.current(connection, "sync_replication_slots").equals("on");
-        List<String> wanted = SlotPlan.synchronizedSlots(view, current, enabled);
+                SettingQuery.current(connection, "sync_replication_slots").equals("on")
+                        || LogicalSlotQuery.run(connection, List.of()).stream().anyMatch(LogicalSlot::failover);
+        List<String> wanted =
+                SlotPlan.synchronizedSlots(view, server.config().node().id(), current, enabled);
         if (wanted.equals(current)) {
             return;
         }

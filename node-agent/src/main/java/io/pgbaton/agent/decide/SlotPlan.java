@@ -48,14 +48,18 @@ public record SlotPlan(List<String> create, List<String> drop) {
                         .toList());
     }
 
-    /// Returns `current`, the primary's `synchronized_standby_slots`, with the managed slots replaced by those of
-    /// the electable standbys. A list without managed slots is changed only if slot synchronization is `enabled`.
-    public static List<String> synchronizedSlots(ClusterView view, List<String> current, boolean enabled) {
+    /// Returns `current`, this node's `synchronized_standby_slots`, with the managed slots replaced by those of the
+    /// electable standbys. A list without managed slots is changed only if failover slots are `enabled`.
+    ///
+    /// A standby lists no managed slots. It does not have them, and some minor versions cannot start a parallel
+    /// worker while a listed slot is missing.
+    public static List<String> synchronizedSlots(ClusterView view, NodeId self, List<String> current, boolean enabled) {
         if (!enabled && current.stream().noneMatch(SlotPlan::isManaged)) {
             return current;
         }
         Stream<String> standbys = view.members().stream()
-                .filter(member -> member.electable() && !view.isPrimary(member.node()))
+                .filter(member ->
+                        view.isPrimary(self) && member.electable() && !view.isPrimary(member.node()))
                 .map(member -> nameFor(member.node()));
         return Stream.concat(current.stream().filter(slot -> !isManaged(slot)), standbys)
                 .toList();

@@ -52,4 +52,34 @@ class SlotPlanTest {
         assertThat(SlotPlan.of(ClusterView.empty(Situations.CLUSTER), PRIMARY, existing))
                 .isEqualTo(new SlotPlan(List.of(), List.of()));
     }
+
+    @Test
+    void primarySynchronizesWithElectableStandbysAndKeepsOtherEntries() {
+        List<ClusterView.Member> members = STEADY.members().stream()
+                .map(member -> new ClusterView.Member(
+                        member.node(), member.profile(), member.node().value() != 3, member.upstream()))
+                .toList();
+        ClusterView without3 = new ClusterView(Situations.CLUSTER, 4, STEADY.reign(), STEADY.phase(), members);
+
+        assertThat(SlotPlan.synchronizedSlots(STEADY, PRIMARY, List.of(), true))
+                .containsExactly("repmgr_slot_2", "repmgr_slot_3");
+        assertThat(SlotPlan.synchronizedSlots(without3, PRIMARY, List.of("repmgr_slot_3", "barman"), true))
+                .containsExactly("barman", "repmgr_slot_2");
+    }
+
+    @Test
+    void withoutFailoverSlotsOnlyListWithManagedSlotsIsChanged() {
+        assertThat(SlotPlan.synchronizedSlots(STEADY, PRIMARY, List.of(), false))
+                .isEmpty();
+        assertThat(SlotPlan.synchronizedSlots(STEADY, PRIMARY, List.of("barman"), false))
+                .containsExactly("barman");
+        assertThat(SlotPlan.synchronizedSlots(STEADY, PRIMARY, List.of("repmgr_slot_1"), false))
+                .containsExactly("repmgr_slot_2", "repmgr_slot_3");
+    }
+
+    @Test
+    void standbyListsNoManagedSlots() {
+        assertThat(SlotPlan.synchronizedSlots(STEADY, new NodeId(2), List.of("repmgr_slot_3", "barman"), true))
+                .containsExactly("barman");
+    }
 }
