@@ -11,6 +11,7 @@ import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.contracts.id.RequestId;
 import io.pgbaton.contracts.id.SystemId;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.id.Timeline;
@@ -55,6 +56,8 @@ final class TestCluster implements AutoCloseable {
     ClusterPolicy policy = ClusterPolicy.NONE;
     /// The upstream of each node that does not stream from the primary.
     final Map<NodeId, NodeId> cascades = new HashMap<>();
+    /// The nodes that are not electable in subsequent views, in addition to the cascaded ones.
+    final Set<NodeId> unelectable = new HashSet<>();
 
     private final List<ClusterView.Opened> opened = new ArrayList<>();
     private @Nullable Timeline timeline;
@@ -164,7 +167,7 @@ final class TestCluster implements AutoCloseable {
                 .map(described -> new ClusterView.Member(
                         described.node(),
                         described.profile(),
-                        !cascades.containsKey(described.node()),
+                        !cascades.containsKey(described.node()) && !unelectable.contains(described.node()),
                         primary == null || described.node().value() == primary
                                 ? null
                                 : cascades.getOrDefault(described.node(), new NodeId(primary))))
@@ -209,6 +212,16 @@ final class TestCluster implements AutoCloseable {
         change(view.term().value(), primary, new Phase.Freezing(next, Reason.PRIMARY_RELEASED, released, null));
         decide(new Decision.Freeze(id, version(), next, released));
         return next;
+    }
+
+    /// Starts a switchover to `number`, and waits until the primary has stopped and released its term.
+    void stopForSwitchover(int number) {
+        Term term = view.term();
+        NodeId primary = view.primary().orElseThrow();
+        Phase.Switchover switchover = new Phase.Switchover(new RequestId("switchover-" + term), new NodeId(number));
+        change(term.value(), primary.value(), new Phase.Stopping(switchover));
+        decide(new Decision.Fence(id, version(), term, primary));
+        await(primary.value(), beat -> beat.releases(term));
     }
 
     /// Repeats the freeze of the open election, as a service does if it may have missed the responses, and waits
