@@ -6,7 +6,6 @@ import io.pgbaton.credentials.HeartbeatKeys;
 import io.pgbaton.credentials.Identity;
 import io.pgbaton.credentials.PemFile;
 import io.pgbaton.credentials.PrivateFile;
-import io.pgbaton.credentials.renewal.CertificateHosts;
 import io.pgbaton.credentials.renewal.KeyPairs;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -27,7 +26,6 @@ import java.util.function.Supplier;
 import javax.security.auth.x500.X500Principal;
 import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.Extension;
-import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.asn1.x509.GeneralNames;
 import org.bouncycastle.asn1.x509.KeyUsage;
 import org.bouncycastle.cert.X509v3CertificateBuilder;
@@ -167,17 +165,7 @@ public final class CertificateAuthority {
         if (identity instanceof Identity.Person person) {
             requireUnreservedName(person);
         }
-        GeneralName[] names = new GeneralName[hosts.size() + 1];
-        names[0] = new GeneralName(GeneralName.uniformResourceIdentifier, identity.uri());
-        for (int index = 0; index < hosts.size(); index++) {
-            String host = CertificateHosts.canonical(hosts.get(index));
-            if (!CertificateHosts.isHost(host)) {
-                throw new CredentialsException(
-                        "\"" + host + "\" is not a valid host name or IP address; wildcards are not allowed");
-            }
-            names[index + 1] = new GeneralName(
-                    CertificateHosts.isAddress(host) ? GeneralName.iPAddress : GeneralName.dNSName, host);
-        }
+        GeneralNames names = SubjectNames.of(identity, hosts);
         X509v3CertificateBuilder builder = builder(
                 certificate().getSubjectX500Principal(),
                 new X500Principal("CN=" + identity.commonName()),
@@ -187,7 +175,7 @@ public final class CertificateAuthority {
         try {
             builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(false));
             builder.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature));
-            builder.addExtension(Extension.subjectAlternativeName, false, new GeneralNames(names));
+            builder.addExtension(Extension.subjectAlternativeName, false, names);
             JcaX509ExtensionUtils identifiers = new JcaX509ExtensionUtils();
             builder.addExtension(Extension.subjectKeyIdentifier, false, identifiers.createSubjectKeyIdentifier(key));
             builder.addExtension(

@@ -10,6 +10,7 @@ import io.pgbaton.credentials.CredentialsException;
 import io.pgbaton.credentials.Identity;
 import io.pgbaton.credentials.LiveCredentials;
 import io.pgbaton.credentials.PemFile;
+import io.pgbaton.credentials.renewal.CertificateHosts;
 import io.pgbaton.credentials.renewal.KeyPairs;
 import io.pgbaton.credentials.renewal.SigningRequest;
 import java.math.BigInteger;
@@ -29,6 +30,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.bouncycastle.asn1.x509.GeneralName;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -68,6 +70,31 @@ class CertificateAuthorityTest {
         assertThat(OpenSsl.run("x509", "-in", node.certificate(), "-noout", "-subject", "-ext", "subjectAltName")
                         .output())
                 .contains("CN = agent.orders.1", "URI:pgbaton://prod/node/orders/1", "DNS:localhost", "127.0.0.1");
+    }
+
+    /// Before version 15, libpq compares an IP address only with DNS names, and only as text.
+    @Test
+    void listsAddressesOfNodesAlsoAsDnsNames() throws Exception {
+        List<String> hosts = List.of("db1", "10.0.0.1", "FD00:0:0:1:0:0:0:A", "::1", "fd00:0:1:2:3:4:5:6");
+
+        X509Certificate node = issue(TestCa.node(1), hosts);
+
+        assertThat(dnsNames(node)).containsExactly("db1", "10.0.0.1", "fd00:0:0:1::a", "::1", "fd00:0:1:2:3:4:5:6");
+        assertThat(CertificateHosts.of(node))
+                .isEqualTo(hosts.stream().map(CertificateHosts::canonical).toList());
+        assertThat(dnsNames(issue(TestCa.node(1), CertificateHosts.of(node)))).isEqualTo(dnsNames(node));
+        assertThat(dnsNames(issue(TestCa.FAILOVER, List.of("s1", "10.0.0.2")))).containsExactly("s1");
+    }
+
+    private X509Certificate issue(Identity identity, List<String> hosts) {
+        return fleet.authority().issue(identity, KeyPairs.forTls().getPublic(), hosts, Duration.ofDays(1));
+    }
+
+    private static List<String> dnsNames(X509Certificate certificate) throws Exception {
+        return certificate.getSubjectAlternativeNames().stream()
+                .filter(name -> name.getFirst().equals(GeneralName.dNSName))
+                .map(name -> String.valueOf(name.get(1)))
+                .toList();
     }
 
     @Test

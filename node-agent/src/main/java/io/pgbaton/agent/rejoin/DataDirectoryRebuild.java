@@ -66,7 +66,7 @@ final class DataDirectoryRebuild {
     /// status, and leaves the server intact.
     Postgres.Outcome rewind(Conninfo source, Timeline timeline) throws IOException, SQLException {
         preservedFiles.save();
-        return whileMarked("rewind", Rebuild.REWIND, () -> {
+        return whileMarked("rewind", Rebuild.REWIND, source, () -> {
             Postgres.Outcome rewound = server.postgres().rewind(source, REWIND_TIMEOUT);
             if (rewound.done() && !effects.wasRewound()) {
                 report.changedNothing();
@@ -96,7 +96,7 @@ final class DataDirectoryRebuild {
         boolean hasPreservedFiles = preservedFiles.areSaved();
         Progress progress = new Progress();
         RepairAttempts before = attempts.tried();
-        return whileMarked(CloneMarker.format(options), purpose, () -> {
+        return whileMarked(CloneMarker.format(options), purpose, source, () -> {
             Postgres.Outcome copied = copier.run(
                     new Cloner.Request(
                             new Cloner.Source(source, replicationSettings.forBackup(source)),
@@ -197,7 +197,8 @@ final class DataDirectoryRebuild {
         Postgres.Outcome run() throws IOException, SQLException;
     }
 
-    private Postgres.Outcome whileMarked(String how, Rebuild purpose, Work work) throws IOException, SQLException {
+    private Postgres.Outcome whileMarked(String how, Rebuild purpose, Conninfo source, Work work)
+            throws IOException, SQLException {
         server.observer().rebuilding(true);
         try {
             server.state().markRebuilding(how);
@@ -207,7 +208,7 @@ final class DataDirectoryRebuild {
             if (outcome.done()) {
                 server.state().markRebuilt();
             }
-            return outcome;
+            return CertificateAdvice.addTo(outcome, source, server.directory().version());
         } finally {
             server.observer().rebuilding(false);
         }

@@ -47,13 +47,15 @@ public final class CertificateHosts {
         return isAddress(host) || NAME.matcher(host).matches();
     }
 
+    /// Returns each host once, although a node's certificate lists an address both as `iPAddress` and as `dNSName`.
     public static List<String> of(X509Certificate certificate) {
         try {
             Collection<List<?>> names =
                     Objects.requireNonNullElse(certificate.getSubjectAlternativeNames(), List.<List<?>>of());
             return names.stream()
                     .filter(name -> NAMES_AND_ADDRESSES.contains((Integer) name.getFirst()))
-                    .map(name -> String.valueOf(name.get(1)))
+                    .map(name -> canonical(String.valueOf(name.get(1))))
+                    .distinct()
                     .toList();
         } catch (CertificateParsingException e) {
             return List.of();
