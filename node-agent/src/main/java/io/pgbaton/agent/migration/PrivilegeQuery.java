@@ -1,6 +1,7 @@
 package io.pgbaton.agent.migration;
 
 import io.pgbaton.agent.migration.assess.RequiredPrivilege;
+import io.pgbaton.contracts.id.PostgresVersion.Feature;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -25,10 +26,10 @@ final class PrivilegeQuery {
                        AND pg_catalog.has_function_privilege('pg_read_binary_file(text)', 'EXECUTE')
                        AND pg_catalog.has_function_privilege(
                                'pg_read_binary_file(text, bigint, bigint, boolean)', 'EXECUTE'),
-                   pg_catalog.current_setting('server_version_num')::int >= 150000,
+                   %s,
                    pg_catalog.pg_has_role('pg_signal_backend', 'USAGE')
               FROM pg_catalog.pg_roles WHERE rolname = current_user
-            """;
+            """.formatted(Feature.GRANTABLE_ADMINISTRATION.sqlCondition());
 
     private PrivilegeQuery() {}
 

@@ -95,6 +95,17 @@ class PrivilegeQueryTest {
     }
 
     @Test
+    void countsUnloggedRelations(PostgresServer server) throws SQLException {
+        server.execute("CREATE UNLOGGED TABLE cache (id int)");
+        try (Connection connection = DriverManager.getConnection(server.jdbcUrl())) {
+            AdoptionFacts.Server found =
+                    ServerQuery.run(connection, new AdoptionFacts.StartCommand("", List.of(), null));
+
+            assertThat(found.unreplicated()).isEqualTo(new AdoptionFacts.Unreplicated(1, List.of()));
+        }
+    }
+
+    @Test
     void readsServerSettings(PostgresServer server) throws SQLException {
         try (Connection connection = DriverManager.getConnection(server.jdbcUrl())) {
             AdoptionFacts.Server found =

@@ -47,7 +47,7 @@ final class AccessRules {
         access.missing().stream()
                 .sorted(Comparator.naturalOrder())
                 .map(privilege ->
-                        privilege.missingFor(access.role(), facts.server().version()))
+                        privilege.missingFor(access.role(), facts.server().majorVersion()))
                 .forEach(findings::add);
         if (access.missing().isEmpty()) {
             findings.add(fine("role " + access.role(), "not a superuser", "has all required privileges"));

@@ -15,6 +15,7 @@ public final class AdoptionAssessment {
         List<Finding> findings = new ArrayList<>(new ClusterRules(facts).all());
         if (!facts.isWitness()) {
             findings.addAll(new ServerRules(facts).all());
+            findings.addAll(new DataLossRules(facts).all());
             findings.addAll(new LeftoverRules(facts).all());
             findings.addAll(new AccessRules(facts).all());
         }

@@ -1,7 +1,9 @@
 package io.pgbaton.agent.migration.assess;
 
 import io.pgbaton.agent.config.RepmgrFile;
+import io.pgbaton.agent.decide.LogicalSlot;
 import io.pgbaton.contracts.adopt.Survey;
+import io.pgbaton.contracts.id.PostgresVersion;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,10 +33,15 @@ public record AdoptionFacts(RepmgrFile conf, List<Node> nodes, Server server, Ac
             boolean standby,
             Map<String, String> settings,
             Streaming streaming,
-            StartCommand startCommand) {
+            StartCommand startCommand,
+            Unreplicated unreplicated) {
 
         public Server {
             settings = Map.copyOf(settings);
+        }
+
+        PostgresVersion majorVersion() {
+            return PostgresVersion.ofNumber(version);
         }
 
         String setting(String name) {
@@ -53,6 +60,14 @@ public record AdoptionFacts(RepmgrFile conf, List<Node> nodes, Server server, Ac
 
     /// Whether the server receives WAL as a standby, and how many WAL senders are in use.
     public record Streaming(boolean receives, long senders) {}
+
+    /// What a server has that is not in its WAL: unlogged tables, indexes and sequences, and logical slots.
+    public record Unreplicated(long unloggedRelations, List<LogicalSlot> logicalSlots) {
+
+        public Unreplicated {
+            logicalSlots = List.copyOf(logicalSlots);
+        }
+    }
 
     /// The program and options that started the server, from `postmaster.opts`. `problem` is why that file could
     /// not be read, or null.
@@ -84,6 +99,12 @@ public record AdoptionFacts(RepmgrFile conf, List<Node> nodes, Server server, Ac
         return nodes.stream()
                 .filter(node -> node.registered().id().value() == conf.nodeId())
                 .findFirst();
+    }
+
+    boolean usesSlots() {
+        return conf.get("use_replication_slots")
+                .filter(SettingsTranslator::isYes)
+                .isPresent();
     }
 
     boolean isWitness() {

@@ -18,7 +18,6 @@ import java.util.Set;
 /// operator must fix the rest.
 final class LeftoverRules {
 
-    private static final int MAJOR = 10_000;
     /// These have dedicated, more detailed findings.
     private static final Set<String> REPORTED_ELSEWHERE = Set.of("hot_standby", "recovery_min_apply_delay");
 
@@ -57,7 +56,7 @@ final class LeftoverRules {
     }
 
     private void overruled() {
-        SettingOverrideRules.Context target = new SettingOverrideRules.Context(server.version() / MAJOR, false, false);
+        SettingOverrideRules.Context target = new SettingOverrideRules.Context(server.majorVersion().major(), false, false);
         for (SettingOverride setting : SettingOverrideRules.of(target, server::setting)) {
             if (setting.name().equals("restore_command")) {
                 findings.add(fine(

@@ -1,6 +1,8 @@
 package io.pgbaton.agent.migration.assess;
 
 import io.pgbaton.contracts.adopt.Finding;
+import io.pgbaton.contracts.id.PostgresVersion;
+import io.pgbaton.contracts.id.PostgresVersion.Feature;
 import java.util.List;
 import java.util.Locale;
 
@@ -21,8 +23,8 @@ public enum RequiredPrivilege {
             "the agent reloads the server's configuration",
             "GRANT EXECUTE ON FUNCTION pg_reload_conf() TO %s;"),
     ALTER_SYSTEM(
-            Finding.Level.MUST,
-            "the agent sets the upstream with ALTER SYSTEM; before PostgreSQL 15 this requires a superuser",
+            Finding.Level.SHOULD,
+            "the agent changes settings with ALTER SYSTEM; without it, the agent edits postgresql.auto.conf",
             "GRANT ALTER SYSTEM ON PARAMETER " + String.join(", ", AlteredParameters.PARAMETERS) + " TO %s;"),
     CHECKPOINT(
             Finding.Level.SHOULD, "a checkpoint before a switchover shortens the outage", "GRANT pg_checkpoint TO %s;"),
@@ -73,10 +75,21 @@ public enum RequiredPrivilege {
         return grant.formatted(role);
     }
 
-    Finding missingFor(String role, int version) {
-        boolean impossible = version < 150000 && (this == ALTER_SYSTEM || this == CHECKPOINT);
-        String change = impossible ? "ALTER ROLE " + role + " SUPERUSER;" : grantTo(role);
-        return new Finding(level, "right " + label(), "lacking", reason, change, false);
+    Finding missingFor(String role, PostgresVersion version) {
+        String what = "right " + label();
+        if (version.has(Feature.GRANTABLE_ADMINISTRATION) || (this != ALTER_SYSTEM && this != CHECKPOINT)) {
+            return new Finding(level, what, "lacking", reason, grantTo(role), false);
+        }
+        String change = "ALTER ROLE " + role + " SUPERUSER;";
+        return this == ALTER_SYSTEM
+                ? new Finding(
+                        Finding.Level.MUST,
+                        what,
+                        "lacking",
+                        "on PostgreSQL " + version.major() + ", the agent's role must be a superuser",
+                        change,
+                        false)
+                : new Finding(level, what, "lacking", reason, change, false);
     }
 
     private String label() {

@@ -5,13 +5,13 @@ import static io.pgbaton.contracts.adopt.Finding.Level.SHOULD;
 import static io.pgbaton.contracts.adopt.Finding.fine;
 
 import io.pgbaton.contracts.adopt.Finding;
+import io.pgbaton.contracts.id.PostgresVersion;
 import java.util.List;
 import java.util.stream.Stream;
 
 /// Checks the server's settings. Every node is evaluated as a potential primary.
 final class ServerRules {
 
-    private static final int MIN_VERSION = 130000;
     private static final int SPARE_SENDERS = 2;
 
     private final AdoptionFacts facts;
@@ -44,13 +44,14 @@ final class ServerRules {
     }
 
     private List<Finding> version() {
-        return server.version() >= MIN_VERSION
+        return server.majorVersion().isSupported()
                 ? List.of()
                 : List.of(new Finding(
                         MUST,
                         "server_version_num",
                         Integer.toString(server.version()),
-                        "pgbaton requires PostgreSQL 13 or later: older versions cannot change their upstream without a restart",
+                        "pgbaton requires PostgreSQL " + PostgresVersion.OLDEST.major()
+                                + " or later: older versions cannot change their upstream without a restart",
                         "upgrade PostgreSQL",
                         true));
     }
@@ -147,18 +148,11 @@ final class ServerRules {
                 .afterRestart());
     }
 
-    private boolean usesSlots() {
-        return facts.conf()
-                .get("use_replication_slots")
-                .filter(SettingsTranslator::isYes)
-                .isPresent();
-    }
-
     private List<Finding> slots() {
         String name = "max_replication_slots";
         long needed = facts.servers() - 1;
         String reason = "use_replication_slots is on, so the primary needs a slot for each standby (" + needed + ")";
-        if (!usesSlots()) {
+        if (!facts.usesSlots()) {
             return List.of();
         }
         return List.of(
@@ -169,7 +163,7 @@ final class ServerRules {
     }
 
     private List<Finding> retention() {
-        boolean retained = usesSlots()
+        boolean retained = facts.usesSlots()
                 || server.number("wal_keep_size") > 0
                 || server.setting("archive_mode").matches("on|always");
         return retained
@@ -184,13 +178,7 @@ final class ServerRules {
 
     private List<Finding> alterSystem() {
         return server.isOff("allow_alter_system")
-                ? List.of(new Finding(
-                        MUST,
-                        "allow_alter_system",
-                        "off",
-                        "the agent sets the upstream with ALTER SYSTEM",
-                        "set allow_alter_system = on in postgresql.conf and reload",
-                        false))
+                ? List.of(fine("allow_alter_system", "off", "the agent edits postgresql.auto.conf instead"))
                 : List.of();
     }
 

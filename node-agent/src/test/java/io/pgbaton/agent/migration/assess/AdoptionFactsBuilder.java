@@ -1,6 +1,7 @@
 package io.pgbaton.agent.migration.assess;
 
 import io.pgbaton.agent.config.RepmgrFile;
+import io.pgbaton.agent.decide.LogicalSlot;
 import io.pgbaton.contracts.adopt.Survey;
 import io.pgbaton.contracts.id.NodeId;
 import java.nio.file.Path;
@@ -40,6 +41,8 @@ final class AdoptionFactsBuilder {
             Map.entry("recovery_min_apply_delay", "0")));
     private final List<AdoptionFacts.Node> nodes = new ArrayList<>();
     private final Set<RequiredPrivilege> lacking = new HashSet<>();
+    private final List<LogicalSlot> slots = new ArrayList<>();
+    private long unlogged;
     private int version = 150004;
     private boolean superuser = true;
     private boolean receives = true;
@@ -72,6 +75,16 @@ final class AdoptionFactsBuilder {
 
     AdoptionFactsBuilder version(int number) {
         version = number;
+        return this;
+    }
+
+    AdoptionFactsBuilder unloggedRelations(long count) {
+        unlogged = count;
+        return this;
+    }
+
+    AdoptionFactsBuilder logicalSlot(String name, boolean failover) {
+        slots.add(new LogicalSlot(name, "shop", "pgoutput", null, false, true, failover, false, true));
         return this;
     }
 
@@ -152,7 +165,12 @@ final class AdoptionFactsBuilder {
                 new RepmgrFile(Path.of("/etc/repmgr.conf"), conf),
                 nodes,
                 new AdoptionFacts.Server(
-                        version, standby, settings, new AdoptionFacts.Streaming(receives, senders), launch),
+                        version,
+                        standby,
+                        settings,
+                        new AdoptionFacts.Streaming(receives, senders),
+                        launch,
+                        new AdoptionFacts.Unreplicated(unlogged, slots)),
                 new AdoptionFacts.Access(
                         "repmgr", superuser, lacking, passwordWritten, replicationProblem, passfileProblem));
     }

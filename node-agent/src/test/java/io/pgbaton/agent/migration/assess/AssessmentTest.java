@@ -78,11 +78,8 @@ class AssessmentTest {
                         SHOULD,
                         true,
                         new AdoptionFactsBuilder().setting("listen_addresses", "localhost")),
-                fault(
-                        "allow_alter_system",
-                        MUST,
-                        false,
-                        new AdoptionFactsBuilder().setting("allow_alter_system", "off")),
+                fault("unlogged relations", SHOULD, false, new AdoptionFactsBuilder().unloggedRelations(2)),
+                fault("logical slot cdc", SHOULD, false, new AdoptionFactsBuilder().logicalSlot("cdc", false)),
                 fault(
                         "synchronous_standby_names",
                         SHOULD,
@@ -194,6 +191,52 @@ class AssessmentTest {
                         .facts()))
                 .extracting(Finding::change)
                 .containsExactly("ALTER ROLE repmgr SUPERUSER;");
+    }
+
+    @Test
+    void acceptsDisabledAlterSystem() {
+        assertThat(problems(new AdoptionFactsBuilder()
+                        .version(170002)
+                        .setting("allow_alter_system", "off")
+                        .facts()))
+                .isEmpty();
+    }
+
+    @Test
+    void namesWhatLogicalSlotNeedsToSurviveOnEachVersion() {
+        assertThat(slotChange(150004)).contains("upgrade to PostgreSQL 16");
+        assertThat(slotChange(160004))
+                .contains("add cdc to failover_slots", "hot_standby_feedback = on")
+                .doesNotContain("sync_replication_slots");
+        assertThat(slotChange(170002))
+                .contains(
+                        "failover = true",
+                        "sync_replication_slots = on",
+                        "use_replication_slots=yes",
+                        "hot_standby_feedback = on");
+    }
+
+    private static String slotChange(int version) {
+        return String.valueOf(problems(new AdoptionFactsBuilder()
+                        .version(version)
+                        .setting("hot_standby_feedback", "off")
+                        .setting("sync_replication_slots", "off")
+                        .logicalSlot("cdc", false)
+                        .facts())
+                .getFirst()
+                .change());
+    }
+
+    @Test
+    void acceptsSynchronizedLogicalSlot() {
+        assertThat(problems(new AdoptionFactsBuilder()
+                        .version(170002)
+                        .conf("use_replication_slots", "yes")
+                        .setting("hot_standby_feedback", "on")
+                        .setting("sync_replication_slots", "on")
+                        .logicalSlot("cdc", true)
+                        .facts()))
+                .isEmpty();
     }
 
     @Test
