@@ -1,5 +1,6 @@
 package io.pgbaton.cli.member;
 
+import io.pgbaton.contracts.id.PostgresVersion.Feature;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -19,7 +20,16 @@ record RoleScript(AgentRoles roles) {
                         + " wal_retrieve_retry_interval TO " + role + ";",
                 "GRANT EXECUTE ON FUNCTION pg_ls_dir(text, boolean, boolean), pg_stat_file(text, boolean),"
                         + " pg_read_binary_file(text), pg_read_binary_file(text, bigint, bigint, boolean) TO " + role
-                        + ";");
+                        + ";",
+                grantIf(Feature.RESERVED_CONNECTIONS, "pg_use_reserved_connections", role),
+                grantIf(Feature.DECODING_ON_STANDBY, "EXECUTE ON FUNCTION pg_log_standby_snapshot()", role),
+                grantIf(Feature.SLOT_SYNCHRONIZATION, "ALTER SYSTEM ON PARAMETER synchronized_standby_slots", role));
+    }
+
+    /// The server evaluates the condition, because the script can be printed without a connection.
+    private static String grantIf(Feature feature, String privilege, String role) {
+        return "SELECT " + literal("GRANT " + privilege + " TO " + role) + " WHERE " + feature.sqlCondition()
+                + " \\gexec";
     }
 
     String sql() {
@@ -41,7 +51,7 @@ record RoleScript(AgentRoles roles) {
                 "    IF pg_catalog.pg_is_in_recovery() THEN",
                 "        RAISE 'this server is a standby: create the roles on the primary, which replicates them to the standbys';",
                 "    END IF;",
-                "    IF pg_catalog.current_setting('server_version_num')::integer < 150000 THEN",
+                "    IF NOT (" + Feature.GRANTABLE_ADMINISTRATION.sqlCondition() + ") THEN",
                 "        RAISE 'PostgreSQL % requires the agent to be a superuser: use createuser --superuser --replication',",
                 "            pg_catalog.current_setting('server_version');",
                 "    END IF;",

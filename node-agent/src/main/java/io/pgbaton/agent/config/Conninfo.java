@@ -1,5 +1,8 @@
 package io.pgbaton.agent.config;
 
+import io.pgbaton.agent.tls.SystemRoots;
+import io.pgbaton.contracts.id.PostgresVersion;
+import io.pgbaton.contracts.id.PostgresVersion.Feature;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
@@ -116,12 +119,19 @@ public record Conninfo(Map<String, String> keywords) {
                 .collect(Collectors.joining(" "));
     }
 
-    /// Formats this for PostgreSQL's programs and WAL receivers, whose libpq has at least this major version. libpq
-    /// supports `require_auth` from version 16 on, and rejects the keyword before that.
+    /// Formats this for PostgreSQL's programs and WAL receivers, whose libpq has at least this major version. Omits
+    /// the keywords that this version does not know, because libpq would reject the whole string.
     public String formatForLibpq(int major) {
-        return major >= 16
-                ? with("require_auth", get("require_auth").orElse(SCRAM_ONLY)).format()
-                : without("require_auth").format();
+        PostgresVersion libpq = new PostgresVersion(major);
+        Map<String, String> known = new LinkedHashMap<>(keywords);
+        known.put("require_auth", get("require_auth").orElse(SCRAM_ONLY));
+        known.keySet().removeIf(keyword -> !libpq.knowsLibpqKeyword(keyword));
+        if (SystemRoots.KEYWORD.equals(known.get("sslrootcert")) && !libpq.has(Feature.SYSTEM_ROOT_CERTIFICATES)) {
+            // An older libpq reads the value as a file name, and does not imply verify-full.
+            SystemRoots.file().ifPresent(bundle -> known.put("sslrootcert", bundle.toString()));
+            known.put("sslmode", "verify-full");
+        }
+        return new Conninfo(known).format();
     }
 
     @Override

@@ -3,6 +3,8 @@ package io.pgbaton.agent.config;
 import io.pgbaton.agent.tls.ClientKey;
 import io.pgbaton.agent.tls.SystemRoots;
 import io.pgbaton.contracts.conf.ConfLine;
+import io.pgbaton.contracts.id.PostgresVersion;
+import io.pgbaton.contracts.id.PostgresVersion.Feature;
 import io.pgbaton.credentials.renewal.CertificateHosts;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -116,7 +118,9 @@ final class ConninfoRules {
     static Optional<String> cleartextPasswordWarning(Conninfo login, Optional<Path> passfile, Path dataDirectory) {
         boolean exposed = login.get("channel_binding").filter("require"::equals).isEmpty()
                 && !CertificateHosts.isLoopback(login.host())
-                && linesOf(dataDirectory.resolve("PG_VERSION")).stream().anyMatch(major -> major.matches("1[0-5]"))
+                && linesOf(dataDirectory.resolve("PG_VERSION")).stream()
+                        .filter(major -> major.matches("\\d{2}"))
+                        .anyMatch(major -> !new PostgresVersion(Integer.parseInt(major)).has(Feature.REQUIRE_AUTH))
                 && hasPassword(login, passfile);
         return exposed
                 ? Optional.of(
@@ -138,8 +142,11 @@ final class ConninfoRules {
                         fields.length >= 5 && List.of("*", login.user()).contains(fields[3]));
     }
 
+    /// libpq prefers `HOME` to the user database, which is the source of `user.home`.
     private static Path home() {
-        return Path.of(System.getProperty("user.home", "/"));
+        return Path.of(Optional.ofNullable(System.getenv("HOME"))
+                .filter(home -> !home.isEmpty())
+                .orElseGet(() -> System.getProperty("user.home", "/")));
     }
 
     private static List<String> linesOf(Path file) {
@@ -188,6 +195,10 @@ final class ConninfoRules {
             case "sslpassword" ->
                 "sslpassword would be visible in the process list: store the key unencrypted (openssl pkcs8 -topk8 -nodes)"
                         + " and make it readable only by the PostgreSQL user";
+            case "oauth_issuer", "oauth_client_id", "oauth_client_secret", "oauth_scope" ->
+                keyword + " is not supported, because the agent cannot use OAuth: use a password or a certificate";
+            case "scram_client_key", "scram_server_key" ->
+                keyword + " would be visible in the process list: remove it, and use a password file";
             default ->
                 UNENFORCEABLE.contains(keyword)
                         ? keyword

@@ -1,6 +1,8 @@
 package io.pgbaton.agent.postgres;
 
 import io.pgbaton.agent.config.Conninfo;
+import io.pgbaton.contracts.id.PostgresVersion;
+import io.pgbaton.contracts.id.PostgresVersion.Feature;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
@@ -78,7 +80,11 @@ public enum SessionSettings {
 
     /// Returns the settings that a major version supports.
     public static SessionSettings of(int major) {
-        return major >= 17 ? SINCE_17 : major >= 14 ? SINCE_14 : SINCE_13;
+        PostgresVersion version = new PostgresVersion(major);
+        if (version.has(Feature.TRANSACTION_TIMEOUT)) {
+            return SINCE_17;
+        }
+        return version.has(Feature.IDLE_SESSION_TIMEOUT) ? SINCE_14 : SINCE_13;
     }
 
     /// Returns the settings to retry with if the server rejected an unknown setting, or empty for any other error.

@@ -1,6 +1,8 @@
 package io.pgbaton.agent.postgres;
 
 import io.pgbaton.agent.config.ManagedSettings;
+import io.pgbaton.contracts.id.PostgresVersion;
+import io.pgbaton.contracts.id.PostgresVersion.Feature;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -15,9 +17,6 @@ public final class SettingOverrideRules {
     private static final String DELAY = "recovery_min_apply_delay";
     private static final String TRIGGER = "promote_trigger_file";
     private static final String TIMELINE = "recovery_target_timeline";
-
-    /// PostgreSQL 16 removed `promote_trigger_file` and does not start if an unknown setting is present.
-    private static final int TRIGGER_REMOVED_IN = 16;
 
     /// Prefix for `restore_command`, so that timeline history files come only from the upstream. PostgreSQL falls
     /// back to `pg_wal` for files that the archive does not supply.
@@ -50,7 +49,7 @@ public final class SettingOverrideRules {
         if (!context.archive()) {
             names.add(RESTORE);
         }
-        if (context.major() < TRIGGER_REMOVED_IN) {
+        if (!new PostgresVersion(context.major()).has(Feature.NO_PROMOTE_TRIGGER_FILE)) {
             names.add(TRIGGER);
         }
         return List.copyOf(names);

@@ -9,6 +9,8 @@ import io.pgbaton.agent.postgres.ControlFile;
 import io.pgbaton.agent.postgres.SessionFailure;
 import io.pgbaton.agent.postgres.Sessions;
 import io.pgbaton.agent.postgres.wal.SourceTimeline;
+import io.pgbaton.contracts.id.PostgresVersion;
+import io.pgbaton.contracts.id.PostgresVersion.Feature;
 import io.pgbaton.contracts.id.Timeline;
 import java.io.IOException;
 import java.sql.SQLException;
@@ -26,9 +28,6 @@ final class CheckpointWait {
     /// PostgreSQL's own checkpoint after a promotion can take minutes, but a requested one is immediate.
     private static final Duration CHECKPOINT_TIMEOUT = Duration.ofSeconds(10);
 
-    /// From this version on, `pg_rewind` detects a promotion before its first checkpoint.
-    private static final int REWIND_DETECTS_PROMOTION_VERSION = 160_000;
-
     private static final String CANCELED = "57014";
 
     private final ServerContext server;
@@ -44,7 +43,8 @@ final class CheckpointWait {
     StandbyDiagnosis diagnose(TimelineHistory.Divergence divergence) {
         Timeline localTimeline = divergence.timeline();
         var status = server.observer().last().status();
-        boolean detectsPromotion = status != null && status.version() >= REWIND_DETECTS_PROMOTION_VERSION;
+        boolean detectsPromotion =
+                status != null && PostgresVersion.ofNumber(status.version()).has(Feature.REWIND_DETECTS_PROMOTION);
         if (detectsPromotion || controlFileTimeline(localTimeline).equals(localTimeline)) {
             return new StandbyDiagnosis.Diverged(divergence, localTimeline);
         }

@@ -2,7 +2,10 @@ package io.pgbaton.agent.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
+import io.pgbaton.agent.tls.SystemRoots;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
 class ConninfoTest {
@@ -40,6 +43,39 @@ class ConninfoTest {
         assertThat(explicit.formatForLibpq(15)).isEqualTo("host=a");
         assertThat(unspecified.formatForLibpq(16)).isEqualTo("host=a require_auth=!password,!md5");
         assertThat(explicit.formatForLibpq(16)).isEqualTo("host=a require_auth=md5");
+    }
+
+    @Test
+    void omitsKeywordsThatOlderLibpqRejects() {
+        Conninfo conninfo = Conninfo.parse("host=a sslsni=0 load_balance_hosts=disable sslnegotiation=direct");
+
+        assertThat(conninfo.formatForLibpq(13)).isEqualTo("host=a");
+        assertThat(conninfo.formatForLibpq(15)).isEqualTo("host=a sslsni=0");
+        assertThat(conninfo.formatForLibpq(16)).contains("load_balance_hosts").doesNotContain("sslnegotiation");
+        assertThat(conninfo.formatForLibpq(17)).contains("sslnegotiation=direct");
+    }
+
+    @Test
+    void olderLibpqStillVerifiesAgainstSystemRoots() {
+        Conninfo conninfo = Conninfo.parse("host=a sslrootcert=system");
+
+        assertThat(Conninfo.parse(conninfo.formatForLibpq(15)).keywords())
+                .containsEntry("sslmode", "verify-full")
+                .containsEntry(
+                        "sslrootcert", SystemRoots.file().map(Path::toString).orElse("system"));
+        assertThat(conninfo.formatForLibpq(16)).contains("sslrootcert=system");
+    }
+
+    @Test
+    void explainsWhyKeywordsOfLibpq18AreRejected() {
+        assertThat(ConninfoRules.problem(Conninfo.parse("host=a oauth_client_secret=hidden")))
+                .get(STRING)
+                .contains("cannot use OAuth")
+                .doesNotContain("hidden");
+        assertThat(ConninfoRules.problem(Conninfo.parse("host=a scram_client_key=hidden")))
+                .get(STRING)
+                .contains("use a password file")
+                .doesNotContain("hidden");
     }
 
     @Test

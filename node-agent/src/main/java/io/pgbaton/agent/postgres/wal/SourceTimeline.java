@@ -2,6 +2,7 @@ package io.pgbaton.agent.postgres.wal;
 
 import io.pgbaton.agent.config.Conninfo;
 import io.pgbaton.agent.postgres.Sessions;
+import io.pgbaton.contracts.id.PostgresVersion.Feature;
 import io.pgbaton.contracts.id.Timeline;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -18,11 +19,11 @@ public final class SourceTimeline {
     /// Since PostgreSQL 16, `pg_rewind` also uses the minimum recovery point, which a promotion updates
     /// immediately.
     private static final String TIMELINE_QUERY = """
-            SELECT CASE WHEN pg_catalog.current_setting('server_version_num')::int >= 160000
+            SELECT CASE WHEN %s
                         THEN greatest(c.timeline_id, r.min_recovery_end_timeline)
                         ELSE c.timeline_id END
               FROM pg_catalog.pg_control_checkpoint() AS c, pg_catalog.pg_control_recovery() AS r
-            """;
+            """.formatted(Feature.REWIND_DETECTS_PROMOTION.sqlCondition());
 
     private final Sessions sessions;
 
