@@ -97,22 +97,23 @@ search_postgres() {
     return 1
 }
 
+# Installs a PostgreSQL server package without the cluster that Debian would create and start for it.
+install_server_package() {
+    local without_cluster=
+    if [ ! -e /etc/postgresql-common/createcluster.conf ]; then
+        mkdir -p /etc/postgresql-common
+        echo 'create_main_cluster = false' >/etc/postgresql-common/createcluster.conf
+        without_cluster=yes
+    fi
+    DPKG_FORCE=confold install_packages "$1" && return
+    [ -z "$without_cluster" ] || rm -f /etc/postgresql-common/createcluster.conf
+    return 1
+}
+
 # The Java programs look in the same places, so nothing needs to be exported.
 find_postgres() {
     search_postgres && return
-    local without_cluster=
-    if can_install; then
-        # Debian would make and start a cluster of its own; it takes nothing to say no before the package comes
-        if [ ! -e /etc/postgresql-common/createcluster.conf ]; then
-            mkdir -p /etc/postgresql-common
-            echo 'create_main_cluster = false' >/etc/postgresql-common/createcluster.conf
-            without_cluster=yes
-        fi
-        if DPKG_FORCE=confold install_packages postgresql && search_postgres; then
-            return
-        fi
-        [ -z "$without_cluster" ] || rm -f /etc/postgresql-common/createcluster.conf
-    fi
+    can_install && install_server_package postgresql && search_postgres && return
     refuse "PostgreSQL $oldest_postgres or later not found in PG_BINDIR, PATH or\
  /usr/lib/postgresql/*/bin: install the package postgresql"
 }

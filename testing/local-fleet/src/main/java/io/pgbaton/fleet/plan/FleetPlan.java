@@ -14,13 +14,17 @@ import java.util.stream.Stream;
 ///
 /// A `secured` fleet uses certificates, signed records, Kafka ACLs, authentication and TLS, as in production. An
 /// insecure fleet uses none of them.
+///
+/// `postgres` lists the directories of the PostgreSQL binaries, which the clusters use in turn. If it is empty, the
+/// launcher fills in the machine's default.
 public record FleetPlan(
         int basePort,
         int brokers,
         int failoverServices,
         List<ClusterPlan> clusters,
         HostAddresses addresses,
-        boolean secured) {
+        boolean secured,
+        List<String> postgres) {
 
     public static final int DEFAULT_BASE_PORT = 21_700;
     public static final int MAX_CLUSTERS = 30;
@@ -39,6 +43,7 @@ public record FleetPlan(
 
     public FleetPlan {
         clusters = List.copyOf(clusters);
+        postgres = postgres == null ? List.of() : List.copyOf(postgres);
         require(
                 basePort >= 1024 && basePort <= 65_535 - PORT_RANGE,
                 "--base-port must be between 1024 and " + (65_535 - PORT_RANGE));
@@ -59,7 +64,8 @@ public record FleetPlan(
                         cluster(basePort, 0, 2, HostAddresses.LOOPBACK),
                         cluster(basePort, 1, 1, HostAddresses.LOOPBACK)),
                 HostAddresses.LOOPBACK,
-                true);
+                true,
+                List.of());
     }
 
     public static FleetPlan of(int basePort, int brokers, int clusters, int standbys) {
@@ -77,17 +83,18 @@ public record FleetPlan(
                         .mapToObj(index -> cluster(basePort, index, standbys, addresses))
                         .toList(),
                 addresses,
-                true);
+                true,
+                List.of());
     }
 
     /// Returns a plan with only one insecure broker.
     public static FleetPlan broker(int basePort) {
-        return new FleetPlan(basePort, 1, 1, List.of(), HostAddresses.LOOPBACK, false);
+        return new FleetPlan(basePort, 1, 1, List.of(), HostAddresses.LOOPBACK, false, List.of());
     }
 
     /// Returns a copy without certificates, authentication and TLS.
     public FleetPlan insecure() {
-        return new FleetPlan(basePort, brokers, failoverServices, clusters, addresses, false);
+        return new FleetPlan(basePort, brokers, failoverServices, clusters, addresses, false, postgres);
     }
 
     /// Returns a copy with one cluster of each topology: three nodes, two nodes and a witness, and a single node.
@@ -96,12 +103,24 @@ public record FleetPlan(
                 cluster(basePort, 0, 2, addresses),
                 cluster(basePort, 1, 2, addresses).withLastAsWitness(),
                 cluster(basePort, 2, 0, addresses));
-        return new FleetPlan(basePort, brokers, failoverServices, all, addresses, secured);
+        return new FleetPlan(basePort, brokers, failoverServices, all, addresses, secured, postgres);
     }
 
     /// Returns a copy with `count` failover services.
     public FleetPlan withFailoverServices(int count) {
-        return new FleetPlan(basePort, brokers, count, clusters, addresses, secured);
+        return new FleetPlan(basePort, brokers, count, clusters, addresses, secured, postgres);
+    }
+
+    /// Returns a copy whose clusters use the PostgreSQL binaries in these directories in turn.
+    public FleetPlan withPostgres(List<String> directories) {
+        return new FleetPlan(basePort, brokers, failoverServices, clusters, addresses, secured, directories);
+    }
+
+    /// Returns the directory of a server's binaries. The history database uses the first one.
+    public String postgresOf(NodePlan node) {
+        require(!postgres.isEmpty(), "This sandbox has no PostgreSQL version. Run ./sandbox down, then ./sandbox up.");
+        int index = clusters.stream().map(ClusterPlan::name).toList().indexOf(node.cluster());
+        return postgres.get(Math.max(index, 0) % postgres.size());
     }
 
     private static ClusterPlan cluster(int basePort, int index, int standbys, HostAddresses addresses) {

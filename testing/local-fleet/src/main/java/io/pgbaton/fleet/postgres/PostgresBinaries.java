@@ -1,5 +1,6 @@
 package io.pgbaton.fleet.postgres;
 
+import io.pgbaton.contracts.id.PostgresVersion;
 import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.process.ExternalCommand;
 import java.io.IOException;
@@ -21,8 +22,12 @@ import org.junit.jupiter.api.Assumptions;
 public record PostgresBinaries(Path directory, int majorVersion) {
 
     /// The oldest version with all features that failover needs, including crash recovery in `pg_rewind`.
-    public static final int MIN_MAJOR_VERSION = 13;
+    public static final int MIN_MAJOR_VERSION = PostgresVersion.OLDEST.major();
 
+    /// The newest version that is tested.
+    public static final int MAX_MAJOR_VERSION = 18;
+
+    private static final String CONDA_HOME = "pgbaton-postgresql";
     private static final Path DEBIAN = Path.of("/usr/lib/postgresql");
     private static final Pattern VERSION = Pattern.compile("\\(PostgreSQL\\) (\\d+)");
 
@@ -43,28 +48,57 @@ public record PostgresBinaries(Path directory, int majorVersion) {
                                 + DEBIAN + "/*/bin. Install the postgresql package, or set PG_BINDIR."));
     }
 
-    /// Finds one major version where Debian, the PGDG RPMs or `./sandbox --postgres` install it.
+    /// Finds one major version where Debian, the PGDG RPMs or `./sandbox up --postgres` install it. The file
+    /// `N.installing` marks an incomplete installation (scripts/postgres-versions.sh).
     public static Optional<PostgresBinaries> ofVersion(int major) {
         String version = Integer.toString(major);
         return Stream.of(
                         DEBIAN.resolve(version),
                         Path.of("/usr/pgsql-" + version),
-                        Path.of("/opt/pgbaton-postgresql", version),
-                        Path.of(System.getenv().getOrDefault("HOME", "/"), ".cache", "pgbaton-postgresql", version))
+                        Path.of("/opt", CONDA_HOME, version),
+                        Path.of(System.getenv().getOrDefault("HOME", "/"), ".cache", CONDA_HOME, version))
+                .filter(home -> !Files.exists(home.resolveSibling(version + ".installing")))
                 .flatMap(home -> in(home.resolve("bin")).stream())
                 .filter(found -> found.majorVersion() == major)
                 .findFirst();
     }
 
-    /// Like [#ofVersion], but skips the calling test, with the reason, if the version is not installed.
-    public static PostgresBinaries assumeVersion(int major) {
-        return ofVersion(major).orElseGet(() -> Assumptions.abort("PostgreSQL " + major + " is not installed; ./verify installs it if micromamba is available"));
+    /// Like [#ofVersion], but fails if the version is not supported or not installed.
+    public static PostgresBinaries requireVersion(int major) {
+        if (major < MIN_MAJOR_VERSION || major > MAX_MAJOR_VERSION) {
+            throw new FleetException("--postgres must be a major version from " + MIN_MAJOR_VERSION + " to "
+                    + MAX_MAJOR_VERSION + ", not '" + major + "'");
+        }
+        return ofVersion(major).orElseThrow(() -> new FleetException(notInstalled(major)));
     }
 
-    /// Returns the conninfo parameters that verify the server's certificate against `caFile`. Before version 15,
-    /// libpq cannot match a certificate to an IP address, so only the issuer is verified.
-    public String tlsConninfo(Path caFile) {
-        return " sslmode=" + (majorVersion >= 15 ? "verify-full" : "verify-ca") + " sslrootcert='" + caFile + "'";
+    /// Like [#ofVersion], but skips the calling test, with the reason, if the version is not installed.
+    public static PostgresBinaries assumeVersion(int major) {
+        return ofVersion(major).orElseGet(() -> Assumptions.abort(notInstalled(major)));
+    }
+
+    private static String notInstalled(int major) {
+        return "PostgreSQL " + major + " is not installed. ./verify --postgres " + major + " installs it.";
+    }
+
+    /// Returns the binaries in a directory that was chosen earlier.
+    public static PostgresBinaries at(Path directory) {
+        return in(directory)
+                .orElseThrow(() -> new FleetException("The PostgreSQL server binaries in " + directory
+                        + " are missing. Install them again, or run ./sandbox down --purge."));
+    }
+
+    /// Skips the calling test if repmgr, which is built for one major version, is not among these binaries.
+    public void assumeRepmgr() {
+        Assumptions.assumeTrue(
+                Files.isExecutable(directory.resolve("repmgrd")), "repmgr is not installed in " + directory);
+    }
+
+    /// Skips the calling test unless the system's pgBackRest and Barman are packaged for these binaries.
+    public void assumeBackupTools() {
+        Assumptions.assumeFalse(
+                directory.toString().contains("/" + CONDA_HOME + "/"),
+                "the system's pgBackRest and Barman are not packaged for PostgreSQL " + majorVersion);
     }
 
     public String program(String name) {

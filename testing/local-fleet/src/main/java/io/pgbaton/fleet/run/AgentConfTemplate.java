@@ -5,11 +5,10 @@ import io.pgbaton.fleet.plan.FleetDirectory;
 import io.pgbaton.fleet.plan.FleetPlan;
 import io.pgbaton.fleet.plan.NodePlan;
 import io.pgbaton.fleet.plan.Secrets;
-import io.pgbaton.fleet.postgres.PostgresBinaries;
 import java.nio.file.Path;
 
 /// Generates an agent's configuration file, in repmgr.conf syntax.
-public record AgentConfTemplate(FleetPlan plan, FleetDirectory folder, PostgresBinaries binaries) {
+public record AgentConfTemplate(FleetPlan plan, FleetDirectory folder) {
 
     public String of(NodePlan node) {
         return """
@@ -43,7 +42,7 @@ public record AgentConfTemplate(FleetPlan plan, FleetDirectory folder, PostgresB
                 node.agentPort(),
                 node.host(),
                 node.ports().peers(),
-                binaries.directory(),
+                plan.postgresOf(node),
                 node.postgresPort(),
                 folder.postgresLog(node),
                 folder.passfile(),
@@ -55,23 +54,13 @@ public record AgentConfTemplate(FleetPlan plan, FleetDirectory folder, PostgresB
     public static String tls(FleetPlan plan, Path credentials) {
         return plan.secured()
                 // A quote inside a value is doubled.
-                ? PostgresBinaries.find()
-                        .tlsConninfo(new CredentialsDirectory(credentials).authorities())
-                        .replace("'", "''")
+                ? " sslmode=verify-full sslrootcert=''" + new CredentialsDirectory(credentials).authorities() + "''"
                 : "";
-    }
-
-    /// Before version 15, libpq cannot match a certificate to an IP address, so only the issuer is verified.
-    private String oldLibpqSettings(NodePlan node) {
-        return binaries.majorVersion() >= 15
-                ? ""
-                : "\npeer_sslmode = 'verify-ca'\npeer_channel_binding = 'require'\npeer_sslrootcert = '"
-                        + new CredentialsDirectory(folder.credentials(node)).authorities() + "'";
     }
 
     private String security(NodePlan node) {
         if (plan.secured()) {
-            return "credentials = '" + folder.credentials(node) + "'" + oldLibpqSettings(node);
+            return "credentials = '" + folder.credentials(node) + "'";
         }
         return plan.isOnNetwork() ? "insecure = yes" : "";
     }

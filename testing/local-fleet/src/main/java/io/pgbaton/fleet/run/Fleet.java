@@ -101,14 +101,18 @@ public final class Fleet {
     }
 
     public SandboxDataDirectory data(NodePlan node) {
-        return new SandboxDataDirectory(PostgresBinaries.find(), userOn(guardOf(node)), folder.dataDirectory(node));
+        return new SandboxDataDirectory(binariesOf(node), userOn(guardOf(node)), folder.dataDirectory(node));
     }
 
     public SandboxDataDirectory historyData() {
         return new SandboxDataDirectory(
-                PostgresBinaries.find(),
+                binariesOf(plan.history()),
                 userOn(ServiceKind.MONITOR.program()),
                 folder.history().resolve("data"));
+    }
+
+    public PostgresBinaries binariesOf(NodePlan node) {
+        return PostgresBinaries.at(Path.of(plan.postgresOf(node)));
     }
 
     /// Returns the process name of a node's guard. `pgbaton-agent` runs as the guard, which starts the agent.

@@ -57,8 +57,11 @@ public final class FleetLauncher {
 
     /// Starts the fleet with custom options, such as simulated hosts or fewer services.
     public static Fleet run(FleetDirectory folder, FleetPlan plan, LaunchOptions options, ConsoleOutput console) {
-        PostgresBinaries.find();
-        return run(folder, new Scope(plan, plan.ports(), FleetLauncher::startAll), options, console);
+        FleetPlan pinned = plan.postgres().isEmpty()
+                ? plan.withPostgres(List.of(
+                        PostgresBinaries.find().directory().toAbsolutePath().toString()))
+                : plan;
+        return run(folder, new Scope(pinned, plan.ports(), FleetLauncher::startAll), options, console);
     }
 
     /// Starts only a broker, for manually started services and agents. It is stopped in the same way as a fleet.
@@ -137,8 +140,7 @@ public final class FleetLauncher {
 
     private void configure() {
         FleetDirectory folder = fleet.folder();
-        PostgresBinaries binaries = PostgresBinaries.find();
-        AgentConfTemplate agents = new AgentConfTemplate(fleet.plan(), folder, binaries);
+        AgentConfTemplate agents = new AgentConfTemplate(fleet.plan(), folder);
         ServiceConf services = new ServiceConf(fleet.plan(), folder);
         for (NodePlan node : fleet.plan().members()) {
             write(folder.agentConf(node), agents.of(node) + fleet.options().agentSettings());

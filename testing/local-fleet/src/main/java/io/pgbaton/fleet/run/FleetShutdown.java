@@ -4,6 +4,7 @@ import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.plan.FleetDirectory;
 import io.pgbaton.fleet.plan.FleetPlan;
 import io.pgbaton.fleet.plan.FleetState;
+import io.pgbaton.fleet.plan.NodePlan;
 import io.pgbaton.fleet.plan.StateFile;
 import io.pgbaton.fleet.postgres.PostgresBinaries;
 import io.pgbaton.fleet.postgres.PostgresProcesses;
@@ -110,13 +111,12 @@ public final class FleetShutdown {
 
     private void stopServers() {
         OsUser user = OsUser.forServers();
-        PostgresBinaries binaries = PostgresBinaries.find();
         try (ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor()) {
             serversOf(folder, state.plan())
                     .forEach(server -> executor.execute(() -> {
                         server.processes().signalAll(Signal.CONT);
                         try {
-                            new SandboxDataDirectory(binaries, user, server.path()).stop(StopMode.FAST);
+                            stop(server, user);
                         } catch (FleetException e) {
                             // The server is killed next. A server that cannot stop cleanly is a common reason to
                             // run `down`.
@@ -126,8 +126,15 @@ public final class FleetShutdown {
         }
     }
 
+    private void stop(Server server, OsUser user) {
+        if (server.processes().postmaster().isPresent()) {
+            PostgresBinaries binaries = PostgresBinaries.at(Path.of(state.plan().postgresOf(server.node())));
+            new SandboxDataDirectory(binaries, user, server.path()).stop(StopMode.FAST);
+        }
+    }
+
     /// A data directory and its processes.
-    record Server(Path path) {
+    record Server(NodePlan node, Path path) {
         PostgresProcesses processes() {
             return new PostgresProcesses(path);
         }
@@ -135,8 +142,7 @@ public final class FleetShutdown {
 
     static Stream<Server> serversOf(FleetDirectory folder, FleetPlan plan) {
         return Stream.concat(
-                        plan.nodes().stream().map(folder::dataDirectory),
-                        Stream.of(folder.history().resolve("data")))
-                .map(Server::new);
+                plan.nodes().stream().map(node -> new Server(node, folder.dataDirectory(node))),
+                Stream.of(new Server(plan.history(), folder.history().resolve("data"))));
     }
 }

@@ -14,11 +14,21 @@ import java.util.stream.Collectors;
 /// @param readers the services to start among those that only read from Kafka
 /// @param agentSettings lines to add to every agent's configuration
 /// @param prepareDirectory runs on the fleet's directory before it is populated
+/// @param failoverLines lines to add to every failover service's configuration
 public record LaunchOptions(
         Function<String, List<String>> commandPrefixes,
         Readers readers,
         String agentSettings,
-        Consumer<FleetDirectory> prepareDirectory) {
+        Consumer<FleetDirectory> prepareDirectory,
+        List<String> failoverLines) {
+
+    public LaunchOptions(
+            Function<String, List<String>> commandPrefixes,
+            Readers readers,
+            String agentSettings,
+            Consumer<FleetDirectory> prepareDirectory) {
+        this(commandPrefixes, readers, agentSettings, prepareDirectory, List.of());
+    }
 
     /// The services that only read from Kafka.
     public enum Readers {
@@ -36,13 +46,21 @@ public record LaunchOptions(
 
     /// Returns a copy with different agent settings.
     public LaunchOptions withAgentSettings(List<String> lines) {
-        String settings = lines.stream().map(line -> line + "\n").collect(Collectors.joining());
-        return new LaunchOptions(commandPrefixes, readers, settings, prepareDirectory);
+        return new LaunchOptions(commandPrefixes, readers, text(lines), prepareDirectory, failoverLines);
     }
 
-    /// Returns the matching failover service settings. The lease must be the same on both sides to be safe.
+    /// Returns a copy with different failover service settings.
+    public LaunchOptions withFailoverSettings(List<String> lines) {
+        return new LaunchOptions(commandPrefixes, readers, agentSettings, prepareDirectory, lines);
+    }
+
+    /// Returns the failover service settings. The lease must be the same on both sides to be safe.
     String failoverSettings() {
         Matcher lease = LEASE.matcher(agentSettings);
-        return lease.find() ? "pgbaton.failover.lease=" + lease.group(1) + "\n" : "";
+        return (lease.find() ? "pgbaton.failover.lease=" + lease.group(1) + "\n" : "") + text(failoverLines);
+    }
+
+    private static String text(List<String> lines) {
+        return lines.stream().map(line -> line + "\n").collect(Collectors.joining());
     }
 }

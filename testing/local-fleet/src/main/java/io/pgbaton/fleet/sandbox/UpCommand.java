@@ -1,7 +1,9 @@
 package io.pgbaton.fleet.sandbox;
 
 import io.pgbaton.fleet.ConsoleOutput;
+import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.plan.FleetPlan;
+import io.pgbaton.fleet.postgres.PostgresBinaries;
 import io.pgbaton.fleet.run.Fleet;
 import io.pgbaton.fleet.run.FleetDirectoryOption;
 import io.pgbaton.fleet.run.FleetLauncher;
@@ -38,6 +40,14 @@ final class UpCommand implements Runnable {
     private Optional<Integer> standbys = Optional.empty();
 
     @Option(
+            names = "--postgres",
+            paramLabel = "N",
+            split = ",",
+            description = "PostgreSQL major version, 13 to 18, installed from apt or conda-forge if it is missing;"
+                    + " the clusters use several versions in turn (default: the installed version)")
+    private List<Integer> postgres = List.of();
+
+    @Option(
             names = "--base-port",
             paramLabel = "PORT",
             description = "first of the 1000 ports that the fleet may use (default: ${DEFAULT-VALUE})")
@@ -50,6 +60,13 @@ final class UpCommand implements Runnable {
     private List<String> agent = List.of();
 
     @Option(
+            names = "--failover",
+            paramLabel = "LINE",
+            description = "add a configuration line to every failover service, such as"
+                    + " pgbaton.failover.synchronous-mode=on (repeatable)")
+    private List<String> failover = List.of();
+
+    @Option(
             names = "--insecure",
             description = "disable certificates, signatures, TLS and authentication; any local user has full access")
     private boolean insecure;
@@ -57,8 +74,8 @@ final class UpCommand implements Runnable {
     @Override
     public void run() {
         ConsoleOutput console = ConsoleOutput.standard();
-        Fleet fleet =
-                FleetLauncher.run(choice.folder(), plan(), LaunchOptions.DEFAULT.withAgentSettings(agent), console);
+        LaunchOptions options = LaunchOptions.DEFAULT.withAgentSettings(agent).withFailoverSettings(failover);
+        Fleet fleet = FleetLauncher.run(choice.folder(), plan(), options, console);
         FleetAddresses.print(fleet, console);
     }
 
@@ -66,7 +83,15 @@ final class UpCommand implements Runnable {
         FleetPlan plan = clusters.isEmpty() && standbys.isEmpty()
                 ? FleetPlan.defaults(basePort, brokers)
                 : FleetPlan.of(basePort, brokers, clusters.orElse(2), standbys.orElse(1));
-        FleetPlan withServices = plan.withFailoverServices(failoverServices);
+        if (postgres.size() > plan.clusters().size()) {
+            throw new FleetException("--postgres lists more versions than there are clusters. Add --clusters "
+                    + postgres.size() + ".");
+        }
+        FleetPlan withServices = plan.withFailoverServices(failoverServices)
+                .withPostgres(postgres.stream()
+                        .map(major ->
+                                PostgresBinaries.requireVersion(major).directory().toString())
+                        .toList());
         return insecure ? withServices.insecure() : withServices;
     }
 }

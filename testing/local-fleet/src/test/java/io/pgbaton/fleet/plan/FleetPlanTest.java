@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pgbaton.fleet.FleetException;
 import java.util.HashSet;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -12,6 +13,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 class FleetPlanTest {
 
     private final FleetPlan defaultPlan = FleetPlan.defaults(21_000, 1);
+
+    @Test
+    void clustersUsePostgresVersionsInTurn() {
+        FleetPlan plan = FleetPlan.of(21_000, 1, 3, 0)
+                .withPostgres(List.of("/13", "/18"))
+                .insecure();
+
+        assertThat(plan.nodes()).map(plan::postgresOf).containsExactly("/13", "/18", "/13");
+        assertThat(plan.postgresOf(plan.history())).isEqualTo("/13");
+    }
 
     @Test
     void hasOrdersWithTwoStandbysAndBillingWithOneByDefault() {
