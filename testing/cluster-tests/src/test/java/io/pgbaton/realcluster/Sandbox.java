@@ -2,7 +2,9 @@ package io.pgbaton.realcluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.pgbaton.fleet.plan.FleetDirectory;
 import io.pgbaton.fleet.process.FreePort;
+import io.pgbaton.fleet.run.Fleet;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -65,6 +67,11 @@ final class Sandbox {
     /// Runs the program behind `./bench` against this fleet.
     Result bench(String... arguments) throws IOException, InterruptedException {
         return run(java("io.pgbaton.fleet.bench.Main", arguments));
+    }
+
+    /// Opens the running fleet, for direct access to its processes and servers.
+    Fleet fleet() {
+        return Fleet.open(new FleetDirectory(directory));
     }
 
     /// Returns a sandbox command line for use in a shell.
