@@ -142,11 +142,8 @@ final class ConninfoRules {
                         fields.length >= 5 && List.of("*", login.user()).contains(fields[3]));
     }
 
-    /// libpq prefers `HOME` to the user database, which is the source of `user.home`.
     private static Path home() {
-        return Path.of(Optional.ofNullable(System.getenv("HOME"))
-                .filter(home -> !home.isEmpty())
-                .orElseGet(() -> System.getProperty("user.home", "/")));
+        return Path.of(System.getProperty("user.home", "/"));
     }
 
     private static List<String> linesOf(Path file) {
