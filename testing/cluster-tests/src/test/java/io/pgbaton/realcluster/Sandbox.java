@@ -83,6 +83,7 @@ final class Sandbox {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx192m",
+                "-Dpgbaton.cached=cli,agent,failover",
                 "-Dpgbaton.repository=" + REPOSITORY,
                 "-cp",
                 classPath(),
