@@ -33,6 +33,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 
 /// Runs the core scenarios on several major versions of PostgreSQL. One secured fleet has a cluster for each version,
 /// and each scenario runs on all clusters at once. After the first one, the agents have only the documented privileges.
+/// Two cores are enough for two clusters, but not for four.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 abstract class CoreScenarios {

@@ -93,10 +93,10 @@ final class ScenarioCluster {
         }
         servers.execute(primary, "postgres", List.of("ALTER ROLE baton PASSWORD 'least-privilege'"));
 
-        cluster.nodes().forEach(node -> fleet.host(node).reload());
-
+        // One agent at a time, as in a rolling upgrade: many starting JVMs starve the broker on a small machine.
         String agents = "SELECT DISTINCT usename FROM pg_stat_activity WHERE application_name = 'pgbaton-agent'";
         for (NodePlan node : cluster.nodes()) {
+            fleet.host(node).reload();
             await("the agent of " + node.label() + " uses the role")
                     .untilAsserted(() -> assertThat(query(node, agents)).containsExactly("baton"));
         }
