@@ -118,7 +118,7 @@ final class Agent implements AutoCloseable {
         this.slots = new ReplicationSlots(server, decisions);
         this.pgBouncer = config.server()
                 .pooler()
-                .map(pooler -> new PgBouncerControl(pooler, prepared.programs(), decisions, this::describe));
+                .map(pool -> new PgBouncerControl(pool, prepared.programs(), state.path(), decisions, this::describe));
         this.grants = new GrantClient(config, peers, leases, decisions, boot);
         this.kafka = new AgentKafka(
                 config, prepared.producer(), leases, new DecisionListener(decisions, leases, pgBouncer, wakeUp), clock);

@@ -35,6 +35,9 @@ final class DecisionListener implements DecisionReader.Listener {
             leases.change((lease, now) -> lease.claimRead(claim.nonce(), upheld, now));
         }
         decisions.read(decision);
+        if (decision instanceof Decision.ViewChanged) {
+            pgBouncer.ifPresent(PgBouncerControl::viewChanged);
+        }
     }
 
     @Override
@@ -49,13 +52,13 @@ final class DecisionListener implements DecisionReader.Listener {
 
     @Override
     public void batchEnded() {
-        pgBouncer.ifPresent(PgBouncerControl::signal);
         wakeUp.signal();
     }
 
     @Override
     public void caughtUp() {
         decisions.caughtUp();
+        pgBouncer.ifPresent(PgBouncerControl::viewChanged);
         wakeUp.signal();
     }
 

@@ -84,8 +84,8 @@ public record AgentConfig(Node node, Server server, Network network, Local local
             Replication replication,
             Optional<Pooler> pooler) {}
 
-    /// A PgBouncer: its admin console, the `[databases]` file that the agent writes, and the databases listed in
-    /// it.
+    /// A PgBouncer: its admin console, the `[databases]` file that the agent updates, and the names of the
+    /// entries in it that follow the primary.
     public record Pooler(Conninfo console, Path databaseFile, List<String> databases) {}
 
     /// Replication settings. `user` is the replication role. `cloneAllowed` permits a new base backup when a rewind

@@ -123,13 +123,13 @@ final class ServerSettingsReader {
             return Optional.empty();
         }
         Path file = Path.of(settings.required(
-                "pgbouncer_database_file", "the file with PgBouncer's [databases], which the agent writes"));
+                "pgbouncer_database_file", "the file with PgBouncer's [databases], which the agent updates"));
         if (!file.isAbsolute()) {
             throw settings.invalid("pgbouncer_database_file", "expected an absolute path");
         }
         List<String> databases = List.of(settings.required("pgbouncer_databases", "the databases that PgBouncer serves")
                 .split("\\s*,\\s*"));
-        if (!databases.stream().allMatch(name -> name.matches("[A-Za-z_][A-Za-z0-9_$]*"))) {
+        if (!databases.stream().allMatch(name -> name.matches("[A-Za-z0-9_][A-Za-z0-9_$.-]*"))) {
             throw settings.invalid("pgbouncer_databases", "expected a comma-separated list of database names");
         }
         return Optional.of(new AgentConfig.Pooler(console(console.get()), file, databases));

@@ -20,13 +20,17 @@ public sealed interface PoolerPlan {
     /// Routes clients to `primary`.
     record RouteTo(NodeId primary) implements PoolerPlan {}
 
+    /// Ends a pause and keeps the route, because there is no primary to route clients to.
+    record ResumeClients() implements PoolerPlan {}
+
     /// Changes nothing, because there is no primary at the moment.
     record Unchanged() implements PoolerPlan {}
 
     /// The pauses so far.
     ///
     /// @param held the switchover that clients are paused for, or null
-    /// @param heldMillis how long they have been paused
+    /// @param heldMillis how long they may have been paused. A previous agent process may have paused them, so
+    ///     this can be positive without `held`.
     /// @param lastResumed the last switchover whose pause has ended
     record History(
             @Nullable RequestId held,
@@ -34,14 +38,14 @@ public sealed interface PoolerPlan {
             @Nullable RequestId lastResumed) {
 
         boolean isPauseExpired() {
-            return held != null && heldMillis > MAX_PAUSE_MILLIS;
+            return heldMillis > MAX_PAUSE_MILLIS;
         }
     }
 
     static PoolerPlan of(ClusterView view, History history) {
         Optional<NodeId> primary = view.primary();
-        if (primary.isEmpty()) {
-            return new Unchanged();
+        if (primary.isEmpty() || view.wasRemoved()) {
+            return view.wasRemoved() || history.isPauseExpired() ? new ResumeClients() : new Unchanged();
         }
         PoolerPlan route = new RouteTo(primary.get());
         PoolerPlan unchanged = history.held() == null ? new Unchanged() : new PauseClients(history.held());

@@ -9,6 +9,7 @@ import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.RequestId;
 import io.pgbaton.contracts.id.Term;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /// Tests what the agent does with PgBouncer in each phase of a switchover or failover to node 2.
@@ -65,6 +66,20 @@ class PoolerPlanTest {
                 .isEqualTo(STAY);
         assertThat(plan(freezing(SWITCHOVER), false, 0)).isEqualTo(STAY);
         assertThat(plan(new Phase.Steady(), false, 0)).isEqualTo(RESUME);
+    }
+
+    @Test
+    void resumesClientsThatPreviousAgentMayHavePaused() {
+        assertThat(plan(freezing(SWITCHOVER), false, PoolerPlan.MAX_PAUSE_MILLIS + 1))
+                .isEqualTo(RESUME);
+    }
+
+    @Test
+    void resumesClientsOfRemovedCluster() {
+        ClusterView removed = new ClusterView(
+                new ClusterId("orders"), 9, ClusterView.Reign.NONE, new Phase.Unregistered(), List.of());
+        assertThat(PoolerPlan.of(removed, new PoolerPlan.History(REQUEST, 100, null)))
+                .isEqualTo(new PoolerPlan.ResumeClients());
     }
 
     @Test
