@@ -106,8 +106,8 @@ public final class WhileStopping {
         } else if (situation.phaseLasted(POOLER_PAUSE_TIMEOUT) && isWritable()) {
             abort(
                     Reason.POOLER_NOT_PAUSED,
-                    "the PgBouncer of " + String.join(", ", open) + " still has open transactions after "
-                            + POOLER_PAUSE_TIMEOUT.toSeconds() + " s");
+                    "the PgBouncer of " + String.join(", ", open) + " was not paused within "
+                            + POOLER_PAUSE_TIMEOUT.toSeconds() + " s; the agent's log has the reason");
         }
     }
 

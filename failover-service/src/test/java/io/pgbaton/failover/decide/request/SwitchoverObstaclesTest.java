@@ -110,7 +110,7 @@ class SwitchoverObstaclesTest {
         assertThat(world.isSteady(1)).isTrue();
         assertThat(world.logged(Decision.Fence.class)).isEmpty();
         assertThat(world.last(EventKind.REQUEST_FAILED).outcome().details())
-                .contains("the PgBouncer of n3 still has open transactions after 5 s")
+                .contains("the PgBouncer of n3 was not paused within 5 s")
                 .contains("n1 stays primary");
     }
 
