@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
@@ -24,6 +25,7 @@ class SwitchoverFaultsTest {
 
     /// Scenarios in which only another server can become the primary.
     private static final List<String> FORWARD = List.of(
+            "switchover-pooler-idle-session",
             "switchover-stopping-host-gone",
             "switchover-electing-old-primary-gone",
             "switchover-returning-agent-killed");
@@ -42,6 +44,8 @@ class SwitchoverFaultsTest {
             "switchover-promoting-agent-killed",
             "switchover-promoting-service-killed");
 
+    private static final String POOLER_FAILOVER = "pooler-host-gone";
+
     private static final String ROLLED_BACK_OUTPUT = "exit 18: .*primary.*";
     private static final String COMPLETED_OUTPUT =
             "exit (0: done in .*: n\\d is primary of orders, .*|22: .* is primary now: .*)";
@@ -52,8 +56,9 @@ class SwitchoverFaultsTest {
     static void runScenarios() throws IOException, InterruptedException {
         String missing = HostRequirements.missing().orElse("");
         assumeTrue(missing.isEmpty(), missing);
-        List<String> all =
-                Stream.of(BACK, FORWARD, EITHER).flatMap(List::stream).toList();
+        List<String> all = Stream.of(BACK, FORWARD, EITHER, List.of(POOLER_FAILOVER))
+                .flatMap(List::stream)
+                .toList();
         outcomes = ChaosProcess.run(all);
     }
 
@@ -82,6 +87,15 @@ class SwitchoverFaultsTest {
 
         boolean back = outcome.get("figures").get("handovers").asInt() == 0;
         assertThat(cliOutput(outcome)).matches(back ? ROLLED_BACK_OUTPUT : COMPLETED_OUTPUT);
+    }
+
+    /// Not a switchover, but it shares the fleet with the other PgBouncer scenarios.
+    @Test
+    void pooledClientsWriteAgainAfterHostLoss() {
+        JsonNode outcome = checkedOutcome(POOLER_FAILOVER);
+
+        assertThat(outcome.get("figures").get("handovers").asInt()).isEqualTo(1);
+        assertThat(outcome.get("notes").get(0).asText()).startsWith("writes through PgBouncer resumed");
     }
 
     private static String cliOutput(JsonNode outcome) {

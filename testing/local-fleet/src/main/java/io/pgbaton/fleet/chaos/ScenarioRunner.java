@@ -33,7 +33,7 @@ public final class ScenarioRunner {
             Testbed testbed = new Testbed(hosts, clients.writer(), shortened, primary);
             injectFault(scenario, testbed);
             recover(testbed);
-            return outcome(scenario, clients.impact(recoveryMillis), testbed.notes());
+            return outcome(scenario, clients.impact(recoveryMillis), testbed);
         }
     }
 
@@ -62,17 +62,12 @@ public final class ScenarioRunner {
         }
     }
 
-    private ScenarioResult outcome(Scenario scenario, ClientImpact impact, List<String> notes) {
+    private ScenarioResult outcome(Scenario scenario, ClientImpact impact, Testbed testbed) {
         List<String> broken = new ArrayList<>(failures);
         broken.addAll(scenario.expectation().broken(impact));
+        List<String> late = new ArrayList<>(testbed.missedTargets());
+        late.addAll(scenario.expectation().late(impact));
         return new ScenarioResult(
-                scenario.number(),
-                scenario.name(),
-                scenario.title(),
-                impact,
-                notes,
-                broken,
-                scenario.expectation().late(impact),
-                "");
+                scenario.number(), scenario.name(), scenario.title(), impact, testbed.notes(), broken, late, "");
     }
 }

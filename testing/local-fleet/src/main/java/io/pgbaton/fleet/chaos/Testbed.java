@@ -37,6 +37,7 @@ public final class Testbed {
     private final NodePlan primary;
     private final List<PacketDelay> delays = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
+    private final List<String> missedTargets = new ArrayList<>();
 
     public Testbed(HostFleet hosts, WriteClient client, boolean shortened, NodePlan primary) {
         this.hosts = hosts;
@@ -191,6 +192,15 @@ public final class Testbed {
 
     public List<String> notes() {
         return notes;
+    }
+
+    /// Records a missed time target. Like those of an [Expectation], it does not fail the scenario.
+    public void missTarget(String text) {
+        missedTargets.add(text);
+    }
+
+    List<String> missedTargets() {
+        return missedTargets;
     }
 
     /// Whether the server of `node` accepts connections.

@@ -9,24 +9,26 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
-/// Inserts rows into the table `writes` at a steady rate over several connections, one row per transaction, and
+/// Inserts rows into a table at a steady rate over several connections, one row per transaction, and
 /// records the acknowledged rows.
 final class PacedInserts {
 
+    private final String table;
     private final long periodNanos;
     private final List<AcknowledgedRow> log = new ArrayList<>();
     private final AtomicLong lastId = new AtomicLong();
     private volatile boolean stopped;
 
     /// Limits the total rate of all `connections` to about `perSecond` rows per second.
-    PacedInserts(int connections, int perSecond) {
+    PacedInserts(String table, int connections, int perSecond) {
+        this.table = table;
         this.periodNanos = connections * 1_000_000_000L / perSecond;
     }
 
     /// Inserts until the connection fails or the writer is stopped. A row without an acknowledgment is not
     /// recorded, even if it was committed. `node` names the destination.
     void insertOver(Connection connection, String node) throws SQLException {
-        try (PreparedStatement insert = connection.prepareStatement("INSERT INTO writes (id) VALUES (?)")) {
+        try (PreparedStatement insert = connection.prepareStatement("INSERT INTO " + table + " (id) VALUES (?)")) {
             long next = System.nanoTime();
             while (!stopped) {
                 long id = lastId.incrementAndGet();

@@ -29,7 +29,7 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.stream.Stream;
 
-/// A PgBouncer in transaction pooling mode, managed by the agent of one node of a running fleet, as described in
+/// A PgBouncer with a pool size of 10, managed by the agent of one node of a running fleet, as described in
 /// docs/installation/load-balancers.md. `close` stops it and restores the agent's configuration.
 public final class PgBouncer implements AutoCloseable {
 
@@ -60,12 +60,17 @@ public final class PgBouncer implements AutoCloseable {
     /// Starts PgBouncer on the host of the standby `node`, and restarts that node's agent to manage it. This causes
     /// no failover. Returns when clients can reach the primary through the pool.
     public static PgBouncer startOn(Fleet fleet, NodePlan node) {
+        return startOn(fleet, node, "pool_mode = transaction\nserver_login_retry = 1\n");
+    }
+
+    /// Starts PgBouncer with the given lines for `pgbouncer.ini` instead of the recommended pooling settings.
+    public static PgBouncer startOn(Fleet fleet, NodePlan node, String settings) {
         Path program = program()
                 .orElseThrow(() -> new FleetException(
                         "PgBouncer was not found on the PATH or in /usr/sbin. Install the pgbouncer package."));
         PgBouncer pooler = new PgBouncer(fleet, node);
         try {
-            pooler.configure();
+            pooler.configure(settings);
             fleet.start(
                     pooler.componentName(),
                     new DaemonCommand(
@@ -123,7 +128,7 @@ public final class PgBouncer implements AutoCloseable {
         return PROGRAM + " " + node.label();
     }
 
-    private void configure() {
+    private void configure(String settings) {
         FleetDirectory files = fleet.folder();
         try {
             Files.createDirectories(directory);
@@ -143,17 +148,15 @@ public final class PgBouncer implements AutoCloseable {
                     auth_type = scram-sha-256
                     auth_file = %s
                     admin_users = %s
-                    pool_mode = transaction
                     default_pool_size = 10
                     ignore_startup_parameters = extra_float_digits
-                    server_login_retry = 1
                     %s""".formatted(
                             databases(),
                             node.host(),
                             fleet.plan().poolerPort(),
                             directory.resolve("userlist.txt"),
                             Secrets.SUPERUSER,
-                            tls()));
+                            settings + tls()));
             fleet.own(directory);
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot configure PgBouncer in " + files.root(), e);

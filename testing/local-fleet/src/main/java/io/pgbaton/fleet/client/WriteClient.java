@@ -29,6 +29,8 @@ import org.jspecify.annotations.Nullable;
 /// drivers do.
 public final class WriteClient implements AutoCloseable {
 
+    static final String TABLE = "writes";
+
     private static final int CONNECTIONS = 2;
     public static final int DEFAULT_RATE = 500;
     private static final Duration RETRY_PAUSE = Duration.ofMillis(10);
@@ -43,7 +45,7 @@ public final class WriteClient implements AutoCloseable {
     private WriteClient(ClusterPlan cluster, ServerClient servers, int perSecond, Function<Runnable, Thread> threads) {
         this.cluster = cluster;
         this.servers = servers;
-        this.inserts = new PacedInserts(CONNECTIONS, perSecond);
+        this.inserts = new PacedInserts(TABLE, CONNECTIONS, perSecond);
         this.threads = IntStream.range(0, CONNECTIONS)
                 .mapToObj(connection -> threads.apply(() -> write(connection > 0 ? RECHECK : Duration.ZERO)))
                 .toList();
@@ -62,22 +64,22 @@ public final class WriteClient implements AutoCloseable {
     /// Starts the client on another host. `threads` creates a thread on that host.
     public static WriteClient start(
             ClusterPlan cluster, ServerClient servers, int perSecond, Function<Runnable, Thread> threads) {
-        recreateTable(cluster, servers);
+        recreateTable(cluster, servers, TABLE);
         WriteClient writer = new WriteClient(cluster, servers, perSecond, threads);
         writer.threads.forEach(Thread::start);
         return writer;
     }
 
-    /// Re-creates the table `writes`.
-    static void recreateTable(ClusterPlan cluster, ServerClient servers) {
+    static void recreateTable(ClusterPlan cluster, ServerClient servers, String table) {
         NodePlan primary = servers.requirePrimary(cluster);
         servers.execute(
                 primary,
                 Secrets.APP,
                 List.of(
-                        "DROP TABLE IF EXISTS writes",
-                        "CREATE TABLE writes (id bigint PRIMARY KEY, at timestamptz NOT NULL DEFAULT clock_timestamp())",
-                        "ALTER TABLE writes OWNER TO " + Secrets.APP));
+                        "DROP TABLE IF EXISTS " + table,
+                        "CREATE TABLE " + table
+                                + " (id bigint PRIMARY KEY, at timestamptz NOT NULL DEFAULT clock_timestamp())",
+                        "ALTER TABLE " + table + " OWNER TO " + Secrets.APP));
     }
 
     /// Returns all acknowledged rows in order.

@@ -43,6 +43,7 @@ public final class ChaosSuite {
     public static List<Scenario> scenarios() {
         return Stream.of(
                         ServerScenarios.all(),
+                        PoolerScenarios.all(),
                         NetworkScenarios.all(),
                         RejoinScenarios.all(),
                         KafkaFaultScenarios.all(),
@@ -154,7 +155,7 @@ public final class ChaosSuite {
     }
 
     private static boolean needsPooler(Scenario scenario) {
-        return isOneOf(SwitchoverScenarios.withPooler(), scenario);
+        return isOneOf(SwitchoverScenarios.withPooler(), scenario) || isOneOf(PoolerScenarios.all(), scenario);
     }
 
     private static boolean needsTwoServices(Scenario scenario) {

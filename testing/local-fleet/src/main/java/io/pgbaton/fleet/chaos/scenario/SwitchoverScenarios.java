@@ -237,7 +237,7 @@ public final class SwitchoverScenarios {
         return new Scenario(0, "switchover-" + name, title, expectation, script);
     }
 
-    private static CliProcess startSwitchover(Testbed testbed) {
+    static CliProcess startSwitchover(Testbed testbed) {
         return CliProcess.start(
                 testbed.fleet().folder(),
                 "standby",
@@ -263,7 +263,7 @@ public final class SwitchoverScenarios {
     }
 
     /// Compares the CLI's exit status with the cluster's state while the fault is still active.
-    private static void checkExitStatus(Testbed testbed, CliProcess cli) {
+    static void checkExitStatus(Testbed testbed, CliProcess cli) {
         CliProcess.Result result = cli.awaitExit(CLI_TIMEOUT);
         testbed.note(result.toString());
         testbed.awaitWrites();
