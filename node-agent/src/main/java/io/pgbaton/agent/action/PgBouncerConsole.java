@@ -49,14 +49,14 @@ final class PgBouncerConsole {
         return run(List.of());
     }
 
-    /// Pauses a database. Returns true when no paused database has a server connection left. The database stays
-    /// paused after a timeout.
+    /// Pauses a database. Returns true when no paused database has a server connection left. The database
+    /// stays paused after a timeout.
     boolean pause(String database) {
         return psql(commands("PAUSE", List.of(database)), _ -> {}).succeeded();
     }
 
-    /// Makes every pool with waiting clients connect to its server immediately, by setting `server_login_retry` to
-    /// zero for one iteration of PgBouncer's event loop.
+    /// Makes every pool with waiting clients connect to its server immediately, by setting
+    /// `server_login_retry` to zero for one iteration of PgBouncer's event loop.
     void skipLoginDelay() throws IOException {
         Queue<String> lines = new ConcurrentLinkedQueue<>();
         psql(List.of("SHOW CONFIG"), lines::add);

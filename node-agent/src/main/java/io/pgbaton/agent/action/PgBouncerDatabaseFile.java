@@ -121,8 +121,8 @@ final class PgBouncerDatabaseFile {
         return text.startsWith(prefix) ? text.substring(prefix.length()) : text;
     }
 
-    /// An atomic replacement needs a writable directory. It also changes the owner and group, on which PgBouncer's
-    /// access may depend. In those cases the file is overwritten instead.
+    /// An atomic replacement needs a writable directory. It also changes the owner and group, on which
+    /// PgBouncer's access may depend. In those cases the file is overwritten instead.
     private static void write(Path file, byte[] content) throws IOException {
         if (!Files.isWritable(file) || (Files.isWritable(file.resolveSibling(".")) && isOwnedByAgent(file))) {
             DurableFiles.replace(file, content);

@@ -32,8 +32,8 @@ final class PgBouncerRouter {
 
     private static final Logger LOG = LoggerFactory.getLogger(PgBouncerRouter.class);
 
-    /// `KILL` frees a pool that clients still refer to while they log in, and PgBouncer crashes if such a login
-    /// completes. The database stays disabled for this long, so that those logins are rejected.
+    /// `KILL` frees a pool that clients still refer to while they log in, and PgBouncer crashes if such a
+    /// login completes. The database stays disabled for this long, so that those logins are rejected.
     private static final String AWAIT_LOGINS = "\\! sleep 0.1";
 
     private final AgentConfig.Pooler pooler;
@@ -145,8 +145,8 @@ final class PgBouncerRouter {
         return dead;
     }
 
-    /// Runs `reload`, resets the databases in `reset` and resumes those in `resume`, all in one `psql` process. A
-    /// database that an operator has disabled stays disabled.
+    /// Runs `reload`, resets the databases in `reset` and resumes those in `resume`, all in one `psql`
+    /// process. A database that an operator has disabled stays disabled.
     private PgBouncerStatus execute(
             List<String> reload, Map<String, PgBouncerStatus.Database> reset, List<String> resume) throws IOException {
         Set<String> dead = reset.keySet();

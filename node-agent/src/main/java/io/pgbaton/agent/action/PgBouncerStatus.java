@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 /// PgBouncer's databases by name, and the errors of the console commands that ran before they were listed.
 record PgBouncerStatus(Map<String, Database> databases, List<String> errors) {
 
-    /// The commands whose output [#parse] reads. The databases come first: once a database is paused, its number of
-    /// transactions can only fall.
+    /// The commands whose output [#parse] reads. The databases come first: once a database is paused, its
+    /// number of transactions can only fall.
     static final List<String> QUERIES = List.of("SHOW DATABASES", "SHOW POOLS", "SHOW SERVERS");
 
     /// The ASCII unit separator.
@@ -29,8 +29,8 @@ record PgBouncerStatus(Map<String, Database> databases, List<String> errors) {
     ///
     /// @param address its host and port, as `host:port`
     /// @param connections the number of established server connections
-    /// @param transactions how many of them PgBouncer releases when their transaction ends. This excludes session
-    ///     pooling, which releases a connection only when the client disconnects.
+    /// @param transactions how many of them PgBouncer releases when their transaction ends. This excludes
+    ///     session pooling, which releases a connection only when the client disconnects.
     /// @param obsolete how many of them were opened before the entry changed
     /// @param hasWaitingClients whether any client is waiting for a server connection
     record Database(

@@ -45,7 +45,9 @@ class PgBouncerStatusTest {
                 if (database.equals("app") && !state.equals("new")) {
                     connections++;
                     obsolete += closeNeeded;
-                    transactions += state.equals("active") && user.equals("web") && !replication.equals("logical|") ? 1 : 0;
+                    if (state.equals("active") && user.equals("web") && !replication.equals("logical|")) {
+                        transactions++;
+                    }
                 }
             }
 

@@ -34,7 +34,8 @@ public final class PooledWriter implements AutoCloseable {
                 .toList();
     }
 
-    /// Re-creates the table `writes` and starts inserting about `perSecond` rows per second on four connections.
+    /// Re-creates the table `writes` and starts inserting about `perSecond` rows per second on four
+    /// connections.
     public static PooledWriter start(ClusterPlan cluster, ServerClient servers, PgBouncer pooler, int perSecond) {
         return start(cluster, servers, pooler, new Load(WriteClient.TABLE, CONNECTIONS, perSecond));
     }
