@@ -65,4 +65,16 @@ class AgentConfTest {
         assertThat(AgentConf.read(file).dump())
                 .containsExactly("sasl.jaas.config|Plain username=\"a\" password=********;");
     }
+
+    @Test
+    void readsRepmgrConfByRepmgrRulesUnlessAnAgentUsesIt(@TempDir Path directory) throws IOException {
+        Path file = Files.writeString(
+                directory.resolve("repmgr.conf"), "cluster='Old Name'\nnode_id=1\nnode_id=2\nlocation='a\\\\b'\n");
+        assertThat(AgentConf.read(file).node()).contains(new NodeId(2));
+        assertThat(AgentConf.read(file).cluster()).isEmpty();
+        assertThat(AgentConf.read(file).setting("location")).contains("a\\b");
+
+        Files.writeString(file, "bus='kafka:9092'\nlocation='a\\\\b'\n");
+        assertThat(AgentConf.read(file).setting("location")).contains("a\\\\b");
+    }
 }

@@ -3,6 +3,7 @@ package io.pgbaton.cli.adopt;
 import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.cli.session.Session;
 import io.pgbaton.contracts.adopt.Survey;
+import io.pgbaton.contracts.conf.RepmgrConf;
 import io.pgbaton.contracts.id.ClusterId;
 import java.nio.file.Path;
 
@@ -21,7 +22,11 @@ record AdoptedNode(ConfLines repmgr, ConfLines agent, AgentProgram program) {
     }
 
     String dataDirectory() {
-        return repmgr.get("data_directory").orElse("");
+        try {
+            return RepmgrConf.read(repmgr.file()).getOrDefault("data_directory", "");
+        } catch (IllegalArgumentException e) {
+            throw CommandFailed.badConfig(String.valueOf(e.getMessage()));
+        }
     }
 
     /// Returns the cluster name from the command line, or else from the existing agent.conf.

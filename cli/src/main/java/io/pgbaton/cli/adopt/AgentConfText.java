@@ -1,5 +1,6 @@
 package io.pgbaton.cli.adopt;
 
+import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.contracts.adopt.Survey;
 import io.pgbaton.credentials.renewal.CertificateHosts;
 import java.nio.file.Path;
@@ -76,6 +77,9 @@ record AgentConfText(Deployment deployment, Survey survey) {
     }
 
     private static void setting(StringBuilder text, String name, String value, String note) {
+        if (value.contains("\n") || value.contains("\r")) {
+            throw CommandFailed.badConfig(name + " contains a line break, which agent.conf cannot hold: remove it");
+        }
         text.append(name)
                 .append("='")
                 .append(value.replace("'", "''"))

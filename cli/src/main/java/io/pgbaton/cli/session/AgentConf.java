@@ -2,10 +2,10 @@ package io.pgbaton.cli.session;
 
 import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.contracts.conf.ConfLine;
+import io.pgbaton.contracts.conf.RepmgrConf;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// The parts of an agent's configuration that the CLI needs: the local cluster and node, and the raw `settings`.
 /// The agent does the full validation.
@@ -28,7 +27,7 @@ public record AgentConf(Path file, Optional<ClusterId> cluster, Optional<NodeId>
     private static final String MASK = "********";
     private static final int MAX_VALUE_LENGTH = 16_384;
     private static final int MAX_INCLUDE_DEPTH = 10;
-    /// repmgr.conf repeats this setting, whereas agent.conf takes a comma-separated list.
+    /// Repeated values of this setting form a comma-separated list.
     private static final String REPEATABLE_SETTING = "tablespace_mapping";
 
     /// Uses possessive quantifiers, because a backtracking group recurses for each character of a long value.
@@ -44,7 +43,38 @@ public record AgentConf(Path file, Optional<ClusterId> cluster, Optional<NodeId>
     }
 
     public static AgentConf read(Path file) {
-        return parse(file, linesOf(file));
+        List<String> lines = linesOf(file);
+        return asRepmgrConf(file).orElseGet(() -> parse(file, lines));
+    }
+
+    /// Reads a repmgr.conf by repmgr's rules, unless an agent uses that file, which then has `bus`. repmgr ignores
+    /// its obsolete setting `cluster`, so an invalid name is not an error.
+    private static Optional<AgentConf> asRepmgrConf(Path file) {
+        if (!String.valueOf(file.getFileName()).contains("repmgr")) {
+            return Optional.empty();
+        }
+        try {
+            Map<String, String> settings = RepmgrConf.read(file);
+            if (settings.keySet().stream().anyMatch("bus"::equalsIgnoreCase)) {
+                return Optional.empty();
+            }
+            return Optional.of(new AgentConf(
+                    file,
+                    Optional.ofNullable(settings.get("cluster")).flatMap(AgentConf::validCluster),
+                    Optional.ofNullable(settings.get("node_id")).map(id -> new NodeId(Integer.parseInt(id))),
+                    settings));
+        } catch (IllegalArgumentException e) {
+            // The general parser reports the errors that matter to the CLI, with their line numbers.
+            return Optional.empty();
+        }
+    }
+
+    private static Optional<ClusterId> validCluster(String name) {
+        try {
+            return Optional.of(new ClusterId(name));
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
     }
 
     public static AgentConf parse(Path file, List<String> lines) {
@@ -94,13 +124,11 @@ public record AgentConf(Path file, Optional<ClusterId> cluster, Optional<NodeId>
         if (!directive.equals("include_dir")) {
             return Files.isRegularFile(target) && Files.isReadable(target) ? List.of(target) : List.of();
         }
-        try (Stream<Path> files = Files.list(target)) {
-            return files.filter(file -> file.toString().endsWith(".conf")
-                            && !file.getFileName().toString().startsWith(".")
-                            && Files.isReadable(file))
-                    .sorted()
+        try {
+            return RepmgrConf.includedFiles(target).stream()
+                    .filter(Files::isReadable)
                     .toList();
-        } catch (IOException | UncheckedIOException e) {
+        } catch (IOException e) {
             return List.of();
         }
     }

@@ -1,16 +1,15 @@
 package io.pgbaton.agent.config;
 
 import io.pgbaton.contracts.conf.ConfLine;
+import io.pgbaton.contracts.conf.RepmgrConf;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
-/// Reads a file in repmgr.conf syntax: one [ConfLine] per line, with `include`, `include_if_exists` and
+/// Reads agent.conf: one [ConfLine] per line, with `include`, `include_if_exists` and
 /// `include_dir`.
 final class ConfFile {
 
@@ -91,12 +90,9 @@ final class ConfFile {
     }
 
     private static List<Path> filesIn(Path directory, Location location) {
-        try (Stream<Path> files = Files.list(directory)) {
-            return files.filter(file -> file.toString().endsWith(".conf")
-                            && !file.getFileName().toString().startsWith("."))
-                    .sorted()
-                    .toList();
-        } catch (IOException | UncheckedIOException e) {
+        try {
+            return RepmgrConf.includedFiles(directory);
+        } catch (IOException e) {
             throw new AgentConfigException(location + ": cannot read include_dir '" + directory + "'");
         }
     }

@@ -1,5 +1,6 @@
 package io.pgbaton.agent.config;
 
+import io.pgbaton.contracts.conf.RepmgrConf;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -7,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// A node's repmgr.conf, with its values as written. The settings that repmgr requires are present.
+/// A node's repmgr.conf, with the values that repmgr reads from it. The settings that repmgr requires are present.
 public record RepmgrFile(Path file, Map<String, String> settings) {
 
     public RepmgrFile {
@@ -15,15 +16,23 @@ public record RepmgrFile(Path file, Map<String, String> settings) {
     }
 
     public static RepmgrFile read(Path file) {
-        Map<String, String> values = new LinkedHashMap<>();
-        List<ConfFile.Entry> entries = ConfFile.read(file);
-        entries.forEach(entry -> values.put(entry.name(), entry.value()));
-        SettingsReader settings = new SettingsReader(entries);
-        settings.requiredNumber("node_id", 1);
-        for (String name : List.of("node_name", "conninfo", "data_directory")) {
-            settings.required(name, "repmgr requires this setting; check that " + file + " is a repmgr.conf");
+        Map<String, String> values;
+        try {
+            values = RepmgrConf.read(file);
+        } catch (IllegalArgumentException e) {
+            throw new AgentConfigException(String.valueOf(e.getMessage()));
         }
         RepmgrFile read = new RepmgrFile(file, values);
+        for (String name : List.of("node_id", "node_name", "conninfo", "data_directory")) {
+            if (read.get(name).isEmpty()) {
+                throw new AgentConfigException(
+                        name + " is missing: repmgr requires this setting; check that " + file + " is a repmgr.conf");
+            }
+        }
+        if (!read.get("node_id").orElseThrow().matches("0*+[1-9]\\d{0,9}")
+                || Long.parseLong(read.get("node_id").orElseThrow()) > Integer.MAX_VALUE) {
+            throw new AgentConfigException(file + ": node_id: expected an integer of at least 1");
+        }
         read.conninfo();
         return read;
     }

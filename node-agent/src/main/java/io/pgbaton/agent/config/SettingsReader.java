@@ -39,17 +39,20 @@ final class SettingsReader {
         read.forEach(entry -> entries.put(entry.name(), entry));
     }
 
-    /// Rejects a setting that appears twice, instead of guessing which value was meant.
+    /// Rejects a setting that appears twice, instead of guessing which value was meant. As in repmgr.conf,
+    /// `tablespace_mapping` may be repeated.
     static SettingsReader unambiguous(List<ConfFile.Entry> read) {
-        Map<String, ConfFile.Location> locations = new LinkedHashMap<>();
-        for (ConfFile.Entry entry : read) {
-            ConfFile.Location earlier = locations.putIfAbsent(entry.name(), entry.location());
-            if (earlier != null) {
-                throw new AgentConfigException(entry.location() + ": " + entry.name() + " is already set in " + earlier
-                        + ": remove one of them");
-            }
+        Map<String, ConfFile.Entry> merged = new LinkedHashMap<>();
+        read.forEach(entry -> merged.merge(entry.name(), entry, SettingsReader::joined));
+        return new SettingsReader(List.copyOf(merged.values()));
+    }
+
+    private static ConfFile.Entry joined(ConfFile.Entry earlier, ConfFile.Entry entry) {
+        if (!entry.name().equals("tablespace_mapping")) {
+            throw new AgentConfigException(entry.location() + ": " + entry.name() + " is already set in "
+                    + earlier.location() + ": remove one of them");
         }
-        return new SettingsReader(read);
+        return new ConfFile.Entry(entry.name(), earlier.value() + "," + entry.value(), earlier.location());
     }
 
     /// Returns the settings that have been read so far.

@@ -443,4 +443,13 @@ class AgentFileTest {
                 .hasMessageContaining("conninfo")
                 .hasMessageNotContaining("secret");
     }
+
+    @Test
+    void tablespaceMappingMayBeRepeated() {
+        AgentConfig config =
+                load("tablespace_mapping='/a=/b'", "tablespace_mapping='/c=/d'").config();
+
+        assertThat(config.server().replication().cloning().tablespaces())
+                .containsOnlyKeys(Path.of("/a"), Path.of("/c"));
+    }
 }

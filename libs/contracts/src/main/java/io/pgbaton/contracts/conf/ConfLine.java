@@ -3,8 +3,9 @@ package io.pgbaton.contracts.conf;
 import io.pgbaton.contracts.text.ByteOrderMark;
 import java.util.Locale;
 
-/// A line in repmgr.conf syntax, `name = 'value'`. The equals sign is optional, a value with spaces is
-/// single-quoted, a quote inside a value is doubled, and `#` starts a comment.
+/// A line of agent.conf, `name = 'value'`. The equals sign is optional, a value with spaces is
+/// single-quoted, a quote inside a value is doubled, and `#` starts a comment. A backslash is an ordinary
+/// character, unlike in [RepmgrConf].
 public sealed interface ConfLine {
 
     /// A setting. `name` is in lower case.
