@@ -10,6 +10,7 @@ final class DroppedSettingReason {
     private static final Map<Pattern, String> REASONS = new LinkedHashMap<>();
 
     static {
+        because(".*[A-Z].*", "repmgr ignores it, because its setting names are case-sensitive");
         because(
                 "promote_command|follow_command|service_promote_command",
                 "the agent promotes and follows automatically");
