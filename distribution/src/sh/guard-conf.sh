@@ -26,11 +26,11 @@ unquote() {
 read_conf() {
     [ -f "$1" ] && [ -r "$1" ] && [ "$2" -le 10 ] || return 1
     while IFS= read -r line || [ -n "$line" ]; do
-        strip "$line"
+        strip "${line#"$byte_order_mark"}"
         case $stripped in
             '' | '#'*) continue ;;
         esac
-        name=${stripped%%[!A-Za-z0-9_]*}
+        name=${stripped%%[!A-Za-z0-9_.]*}
         strip "${stripped#"$name"}"
         strip "${stripped#=}"
         case $stripped in
@@ -53,6 +53,7 @@ take_setting() {
         shutdown_check_timeout) shutdown_timeout=$value ;;
         guard) guarded=$value ;;
         watchdog) watchdog=$value ;;
+        witness) is_witness=$value ;;
         include | include_if_exists | include_dir) include_conf "$1" "$2" ;;
     esac
 }
@@ -69,7 +70,7 @@ include_conf() {
     case $name in
         include_dir)
             for file in "$value"/*.conf; do
-                [ ! -e "$file" ] || read_conf "$file" $(($2 + 1)) || return 1
+                [ ! -e "$file" ] || [ -d "$file" ] || read_conf "$file" $(($2 + 1)) || return 1
             done
             ;;
         include_if_exists) [ ! -e "$value" ] || read_conf "$value" $(($2 + 1)) ;;
@@ -77,10 +78,18 @@ include_conf() {
     esac
 }
 
+# A number without its plus sign and leading zeros, into `number`. The shell would read 060 as octal.
+decimal() {
+    number=${1#+}
+    number=${number#"${number%%[!0]*}"}
+}
+
 # A duration as the agent reads it, into `millis`; a bare number counts seconds.
 millis_of() {
-    number=${1%%[!0-9]*}
-    strip "${1#"$number"}"
+    strip "$1"
+    number=${stripped%%[!0-9]*}
+    strip "${stripped#"$number"}"
+    decimal "$number"
     case ${number:-x}$stripped in
         x*) return 1 ;;
         *[Mm][Ss]) millis=$number ;;
@@ -93,8 +102,15 @@ millis_of() {
 
 # Everything the guard needs, or false.
 read_settings() {
-    cluster='' node_id='' data='' state='' guarded=on watchdog='' shutdown_timeout=60
-    [ -n "$1" ] && read_conf "$1" 1 || return 1
+    cluster='' node_id='' data='' state='' guarded=on watchdog='' is_witness='' shutdown_timeout=60
+    byte_order_mark=`printf '\357\273\277'`
+    [ -n "$1" ] && read_conf "$1" 0 || return 1
+    decimal "$node_id"
+    node_id=$number
+    # a witness has no server that could be guarded
+    case $is_witness in
+        [Tt][Rr][Uu][Ee] | [Oo][Nn] | [Yy][Ee][Ss] | 1 | [Tt] | [Yy]) guarded=off ;;
+    esac
     case $guarded in
         '') guarded=on ;;
         [Ff][Aa][Ll][Ss][Ee] | [Oo][Ff][Ff] | [Nn][Oo] | 0 | [Ff] | [Nn]) guarded=off ;;

@@ -47,7 +47,7 @@ read_again() {
     case $? in
         0) return 0 ;;
         1) log WARNING "Failed to reload: $conf is invalid. For details, run pgbaton-agent --check-config -f $conf" ;;
-        *) log WARNING "Failed to reload: changing cluster, node_id, data_directory, state_directory, guard or watchdog requires a restart" ;;
+        *) log WARNING "Failed to reload: changing cluster, node_id, data_directory, state_directory, guard, witness or watchdog requires a restart" ;;
     esac
     return 1
 }
