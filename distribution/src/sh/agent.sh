@@ -26,10 +26,11 @@ export MALLOC_ARENA_MAX="${MALLOC_ARENA_MAX:-1}"
 # The ahead-of-time cache stays at the address it was made for: moved, all of it is written to, which takes a restarted
 # agent a quarter of a second of its lease and makes 27 MiB its own that are the file's otherwise.
 # A small fixed heap and the first compiler only: an agent shares its host with the server it serves.
+# libpq looks for .pgpass and .postgresql in HOME, and only then in the passwd entry that Java uses.
 # shellcheck disable=SC2086 # PGBATON_JAVA_OPTS is a list of options
 run_java agent -Xms14m -Xmx48m -Xmn3m -XX:MinHeapFreeRatio=10 -XX:MaxHeapFreeRatio=25 -XX:-ShrinkHeapInSteps \
     -Xss512k -XX:MaxMetaspaceSize=96m -XX:TieredStopAtLevel=1 \
     -XX:+UseCompactObjectHeaders -XX:+ExitOnOutOfMemoryError -XX:-UsePerfData -XX:TrimNativeHeapInterval=60000 \
     -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0 \
     --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow \
-    ${PGBATON_JAVA_OPTS:-} -cp "$class_path" "$main" "$@"
+    ${HOME:+"-Duser.home=$HOME"} ${PGBATON_JAVA_OPTS:-} -cp "$class_path" "$main" "$@"
