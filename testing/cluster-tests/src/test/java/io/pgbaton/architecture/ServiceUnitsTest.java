@@ -37,4 +37,25 @@ class ServiceUnitsTest {
                 .contains("User=postgres", "StateDirectoryMode=0700", "UMask=0077", "NoNewPrivileges=true")
                 .contains("CapabilityBoundingSet=", "RestrictSUIDSGID=true", "LockPersonality=true");
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"pgbaton-agent", "pgbaton-agent@"})
+    void backendsDoNotInheritOomProtection(String name) throws IOException {
+        assertThat(unit(name))
+                .contains("Environment=PG_OOM_ADJUST_FILE=/proc/self/oom_score_adj")
+                .contains("Environment=PG_OOM_ADJUST_VALUE=0");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"pgbaton-agent", "pgbaton-agent@"})
+    void sudoDropInLiftsEveryRestrictionThatBlocksSetuidPrograms(String name) throws IOException {
+        String dropIn = Files.readString(Path.of("../..", "distribution", "src", "systemd", "allow-sudo.conf"));
+
+        assertThat(unit(name))
+                .filteredOn(line -> line.matches("(NoNew|Capability|Restrict|Lock|SystemCall|Protect|Private).*"))
+                .isNotEmpty()
+                .allSatisfy(line -> assertThat(dropIn)
+                        .contains("\n" + line.substring(0, line.indexOf('=') + 1))
+                        .doesNotContain("\n" + line + "\n"));
+    }
 }
