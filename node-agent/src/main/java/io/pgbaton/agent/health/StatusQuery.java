@@ -66,8 +66,7 @@ public final class StatusQuery {
                    CASE WHEN me.recovery AND pg_catalog.current_setting('recovery_min_apply_delay') <> '0'
                         THEN EXISTS (SELECT FROM pg_catalog.pg_stat_activity WHERE wait_event = 'RecoveryApplyDelay')
                         ELSE false END,
-                   ARRAY(SELECT application_name || ':' || state FROM pg_catalog.pg_stat_replication
-                          ORDER BY 1 LIMIT 32),
+                   ARRAY(SELECT application_name || ':' || state FROM pg_catalog.pg_stat_replication ORDER BY 1),
                    r.sender_host, r.sender_port,
                    CASE WHEN NOT me.recovery OR me.received IS NOT DISTINCT FROM me.replayed THEN NULL
                         ELSE (SELECT CASE WHEN s.wait_event = 'RecoveryPause' THEN '%s'
@@ -100,6 +99,7 @@ public final class StatusQuery {
 
     private final PreparedStatement statement;
     private final Function<Map<String, Integer>, Optional<String>> settingsBelowPrimary;
+    private @Nullable Long caughtUpAt;
 
     /// `settingsBelowPrimary` describes the settings, if any, that are too low for replay to continue.
     public StatusQuery(Connection connection, Function<Map<String, Integer>, Optional<String>> settingsBelowPrimary)
@@ -133,7 +133,7 @@ public final class StatusQuery {
                     row.getString(9),
                     number(row, 10),
                     number(row, 11),
-                    number(row, 12),
+                    recovery ? lagMillis(number(row, 12)) : null,
                     row.getBoolean(13),
                     sender(row),
                     settingsBelowPrimary.orElse(row.getString(17)),
@@ -142,6 +142,20 @@ public final class StatusQuery {
             return new ServerStatus(
                     recovery ? Role.STANDBY : Role.PRIMARY, row.getInt(2), wal, receiver, List.of(attached));
         }
+    }
+
+    /// Limits the age of the last replayed commit to the time since replay was last seen to be complete. On an idle
+    /// cluster, that commit can be hours old when the next WAL record arrives.
+    private @Nullable Long lagMillis(@Nullable Long commitAge) {
+        long now = System.nanoTime();
+        if (commitAge != null && commitAge == 0) {
+            caughtUpAt = now;
+        }
+        if (caughtUpAt == null) {
+            return commitAge;
+        }
+        long behind = (now - caughtUpAt) / 1_000_000;
+        return commitAge == null ? behind : Math.min(commitAge, behind);
     }
 
     /// Checks the settings, because a pause caused by a low setting looks like a requested pause.

@@ -24,21 +24,10 @@ public record SynchronousCommitState(String setting, boolean checkpointerReady, 
 
     private static final String SETTING = "SELECT pg_catalog.current_setting('synchronous_standby_names')";
     private static final String SQL = """
-            SELECT pg_catalog.current_setting('synchronous_standby_names'), pg_catalog.pg_current_wal_flush_lsn()::text,
-                   coalesce((SELECT wait_event FROM pg_catalog.pg_stat_activity
-                              WHERE backend_type = 'checkpointer'), '')
+            SELECT pg_catalog.current_setting('synchronous_standby_names'), pg_catalog.pg_current_wal_flush_lsn()::text
             """;
     private static final String SENDERS = """
             SELECT application_name, sync_state, coalesce(flush_lsn, '0/0')::text FROM pg_catalog.pg_stat_replication
-            """;
-
-    /// Uses the underlying functions, because the views would block on a lock on `pg_authid`.
-    private static final String UNCONFIRMED = """
-            SELECT pg_catalog.current_setting('synchronous_standby_names'),
-                   (SELECT pg_catalog.count(*) FROM pg_catalog.pg_stat_get_wal_senders()
-                     WHERE sync_state IN ('sync', 'quorum'))::int,
-                   (SELECT pg_catalog.count(*) FROM pg_catalog.pg_stat_get_activity(NULL)
-                     WHERE wait_event = 'SyncRep')::int
             """;
 
     /// A WAL sender. `state` is its `sync_state`, and `flushed` is the position that its standby has flushed.
@@ -81,15 +70,7 @@ public record SynchronousCommitState(String setting, boolean checkpointerReady, 
 
     /// Returns the shortfall if commits require more synchronous standbys than are connected.
     public static Optional<Readiness.Unconfirmed> unconfirmed(Connection connection) throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(UNCONFIRMED)) {
-            row.next();
-            String setting = row.getString(1);
-            int required = required(setting);
-            return row.getInt(2) >= required
-                    ? Optional.empty()
-                    : Optional.of(new Readiness.Unconfirmed(setting, required, row.getInt(2), row.getInt(3)));
-        }
+        return Optional.ofNullable(CommitActivity.query(connection).unconfirmed());
     }
 
     /// Whether a standby with this name is connected.
@@ -113,11 +94,9 @@ public record SynchronousCommitState(String setting, boolean checkpointerReady, 
                     senders.add(new Sender(rows.getString(1), rows.getString(2), Lsn.parse(rows.getString(3))));
                 }
             }
+            boolean checkpointerReady = CheckpointerState.isIdle(statement);
             try (ResultSet row = statement.executeQuery(SQL)) {
                 row.next();
-                String waitEvent = row.getString(3);
-                boolean checkpointerReady =
-                        "CheckpointerMain".equals(waitEvent) || "CheckpointWriteDelay".equals(waitEvent);
                 return new SynchronousCommitState(
                         row.getString(1), checkpointerReady, Lsn.parse(row.getString(2)), senders);
             }

@@ -3,9 +3,11 @@ package io.pgbaton.agent.health;
 import io.pgbaton.agent.concurrent.Pause;
 import io.pgbaton.agent.postgres.Postgres;
 import io.pgbaton.agent.postgres.SessionFailure;
+import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.report.Readiness;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ServerState;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -15,9 +17,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Commits a few bytes on a primary once per second. A server with stalled storage can answer queries from memory
+/// Checks once per second that a primary can commit. A server with stalled storage can answer queries from memory
 /// indefinitely, so only a write detects the stall. Runs on its own thread, because it can block for the whole
 /// write timeout.
+///
+/// A healthy server receives no writes from this probe, because a commit consumes a transaction ID, causes
+/// checkpoints and archiving, and appears in logical decoding. The probe commits only if the server has flushed no
+/// WAL since the last check, and either a process is waiting for WAL or the [DiskProbe] fails. Only that commit
+/// can show a stall.
 public final class WriteProbe implements Runnable {
 
     private static final Logger LOG = LoggerFactory.getLogger(WriteProbe.class);
@@ -33,17 +40,20 @@ public final class WriteProbe implements Runnable {
     private final Postgres postgres;
     private final Observer observer;
     private final Duration timeout;
+    private final DiskProbe disk;
     private @Nullable Connection connection;
+    private @Nullable Lsn flushed;
     private volatile boolean stalled;
     private volatile @Nullable Long writtenAt;
     private volatile @Nullable Refused refused;
     private volatile Readiness.@Nullable Unconfirmed unconfirmed;
     private volatile long unconfirmedSince;
 
-    public WriteProbe(Postgres postgres, Observer observer, Duration timeout) {
+    public WriteProbe(Postgres postgres, Observer observer, Path walDirectory, Duration timeout) {
         this.postgres = postgres;
         this.observer = observer;
         this.timeout = timeout;
+        this.disk = new DiskProbe(walDirectory, Duration.ofMillis(INTERVAL_MILLIS));
     }
 
     /// An error that the server returned for the write.
@@ -54,7 +64,7 @@ public final class WriteProbe implements Runnable {
         return stalled;
     }
 
-    /// Whether a write succeeded within `period` plus one probe interval.
+    /// Whether the server was found able to commit within `period` plus one probe interval.
     boolean hasWrittenWithin(Duration period) {
         Long at = writtenAt;
         return at != null
@@ -84,16 +94,17 @@ public final class WriteProbe implements Runnable {
         Observation observation = observer.last();
         boolean alive = observation.state() == ServerState.RUNNING || observation.state() == ServerState.HUNG;
         if (alive && observation.role() == Role.PRIMARY) {
-            write();
+            check();
         } else {
             close();
+            flushed = null;
             stalled = false;
             refused = null;
             unconfirmed = null;
         }
     }
 
-    private void write() {
+    private void check() {
         Connection open = connection;
         try {
             if (open == null) {
@@ -102,35 +113,41 @@ public final class WriteProbe implements Runnable {
                 connection = open;
                 StatusProbe.setStatementTimeout(INTERVAL_MILLIS, open);
             }
-            try (Statement statement = open.createStatement()) {
-                statement.execute(WRITE);
+            if (needsCommit(open)) {
+                try (Statement statement = open.createStatement()) {
+                    statement.execute(WRITE);
+                }
             }
             writtenAt = System.nanoTime();
             stalled = false;
             refused = null;
-            trackUnconfirmed(queryUnconfirmed(open));
         } catch (SQLException e) {
             closeUnlessUsable(e);
             // The observer handles broken connections and a server without free connection slots.
             boolean timedOut = open != null && SessionFailure.of(e) == SessionFailure.TIMED_OUT;
             if (timedOut && !stalled) {
                 stalled = true;
-                LOG.error("A test commit did not complete within the write timeout of {} ms", timeout.toMillis());
+                LOG.error("The write probe did not complete within the write timeout of {} ms", timeout.toMillis());
             }
             refused = isRefusal(e) ? refusal(e) : null;
         }
     }
 
-    /// Keeps the previous result if the query is canceled, because whatever blocks it does not block writes.
-    private Readiness.@Nullable Unconfirmed queryUnconfirmed(Connection open) throws SQLException {
+    private boolean needsCommit(Connection open) throws SQLException {
+        CommitActivity activity;
         try {
-            return SynchronousCommitState.unconfirmed(open).orElse(null);
+            activity = CommitActivity.query(open);
         } catch (SQLException e) {
+            // Whatever blocks this query may not block commits.
             if (CANCELLED.equals(SessionFailure.sqlState(e))) {
-                return unconfirmed;
+                return true;
             }
             throw e;
         }
+        trackUnconfirmed(activity.unconfirmed());
+        boolean advanced = flushed != null && !flushed.equals(activity.flushed());
+        flushed = activity.flushed();
+        return stalled || (!advanced && (activity.waitingForWal() || !disk.isWritable()));
     }
 
     /// Tracks the duration of a shortfall. A standby that quickly reconnects or leaves the set is not reported.
