@@ -26,7 +26,7 @@ public final class RecoveryFailure {
 
     private RecoveryFailure() {}
 
-    /// Matches English messages only, so it depends on `lc_messages`.
+    /// Matches English messages, which the agent obtains whatever `lc_messages` is.
     public static boolean isUnrecoverable(String message) {
         return UNRECOVERABLE.stream().anyMatch(message::contains);
     }

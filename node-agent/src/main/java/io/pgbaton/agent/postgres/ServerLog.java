@@ -35,7 +35,7 @@ record ServerLog(Path defaultFile, List<String> ctlOptions) {
     }
 
     /// Returns the fatal error of the most recent start: that of the startup process if it failed, otherwise the
-    /// last one. Empty if there is none or the server log is not in English.
+    /// last one. Empty if there is none. The message must be in English (see [EnglishLogRetry]).
     Optional<String> startupError(Path dataDirectory) {
         String text = tail(collector(dataDirectory).flatMap(ServerLog::newest).orElseGet(this::logFile));
         Matcher beginning = STARTUP_LINE.matcher(text);
