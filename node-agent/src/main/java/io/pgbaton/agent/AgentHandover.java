@@ -4,6 +4,8 @@ import io.pgbaton.agent.concurrent.Pause;
 import io.pgbaton.agent.config.AgentConfig;
 import io.pgbaton.agent.config.AgentConfigException;
 import io.pgbaton.agent.guard.Guard;
+import io.pgbaton.agent.postgres.ServerProcesses;
+import io.pgbaton.agent.state.RepairAttemptsFile;
 import io.pgbaton.agent.state.StateDirectory;
 import io.pgbaton.agent.state.StateFileException;
 import io.pgbaton.contracts.Topic;
@@ -18,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -48,6 +51,7 @@ final class AgentHandover {
 
     StateDirectory takeOver() {
         requirePorts();
+        requireMatchingPrograms();
         FailoverWarmUp.run(prepared.config().timing().leaseRules());
         prepared.config().network().kafka().records().ifPresent(RecordSigning::warmUp);
         warmUp();
@@ -56,6 +60,7 @@ final class AgentHandover {
         if (!tryRename("agent.ready", "agent.pid")) {
             tryRename("agent.next", "agent.pid");
         }
+        resumeCloning();
         LOG.info("Took over from the previous agent");
         return held;
     }
@@ -92,6 +97,32 @@ final class AgentHandover {
         Files.delete(directory);
     }
 
+    /// Programs of another major version could not restart the running server. With a stopped server, they are
+    /// accepted for an upgrade.
+    private void requireMatchingPrograms() {
+        Optional<Path> binaries = prepared.config().server().binaries();
+        Optional<Integer> running = new ServerProcesses(prepared.directory())
+                .postmaster()
+                .flatMap(_ -> prepared.directory().majorVersion());
+        if (binaries.isPresent() && running.isPresent() && prepared.programs().majorVersion() != running.get()) {
+            throw new AgentConfigException("pg_bindir '" + binaries.get() + "' does not contain PostgreSQL "
+                    + running.get() + ", which the server is running");
+        }
+    }
+
+    /// Allows the next base backup immediately, because the new configuration may have fixed the cause.
+    private void resumeCloning() {
+        RepairAttemptsFile file = new RepairAttemptsFile(state);
+        RepairAttemptsFile.Entry stored = file.read();
+        try {
+            if (stored.last().isPresent()) {
+                file.write(new RepairAttemptsFile.Entry(stored.tried(), Optional.empty()));
+            }
+        } catch (IOException e) {
+            LOG.warn("Failed to reset the delay before the next base backup: {}", e.toString());
+        }
+    }
+
     /// Checks newly configured ports up front. Otherwise a conflict would only show after the old agent has
     /// stopped.
     private void requirePorts() {
@@ -104,11 +135,10 @@ final class AgentHandover {
     }
 
     private static void requirePort(String setting, AgentConfig.Listen address, List<String> held) {
-        if (held.contains(Integer.toString(address.port()))) {
-            return;
-        }
+        // The old agent has its ports, so only the host can be checked for those.
+        int port = held.contains(Integer.toString(address.port())) ? 0 : address.port();
         try (ServerSocket probe = new ServerSocket()) {
-            probe.bind(new InetSocketAddress(address.host(), address.port()));
+            probe.bind(new InetSocketAddress(address.host(), port));
         } catch (IOException e) {
             throw new AgentConfigException("cannot listen on " + setting + " '" + address + "': " + e.getMessage());
         }

@@ -12,10 +12,13 @@ import io.pgbaton.agent.health.StateDirectoryCheck;
 import io.pgbaton.agent.health.StorageCheck;
 import io.pgbaton.agent.health.WriteProbe;
 import io.pgbaton.agent.postgres.DataDirectory;
+import io.pgbaton.agent.postgres.EnglishLogRetry;
+import io.pgbaton.agent.postgres.InheritedSettings;
 import io.pgbaton.agent.postgres.LocalPostgres;
 import io.pgbaton.agent.postgres.PostgresPrograms;
 import io.pgbaton.agent.postgres.ServerProcesses;
 import io.pgbaton.agent.postgres.ServerStarter;
+import io.pgbaton.agent.postgres.StartSettings;
 import io.pgbaton.agent.state.StateDirectory;
 
 /// The probes of the local server. Each has its own thread, so that a probe blocked on a hung server does not delay
@@ -25,21 +28,25 @@ final class ServerProbes {
     private final ServerContext server;
     private final WriteProbe writes;
     private final ConninfoProbe conninfo;
+    private final StartSettings startSettings;
 
     ServerProbes(PreparedAgent prepared, StateDirectory state) {
         AgentConfig config = prepared.config();
         DataDirectory directory = prepared.directory();
         PostgresPrograms programs = prepared.programs();
         ServerProcesses processes = new ServerProcesses(directory);
-        LocalPostgres postgres = new LocalPostgres(
-                config,
-                directory,
+        this.startSettings = new StartSettings(config);
+        InheritedSettings files = new InheritedSettings(config, directory, programs);
+        ServerStarter starter = new EnglishLogRetry(
+                prepared.guard().<ServerStarter>map(guard -> guard).orElse(programs),
                 processes,
-                programs,
-                prepared.guard().<ServerStarter>map(guard -> guard).orElse(programs));
+                () -> files.configured("lc_messages"));
+        LocalPostgres postgres =
+                new LocalPostgres(config, directory, processes, programs, startSettings.recording(starter));
         Observer observer =
                 new Observer(directory, processes, postgres, config.timing().hang());
-        this.writes = new WriteProbe(postgres, observer, config.timing().write());
+        this.writes = new WriteProbe(
+                postgres, observer, directory.wal(), config.timing().write());
         observer.watch(writes);
         this.conninfo = new ConninfoProbe(postgres, observer);
         this.server = new ServerContext(config, postgres, directory, observer, state);
@@ -67,7 +74,13 @@ final class ServerProbes {
                         server.observer(),
                         server.config().timing().hang(),
                         wakeUp::signal));
-        threads.startObserver("write probe", writes);
+        threads.startObserver("write probe", () -> {
+            // Not on the startup path, where it would delay the first renewal of the lease.
+            if (new ServerProcesses(server.directory()).postmaster().isPresent()) {
+                startSettings.warnIfPending();
+            }
+            writes.run();
+        });
         threads.startObserver("conninfo probe", conninfo);
         server.config()
                 .local()
