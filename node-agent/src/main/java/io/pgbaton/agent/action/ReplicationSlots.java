@@ -6,6 +6,7 @@ import io.pgbaton.agent.decide.LogicalSlot;
 import io.pgbaton.agent.decide.SlotPlan;
 import io.pgbaton.agent.health.LogicalSlotQuery;
 import io.pgbaton.agent.health.ReadinessQuery;
+import io.pgbaton.agent.health.ServerStatus;
 import io.pgbaton.agent.postgres.Sessions;
 import io.pgbaton.agent.postgres.StandbyMinimums;
 import io.pgbaton.agent.postgres.UnloggedRelations;
@@ -125,6 +126,9 @@ public final class ReplicationSlots implements Runnable {
                         SlotPlan.of(decisions.log().view(), decisions.log().self(), existing);
                 executeForEach(connection, plan.create(), CREATE, "Created");
                 executeForEach(connection, plan.drop(), DROP, "Dropped");
+            } else if (server.observer().last().status() instanceof ServerStatus status) {
+                List<String> obsolete = ObsoleteSlots.of(decisions.log().view(), existing, status.attached());
+                executeForEach(connection, obsolete, DROP, "Dropped");
             }
             dropSupersededSlots(connection);
             lastFailure = "";
