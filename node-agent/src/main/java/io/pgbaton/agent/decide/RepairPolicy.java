@@ -1,11 +1,11 @@
 package io.pgbaton.agent.decide;
 
 /// Chooses the next repair for a standby: follow, rewind or clone. A repair that did not help is not repeated,
-/// except for cloning, which backs off.
+/// except for cloning, which backs off and stops after a few attempts.
 public final class RepairPolicy {
 
-    /// The delays between unsuccessful base backups. The last value applies to all later attempts.
-    private static final long[] BACKOFF_MILLIS = {0, 10_000, 60_000, 600_000, 3_600_000};
+    /// The delays between unsuccessful base backups. The agent stops cloning when they are used up.
+    private static final long[] BACKOFF_MILLIS = {0, 10_000, 60_000, 600_000};
 
     /// How long to wait for a slow or unavailable archive before the WAL is considered lost. It is long, so that a
     /// restore of terabytes is not discarded lightly.
@@ -61,11 +61,25 @@ public final class RepairPolicy {
             return new Repair.NeedsOperator(reason + "; rejoin_by_clone is off, so empty " + options.directory()
                     + " and run `pgbaton standby clone`");
         }
+        if (isStopped(tried, options.millisSinceClone())) {
+            return new Repair.NeedsOperator(reason + "; " + stopped(tried));
+        }
         long remaining = backoffMillis(tried, options.millisSinceClone());
         return remaining > 0
                 ? new Repair.Wait(
                         remaining, reason + "; " + tried.clones() + " base backups have failed to repair this standby")
                 : new Repair.Reclone(reason);
+    }
+
+    /// Whether base backups have failed so often that the next one needs an operator's request or a new primary.
+    public static boolean isStopped(RepairAttempts tried, long sinceLast) {
+        return tried.clones() >= BACKOFF_MILLIS.length && sinceLast != Long.MAX_VALUE;
+    }
+
+    /// Describes that state and how to leave it.
+    public static String stopped(RepairAttempts tried) {
+        return "the agent has stopped cloning, because " + tried.clones() + " base backups produced no working standby."
+                + " Fix the cause, then reload the agent, or run `pgbaton node rejoin` or `pgbaton standby clone`";
     }
 
     /// Returns the remaining delay before the next base backup, `sinceLast` milliseconds after the previous one

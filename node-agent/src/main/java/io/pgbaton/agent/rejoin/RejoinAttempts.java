@@ -2,6 +2,7 @@ package io.pgbaton.agent.rejoin;
 
 import io.pgbaton.agent.action.ServerContext;
 import io.pgbaton.agent.decide.RepairAttempts;
+import io.pgbaton.agent.decide.RepairPolicy;
 import io.pgbaton.agent.decide.StandbyDiagnosis;
 import io.pgbaton.agent.state.RepairAttemptsFile;
 import io.pgbaton.contracts.id.RequestId;
@@ -26,6 +27,7 @@ final class RejoinAttempts {
     private long lastAt;
     private String requestId = "";
     private boolean backoffSkipped;
+    private boolean stopReported;
     private String failure = "";
 
     /// `currentTerm` supplies the view's term. A new term resets the backoff, because a new primary may have what
@@ -85,6 +87,7 @@ final class RejoinAttempts {
     private void recordClone(RepairAttempts now) {
         lastAt = System.nanoTime();
         backoffSkipped = false;
+        stopReported = false;
         store(new RepairAttemptsFile.Entry(
                 now,
                 Optional.of(
@@ -98,6 +101,17 @@ final class RejoinAttempts {
                         .filter(last -> last.under().equals(currentTerm.get()))
                         .isPresent();
         return backoffApplies ? (System.nanoTime() - lastAt) / NANOS_PER_MILLI : Long.MAX_VALUE;
+    }
+
+    synchronized boolean isStopped() {
+        return RepairPolicy.isStopped(stored.tried(), millisSinceClone());
+    }
+
+    /// Returns true once each time that cloning stops.
+    synchronized boolean isNewlyStopped() {
+        boolean isNew = isStopped() && !stopReported;
+        stopReported |= isNew;
+        return isNew;
     }
 
     /// Returns the last clone failure as a clause to append to a message, or an empty string if there is none.

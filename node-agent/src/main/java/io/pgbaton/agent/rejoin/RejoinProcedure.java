@@ -41,6 +41,7 @@ final class RejoinProcedure {
     private final Steps steps;
     private final RejoinAttempts attempts;
     private final CheckpointWait checkpoints;
+    private final CloneCheck clones;
     private final RejoinReport report;
 
     /// The collaborators of the procedure. `start` starts the server with a given upstream.
@@ -70,6 +71,7 @@ final class RejoinProcedure {
         this.steps = steps;
         this.attempts = attempts;
         this.checkpoints = new CheckpointWait(server);
+        this.clones = new CloneCheck(server, cluster, attempts);
         this.report = report;
     }
 
@@ -142,7 +144,7 @@ final class RejoinProcedure {
             case Repair.Wait(long _, String reason) ->
                 MoveResult.failed(
                         diagnosis instanceof StandbyDiagnosis.Lost ? reason + attempts.lastFailure() : reason);
-            case Repair.NeedsOperator(String reason) -> MoveResult.failed(reason);
+            case Repair.NeedsOperator(String reason) -> clones.refuse(reason);
         };
     }
 
@@ -219,7 +221,8 @@ final class RejoinProcedure {
     private MoveResult clone(String reason, StandbyDiagnosis diagnosis, Attempt attempt)
             throws SQLException, IOException {
         Conninfo upstream = conninfo(attempt.upstream());
-        Optional<String> obstacle = steps.rebuild().obstacle(upstream);
+        Optional<String> mismatch = clones.mismatch(steps.replicationSettings().forStreaming(upstream));
+        Optional<String> obstacle = mismatch.isPresent() ? mismatch : steps.rebuild().obstacle(upstream);
         if (obstacle.isPresent()) {
             return MoveResult.failed(reason + "; " + obstacle.get());
         }
@@ -228,7 +231,7 @@ final class RejoinProcedure {
         if (!stopped.done() && server.observer().last().state() == ServerState.RUNNING) {
             return MoveResult.failed(stopped.message());
         }
-        attempt.plan().ifPresent(this::planDiscard);
+        attempt.plan().ifPresent(plan -> CloneCheck.planDiscard(plan, report));
         Postgres.Outcome copied = steps.rebuild().backup(upstream, cloneFor(reason, diagnosis));
         if (!copied.done()) {
             return MoveResult.failed(copied.message());
@@ -244,15 +247,6 @@ final class RejoinProcedure {
                                 server.timeouts().rejoin())
                 : started;
         return finish(attached, attempt.upstream(), "");
-    }
-
-    private void planDiscard(TimelineComparison.Plan plan) {
-        if (plan.reusedTimeline().isPresent()) {
-            // positions on two timelines with the same number cannot be compared
-            report.plan(RejoinRecord.Discard.UNKNOWN);
-        } else {
-            plan.divergence().ifPresentOrElse(report::plan, () -> report.plan(RejoinRecord.Discard.NOTHING));
-        }
     }
 
     /// A clone that repeats an interrupted one keeps the original cause.

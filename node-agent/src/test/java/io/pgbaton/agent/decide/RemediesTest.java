@@ -52,19 +52,18 @@ class RemediesTest {
     }
 
     @Test
-    void backsOffAfterUnsuccessfulClones() {
+    void backsOffAndStopsAfterUnsuccessfulClones() {
         assertThat(RepairPolicy.next(GONE, RepairAttempts.NOTHING, ALL)).isInstanceOf(Repair.Reclone.class);
         RepairAttempts once = RepairAttempts.NOTHING.withClone();
         assertThat(RepairPolicy.next(GONE, once, ago(4_000)))
                 .isInstanceOfSatisfying(
                         Repair.Wait.class, wait -> assertThat(wait.millis()).isEqualTo(6_000));
         assertThat(RepairPolicy.next(GONE, once, ago(10_000))).isInstanceOf(Repair.Reclone.class);
-        RepairAttempts often = once;
-        for (int i = 0; i < 20; i++) {
-            often = often.withClone();
-        }
-        assertThat(RepairPolicy.next(GONE, often, ago(3_599_000))).isInstanceOf(Repair.Wait.class);
-        assertThat(RepairPolicy.next(GONE, often, ago(3_600_000))).isInstanceOf(Repair.Reclone.class);
+        RepairAttempts often = once.withClone().withClone();
+        assertThat(RepairPolicy.next(GONE, often, ago(599_000))).isInstanceOf(Repair.Wait.class);
+        assertThat(RepairPolicy.next(GONE, often, ago(600_000))).isInstanceOf(Repair.Reclone.class);
+        often = often.withClone();
+        assertThat(RepairPolicy.next(GONE, often, ago(86_400_000))).isInstanceOf(Repair.NeedsOperator.class);
         // under another term, or at an operator's request
         assertThat(RepairPolicy.next(GONE, often, ALL)).isInstanceOf(Repair.Reclone.class);
     }

@@ -80,4 +80,21 @@ class RejoinAttemptsTest {
                                 new RepairAttemptsFile.LastClone(term, System.currentTimeMillis() + 86_400_000, ""))));
         assertThat(attempts().millisSinceClone()).isBetween(0L, 60_000L);
     }
+
+    @Test
+    void stopIsReportedOnceAndLastsUntilNextRequest() {
+        RejoinAttempts attempts = attempts();
+        for (int i = 0; i < 4; i++) {
+            assertThat(attempts.isStopped()).isFalse();
+            attempts.cloning();
+        }
+        assertThat(attempts.isNewlyStopped()).isTrue();
+        assertThat(attempts.isNewlyStopped()).isFalse();
+        assertThat(attempts().isStopped()).isTrue();
+
+        attempts.requested(REQUEST);
+        assertThat(attempts.isStopped()).isFalse();
+        attempts.cloning();
+        assertThat(attempts.isNewlyStopped()).isTrue();
+    }
 }
