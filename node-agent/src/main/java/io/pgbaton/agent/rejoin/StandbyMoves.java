@@ -10,7 +10,6 @@ import io.pgbaton.agent.action.ServerContext;
 import io.pgbaton.agent.config.Conninfo;
 import io.pgbaton.agent.decide.Move;
 import io.pgbaton.agent.decide.RejoinRecord;
-import io.pgbaton.agent.decide.RepairPolicy;
 import io.pgbaton.agent.decide.StandbyDiagnosis;
 import io.pgbaton.agent.health.Observation;
 import io.pgbaton.agent.health.UpstreamNode;
@@ -225,13 +224,14 @@ public final class StandbyMoves {
     }
 
     public MoveResult copy(Move.Clone move) {
-        long backoffMillis = RepairPolicy.backoffMillis(attempts.tried(), attempts.millisSinceClone());
-        if (backoffMillis > 0) {
-            return MoveResult.failed("waiting before the next base backup, after "
-                    + attempts.tried().clones() + " failed" + attempts.lastFailure());
-        }
         try {
             Conninfo source = conninfo(move.upstream());
+            CloneCheck check = new CloneCheck(server, cluster, attempts);
+            Optional<String> obstacle =
+                    check.backoff().or(() -> check.mismatch(replicationSettings.forStreaming(source)));
+            if (obstacle.isPresent()) {
+                return MoveResult.failed(obstacle.get());
+            }
             Postgres.Outcome copied = rebuild.backup(source, move.options(), RejoinRecord.Rebuild.NONE);
             if (!copied.done()) {
                 return MoveResult.failed(copied.message());
