@@ -1,6 +1,7 @@
 package io.pgbaton.agent.health;
 
 import io.pgbaton.agent.decide.LogicalSlot;
+import io.pgbaton.agent.decide.SlotPlan;
 import io.pgbaton.contracts.vitals.ServerVitals;
 import java.sql.Array;
 import java.sql.Connection;
@@ -37,8 +38,11 @@ final class VitalsQuery {
                             CASE WHEN pg_catalog.pg_is_in_recovery() THEN pg_catalog.pg_last_wal_replay_lsn()
                                  ELSE pg_catalog.pg_current_wal_lsn() END, restart_lsn), 0)::bigint AS retained
           FROM pg_catalog.pg_replication_slots
-         WHERE restart_lsn IS NOT NULL AND NOT temporary ORDER BY retained DESC, slot_name LIMIT %d
-        """.formatted(ServerVitals.MOST_SLOTS);
+         WHERE restart_lsn IS NOT NULL AND NOT temporary ORDER BY retained DESC, slot_name
+        """;
+
+    /// An active slot that retains less WAL than this is not a problem.
+    private static final long LITTLE_WAL_BYTES = 64L << 20;
 
     private VitalsQuery() {}
 
@@ -59,17 +63,34 @@ final class VitalsQuery {
                     2, connection.createArrayOf("text", host.raisable().toArray()));
             try (ResultSet row = statement.executeQuery()) {
                 row.next();
+                List<ServerVitals.Slot> all = slots(connection);
+                List<ServerVitals.Slot> notable = notable(all);
                 return new ServerVitals(
                         host.volumes(),
-                        slots(connection),
+                        notable,
                         row.getString(1),
                         new ServerVitals.Ages(row.getLong(2), row.getLong(3)),
                         settings(row.getArray(4)),
                         logicalSlots(connection, host.copiedSlots(), primary),
                         List.of((String[]) row.getArray(5).getArray()),
-                        host.unloggedRelations() == 0 ? null : host.unloggedRelations());
+                        host.unloggedRelations() == 0 ? null : host.unloggedRelations(),
+                        all.size() == notable.size() ? null : all.size() - notable.size());
             }
         }
+    }
+
+    /// Returns the first slots of `all`, and every later one that belongs to a member or may be a problem.
+    static List<ServerVitals.Slot> notable(List<ServerVitals.Slot> all) {
+        List<ServerVitals.Slot> notable = new ArrayList<>();
+        for (ServerVitals.Slot slot : all) {
+            if (notable.size() < ServerVitals.MOST_SLOTS
+                    || !slot.active()
+                    || slot.retained() >= LITTLE_WAL_BYTES
+                    || SlotPlan.isManaged(slot.name())) {
+                notable.add(slot);
+            }
+        }
+        return notable;
     }
 
     private static List<ServerVitals.Slot> slots(Connection connection) throws SQLException {

@@ -23,6 +23,8 @@ public final class ChildNodes {
 
     private static final String STREAMING_SUFFIX = ":streaming";
 
+    private static final int MAX_OTHER_CLIENTS = 32;
+
     private final Set<String> everSeen = new HashSet<>();
     private Set<String> attached = Set.of();
     private boolean primary;
@@ -34,6 +36,28 @@ public final class ChildNodes {
         Map<String, NodeId> members = new HashMap<>();
         view.members().forEach(member -> members.put(member.profile().name(), member.node()));
         return members;
+    }
+
+    /// Shortens a list of `application_name:state` for a heartbeat. It keeps all members and a limited number of
+    /// other clients. A last entry such as `(3 more):omitted` counts the rest.
+    static List<String> abbreviated(List<String> attached, ClusterView view) {
+        if (attached.size() <= MAX_OTHER_CLIENTS) {
+            return attached;
+        }
+        Set<String> members = members(view).keySet();
+        List<String> kept = new ArrayList<>();
+        int others = 0;
+        for (String client : attached) {
+            boolean member = members.contains(client.substring(0, client.lastIndexOf(':')));
+            others += member ? 0 : 1;
+            if (member || others <= MAX_OTHER_CLIENTS) {
+                kept.add(client);
+            }
+        }
+        if (others > MAX_OTHER_CLIENTS) {
+            kept.add("(" + (others - MAX_OTHER_CLIENTS) + " more):omitted");
+        }
+        return kept;
     }
 
     /// Returns the changes since the last observation. The first observation of a new primary yields none.

@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 /// Long-term health data of a server: disk space, WAL retention, archiving, transaction age, and the settings that
 /// should match on all servers of a cluster.
 ///
-/// `slots` are the slots that retain the most WAL, at most [#MOST_SLOTS]. `archiveFailedAt` is the segment on which
+/// `slots` are ordered by the WAL that they retain. After the first [#MOST_SLOTS], active slots of other clients that
+/// retain little WAL are only counted, in `slotsOmitted` (null for none). `archiveFailedAt` is the segment on which
 /// `archive_command` is failing, or null. `settings` holds the server's values of [#SETTINGS], as shown by
 /// `pg_settings.setting`. `pendingRestart` names the settings whose configured value needs a restart.
 /// `unloggedRelations` counts unlogged tables, indexes and sequences, and is null if there are none.
@@ -22,7 +23,8 @@ public record ServerVitals(
         Map<String, String> settings,
         List<LogicalSlot> logicalSlots,
         List<String> pendingRestart,
-        @Nullable Long unloggedRelations) {
+        @Nullable Long unloggedRelations,
+        @Nullable Integer slotsOmitted) {
 
     public static final int MOST_SLOTS = 8;
 
@@ -59,6 +61,18 @@ public record ServerVitals(
             Ages ages,
             Map<String, String> settings) {
         this(volumes, slots, archiveFailedAt, ages, settings, List.of(), List.of(), null);
+    }
+
+    public ServerVitals(
+            List<Volume> volumes,
+            List<Slot> slots,
+            @Nullable String archiveFailedAt,
+            Ages ages,
+            Map<String, String> settings,
+            List<LogicalSlot> logicalSlots,
+            List<String> pendingRestart,
+            @Nullable Long unloggedRelations) {
+        this(volumes, slots, archiveFailedAt, ages, settings, logicalSlots, pendingRestart, unloggedRelations, null);
     }
 
     /// Returns the logical slots of this primary that would not exist if `standby` were promoted.
