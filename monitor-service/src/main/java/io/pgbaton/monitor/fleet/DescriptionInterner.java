@@ -45,7 +45,8 @@ final class DescriptionInterner {
                         before.settings(),
                         now.logicalSlots(),
                         now.pendingRestart(),
-                        now.unloggedRelations()),
+                        now.unloggedRelations(),
+                        now.slotsOmitted()),
                 next.promotionBlocker());
     }
 }

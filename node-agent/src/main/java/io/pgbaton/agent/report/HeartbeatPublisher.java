@@ -14,6 +14,7 @@ import io.pgbaton.contracts.report.NodeDescribed;
 import io.pgbaton.contracts.report.Readiness;
 import io.pgbaton.contracts.report.ServerState;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -149,8 +150,10 @@ public final class HeartbeatPublisher implements Runnable {
         }
         lastWal = status.wal();
         ServerStatus.Receiver receiver = status.receiver();
+        List<String> attached = ChildNodes.abbreviated(
+                status.attached(), sources.decisions().log().view());
         Heartbeat.Replication replication = status.role() == io.pgbaton.contracts.report.Role.PRIMARY
-                ? new Heartbeat.Replication(null, null, null, null, status.attached())
+                ? new Heartbeat.Replication(null, null, null, null, attached)
                 : new Heartbeat.Replication(
                         UpstreamNode.nodeOf(
                                         receiver.primaryConninfo(),
@@ -159,7 +162,7 @@ public final class HeartbeatPublisher implements Runnable {
                         receiver.state(),
                         receiver.lagBytes(),
                         receiver.lagMillis(),
-                        status.attached(),
+                        attached,
                         receiver.replayBlockedBy());
         return new Heartbeat.Server(
                 observation.state(),
