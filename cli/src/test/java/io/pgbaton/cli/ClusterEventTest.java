@@ -7,6 +7,7 @@ import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.json.JsonCodec;
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -125,5 +126,13 @@ class ClusterEventTest {
     void rejectsLimitOutOfRange() {
         assertThat(events("--limit", "0").err())
                 .isEqualTo("pgbaton: --limit 0 is out of range: must be between 1 and 10000\n");
+    }
+
+    @Test
+    void reportsThatAllIsLimited() {
+        assertThat(events("--all", "--csv").err()).isEmpty();
+        monitor.returning("/api/v1/events", Collections.nCopies(10_000, EVENTS.getFirst()));
+
+        assertThat(events("--all", "--csv").err()).contains("only the newest 10000 events are shown");
     }
 }

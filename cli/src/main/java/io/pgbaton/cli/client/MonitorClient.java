@@ -120,7 +120,7 @@ public final class MonitorClient {
     /// Selects the samples since `from`, for one standby or for all.
     public record HistoryFilter(ClusterId cluster, Optional<NodeId> node, Instant from) {
 
-        private static final int MAX_SAMPLES = 50_000;
+        public static final int MAX_SAMPLES = 50_000;
 
         String query() {
             return "cluster=" + cluster + node.map(id -> "&node=" + id).orElse("") + "&from=" + from + "&limit="

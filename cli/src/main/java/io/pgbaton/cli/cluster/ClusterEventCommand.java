@@ -115,6 +115,9 @@ public final class ClusterEventCommand implements Verb {
                 effectiveLimit));
         events.unreadable().forEach(unreadable -> session.progress("skipped an event of " + unreadable.line()));
         print(new EventRows(fleet, session.screen().times()), events.all());
+        if (all && events.all().size() + events.unreadable().size() >= MAX_LIMIT) {
+            session.progress("only the newest " + MAX_LIMIT + " events are shown: filter by cluster, node or event");
+        }
         return events.unreadable().isEmpty() ? ExitCode.SUCCESS : ExitCode.ISSUES_FOUND;
     }
 

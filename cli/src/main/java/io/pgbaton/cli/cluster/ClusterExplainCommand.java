@@ -97,6 +97,9 @@ public final class ClusterExplainCommand implements Verb {
         if (explanation.waitedFor() != null) {
             out.println("  waited for   " + explanation.waitedFor());
         }
+        if (Math.max(explanation.evidence().size(), explanation.candidates().size()) >= Explanation.MOST) {
+            out.println("  note         only the first " + Explanation.MOST + " nodes of each list are recorded");
+        }
         if (!explanation.evidence().isEmpty()) {
             out.println();
             evidence(explanation.evidence()).print(out, session.screen().terminal());

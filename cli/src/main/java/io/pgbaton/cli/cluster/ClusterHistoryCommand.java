@@ -88,6 +88,9 @@ public final class ClusterHistoryCommand implements Verb {
         List<HistorySample> samples = session.monitor()
                 .history(new MonitorClient.HistoryFilter(
                         clusterId, Optional.ofNullable(node).map(one -> Session.parseNode("--node-id", one)), begin));
+        if (samples.size() >= MonitorClient.HistoryFilter.MAX_SAMPLES) {
+            session.progress("the result is limited to " + samples.size() + " samples: narrow --last or use --node-id");
+        }
         PrintWriter out = session.screen().out();
         if (format.json) {
             out.println(JsonText.of(samples));
