@@ -130,9 +130,9 @@ class ClusterEventTest {
 
     @Test
     void reportsThatAllIsLimited() {
-        assertThat(events("--all", "--csv").err()).isEmpty();
         monitor.returning("/api/v1/events", Collections.nCopies(10_000, EVENTS.getFirst()));
 
+        assertThat(events("--all", "--csv").err()).isEmpty();
         assertThat(events("--all", "--csv").err()).contains("only the newest 10000 events are shown");
     }
 }
