@@ -107,7 +107,8 @@ public final class WhileStopping {
             abort(
                     Reason.POOLER_NOT_PAUSED,
                     "the PgBouncer of " + String.join(", ", open) + " was not paused within "
-                            + POOLER_PAUSE_TIMEOUT.toSeconds() + " s; the agent's log has the reason");
+                            + POOLER_PAUSE_TIMEOUT.toSeconds() + " s"
+                            + new Poolers(situation).problems());
         }
     }
 

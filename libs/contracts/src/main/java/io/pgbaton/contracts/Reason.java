@@ -29,7 +29,7 @@ public enum Reason {
     SWITCHOVER_PLANNED("an operator scheduled a switchover or canceled a scheduled one"),
     SWITCHOVER_REFUSED("the preconditions for a switchover are not met"),
     SWITCHOVER_TIMED_OUT("the primary did not shut down before the timeout"),
-    POOLER_NOT_PAUSED("PgBouncer could not be paused because a transaction stayed open for too long"),
+    POOLER_NOT_PAUSED("PgBouncer could not be paused in time, for example because of an open transaction"),
     REQUEST_REFUSED("the preconditions for the request are not met"),
     SYSTEM_ID_MISMATCH("the data directory has a different database system identifier than the cluster"),
     DUPLICATE_NODE("two agents use the same node ID"),

@@ -67,7 +67,7 @@ public final class PgBouncerControl implements Runnable {
     }
 
     public NodeDescribed.Pooler described() {
-        return new NodeDescribed.Pooler(pausedFor);
+        return new NodeDescribed.Pooler(pausedFor, problem);
     }
 
     /// Returns why PgBouncer is not in the planned state.

@@ -6,6 +6,7 @@ import io.pgbaton.contracts.id.RequestId;
 import io.pgbaton.contracts.report.NodeDescribed;
 import io.pgbaton.failover.decide.state.Situation;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /// The PgBouncer instances that the cluster's agents manage. Each agent pauses its PgBouncer when the view shows a
 /// switchover. The primary is stopped once all of them report that they are paused.
@@ -29,6 +30,20 @@ public record Poolers(Situation situation) {
                 .map(NodeDescribed.Pooler::held)
                 .map(held -> !held.equals(switchover))
                 .orElse(situation.of(node).pooler().isPresent());
+    }
+
+    /// Returns the problems that the agents report, as text to append to a message.
+    public String problems() {
+        return situation.view().members().stream()
+                .map(ClusterView.Member::node)
+                .filter(situation::isReporting)
+                .flatMap(node -> situation
+                        .of(node)
+                        .pooler()
+                        .map(NodeDescribed.Pooler::problem)
+                        .map(problem -> "; " + situation.name(node) + ": " + problem)
+                        .stream())
+                .collect(Collectors.joining());
     }
 
     public boolean exist() {

@@ -74,7 +74,15 @@ public record NodeDescribed(
     }
 
     /// The state of the PgBouncer that this agent manages. `held` is the switchover request for which it is paused,
-    /// or null if it is not paused.
+    /// or null if it is not paused. `problem` is why the agent cannot pause, resume or route it, or null.
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
-    public record Pooler(@Nullable RequestId held) {}
+    public record Pooler(@Nullable RequestId held, @Nullable String problem) {
+
+        @JsonCreator
+        public Pooler {}
+
+        public Pooler(@Nullable RequestId held) {
+            this(held, null);
+        }
+    }
 }
