@@ -90,7 +90,7 @@ public final class WalFiles {
     }
 
     /// Copies the WAL from `from` to the end of the last page whose header has the expected address. Recycled and
-    /// unwritten pages have a different address.
+    /// unwritten pages have a different address. The zeros that pad a segment after a WAL switch are copied too.
     public long copyTo(OutputStream out, Lsn from) throws IOException {
         long at = from.bytes();
         long copied = 0;
@@ -119,7 +119,26 @@ public final class WalFiles {
                 }
             }
         }
-        return page.getLong(PAGE_ADDRESS_OFFSET) == address;
+        return page.getLong(PAGE_ADDRESS_OFFSET) == address || (isPadding(page, address) && isFinished(address));
+    }
+
+    /// After a WAL switch, PostgreSQL fills the segment with zeros, including the page headers.
+    private boolean isPadding(ByteBuffer header, long address) {
+        return address % segmentSize != 0 && header.getLong(0) == 0 && header.getLong(PAGE_ADDRESS_OFFSET) == 0;
+    }
+
+    /// Whether the server has moved on from the segment. Otherwise, its zeros are pages that were never written.
+    private boolean isFinished(long address) throws IOException {
+        Path status = directory.resolve("archive_status");
+        String name = nameAt(new Lsn(address));
+        if (Files.exists(status.resolve(name + ".ready")) || Files.exists(status.resolve(name + ".done"))) {
+            return true;
+        }
+        long next = address - address % segmentSize + segmentSize;
+        return read(new Lsn(next + PAGE_ADDRESS_OFFSET), Long.BYTES)
+                .filter(bytes ->
+                        ByteBuffer.wrap(bytes).order(ByteOrder.nativeOrder()).getLong() == next)
+                .isPresent();
     }
 
     /// Verifies that every page in `tail`, which starts at `from`, has the expected address and the same format as
@@ -133,9 +152,9 @@ public final class WalFiles {
             for (long at = (from.bytes() + PAGE - 1) / PAGE * PAGE; at < end; at += PAGE) {
                 header.clear();
                 boolean complete = at + PAGE <= end && pages.read(header, at - from.bytes()) == header.capacity();
-                if (!complete
-                        || header.getLong(PAGE_ADDRESS_OFFSET) != at
-                        || format.filter(here -> here != header.getShort(0)).isPresent()) {
+                boolean expected = header.getLong(PAGE_ADDRESS_OFFSET) == at
+                        && format.filter(here -> here != header.getShort(0)).isEmpty();
+                if (!complete || !(expected || isPadding(header, at))) {
                     throw new IOException(
                             "the data received for " + new Lsn(at) + " is not a valid WAL page for this server");
                 }
@@ -143,10 +162,10 @@ public final class WalFiles {
         }
     }
 
-    /// Returns the magic number of the page before `from`. It differs between PostgreSQL major versions.
+    /// Returns the magic number of the segment before `from`. It differs between PostgreSQL major versions.
     private Optional<Short> formatBefore(Lsn from) throws IOException {
         long last = Math.max(0, from.bytes() - 1);
-        return read(new Lsn(last - last % PAGE), Short.BYTES)
+        return read(new Lsn(last - last % segmentSize), Short.BYTES)
                 .map(bytes ->
                         ByteBuffer.wrap(bytes).order(ByteOrder.nativeOrder()).getShort());
     }

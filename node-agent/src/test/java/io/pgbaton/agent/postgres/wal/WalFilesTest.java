@@ -1,10 +1,12 @@
 package io.pgbaton.agent.postgres.wal;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.Timeline;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -36,6 +38,39 @@ class WalFilesTest {
         byte[] broken = pages(1, 2, FORMAT);
         assertThatThrownBy(() -> files.check(tail(java.util.Arrays.copyOf(broken, broken.length - 1)), FROM))
                 .hasMessageContaining("not a valid WAL page");
+    }
+
+    @Test
+    void copiesAndAcceptsWalBeyondSwitch() throws IOException {
+        WalFiles files = switchedSegment();
+        Files.write(directory.resolve("000000010000000000000001"), padded(pages(4, 1, FORMAT)));
+
+        // before the switch record, within the padding, and at the start of the next segment
+        for (Lsn from : new Lsn[] {FROM, new Lsn(3 * PAGE), new Lsn(4 * PAGE)}) {
+            ByteArrayOutputStream copy = new ByteArrayOutputStream();
+            assertThat(files.copyTo(copy, from)).isEqualTo(5 * PAGE - from.bytes());
+            files.check(Files.write(directory.resolve("tail"), copy.toByteArray()), from);
+        }
+    }
+
+    @Test
+    void copiesZerosOnlyIfSegmentIsFinished() throws IOException {
+        WalFiles files = switchedSegment();
+        Files.write(directory.resolve("000000010000000000000001"), new byte[4 * PAGE]);
+        assertThat(files.copyTo(new ByteArrayOutputStream(), FROM)).isEqualTo(2 * PAGE - FROM.bytes());
+
+        Path status = Files.createDirectory(directory.resolve("archive_status"));
+        Files.createFile(status.resolve("000000010000000000000000.ready"));
+        assertThat(files.copyTo(new ByteArrayOutputStream(), FROM)).isEqualTo(4 * PAGE - FROM.bytes());
+    }
+
+    private WalFiles switchedSegment() throws IOException {
+        Files.write(directory.resolve("000000010000000000000000"), padded(pages(0, 2, FORMAT)));
+        return WalFiles.of(directory, new Timeline(1));
+    }
+
+    private static byte[] padded(byte[] pages) {
+        return java.util.Arrays.copyOf(pages, 4 * PAGE);
     }
 
     private Path tail(byte[] pages) throws IOException {
