@@ -2,6 +2,7 @@ package io.pgbaton.agent.clone;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.pgbaton.contracts.id.Lsn;
+import io.pgbaton.contracts.id.SystemId;
 import io.pgbaton.contracts.id.Timeline;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,12 +12,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /// Runs Barman on this host, with a local or mounted catalog, as the user that runs PostgreSQL (its `barman_user`).
 record Barman(String server, Optional<Path> file) implements BackupTool {
 
     /// The suffix of the copies that Barman keeps of the files it changes.
     private static final String ORIGINAL_SUFFIX = ".origin";
+
+    private static final Pattern SYSTEM_ID = Pattern.compile("System Id\\s*: (\\d+)");
 
     @Override
     public String program() {
@@ -42,11 +47,29 @@ record Barman(String server, Optional<Path> file) implements BackupTool {
         JsonNode base = backup.path("base_backup_information");
         return new Backup(
                 backup.path("backup_id").asText(),
-                Optional.empty(),
+                systemId(backup, runner),
                 new Backup.End(
                         new Timeline(base.path("timeline").asLong(1)), Lsn.parse(ToolOutput.text(base, "end_lsn"))),
-                base.path("disk_usage_bytes").asLong(),
+                restoredBytes(backup, base),
                 ToolOutput.tablespaces(backup.path("tablespaces"), "location"));
+    }
+
+    /// Older versions of Barman print the system identifier only in their text output.
+    private Optional<SystemId> systemId(JsonNode backup, CommandRunner runner) throws IOException {
+        if (backup.hasNonNull("system_id")) {
+            return Optional.of(new SystemId(backup.path("system_id").asText()));
+        }
+        Matcher line = SYSTEM_ID.matcher(runner.run(
+                command("show-backup", server, backup.path("backup_id").asText())));
+        return line.find() ? Optional.of(new SystemId(line.group(1))) : Optional.empty();
+    }
+
+    /// Barman 3.11 replaced `disk_usage_bytes` with `backup_size_bytes`, which is too small for an incremental or
+    /// compressed backup. Only backups taken by 3.11 or later have `cluster_size_bytes`.
+    private static long restoredBytes(JsonNode backup, JsonNode base) {
+        long stored = base.path("backup_size_bytes")
+                .asLong(base.path("disk_usage_bytes").asLong());
+        return backup.path("cluster_size_bytes").asLong(stored);
     }
 
     @Override

@@ -31,10 +31,10 @@ record PgBackRest(String stanza, Optional<Path> file) implements BackupTool {
     @Override
     public Backup latest(CommandRunner runner) throws IOException {
         JsonNode all = info(runner, List.of());
-        String label = last(all.path("backup"), "no backup").path("label").asText();
+        String label = lastBackup(all).path("label").asText();
         // pgBackRest lists tablespaces only when a backup is selected by label.
         JsonNode one = info(runner, List.of("--set=" + label));
-        JsonNode backup = last(one.path("backup"), "no backup " + label);
+        JsonNode backup = lastBackup(one);
         Backup.End end = new Backup.End(
                 new Timeline(Long.parseLong(
                         ToolOutput.text(backup.path("archive"), "stop").substring(0, TIMELINE_DIGITS), 16)),
@@ -47,11 +47,14 @@ record PgBackRest(String stanza, Optional<Path> file) implements BackupTool {
                 ToolOutput.tablespaces(backup.path("tablespace"), "destination"));
     }
 
-    /// Returns the backup's system identifier. After an upgrade, a stanza has more than one.
+    /// Returns the backup's system identifier. After an upgrade, a stanza has more than one. Each
+    /// repository numbers them separately.
     private static Optional<SystemId> systemId(JsonNode stanza, JsonNode backup) {
-        long database = backup.path("database").path("id").asLong();
+        JsonNode database = backup.path("database");
         for (JsonNode entry : stanza.path("db")) {
-            if (entry.path("id").asLong() == database && entry.has("system-id")) {
+            if (entry.path("id").equals(database.path("id"))
+                    && entry.path("repo-key").equals(database.path("repo-key"))
+                    && entry.has("system-id")) {
                 return Optional.of(new SystemId(entry.path("system-id").asText()));
             }
         }
@@ -61,19 +64,25 @@ record PgBackRest(String stanza, Optional<Path> file) implements BackupTool {
     private JsonNode info(CommandRunner runner, List<String> options) throws IOException {
         List<String> command = command("info", "--output=json");
         command.addAll(options);
-        JsonNode info = ToolOutput.json(runner.run(command)).path(0);
-        JsonNode status = info.path("status");
-        if (status.path("code").asInt(-1) != 0) {
-            throw new IOException(status.path("message").asText("pgBackRest returned no stanza information"));
-        }
-        return info;
+        return ToolOutput.json(runner.run(command)).path(0);
     }
 
-    private static JsonNode last(JsonNode backups, String errorMessage) throws IOException {
-        if (backups.isEmpty()) {
-            throw new IOException(errorMessage);
+    /// The backups of all repositories are listed oldest first. The stanza's status is an error as soon as one
+    /// repository is empty or unavailable, so it only explains an empty list.
+    private static JsonNode lastBackup(JsonNode stanza) throws IOException {
+        JsonNode backups = stanza.path("backup");
+        if (!backups.isEmpty()) {
+            return backups.get(backups.size() - 1);
         }
-        return backups.get(backups.size() - 1);
+        List<String> reasons = new ArrayList<>();
+        for (JsonNode repository : stanza.path("repo")) {
+            reasons.add("repo" + repository.path("key").asText() + ": "
+                    + repository.path("status").path("message").asText().lines().findFirst().orElse(""));
+        }
+        throw new IOException(
+                reasons.isEmpty()
+                        ? stanza.path("status").path("message").asText("pgBackRest returned no stanza information")
+                        : String.join(", ", reasons));
     }
 
     @Override

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/// Uses abridged output of pgBackRest 2.45 and Barman 3.4.
+/// Uses abridged output of pgBackRest 2.45 and Barman 3.4, and the fields that later versions of Barman print.
 class BackupToolTest {
 
     private static final Path INTO = Path.of("/data.pgbaton-clone/restored");
@@ -27,7 +27,8 @@ class BackupToolTest {
             "database":{"id":2,"repo-key":1},"info":{"size":23033565},"label":"20261126-160632F",
             "lsn":{"start":"0/2000028","stop":"0/2000100"},
             "tablespace":[{"destination":"/srv/fast","name":"fast","oid":16384}]}],
-            "db":[{"id":1,"system-id":11,"version":"14"},{"id":2,"system-id":7712512248227431260,"version":"15"}],
+            "db":[{"id":1,"repo-key":1,"system-id":11,"version":"14"},
+            {"id":2,"repo-key":1,"system-id":7712512248227431260,"version":"15"}],
             "status":{"code":0,"message":"ok"}}]
             """;
 
@@ -83,6 +84,47 @@ class BackupToolTest {
                         + " orders 20261126T160637 /data.pgbaton-clone/restored");
         assertThat(barman.restoreCommand(Path.of("/data")))
                 .isEqualTo("barman -c /etc/b.conf get-wal orders %f > \"%p\"");
+    }
+
+    /// The second repository was added after an upgrade, and the first one has no backup left.
+    @Test
+    void findsPgBackRestBackupAndItsSystemInSecondRepository() throws IOException {
+        String output = """
+                [{"backup":[{"archive":{"stop":"000000010000000000000002"},"database":{"id":1,"repo-key":2},
+                "info":{"size":1},"label":"20261126-160632F","lsn":{"stop":"0/2000100"}}],
+                "db":[{"id":1,"repo-key":1,"system-id":11},{"id":2,"repo-key":1,"system-id":22},
+                {"id":1,"repo-key":2,"system-id":22}],"status":{"code":4,"message":"different across repos"}}]
+                """;
+
+        assertThat(tool(Tool.PGBACKREST).latest(_ -> output).systemId()).contains(new SystemId("22"));
+    }
+
+    @Test
+    void namesProblemOfEachPgBackRestRepositoryIfNoneHasBackup() {
+        String output = """
+                [{"backup":[],"repo":[{"key":1,"status":{"code":2,"message":"no valid backups"}},
+                {"key":2,"status":{"code":1,"message":"missing stanza path"}}],
+                "status":{"code":4,"message":"different across repos"}}]
+                """;
+
+        assertThatThrownBy(() -> tool(Tool.PGBACKREST).latest(_ -> output))
+                .hasMessage("repo1: no valid backups, repo2: missing stanza path");
+    }
+
+    @Test
+    void readsSizeAndSystemIdentifierOfOldAndNewBarman() throws IOException {
+        String renamed = BARMAN.replace("disk_usage_bytes", "backup_size_bytes");
+        String current = renamed.replace("\"status\"", "\"cluster_size_bytes\": 99000000, \"system_id\": \"8\", \"status\"");
+
+        Backup old = tool(Tool.BARMAN)
+                .latest(command -> command.contains("json") ? BARMAN : "Backup 1:\n  System Id              : 7\n");
+        Backup recent = tool(Tool.BARMAN).latest(_ -> current);
+
+        assertThat(old.bytes()).isEqualTo(23171311);
+        assertThat(old.systemId()).contains(new SystemId("7"));
+        assertThat(recent.bytes()).isEqualTo(99000000);
+        assertThat(recent.systemId()).contains(new SystemId("8"));
+        assertThat(tool(Tool.BARMAN).latest(_ -> renamed).bytes()).isEqualTo(23171311);
     }
 
     @Test
