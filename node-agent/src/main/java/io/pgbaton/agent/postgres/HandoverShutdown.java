@@ -27,6 +27,7 @@ final class HandoverShutdown {
     private final DataDirectory directory;
     private final List<ProcessHandle> standbySenders = new ArrayList<>();
     private final List<ProcessHandle> otherSenders = new ArrayList<>();
+    private boolean sendersKnown;
     private long started;
     private @Nullable Long deliveredAt;
 
@@ -34,7 +35,7 @@ final class HandoverShutdown {
         this.directory = directory;
     }
 
-    /// Looks up the WAL senders. If none belongs to a standby, the shutdown runs to its end.
+    /// Looks up the WAL senders. If that fails, the shutdown runs to its end.
     static HandoverShutdown prepare(Postgres postgres, DataDirectory directory, Set<String> standbys) {
         HandoverShutdown shutdown = new HandoverShutdown(directory);
         try (Connection connection = postgres.connect(Duration.ofSeconds(1));
@@ -47,9 +48,13 @@ final class HandoverShutdown {
                         : shutdown.otherSenders;
                 ProcessHandle.of(row.getLong(1)).ifPresent(senders::add);
             }
+            shutdown.sendersKnown = true;
         } catch (SQLException e) {
             LOG.info("Failed to list the WAL senders; waiting for a complete shutdown: {}", e.getMessage());
-            shutdown.standbySenders.clear();
+        }
+        if (shutdown.standbySenders.isEmpty()) {
+            // The standbys may be connected under other names.
+            shutdown.standbySenders.addAll(shutdown.otherSenders);
             shutdown.otherSenders.clear();
         }
         shutdown.started = System.nanoTime();
@@ -59,7 +64,7 @@ final class HandoverShutdown {
     /// Whether the remaining processes can be killed. A WAL sender exits once its standby has flushed the
     /// checkpoint.
     boolean isFarEnough() {
-        if (standbySenders.isEmpty()) {
+        if (!sendersKnown) {
             return false;
         }
         long now = System.nanoTime();
@@ -72,7 +77,11 @@ final class HandoverShutdown {
                 && standbySenders.stream().noneMatch(ProcessHandle::isAlive)) {
             deliveredAt = now;
         }
-        return deliveredAt != null && now - deliveredAt > ARCHIVER_GRACE.toNanos();
+        if (deliveredAt == null || now - deliveredAt <= ARCHIVER_GRACE.toNanos()) {
+            return false;
+        }
+        LOG.info("The standbys have the shutdown checkpoint; not waiting for the archiver or other clients");
+        return true;
     }
 
     private boolean isCheckpointWritten() {
