@@ -19,6 +19,13 @@ public record TimelinePlaceholders(DataDirectory directory) {
         DurableFiles.replace(fileOf(timeline), CONTENT);
     }
 
+    /// Replaces a placeholder with the real history file. Any other file stays as it is.
+    public void replace(Timeline timeline, byte[] history) throws IOException {
+        if (isPlaceholder(fileOf(timeline))) {
+            DurableFiles.replace(fileOf(timeline), history);
+        }
+    }
+
     /// Removes the placeholders that no promotion has passed.
     public void removeUnused() throws IOException {
         Optional<Path> highest = highestPlaceholder();
@@ -29,12 +36,12 @@ public record TimelinePlaceholders(DataDirectory directory) {
     }
 
     private Optional<Path> highestPlaceholder() throws IOException {
-        Path file = directory
-                .highestTimeline()
-                .map(this::fileOf)
-                .filter(Files::exists)
-                .orElse(null);
-        return file != null && Arrays.equals(Files.readAllBytes(file), CONTENT) ? Optional.of(file) : Optional.empty();
+        Optional<Path> file = directory.highestTimeline().map(this::fileOf);
+        return file.isPresent() && isPlaceholder(file.get()) ? file : Optional.empty();
+    }
+
+    private static boolean isPlaceholder(Path file) throws IOException {
+        return Files.exists(file) && Arrays.equals(Files.readAllBytes(file), CONTENT);
     }
 
     public Path fileOf(Timeline timeline) {
