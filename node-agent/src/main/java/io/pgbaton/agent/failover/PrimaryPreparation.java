@@ -14,6 +14,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,27 +35,41 @@ public final class PrimaryPreparation {
         this.timelines = new ArchivedTimelines(server);
     }
 
-    /// Runs before the lease is claimed, on a standby whose WAL ends at `end`. Synchronous replication is
-    /// configured here so that the very first commit waits as the view specifies (rule F5). Returns a clause for
-    /// the promotion event.
-    String prepare(Decision.Promote command, ClusterView view, PreopenedSession.Open open, Lsn end)
+    /// Runs before the promotion, on a standby that streamed WAL up to `received` and fetched the rest up to `end`.
+    /// Synchronous replication is configured here so that the very first commit waits as the view specifies (rule
+    /// F5). Returns a clause for the promotion event.
+    String prepare(Decision.Promote command, ClusterView view, PreopenedSession.Open open, Lsn received, Lsn end)
             throws SQLException, IOException {
         commits.prepareNow(view);
         Timeline timeline = open.status().wal().timeline();
         try {
             new SynchronizedStandbySlots(server).update(open.connection(), view);
+        } catch (SQLException | IOException e) {
+            LOG.warn("Promoting without updating synchronized_standby_slots: {}", ServerContext.oneLine(e));
+        }
+        try {
             timelines.reserve(open.connection(), timeline);
         } catch (SQLException | IOException e) {
-            LOG.warn("Promoting without some preparations: {}", ServerContext.oneLine(e));
+            LOG.warn("Promoting without checking the archive for timelines: {}", ServerContext.oneLine(e));
         }
-        ArchiveBacklog backlog = command.unarchived();
+        ArchiveBacklog backlog = toArchive(command.unarchived(), received, end);
         int queued = backlog == null ? 0 : archive.takeOver(open.connection(), backlog, timeline, end);
         return queued == 0 ? "" : "; archiving " + queued + " WAL segments in place of the old primary";
+    }
+
+    /// Adds the fetched WAL to the backlog. Its segments have no archive status, so a later checkpoint would queue
+    /// them anyway, and a duplicate would then block the archiver.
+    private static @Nullable ArchiveBacklog toArchive(@Nullable ArchiveBacklog reported, Lsn received, Lsn end) {
+        if (received.equals(end) || (reported != null && reported.from().compareTo(received) <= 0)) {
+            return reported;
+        }
+        return new ArchiveBacklog(received, reported == null ? null : reported.history());
     }
 
     /// Runs once the server is writable. PostgreSQL has deleted `standby.signal` (rule L5).
     void complete() throws IOException {
         server.directory().ensureStandbySignal();
+        archive.reportMissing();
         timelines.install();
         new TargetedRecovery(server.directory()).finish();
     }

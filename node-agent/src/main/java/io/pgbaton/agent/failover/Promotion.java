@@ -83,6 +83,7 @@ public final class Promotion {
         private final long claimDeadline =
                 cluster.leases().now() + cluster.leases().rules().claimTimeout();
         private Lsn walEnd;
+        private boolean prepared;
         private long calledAtNanos;
         private PromotionStep.Progress progress;
 
@@ -174,11 +175,17 @@ public final class Promotion {
                     .report(FreezeAnswer.promised(command.cluster(), command.node(), command.term(), extended));
         }
 
+        /// A repeated attempt skips [PromotionStep.Accept], but the previous one has undone its preparations.
+        private void prepareOnce(ClusterView view) throws SQLException, IOException {
+            if (!prepared && !progress.writable()) {
+                prepared = true;
+                details.append(preparation.prepare(command, view, promotionSession.open(), end.furthest(), walEnd));
+            }
+        }
+
         private void accept() throws SQLException, IOException {
             ClusterView view = cluster.decisions().log().view();
-            if (!progress.writable()) {
-                details.append(preparation.prepare(command, view, promotionSession.open(), walEnd));
-            }
+            prepareOnce(view);
             cluster.durable().change(standing -> standing.promise(command.term()));
             LeaseClock.Leadership leadership = new LeaseClock.Leadership(
                     command.term(),
@@ -187,7 +194,8 @@ public final class Promotion {
             cluster.leases().change((lease, now) -> lease.lead(leadership, now));
         }
 
-        private void arm() {
+        private void arm() throws SQLException, IOException {
+            prepareOnce(cluster.decisions().log().view());
             boolean alreadyPrimary = progress.writable();
             if (!alreadyPrimary) {
                 lineage.recordAttempt(

@@ -10,6 +10,7 @@ import io.pgbaton.contracts.report.ArchiveBacklog;
 import io.pgbaton.contracts.report.Copying;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ServerState;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,7 @@ public final class Observer {
     private final ServerProcesses processes;
     private final StatusProbe probe;
     private final Duration hangTimeout;
+    private final Object archiveLock = new Object();
     private volatile Observation last = Observation.NOTHING;
     private volatile boolean rebuilding;
     private volatile @Nullable Copying copying;
@@ -133,9 +135,16 @@ public final class Observer {
         }
     }
 
-    /// Called after the WAL position is read, so that all WAL before both is known to be archived.
+    /// Called after the WAL position is read, so that all WAL before both is known to be archived. The lock
+    /// keeps an older result from replacing the final one of a stopped primary.
     private void checkArchive() {
-        archiveBacklog = new ArchiveQueue(directory).backlog().orElse(null);
+        synchronized (archiveLock) {
+            try {
+                archiveBacklog = new ArchiveQueue(directory).backlog().orElse(null);
+            } catch (IOException e) {
+                LOG.debug("Failed to read the archiver's queue; keeping the last result: {}", e.toString());
+            }
+        }
     }
 
     private Observation inspect() {

@@ -41,6 +41,22 @@ class TimelineHistoryTest {
     }
 
     @Test
+    void switchPointBelongsToNewTimeline() {
+        assertThat(THIRD.timelineAt(Lsn.parse("0/500005F"))).isEqualTo(new Timeline(1));
+        assertThat(THIRD.timelineAt(Lsn.parse("0/5000060"))).isEqualTo(new Timeline(2));
+        assertThat(THIRD.timelineAt(Lsn.parse("0/5FFFFFF"))).isEqualTo(new Timeline(2));
+        assertThat(THIRD.timelineAt(Lsn.parse("0/6000000"))).isEqualTo(new Timeline(3));
+    }
+
+    @Test
+    void noPositionBelongsToEmptyOrSkippedTimeline() {
+        TimelineHistory fifth = TimelineHistory.parse(new Timeline(5), "1 0/5000060 a\n3 0/5000060 b\n");
+
+        assertThat(fifth.timelineAt(Lsn.parse("0/500005F"))).isEqualTo(new Timeline(1));
+        assertThat(fifth.timelineAt(Lsn.parse("0/5000060"))).isEqualTo(new Timeline(5));
+    }
+
+    @Test
     void unknownTimelineHasDiverged() {
         assertThat(THIRD.divergence(new Timeline(4), Lsn.parse("0/1"))).isPresent();
     }
