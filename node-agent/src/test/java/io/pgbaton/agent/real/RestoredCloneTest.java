@@ -51,6 +51,9 @@ class RestoredCloneTest {
             backups.take();
             primary.server.execute("INSERT INTO t VALUES (1001)");
             recycle(primary);
+            if (tool == Tool.PGBACKREST) {
+                backups.addEmptyRepository();
+            }
 
             TestNode node = cluster.node(2, backups.settings("orders"));
             Path targetLocation = node.server.dataDirectory().resolveSibling("other-space");
@@ -114,6 +117,7 @@ class RestoredCloneTest {
 
             requestClone(cluster, node, CloneOptions.NONE);
             await("the reason").atMost(TIMEOUT).until(() -> node.log().contains(" has system identifier "));
+            assertThat(node.log()).doesNotContain("Clone progress: ");
             assertThat(node.server.dataDirectory()).doesNotExist();
             await("the partial copy to be removed")
                     .atMost(TIMEOUT)

@@ -7,6 +7,7 @@ import io.pgbaton.fleet.process.OsUser;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,6 +67,26 @@ record TestBackups(PostgresServer server, Tool tool, Path directory) {
         }
     }
 
+    /// Adds a pgBackRest repository that has the stanza but no backup.
+    void addEmptyRepository() throws IOException {
+        Files.writeString(file(), "repo2-path=" + directory.resolve("second") + "\n", StandardOpenOption.APPEND);
+        prepareArchive();
+    }
+
+    /// Restores the latest pgBackRest backup into `target`, which recovers up to `time` once it is started.
+    void restore(PostgresServer target, String time) {
+        run(
+                "pgbackrest",
+                "--config=" + file(),
+                "--stanza=orders",
+                "--pg1-path=" + target.dataDirectory(),
+                "--type=time",
+                "--target=" + time,
+                "--target-action=promote",
+                "--archive-mode=off",
+                "restore");
+    }
+
     private String pgBackRest() {
         return """
                 [global]
@@ -75,6 +96,7 @@ record TestBackups(PostgresServer server, Tool tool, Path directory) {
                 lock-path=@/lock
                 spool-path=@/spool
                 start-fast=y
+                compress-level=1
                 [orders]
                 pg1-path=%s
                 pg1-port=%d
