@@ -55,8 +55,8 @@ public final class ArchiveHandover {
         this.queue = new ArchiveQueue(server.directory());
     }
 
-    /// Queues `backlog` on a standby whose WAL ends at `end`, before the promotion's checkpoint can recycle it.
-    /// Returns the number of segments. A failure is reported and does not prevent the promotion.
+    /// Queues `backlog` on a standby whose WAL ends at `end`, before the promotion's checkpoint can recycle
+    /// it. Returns the number of segments. A failure is reported and does not prevent the promotion.
     public int takeOver(Connection connection, ArchiveBacklog backlog, Timeline timeline, Lsn end) {
         inherited = List.of();
         try {

@@ -64,8 +64,8 @@ record Barman(String server, Optional<Path> file) implements BackupTool {
         return line.find() ? Optional.of(new SystemId(line.group(1))) : Optional.empty();
     }
 
-    /// Barman 3.11 replaced `disk_usage_bytes` with `backup_size_bytes`, which is too small for an incremental or
-    /// compressed backup. Only backups taken by 3.11 or later have `cluster_size_bytes`.
+    /// Barman 3.11 replaced `disk_usage_bytes` with `backup_size_bytes`, which is too small for an incremental
+    /// or compressed backup. Only backups taken by 3.11 or later have `cluster_size_bytes`.
     private static long restoredBytes(JsonNode backup, JsonNode base) {
         long stored = base.path("backup_size_bytes")
                 .asLong(base.path("disk_usage_bytes").asLong());
@@ -91,8 +91,8 @@ record Barman(String server, Optional<Path> file) implements BackupTool {
         return command;
     }
 
-    /// Restores the original configuration. Barman disables `archive_command` and fetches WAL through sudo, but a
-    /// standby must archive like the primary once it is promoted.
+    /// Restores the original configuration. Barman disables `archive_command` and fetches WAL through sudo,
+    /// but a standby must archive like the primary once it is promoted.
     @Override
     public void revertSettings(Path restored) throws IOException {
         for (String name : List.of("postgresql.conf", "postgresql.auto.conf")) {

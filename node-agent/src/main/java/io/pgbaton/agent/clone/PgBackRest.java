@@ -104,7 +104,8 @@ record PgBackRest(String stanza, Optional<Path> file) implements BackupTool {
         return command("restore", options.toArray(String[]::new));
     }
 
-    /// Removes pgBackRest's `restore_command`, which names the staging directory instead of the data directory.
+    /// Removes pgBackRest's `restore_command`, which names the staging directory instead of the data
+    /// directory.
     @Override
     public void revertSettings(Path restored) throws IOException {
         new DataDirectory(restored).autoConf().remove("restore_command");

@@ -55,8 +55,8 @@ final class ArchivedTimelines {
         }
     }
 
-    /// Called after the promotion. Standbys request every history file up to the new timeline, and archive them if
-    /// `archive_mode` is `always`, so the files must match the archive.
+    /// Called after the promotion. Standbys request every history file up to the new timeline, and archive
+    /// them if `archive_mode` is `always`, so the files must match the archive.
     void install() throws IOException {
         for (Map.Entry<Timeline, byte[]> history : found.entrySet()) {
             placeholders.replace(history.getKey(), history.getValue());

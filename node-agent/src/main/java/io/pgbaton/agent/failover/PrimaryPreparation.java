@@ -35,9 +35,9 @@ public final class PrimaryPreparation {
         this.timelines = new ArchivedTimelines(server);
     }
 
-    /// Runs before the promotion, on a standby that streamed WAL up to `received` and fetched the rest up to `end`.
-    /// Synchronous replication is configured here so that the very first commit waits as the view specifies (rule
-    /// F5). Returns a clause for the promotion event.
+    /// Runs before the promotion, on a standby that streamed WAL up to `received` and fetched the rest up to
+    /// `end`. Synchronous replication is configured here so that the very first commit waits as the view
+    /// specifies (rule F5). Returns a clause for the promotion event.
     String prepare(Decision.Promote command, ClusterView view, PreopenedSession.Open open, Lsn received, Lsn end)
             throws SQLException, IOException {
         commits.prepareNow(view);
@@ -57,8 +57,8 @@ public final class PrimaryPreparation {
         return queued == 0 ? "" : "; archiving " + queued + " WAL segments in place of the old primary";
     }
 
-    /// Adds the fetched WAL to the backlog. Its segments have no archive status, so a later checkpoint would queue
-    /// them anyway, and a duplicate would then block the archiver.
+    /// Adds the fetched WAL to the backlog. Its segments have no archive status, so a later checkpoint would
+    /// queue them anyway, and a duplicate would then block the archiver.
     private static @Nullable ArchiveBacklog toArchive(@Nullable ArchiveBacklog reported, Lsn received, Lsn end) {
         if (received.equals(end) || (reported != null && reported.from().compareTo(received) <= 0)) {
             return reported;

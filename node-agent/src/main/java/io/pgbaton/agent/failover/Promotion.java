@@ -56,8 +56,8 @@ public final class Promotion {
         this.settingsRaise = new StandbySettingsRaise(server, cluster, session);
     }
 
-    /// The connection is opened before the lease is checked, so the call cannot reach a server that was restarted
-    /// in between (rule L6).
+    /// The connection is opened before the lease is checked, so the call cannot reach a server that was
+    /// restarted in between (rule L6).
     public MoveResult promote(Decision.Promote command) {
         try {
             PreopenedSession.Open found = session.acquire();

@@ -104,15 +104,15 @@ public final class Observer {
         return observed;
     }
 
-    /// Returns how long the server has not responded. Until it is considered hung, [#last] reports its previous
-    /// state.
+    /// Returns how long the server has not responded. Until it is considered hung, [#last] reports its
+    /// previous state.
     public Duration unresponsive() {
         Long since = pendingSince;
         return since == null ? Duration.ZERO : Duration.ofNanos(System.nanoTime() - since);
     }
 
-    /// Takes a first observation from files and processes alone, when the lease leaves no time for SQL (rule V2).
-    /// Returns false if the server is not ready, in which case a full observation is needed.
+    /// Takes a first observation from files and processes alone, when the lease leaves no time for SQL (rule
+    /// V2). Returns false if the server is not ready, in which case a full observation is needed.
     public synchronized boolean observeWithoutSql() {
         boolean ready = processes
                 .postmaster()
@@ -163,7 +163,8 @@ public final class Observer {
         return processes.postmaster().isEmpty() ? down() : observed;
     }
 
-    /// Keeps the primary role when the data directory disappears, so that the term is still released (rule L4).
+    /// Keeps the primary role when the data directory disappears, so that the term is still released (rule
+    /// L4).
     private Observation withoutData() {
         unresponsiveSince = null;
         refusal = null;
@@ -190,14 +191,14 @@ public final class Observer {
         };
     }
 
-    /// Whether the server began listening between the failed connection and the ping, which is not a rejection. A
-    /// server that was already running may only have lost the status line of its pid file.
+    /// Whether the server began listening between the failed connection and the ping, which is not a
+    /// rejection. A server that was already running may only have lost the status line of its pid file.
     private boolean justStartedListening(DataDirectory.Postmaster before, StatusProbe.Rejected rejection) {
         return !rejection.fromServer() && before.status().equals("starting") && last.state() != ServerState.RUNNING;
     }
 
-    /// Handles a server that does not respond to new connections. Existing sessions may still work, so a primary
-    /// that commits is not treated as hung.
+    /// Handles a server that does not respond to new connections. Existing sessions may still work, so a
+    /// primary that commits is not treated as hung.
     private Observation noResponse(String reason) {
         WriteProbe writeProbe = writes;
         Long since = unresponsiveSince;
@@ -231,8 +232,8 @@ public final class Observer {
         return aliveButRejecting(rejection);
     }
 
-    /// The server is alive, so there is no reason to fail over. Its role comes from the control file or, if that is
-    /// unreadable, from the last observation.
+    /// The server is alive, so there is no reason to fail over. Its role comes from the control file or, if
+    /// that is unreadable, from the last observation.
     private Observation aliveButRejecting(StatusProbe.Rejected rejection) {
         refusal = rejection;
         Role onDisk = roleOnDisk();

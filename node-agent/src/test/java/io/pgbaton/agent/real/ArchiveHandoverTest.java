@@ -127,7 +127,8 @@ class ArchiveHandoverTest {
         }
     }
 
-    /// The startup process is suspended, so the promotion cannot complete before a newer election supersedes it.
+    /// The startup process is suspended, so the promotion cannot complete before a newer election supersedes
+    /// it.
     private static void abandonPromotion(TestCluster cluster, TestNode candidate) {
         Term next = new PrimaryChanges(cluster).freeze(candidate);
         Signal.STOP.sendTo(Long.parseLong(

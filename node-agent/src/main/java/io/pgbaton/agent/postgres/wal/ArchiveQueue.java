@@ -57,8 +57,8 @@ public record ArchiveQueue(DataDirectory directory) {
                 : directory.history(history).beginOf(history).map(begin -> new ArchiveBacklog(begin, history));
     }
 
-    /// Queues the complete segments from `backlog` up to `end`, and the history files that it lacks. Returns the
-    /// names of these segments, including those that this server does not have.
+    /// Queues the complete segments from `backlog` up to `end`, and the history files that it lacks. Returns
+    /// the names of these segments, including those that this server does not have.
     public List<String> add(ArchiveBacklog backlog, TimelineHistory history, Lsn end) throws IOException {
         List<String> segments = new ArrayList<>();
         WalFiles files = WalFiles.of(directory, history.current());

@@ -89,8 +89,9 @@ public final class WalFiles {
         }
     }
 
-    /// Copies the WAL from `from` to the end of the last page whose header has the expected address. Recycled and
-    /// unwritten pages have a different address. The zeros that pad a segment after a WAL switch are copied too.
+    /// Copies the WAL from `from` to the end of the last page whose header has the expected address. Recycled
+    /// and unwritten pages have a different address. The zeros that pad a segment after a WAL switch are
+    /// copied too.
     public long copyTo(OutputStream out, Lsn from) throws IOException {
         long at = from.bytes();
         long copied = 0;
@@ -127,7 +128,8 @@ public final class WalFiles {
         return address % segmentSize != 0 && header.getLong(0) == 0 && header.getLong(PAGE_ADDRESS_OFFSET) == 0;
     }
 
-    /// Whether the server has moved on from the segment. Otherwise, its zeros are pages that were never written.
+    /// Whether the server has moved on from the segment. Otherwise, its zeros are pages that were never
+    /// written.
     private boolean isFinished(long address) throws IOException {
         Path status = directory.resolve("archive_status");
         String name = nameAt(new Lsn(address));
@@ -141,8 +143,8 @@ public final class WalFiles {
                 .isPresent();
     }
 
-    /// Verifies that every page in `tail`, which starts at `from`, has the expected address and the same format as
-    /// the local WAL. Recovery would treat an invalid page as the end of the WAL or misread it.
+    /// Verifies that every page in `tail`, which starts at `from`, has the expected address and the same
+    /// format as the local WAL. Recovery would treat an invalid page as the end of the WAL or misread it.
     public void check(Path tail, Lsn from) throws IOException {
         long end = from.bytes() + Files.size(tail);
         Optional<Short> format = formatBefore(from);
@@ -170,8 +172,8 @@ public final class WalFiles {
                         ByteBuffer.wrap(bytes).order(ByteOrder.nativeOrder()).getShort());
     }
 
-    /// Writes `tail` starting at `from`, creates zero-filled segments as needed, and syncs them. Returns the number
-    /// of bytes written.
+    /// Writes `tail` starting at `from`, creates zero-filled segments as needed, and syncs them. Returns the
+    /// number of bytes written.
     public long append(InputStream tail, Lsn from) throws IOException {
         long at = from.bytes();
         byte[] buffer = new byte[PAGE];

@@ -58,7 +58,8 @@ class ArchiveQueueTest {
         assertThat(queue().backlog()).contains(new ArchiveBacklog(Lsn.parse("0/4000000"), new Timeline(2)));
     }
 
-    /// Timeline 2 starts within a segment, timeline 3 is another server's, and timeline 4 starts at a boundary.
+    /// Timeline 2 starts within a segment, timeline 3 is another server's, and timeline 4 starts at a
+    /// boundary.
     @Test
     void queuesEachCompleteSegmentOnItsLastTimeline() throws IOException {
         TimelineHistory history = TimelineHistory.parse(new Timeline(4), "1 0/4000060 a\n2 0/6000000 b\n");
