@@ -188,6 +188,23 @@ class ArchiveHandoverTest {
         }
     }
 
+    @Test
+    @Tag("long")
+    void primaryWithoutStandbysDoesNotWaitForHangingArchive(KafkaBroker broker) throws IOException {
+        try (TestCluster cluster = new TestCluster(broker)) {
+            TestNode only = cluster.node(1);
+            TestArchive archive = startArchiving(cluster, only);
+            archive.start(Fault.HANGING);
+            fillSegment(only, 1);
+            archive.awaitBlockedCommand();
+
+            assertThat(new PrimaryChanges(cluster).stop(only)).isNotNull();
+
+            assertThat(only.log()).contains("not waiting for the archiver");
+            archive.end(Fault.HANGING);
+        }
+    }
+
     /// Starts the first primary, which is on timeline 2, with an empty table `t`.
     private static TestArchive startArchiving(TestCluster cluster, TestNode node) throws IOException {
         TestArchive archive = TestArchive.nextTo(node.server);
