@@ -69,8 +69,8 @@ final class HandoverShutdown {
         }
         long now = System.nanoTime();
         if (now - started > CLIENT_GRACE.toNanos()) {
+            // A sender that is blocked on a full socket needs more than one signal.
             otherSenders.forEach(ProcessHandle::destroy);
-            otherSenders.clear();
         }
         if (deliveredAt == null
                 && isCheckpointWritten()
