@@ -15,6 +15,8 @@ final class WalTailSource {
 
     private WalTailSource() {}
 
+    /// A switchover needs the tail too: the candidate may have lost its connection during the shutdown.
+    ///
     /// If `required` is true, the candidate must not be promoted without the WAL tail.
     static Optional<Decision.Tail> offer(
             Situation situation, Phase.Freezing freezing, Candidate chosen, boolean required) {
@@ -24,7 +26,7 @@ final class WalTailSource {
         boolean served = freezing.released()
                 || (situation.lease() instanceof LeaseStatus.Released && situation.isReporting(old));
         boolean everPrimary = freezing.cause() != Reason.PROMOTION_TIMED_OUT;
-        if (!served || !everPrimary || chosen.node().equals(old) || isComplete(situation, freezing, chosen)) {
+        if (!served || !everPrimary || chosen.node().equals(old) ) {
             return Optional.empty();
         }
         long timeoutMillis = situation.rules().timeouts().tailRescue().toMillis();
@@ -35,12 +37,5 @@ final class WalTailSource {
                 .map(profile -> new Decision.Tail(old, profile.address().forPeers(), timeoutMillis, required));
     }
 
-    /// After a clean shutdown the last reported position is the end of the WAL. After a crash there may be more.
-    private static boolean isComplete(Situation situation, Phase.Freezing freezing, Candidate chosen) {
-        return freezing.cause() == Reason.SWITCHOVER_REQUESTED
-                && situation
-                        .knownEnd(situation.primary())
-                        .filter(end -> end.compareTo(chosen.furthest()) <= 0)
-                        .isPresent();
-    }
+    
 }
