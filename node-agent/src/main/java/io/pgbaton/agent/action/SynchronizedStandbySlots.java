@@ -47,8 +47,7 @@ public final class SynchronizedStandbySlots {
     }
 
     private boolean isSupported() {
-        return server.config().server().replication().slots()
-                && server.directory().version().synchronizesSlots();
+        return server.directory().version().synchronizesSlots();
     }
 
     /// Applies `view`. A standby that `view` promotes gets the primary's list.
@@ -64,8 +63,10 @@ public final class SynchronizedStandbySlots {
         boolean enabled =
                 SettingQuery.current(connection, "sync_replication_slots").equals("on")
                         || LogicalSlotQuery.run(connection, List.of()).stream().anyMatch(LogicalSlot::failover);
-        List<String> wanted =
-                SlotPlan.synchronizedSlots(view, server.config().node().id(), current, enabled);
+        // Logical replication would wait forever for a slot that no standby uses.
+        List<String> wanted = server.config().server().replication().slots()
+                ? SlotPlan.synchronizedSlots(view, server.config().node().id(), current, enabled)
+                : current.stream().filter(slot -> !SlotPlan.isManaged(slot)).toList();
         if (wanted.equals(current)) {
             return;
         }
