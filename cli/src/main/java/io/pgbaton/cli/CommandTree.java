@@ -10,6 +10,7 @@ import io.pgbaton.cli.cluster.ClusterExplainCommand;
 import io.pgbaton.cli.cluster.ClusterHistoryCommand;
 import io.pgbaton.cli.cluster.ClusterLabelCommand;
 import io.pgbaton.cli.cluster.ClusterMatrixCommand;
+import io.pgbaton.cli.cluster.ClusterRemoveCommand;
 import io.pgbaton.cli.cluster.ClusterShowCommand;
 import io.pgbaton.cli.cluster.ClusterTopologyCommand;
 import io.pgbaton.cli.cluster.ClusterWatchCommand;
@@ -139,7 +140,8 @@ final class CommandTree {
                 new Entry("crosscheck", ClusterCrosscheckCommand::new),
                 new Entry("label", ClusterLabelCommand::new),
                 new Entry("acknowledge", ClusterAcknowledgeCommand::new),
-                new Entry("accept-loss", ClusterAcceptLossCommand::new));
+                new Entry("accept-loss", ClusterAcceptLossCommand::new),
+                new Entry("remove", ClusterRemoveCommand::new));
         object(
                 "completion",
                 "Generate a shell completion script",

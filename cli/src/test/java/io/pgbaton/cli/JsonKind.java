@@ -97,7 +97,8 @@ enum JsonKind {
             "daemon unpause",
             "cluster label",
             "cluster acknowledge",
-            "cluster accept-loss");
+            "cluster accept-loss",
+            "cluster remove");
 
     private final Class<?> type;
     private final boolean list;

@@ -112,7 +112,7 @@ class RepmgrOptionsTest {
     void acceptsIgnoredOptionsWithNotice(String command, String requestType) {
         Run run = failover.runRequest(State.DONE, command.split(" "));
 
-        assertThat(failover.requests().getFirst()).contains("\"wish\":{\"type\":\"" + requestType + "\"");
+        assertThat(failover.requests().getLast()).contains("\"wish\":{\"type\":\"" + requestType + "\"");
         assertThat(run.err()).isNotBlank();
         assertThat(run.code()).isEqualTo(ExitCode.SUCCESS);
         assertThat(failover.runRequest(State.DONE, (command + " --quiet").split(" "))

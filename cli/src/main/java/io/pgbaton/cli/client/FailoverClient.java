@@ -75,6 +75,12 @@ public final class FailoverClient {
         return parseView(fetchView(cluster));
     }
 
+    /// Whether the cluster's view names a primary, which may be down. False for an unknown cluster.
+    public boolean hasPrimary(ClusterId cluster) {
+        ServiceResponse response = fetchView(cluster);
+        return response.status() != 404 && parseView(response).primary().isPresent();
+    }
+
     /// Returns the views, and an error entry for each cluster that is unknown or unreadable. Fails if the service
     /// is unreachable.
     public PartialList<ClusterView> views(List<ClusterId> clusters) {

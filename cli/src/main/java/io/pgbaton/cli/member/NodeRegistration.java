@@ -12,12 +12,19 @@ import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.request.Request;
 import java.time.Duration;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /// The shared options and implementation of `standby register` and `witness register`.
 final class NodeRegistration {
 
     @Mixin
     private NodeSelector node = new NodeSelector();
+
+    @Option(
+            names = {"-F", "--force"},
+            hidden = true,
+            description = "Accepted for repmgr compatibility; ignored")
+    private boolean force;
 
     @Mixin
     private RepmgrRegisterOptions repmgrOptions = new RepmgrRegisterOptions();
@@ -26,7 +33,7 @@ final class NodeRegistration {
     private RequestOptions options = new RequestOptions();
 
     ExitCode run(Session session) {
-        repmgrOptions.warnIfIgnored(session);
+        repmgrOptions.warnIfIgnored(session, force);
         ClusterId cluster = session.requiredCluster();
         NodeId member = node.resolve(session);
         OperatorRequest request = new OperatorRequest(

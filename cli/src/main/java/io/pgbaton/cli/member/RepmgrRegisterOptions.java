@@ -12,12 +12,6 @@ import picocli.CommandLine.Option;
 public final class RepmgrRegisterOptions {
 
     @Option(
-            names = {"-F", "--force"},
-            hidden = true,
-            description = "Accepted for repmgr compatibility; ignored")
-    private boolean force;
-
-    @Option(
             names = "--replication-user",
             hidden = true,
             description = "Accepted for repmgr compatibility; set replication_user in agent.conf")
@@ -33,15 +27,19 @@ public final class RepmgrRegisterOptions {
     @Option(names = "--upstream-node-id", hidden = true, description = "Not supported; use standby follow")
     private @Nullable Integer upstream;
 
-    public void warnIfIgnored(Session session) {
+    /// `ignoredForce` is whether the command has a `--force` option that has no effect.
+    void warnIfIgnored(Session session, boolean ignoredForce) {
         if (upstream != null) {
             throw CommandFailed.badConfig(
                     "--upstream-node-id " + upstream + " is not supported here: set upstream_node_id in agent.conf, or"
                             + " register the node and then run pgbaton standby follow --upstream-node-id " + upstream);
         }
-        if (force || replicationUser != null || !waiting.isEmpty()) {
+        if (ignoredForce) {
+            session.progress("--force is ignored: this registration overwrites nothing");
+        }
+        if (replicationUser != null || !waiting.isEmpty()) {
             session.progress(
-                    "--force, --replication-user, --wait-start and --wait-sync are ignored: registration overwrites nothing, replication_user is set in agent.conf, and the command always waits");
+                    "--replication-user, --wait-start and --wait-sync are ignored: replication_user is set in agent.conf, and the command always waits");
         }
     }
 }

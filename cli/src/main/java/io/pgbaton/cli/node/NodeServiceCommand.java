@@ -27,13 +27,15 @@ import picocli.CommandLine.Option;
 @Command(
         name = "service",
         description = {
-            "Starts, stops, restarts, reloads or checkpoints PostgreSQL on a node, through its agent. A stopped server stays down until you start it. The primary can only be reloaded or checkpointed: to stop or restart it, run pgbaton standby switchover first.",
+            "Starts, stops, restarts, reloads or checkpoints PostgreSQL on a node, through its agent. A stopped server stays down until you start it. To stop the primary, run pgbaton standby switchover first.",
+            "The primary is restarted in place, and the command waits until it accepts writes again. The restart interrupts all clients and empties unlogged tables. If the primary does not start within the promotion timeout, a standby is promoted and the command fails.",
             "The default node is the one in this host's agent.conf."
         },
         footer = {
             "",
             "Examples:",
             "  pgbaton node service --action=restart --cluster orders --node-id 3",
+            "  pgbaton node service --action=restart --cluster orders --node-id 1 --dry-run",
             "  pgbaton node service --action=reload -f /etc/pgbaton/agent.conf",
             "  pgbaton node service --list-actions"
         })
@@ -112,7 +114,7 @@ public final class NodeServiceCommand implements Verb {
         return switch (action) {
             case START -> "Start a stopped standby";
             case STOP -> "Shut down a standby and keep it down until it is started";
-            case RESTART -> "Shut down a standby and start it again";
+            case RESTART -> "Shut down the server and start it again in the same role";
             case RELOAD -> "Reload the server's configuration";
             case CHECKPOINT -> "Run a checkpoint, or a restartpoint on a standby";
         };

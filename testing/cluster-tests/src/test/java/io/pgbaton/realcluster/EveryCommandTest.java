@@ -194,6 +194,7 @@ class EveryCommandTest {
                 "standby unregister --node-id 3 --dry-run",
                 "node service --action=stop --node-id 3 --dry-run",
                 "node service --action=restart --checkpoint --node-id 3 --dry-run",
+                "node service --action=restart --node-id 1 --dry-run",
                 "node service --action=reload --node-id 1 --dry-run",
                 "node service --action=checkpoint --node-id 1 --dry-run",
                 "service pause --for 2h --dry-run",
@@ -214,6 +215,8 @@ class EveryCommandTest {
     @CsvSource(delimiter = '|', textBlock = """
         primary register --node-id 1              | 8  | the cluster already has a primary: n1
         primary register --node-id 2              | 8  | the cluster already has a primary: n1
+        primary register --node-id 2 --force      | 8  | the cluster already has a primary, and n1 is running
+        cluster remove                            | 1  | n1 is running; pause automatic failover and stop
         primary unregister --node-id 1            | 1  | n1 is the primary; run `pgbaton standby switchover`
         primary unregister --node-id 1 --force    | 1  | n1 is the primary; run `pgbaton standby switchover`
         standby clone --node-id 2                 | 1  | the data directory of n2 is not empty
@@ -235,7 +238,6 @@ class EveryCommandTest {
         node rejoin --node-id 2                   | 1  | n2 is already a streaming standby
         node rejoin --node-id 9                   | 1  | node 9 is not a server of this cluster
         node service --action=stop --node-id 1    | 1  | n1 is the primary; run `pgbaton standby switchover`
-        node service --action=restart --node-id 1 | 1  | n1 is the primary; run `pgbaton standby switchover`
         node service --action=start --node-id 1   | 1  | n1 is the primary and is already running
         node service --action=start --node-id 2   | 1  | n2 is already running
         node service --action=reload --node-id 9  | 1  | node 9 is not a member of this cluster
