@@ -34,8 +34,8 @@ final class IdentityRules {
                 ? Optional.empty()
                 : Optional.of(new Move.Refuse("the data directory has system identifier " + local + ", but cluster "
                         + view.cluster() + " has " + clusterSystemId
-                        + "; the data is left unchanged. Clone the node into an empty"
-                        + " data directory."));
+                        + "; the data is left unchanged. Clone the node into an empty data directory."
+                        + " If you upgraded it with pg_upgrade, run `pgbaton primary register --force` instead."));
     }
 
     /// Refuses to act if the view registers another agent for this node (rule D2). The failover service reports

@@ -106,7 +106,8 @@ public final class RefusedAgents {
                     Reason.SYSTEM_ID_MISMATCH,
                     "system " + reported.get() + bootSuffix(node),
                     situation.name(node.node()) + " has a data directory with system identifier " + reported.get()
-                            + ", but the cluster's is " + expected + ". Clone the node or correct its configuration.");
+                            + ", but the cluster's is " + expected + ". Clone the node or correct its configuration."
+                            + " If you upgraded it with pg_upgrade, run `pgbaton primary register --force` instead.");
             draft.mark(emitted);
         } else if (!differs && situation.isMarked(emitted)) {
             draft.clear(emitted);
