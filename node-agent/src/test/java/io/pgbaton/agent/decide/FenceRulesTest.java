@@ -3,11 +3,15 @@ package io.pgbaton.agent.decide;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.agent.lease.NodeState;
+import io.pgbaton.contracts.Reason;
+import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Decision;
+import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ServerState;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /// Tests when a node must fence itself (rules L3, L4, L7, F8, F9, F10).
@@ -20,6 +24,25 @@ class FenceRulesTest {
                         .serverIs(ServerState.CRASHED, Role.PRIMARY)
                         .next())
                 .isEqualTo(new Move.Fence(new Term(5), Move.ShutdownMode.AT_ONCE, "PostgreSQL is down"));
+    }
+
+    /// C2: a server without a lease may be one that is being adopted under the same name.
+    @Test
+    void fencesPrimaryOfRemovedClusterOnlyIfItHoldsLease() {
+        ClusterView view = new ClusterView(
+                Situations.CLUSTER,
+                2,
+                new ClusterView.Reign(new Term(5), null, null, null),
+                new Phase.Unregistered(),
+                List.of());
+        Situations removed = Situations.atTerm(5)
+                .steady(5, 2)
+                .withDecision(new Decision.ViewChanged(view, 1, Reason.CLUSTER_REMOVED, ""))
+                .serverIs(ServerState.RUNNING, Role.PRIMARY);
+
+        assertThat(removed.leased(5, 2_000).next())
+                .isEqualTo(new Move.Fence(new Term(5), Move.ShutdownMode.AT_ONCE, "the cluster was removed"));
+        assertThat(removed.withState(NodeState.NEW).next()).isInstanceOf(Move.Stay.class);
     }
 
     /// An agent that never saw its server running cannot know that it has stopped.
