@@ -25,6 +25,8 @@ public final class PublishPermissions {
             EventKind.SERVER_DEGRADED,
             EventKind.SERVER_RESTORED,
             EventKind.SETTING_OVERRULED,
+            EventKind.UNLOGGED_TABLES_RESET,
+            EventKind.ARCHIVE_GAP,
             EventKind.NODE_FENCED,
             EventKind.NODE_SERVICE,
             EventKind.NODE_REJOIN,
