@@ -55,7 +55,10 @@ class LifecycleTest {
         plan = new StateFile(fleet.state()).read().orElseThrow().plan();
         OsUser user = OsUser.forServers();
         PostgresBinaries binaries = PostgresBinaries.find();
-        plan.nodes().forEach(node -> HOSTS.add(new RunbookHost(fleet, node, user, binaries)));
+        for (NodePlan node : plan.nodes()) {
+            user.own(fleet.agentLog(node));
+            HOSTS.add(new RunbookHost(fleet, node, user, binaries));
+        }
     }
 
     /// The sandbox does not know the guards that the procedures started.
@@ -256,8 +259,7 @@ class LifecycleTest {
         Runbook runbook = Runbook.read(page);
         for (Runbook.Step step : runbook.steps(heading, nodes)) {
             for (RunbookHost host : step.hosts()) {
-                boolean dryRun = step.script().endsWith("--dry-run")
-                        || step.script().endsWith("--dry-run; do sleep 5; done");
+                boolean dryRun = step.script().contains("--dry-run");
                 List<JsonNode> before = dryRun ? leadership(host) : List.of();
                 String output = host.run(step.script(), runbook.variables(host, variables));
                 System.out.printf(
