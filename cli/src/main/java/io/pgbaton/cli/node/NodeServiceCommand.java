@@ -28,7 +28,7 @@ import picocli.CommandLine.Option;
         name = "service",
         description = {
             "Starts, stops, restarts, reloads or checkpoints PostgreSQL on a node, through its agent. A stopped server stays down until you start it. To stop the primary, run pgbaton standby switchover first.",
-            "The primary is restarted in place, and the command waits until it accepts writes again. The restart interrupts all clients and empties unlogged tables. If the primary does not start within the promotion timeout, a standby is promoted and the command fails.",
+            "The primary is restarted in place, and the command waits until it accepts writes again. The restart interrupts all clients and empties unlogged tables. If the primary does not start within the promotion timeout, the command fails, and a standby is promoted unless automatic failover is paused.",
             "The default node is the one in this host's agent.conf."
         },
         footer = {
