@@ -3,10 +3,14 @@ package io.pgbaton.agent.decide;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.contracts.Reason;
+import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.decision.Phase;
+import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ServerState;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /// Tests the moves of a node in a point-in-time recovery (rule C1).
@@ -53,9 +57,24 @@ class RestoreRulesTest {
         Situations registered = STANDBY.withDecision(new Decision.ViewChanged(
                         Situations.view(2, 6, 2, registering), 1, Reason.PRIMARY_REGISTERED, ""))
                 .promoteMe(6);
-        Situations elected = STANDBY.promoting(6, 2, 1).promoteMe(6);
+        ClusterView.Reign afterElection = new ClusterView.Reign(
+                new Term(6),
+                Situations.ME,
+                Situations.SYSTEM,
+                null,
+                List.of(),
+                new ClusterView.Held(new NodeId(1), new Term(5)));
+        ClusterView chosen = new ClusterView(
+                Situations.CLUSTER,
+                2,
+                afterElection,
+                new Phase.Promoting(new NodeId(1), Reason.FURTHEST_LSN, null),
+                STANDBY.log().view().members());
+        Situations elected = STANDBY.withDecision(new Decision.ViewChanged(chosen, 1, Reason.FURTHEST_LSN, ""))
+                .promoteMe(6);
 
         assertThat(whileRestoring(registered, ServerState.RUNNING)).isInstanceOf(Move.Promote.class);
+        assertThat(elected.next()).isInstanceOf(Move.Promote.class);
         assertThat(whileRestoring(elected, ServerState.RUNNING)).isInstanceOf(Move.Stay.class);
     }
 }
