@@ -24,6 +24,7 @@ public final class ServerProblemDetector {
     private ReplicationStall stall = ReplicationStall.NONE;
     private long startingSince = -1;
     private long cancelledSince = -1;
+    private long replayHeldAt = Long.MIN_VALUE;
 
     /// The sources of causes.
     ///
@@ -78,6 +79,7 @@ public final class ServerProblemDetector {
     /// Returns the most important current problem, if any. `nowMillis` is monotonic.
     public Optional<ServerProblem> detect(Observation observation, long nowMillis) {
         stall = stall.update(observation, nowMillis);
+        replayHeldAt = isReplayHeld(observation) ? nowMillis : replayHeldAt;
         startingSince =
                 observation.state() != ServerState.STARTING ? -1 : startingSince < 0 ? nowMillis : startingSince;
         return switch (observation.state()) {
@@ -88,6 +90,13 @@ public final class ServerProblemDetector {
             case STARTING -> starting(nowMillis);
             case RUNNING -> restoring.getAsBoolean() ? restore(observation) : running(observation, nowMillis);
         };
+    }
+
+    /// PostgreSQL starts no WAL receiver while replay is delayed, paused or blocked, so such a standby cannot stream
+    /// after a restart or a failover.
+    private static boolean isReplayHeld(Observation observation) {
+        ServerStatus status = observation.status();
+        return observation.isDelayed() || (status != null && status.receiver().replayBlockedBy() != null);
     }
 
     private static Optional<ServerProblem> restore(Observation observation) {
@@ -151,7 +160,7 @@ public final class ServerProblemDetector {
                 ? new ServerProblem(
                         Reason.TOO_MANY_CONNECTIONS,
                         "PostgreSQL is running but has no free connection for the agent (" + rejection.reason()
-                                + "). Raise max_connections or superuser_reserved_connections, or check which clients hold the connections.")
+                                + "). " + AccessAdvice.NO_FREE_CONNECTION)
                 : new ServerProblem(
                         Reason.AGENT_TURNED_AWAY,
                         "PostgreSQL is running but rejects the agent's connections (" + rejection.reason()
@@ -193,9 +202,8 @@ public final class ServerProblemDetector {
         boolean shouldStream =
                 !observation.status().receiver().primaryConninfo().isEmpty();
         if (shouldStream
-                && !observation.isDelayed()
                 && since != null
-                && nowMillis - since / 1_000_000 >= DETACHED_MILLIS) {
+                && nowMillis - Math.max(since / 1_000_000, replayHeldAt) >= DETACHED_MILLIS) {
             return problem(
                     Reason.STANDBY_DETACHED,
                     "The standby has not been streaming for more than " + DETACHED_MILLIS / 1000
@@ -213,7 +221,7 @@ public final class ServerProblemDetector {
         if (stall.isStalled(nowMillis) && blocked != null) {
             return problem(
                     Reason.REPLICATION_STALLED,
-                    "The standby is streaming but has replayed nothing for " + ReplicationStall.TIMEOUT_MILLIS / 1000
+                    "The standby has replayed nothing for " + ReplicationStall.TIMEOUT_MILLIS / 1000
                             + " s: " + blocked + ". Until replay resumes, it is the last choice in a failover.");
         }
         return stall.isStalled(nowMillis)
@@ -221,7 +229,7 @@ public final class ServerProblemDetector {
                         Reason.REPLICATION_STALLED,
                         "The standby is streaming and lagging, but has made no progress for "
                                 + ReplicationStall.TIMEOUT_MILLIS / 1000
-                                + " s. Check whether replay is paused, or whether its disk or network has stalled.")
+                                + " s. Check whether its disk or network has stalled.")
                 : Optional.empty();
     }
 

@@ -122,6 +122,64 @@ class TroubleDetectorTest {
                 .contains(Reason.STANDBY_DETACHED);
     }
 
+    @Test
+    void recommendsReservedConnectionsForRoleWithoutSuperuser() {
+        refusal = Optional.of(new StatusProbe.Rejected("53300", "sorry, too many clients already"));
+        assertThat(troubles.detect(running(Role.PRIMARY, null, 0), 0).orElseThrow().details())
+                .contains("16 and later", "pg_use_reserved_connections")
+                .doesNotContain("superuser_reserved_connections");
+    }
+
+    @Test
+    void delayedStandbyOfIdlePrimaryIsNotStalled() {
+        assertThat(reason(delayed("streaming"), 0)).isEmpty();
+        assertThat(reason(delayed("streaming"), 2 * ReplicationStall.TIMEOUT_MILLIS))
+                .isEmpty();
+    }
+
+    @Test
+    void delayedStandbyIsDetachedOnlyAfterItStopsWaiting() {
+        assertThat(reason(delayed(null), 60_000)).isEmpty();
+        assertThat(reason(running(Role.STANDBY, null, 0), 60_500))
+                .as("between two delayed commits")
+                .isEmpty();
+        assertThat(reason(running(Role.STANDBY, null, 0), 60_000 + ServerProblemDetector.DETACHED_MILLIS))
+                .contains(Reason.STANDBY_DETACHED);
+    }
+
+    @Test
+    void reportsPausedStandbyThatKeepsReceiving() {
+        assertThat(reason(paused("streaming", 2 << 20), 0)).isEmpty();
+        assertThat(reason(paused("streaming", 3 << 20), ReplicationStall.TIMEOUT_MILLIS))
+                .contains(Reason.REPLICATION_STALLED);
+    }
+
+    @Test
+    void pausedStandbyWithoutReceiverIsNotDetached() {
+        assertThat(reason(paused(null, 2 << 20), 0)).isEmpty();
+        assertThat(reason(paused(null, 2 << 20), ServerProblemDetector.DETACHED_MILLIS))
+                .isEmpty();
+        assertThat(troubles.detect(paused(null, 2 << 20), ReplicationStall.TIMEOUT_MILLIS))
+                .hasValueSatisfying(trouble -> {
+                    assertThat(trouble.reason()).isEqualTo(Reason.REPLICATION_STALLED);
+                    assertThat(trouble.details()).contains(StatusQuery.PAUSED);
+                });
+    }
+
+    private static Observation delayed(@Nullable String receiver) {
+        return running(Role.STANDBY, new ServerStatus.Receiver("host=n1", receiver, 10L, 4_096L, 0L, true));
+    }
+
+    private static Observation paused(@Nullable String state, long received) {
+        Heartbeat.Wal wal =
+                new Heartbeat.Wal(new Timeline(1), null, new Lsn(received), new Lsn(received), new Lsn(1 << 20));
+        Long lag = state == null ? null : Long.valueOf(4_096);
+        ServerStatus.Receiver receiver =
+                new ServerStatus.Receiver("host=n1", state, 10L, lag, 0L, false, null, StatusQuery.PAUSED, false);
+        ServerStatus status = new ServerStatus(Role.STANDBY, 150_000, wal, receiver, List.of());
+        return new Observation(ServerState.RUNNING, Role.STANDBY, null, status, state == null ? 0L : null);
+    }
+
     private Optional<Reason> reason(Observation seen, long nowMillis) {
         return troubles.detect(seen, nowMillis).map(ServerProblem::reason);
     }
