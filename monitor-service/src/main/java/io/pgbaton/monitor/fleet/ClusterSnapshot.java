@@ -92,6 +92,10 @@ public final class ClusterSnapshot {
         return state.nodes().get(node);
     }
 
+    public ReplayState replay(NodeId node) {
+        return ReplayState.of(node(node));
+    }
+
     public boolean isReporting(NodeId node) {
         return node(node).isReporting(asOf);
     }

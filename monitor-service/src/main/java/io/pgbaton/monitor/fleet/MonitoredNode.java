@@ -98,6 +98,19 @@ public record MonitoredNode(
         return Optional.ofNullable(description).map(NodeDescribed::readiness).map(Readiness::vitals);
     }
 
+    /// Returns why the agent would be unable to promote the server.
+    public Optional<String> promotionBlocker() {
+        return Optional.ofNullable(description).map(NodeDescribed::readiness).map(Readiness::promotionBlocker);
+    }
+
+    /// Returns the server's `recovery_min_apply_delay`, or 0 if it is unknown.
+    public long applyDelayMillis() {
+        return vitals().map(vitals -> vitals.settings().get("recovery_min_apply_delay"))
+                .filter(delay -> !delay.equals("0") && delay.matches("\\d{1,12}"))
+                .map(Long::parseLong)
+                .orElse(0L);
+    }
+
     public Optional<Heartbeat> heartbeat() {
         return Optional.ofNullable(last);
     }

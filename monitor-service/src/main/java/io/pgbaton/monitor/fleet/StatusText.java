@@ -7,7 +7,8 @@ import java.util.Optional;
 
 /// Formats a node's status like repmgr's `cluster show`: a mark followed by text. The marks are `*` (running
 /// primary), blank (healthy), `!` (differs from its registration), `?` (not responding) and `-` (failed). The texts
-/// `rebuilding`, `cloning, 43 %`, `no data` and `other system` have no repmgr equivalent.
+/// `rebuilding`, `cloning, 43 %`, `no data`, `other system`, `restoring`, `restored`, `running, delayed` and
+/// `running, paused` have no repmgr equivalent.
 public final class StatusText {
 
     private StatusText() {}
@@ -43,12 +44,20 @@ public final class StatusText {
         if (reported.isEmpty()) {
             return "! unknown";
         }
+        ReplayState replay = now.replay(node);
+        if (replay.isRestore()) {
+            return replay == ReplayState.RESTORED ? "! restored" : "! restoring";
+        }
         if (reported.get() != registered) {
             return reported.get() == Role.PRIMARY ? "! running as primary" : "! running as standby";
         }
         if (!now.isRegistered(node) && !now.isViewMissing()) {
             return "! running";
         }
-        return registered == Role.PRIMARY ? "* running" : "  running";
+        return switch (replay) {
+            case DELAYED -> "  running, delayed";
+            case PAUSED -> "  running, paused";
+            case NORMAL, BLOCKED, RESTORING, RESTORED -> registered == Role.PRIMARY ? "* running" : "  running";
+        };
     }
 }

@@ -47,7 +47,7 @@ public final class AgentReportsProblem implements ClusterCheck {
             return Stream.empty();
         }
         String details = Objects.requireNonNullElse(condition.details(), trouble.meaning());
-        return Stream.of(
-                KIND.found(node, "%s: %s.".formatted(now.name(node), details)).about(trouble.name()));
+        return Stream.of(KIND.found(node, "%s: %s.".formatted(now.name(node), details.replaceFirst("\\.$", "")))
+                .about(trouble.name()));
     }
 }

@@ -6,6 +6,7 @@ import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.vitals.ServerVitals;
 import io.pgbaton.monitor.fleet.ClusterSnapshot;
 import io.pgbaton.monitor.fleet.Quantity;
+import io.pgbaton.monitor.fleet.ReplayState;
 import java.util.stream.Stream;
 
 /// Finds a standby whose replay delay exceeds its configured `recovery_min_apply_delay` by more than the threshold.
@@ -26,20 +27,24 @@ public final class ReplayDelayed implements VitalsCheck {
 
     @Override
     public Stream<ClusterFinding> examine(ClusterSnapshot now, NodeId node, ServerVitals vitals) {
+        ReplayState replay = now.replay(node);
+        if (replay == ReplayState.PAUSED || replay.isRestore()) {
+            return Stream.empty();
+        }
+        long configured = now.node(node).applyDelayMillis();
         long delaySeconds = now.node(node)
                 .replication()
                 .map(Heartbeat.Replication::lagMillis)
-                .map(millis -> (millis - delayMillis(vitals)) / 1_000)
+                .map(millis -> (millis - configured) / 1_000)
                 .orElse(0L);
         return KIND.measured(
                 now,
                 node,
                 delaySeconds,
-                () -> "The standby %s is %d minutes behind the primary.".formatted(now.name(node), delaySeconds / 60));
-    }
-
-    private static long delayMillis(ServerVitals vitals) {
-        String delay = vitals.settings().getOrDefault("recovery_min_apply_delay", "0");
-        return delay.matches("\\d{1,12}") ? Long.parseLong(delay) : 0;
+                () -> "The standby %s is %d minutes behind the primary%s."
+                        .formatted(
+                                now.name(node),
+                                delaySeconds / 60,
+                                configured > 0 ? ", in addition to its recovery_min_apply_delay" : ""));
     }
 }

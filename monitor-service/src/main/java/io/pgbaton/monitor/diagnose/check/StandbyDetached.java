@@ -5,10 +5,11 @@ import io.pgbaton.contracts.fleet.ClusterStatus.Health;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.monitor.fleet.ClusterSnapshot;
+import io.pgbaton.monitor.fleet.ReplayState;
 import java.util.stream.Stream;
 
 /// Finds a running standby that is not streaming, or that streams from a different upstream than the view
-/// specifies.
+/// specifies. A standby whose replay is held back ([ReplayState]) is not expected to stream.
 public final class StandbyDetached implements ClusterCheck {
 
     private static final FindingKind KIND = FindingKind.of(
@@ -36,10 +37,12 @@ public final class StandbyDetached implements ClusterCheck {
 
     private static Stream<ClusterFinding> examine(ClusterSnapshot now, NodeId standby, NodeId upstream) {
         if (!now.node(standby).isStreaming()) {
-            return Stream.of(KIND.found(
-                    standby,
-                    "The standby %s is not attached to its upstream %s."
-                            .formatted(now.name(standby), now.name(upstream))));
+            return now.replay(standby) != ReplayState.NORMAL
+                    ? Stream.empty()
+                    : Stream.of(KIND.found(
+                            standby,
+                            "The standby %s is not attached to its upstream %s."
+                                    .formatted(now.name(standby), now.name(upstream))));
         }
         return now.node(standby).upstream().filter(actual -> !actual.equals(upstream)).stream()
                 .map(actual -> KIND.found(

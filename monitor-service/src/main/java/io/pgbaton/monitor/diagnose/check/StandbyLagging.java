@@ -2,6 +2,8 @@ package io.pgbaton.monitor.diagnose.check;
 
 import io.pgbaton.contracts.Severity;
 import io.pgbaton.contracts.fleet.ClusterStatus.Health;
+import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.monitor.fleet.ClusterSnapshot;
 import io.pgbaton.monitor.fleet.Quantity;
@@ -34,14 +36,36 @@ public final class StandbyLagging implements ClusterCheck {
                 .filter(node -> now.isReporting(node)
                         && !now.isForeign(node)
                         && now.node(node).serves(Role.STANDBY))
-                .flatMap(node -> {
-                    long lag = now.lagBytes(node).orElse(0);
-                    return KIND.measured(
-                            now,
-                            node,
-                            lag,
-                            () -> "The standby %s is %s behind the primary."
-                                    .formatted(now.name(node), SizeText.of(lag)));
+                .flatMap(node -> switch (now.replay(node)) {
+                    case NORMAL -> replayLag(now, node);
+                    case BLOCKED -> now.node(node).applyDelayMillis() > 0 ? receiveLag(now, node) : replayLag(now, node);
+                    case DELAYED -> receiveLag(now, node);
+                    case PAUSED, RESTORING, RESTORED -> Stream.empty();
                 });
+    }
+
+    private static Stream<ClusterFinding> replayLag(ClusterSnapshot now, NodeId node) {
+        long lag = now.lagBytes(node).orElse(0);
+        return KIND.measured(
+                now,
+                node,
+                lag,
+                () -> "The standby %s is %s behind the primary.".formatted(now.name(node), SizeText.of(lag)));
+    }
+
+    /// A delayed standby has WAL left to replay by design, so only the WAL that it has not received counts.
+    private static Stream<ClusterFinding> receiveLag(ClusterSnapshot now, NodeId node) {
+        long lag = now.node(node)
+                .wal()
+                .filter(_ -> now.node(node).isStreaming())
+                .map(Heartbeat.Wal::received)
+                .flatMap(received -> now.primaryWritten().map(written -> written.bytesAheadOf(received)))
+                .orElse(0L);
+        return KIND.measured(
+                now,
+                node,
+                lag,
+                () -> "The delayed standby %s has not received %s of the primary's WAL."
+                        .formatted(now.name(node), SizeText.of(lag)));
     }
 }

@@ -7,6 +7,7 @@ import io.pgbaton.contracts.id.Timeline;
 import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.monitor.fleet.ClusterSnapshot;
+import io.pgbaton.monitor.fleet.ReplayState;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -37,11 +38,17 @@ public final class TimelineDiffers implements ClusterCheck {
                                 && !now.isForeign(node)
                                 && now.node(node).serves(Role.STANDBY))
                         .flatMap(node -> timeline(now, node).stream()
-                                .filter(actual -> !actual.equals(expected))
+                                .filter(actual -> isFault(now.replay(node), actual, expected))
                                 .map(actual -> KIND.found(
                                         node,
                                         "The standby %s is on timeline %s, but the primary is on timeline %s."
                                                 .formatted(now.name(node), actual, expected)))));
+    }
+
+    /// A standby whose replay is held back reaches the new timeline later.
+    private static boolean isFault(ReplayState replay, Timeline actual, Timeline expected) {
+        int order = actual.compareTo(expected);
+        return replay == ReplayState.NORMAL ? order != 0 : order > 0 && !replay.isRestore();
     }
 
     private static Optional<Timeline> timeline(ClusterSnapshot now, NodeId node) {
