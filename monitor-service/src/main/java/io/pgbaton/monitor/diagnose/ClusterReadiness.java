@@ -4,14 +4,18 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.pgbaton.contracts.Severity;
 import io.pgbaton.contracts.decision.ClusterPolicy;
 import io.pgbaton.contracts.decision.Phase;
+import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.monitor.diagnose.check.ClusterFinding;
+import io.pgbaton.monitor.diagnose.check.LogicalSlotUnprotected;
 import io.pgbaton.monitor.fleet.ClusterSnapshot;
 import io.pgbaton.monitor.fleet.SizeText;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Estimates how well a cluster would survive the loss of its primary's host. Recovery from a crash of PostgreSQL
@@ -30,6 +34,8 @@ public record ClusterReadiness(
         @Nullable Long expectedLossBytes) {
 
     private static final int MAX_SCORE = 100;
+
+    private static final String NO_STANDBY = "no_electable_standby";
     /// The penalty for a condition that an operator must clear before a failover.
     private static final int BLOCKED_PENALTY = 50;
     /// The time from lease expiry to the first commit: reading up to the marker, the election and the promotion.
@@ -41,8 +47,8 @@ public record ClusterReadiness(
     /// A deduction from the score.
     ///
     /// @param points the size of the deduction, 1 to 100
-    /// @param finding a name from docs/reference/findings.md, or `paused`, `acknowledgement_needed` or
-    ///   `successor_too_far_behind`
+    /// @param finding a name from docs/reference/findings.md, or `paused`, `acknowledgement_needed`,
+    ///   `successor_too_far_behind`, `failover_manual` or `synchronous_successor_missing`
     public record Reason(int points, String finding, String sentence) {
 
         private static Reason of(ClusterFinding found) {
@@ -62,11 +68,12 @@ public record ClusterReadiness(
         Optional<Successor> successor = Successor.of(now);
         List<Reason> blockers = blockers(now, successor, settings);
         List<Reason> reasons = new ArrayList<>(blockers);
-        findings.stream()
-                .filter(ClusterFinding::isFound)
-                .map(Reason::of)
-                .filter(reason -> reason.points() > 0)
-                .forEach(reasons::add);
+        reasons.addAll(deductions(findings));
+        if (successor.isEmpty()
+                && (now.view().phase() instanceof Phase.Steady || now.view().wasRemoved())
+                && reasons.stream().noneMatch(reason -> reason.finding().equals(NO_STANDBY))) {
+            reasons.add(whyNoSuccessor(now));
+        }
         reasons.sort(Comparator.comparingInt(Reason::points).reversed());
         int totalPenalty = reasons.stream().mapToInt(Reason::points).sum();
         boolean automatic =
@@ -76,6 +83,39 @@ public record ClusterReadiness(
                 List.copyOf(reasons),
                 automatic ? successor.map(next -> millis(next, settings)).orElse(null) : null,
                 successor.flatMap(next -> loss(now, next)).orElse(null));
+    }
+
+    /// Unprotected logical slots are deducted once, because their number does not affect a failover.
+    private static List<Reason> deductions(List<ClusterFinding> findings) {
+        Map<Boolean, List<Reason>> isSlot = findings.stream()
+                .filter(ClusterFinding::isFound)
+                .map(Reason::of)
+                .filter(reason -> reason.points() > 0)
+                .collect(Collectors.groupingBy(reason -> reason.finding().equals(LogicalSlotUnprotected.NAME)));
+        List<Reason> deductions = new ArrayList<>(isSlot.getOrDefault(false, List.of()));
+        List<Reason> slots = isSlot.getOrDefault(true, List.of());
+        if (!slots.isEmpty()) {
+            Reason first = slots.getFirst();
+            String others = slots.size() == 1 ? "" : " In total, %d slots are affected.".formatted(slots.size());
+            deductions.add(new Reason(first.points(), first.finding(), first.sentence() + others));
+        }
+        return deductions;
+    }
+
+    private static Reason whyNoSuccessor(ClusterSnapshot now) {
+        List<NodeId> standbys = now.promotableStandbys();
+        if (!standbys.isEmpty() && standbys.stream().noneMatch(node -> Successor.isAutomatic(now, node))) {
+            return new Reason(
+                    BLOCKED_PENALTY,
+                    "failover_manual",
+                    "Every standby that can be promoted has failover=manual, so an operator must promote one.");
+        }
+        return standbys.isEmpty() || Successor.synchronousSet(now).isEmpty()
+                ? new Reason(MAX_SCORE, NO_STANDBY, "No standby can be promoted.")
+                : new Reason(
+                        MAX_SCORE,
+                        "synchronous_successor_missing",
+                        "No standby that can be promoted is certain to have every acknowledged commit.");
     }
 
     /// Returns the conditions other than findings that block an automatic failover.
@@ -125,7 +165,7 @@ public record ClusterReadiness(
         if (Diagnosis.isAdvice(finding)) {
             return 0;
         }
-        if (finding.equals("no_electable_standby") || finding.equals("view_missing")) {
+        if (finding.equals(NO_STANDBY) || finding.equals("view_missing")) {
             return MAX_SCORE;
         }
         return switch (severity) {

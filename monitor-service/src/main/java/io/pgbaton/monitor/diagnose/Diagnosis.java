@@ -13,6 +13,7 @@ import io.pgbaton.monitor.diagnose.check.DiskFilling;
 import io.pgbaton.monitor.diagnose.check.DuplicateAgent;
 import io.pgbaton.monitor.diagnose.check.FailoverInProgress;
 import io.pgbaton.monitor.diagnose.check.FindingKind;
+import io.pgbaton.monitor.diagnose.check.LogicalSlotUnprotected;
 import io.pgbaton.monitor.diagnose.check.LongPause;
 import io.pgbaton.monitor.diagnose.check.NoElectableStandby;
 import io.pgbaton.monitor.diagnose.check.NoPrimary;
@@ -20,8 +21,10 @@ import io.pgbaton.monitor.diagnose.check.NodeSilent;
 import io.pgbaton.monitor.diagnose.check.NotRegistered;
 import io.pgbaton.monitor.diagnose.check.PreparedTransactionOld;
 import io.pgbaton.monitor.diagnose.check.PrimaryAgentSilent;
+import io.pgbaton.monitor.diagnose.check.PromotionBlocked;
 import io.pgbaton.monitor.diagnose.check.ReplayDelayed;
 import io.pgbaton.monitor.diagnose.check.ReplayStalled;
+import io.pgbaton.monitor.diagnose.check.RestartPending;
 import io.pgbaton.monitor.diagnose.check.RewindImpossible;
 import io.pgbaton.monitor.diagnose.check.RoleDiffers;
 import io.pgbaton.monitor.diagnose.check.ServerDown;
@@ -35,6 +38,7 @@ import io.pgbaton.monitor.diagnose.check.SynchronousDegraded;
 import io.pgbaton.monitor.diagnose.check.SystemIdDiffers;
 import io.pgbaton.monitor.diagnose.check.TimelineDiffers;
 import io.pgbaton.monitor.diagnose.check.TwoPrimaries;
+import io.pgbaton.monitor.diagnose.check.UnloggedTables;
 import io.pgbaton.monitor.diagnose.check.ViewMissing;
 import io.pgbaton.monitor.diagnose.check.WitnessRecommended;
 import io.pgbaton.monitor.diagnose.check.WraparoundRisk;
@@ -77,6 +81,8 @@ public record Diagnosis(List<ClusterFinding> findings) {
             new WraparoundRisk(),
             new SynchronousDegraded(),
             new NoElectableStandby(),
+            new PromotionBlocked(),
+            new LogicalSlotUnprotected(),
             new SlotRetainsWal(),
             new SlotIdle(),
             new ReplayDelayed(),
@@ -84,11 +90,12 @@ public record Diagnosis(List<ClusterFinding> findings) {
             new PreparedTransactionOld(),
             new RewindImpossible(),
             new SettingsDiffer(),
+            new RestartPending(),
             new ClockSkew(),
             new AgentVersionsDiffer());
 
     /// Recommendations. They are listed like other findings, but emit no event and cost no readiness points.
-    private static final List<ClusterCheck> ADVICE = List.of(new WitnessRecommended());
+    private static final List<ClusterCheck> ADVICE = List.of(new WitnessRecommended(), new UnloggedTables());
 
     private static final List<ClusterCheck> ALL =
             Stream.of(HEALTH_CHECKS, RISK_CHECKS, ADVICE).flatMap(List::stream).toList();

@@ -1,7 +1,6 @@
 package io.pgbaton.monitor.diagnose;
 
 import io.pgbaton.contracts.decision.ClusterPolicy;
-import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.report.Heartbeat;
@@ -17,18 +16,21 @@ import org.jspecify.annotations.Nullable;
 /// @param unreplayedBytes WAL that the standby has received and must replay before it accepts writes
 record Successor(NodeId node, long missingBytes, long unreplayedBytes) {
 
-    /// Returns empty if no standby can be promoted.
+    /// Returns empty if no standby can be promoted automatically.
     static Optional<Successor> of(ClusterSnapshot now) {
-        return now.view().members().stream()
-                .filter(member -> member.electable()
-                        && member.profile().election().priority() > 0
-                        && !now.view().isPrimary(member.node()))
-                .map(ClusterView.Member::node)
-                .filter(node -> now.isReporting(node)
-                        && !now.isForeign(node)
-                        && now.node(node).serves(Role.STANDBY))
+        Optional<ClusterPolicy.Synchronous> synchronous = synchronousSet(now);
+        return now.promotableStandbys().stream()
+                .filter(node -> isAutomatic(now, node))
+                .filter(node -> synchronous.isEmpty() || (synchronous.get().has(node) && hasAllCommits(now)))
                 .flatMap(node -> now.node(node).wal().map(wal -> of(now, node, wal)).stream())
                 .min(Comparator.comparingLong(Successor::missingBytes).thenComparingLong(Successor::unreplayedBytes));
+    }
+
+    static boolean isAutomatic(ClusterSnapshot now, NodeId node) {
+        return now.view()
+                .member(node)
+                .filter(member -> member.profile().election().automatic())
+                .isPresent();
     }
 
     private static Successor of(ClusterSnapshot now, NodeId node, Heartbeat.Wal wal) {
@@ -53,12 +55,14 @@ record Successor(NodeId node, long missingBytes, long unreplayedBytes) {
 
     /// Whether every acknowledged commit is on an electable standby, so that a failover loses no data.
     static boolean hasAllCommits(ClusterSnapshot now) {
-        return now.view()
-                .policy()
-                .commitsWaitFor()
-                .filter(set -> set.required() > 0)
+        return synchronousSet(now)
                 .filter(set -> reachable(now, set) >= set.quorum())
                 .isPresent();
+    }
+
+    /// Returns the standbys that commits wait for. Only one of them can be promoted automatically (rule F5).
+    static Optional<ClusterPolicy.Synchronous> synchronousSet(ClusterSnapshot now) {
+        return now.view().policy().commitsWaitFor().filter(set -> set.required() > 0);
     }
 
     private static long reachable(ClusterSnapshot now, ClusterPolicy.Synchronous set) {

@@ -164,6 +164,25 @@ public final class ClusterSnapshot {
         return isReporting(node) && !isForeign(node) ? node(node).vitals() : Optional.empty();
     }
 
+    /// Returns the primary's vitals, or empty if it does not accept writes.
+    public Optional<ServerVitals> primaryVitals() {
+        return view().primary()
+                .filter(primary -> node(primary).serves(Role.PRIMARY))
+                .flatMap(this::vitals);
+    }
+
+    /// Returns the standbys that a switchover could promote. An automatic failover has further conditions.
+    public List<NodeId> promotableStandbys() {
+        return view().members().stream()
+                .filter(member -> member.electable() && member.profile().election().priority() > 0)
+                .map(ClusterView.Member::node)
+                .filter(node -> !view().isPrimary(node) && isReporting(node) && !isForeign(node))
+                .filter(node -> node(node).serves(Role.STANDBY)
+                        && node(node).promotionBlocker().isEmpty()
+                        && !replay(node).isRestore())
+                .toList();
+    }
+
     public String name(NodeId node) {
         return profile(node).map(NodeProfile::name).orElse("node " + node);
     }

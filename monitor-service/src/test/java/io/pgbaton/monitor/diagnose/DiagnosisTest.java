@@ -123,7 +123,8 @@ class DiagnosisTest {
                 mixedUp,
                 Health.DEGRADED,
                 "node 9 belongs to a different cluster: its system identifier is 7309999999999999999, but that of"
-                        + " orders is 7301234567890123456. Correct cluster or data_directory in its agent.conf. To"
+                        + " orders is 7301234567890123456. If it was upgraded with pg_upgrade, run pgbaton primary"
+                        + " register --force --node-id 9. Otherwise correct cluster or data_directory in its agent.conf. To"
                         + " discard its data and make it a standby of this cluster, empty its data directory and run"
                         + " pgbaton standby clone --node-id 9.");
         assertThat(mixedUp.at(NOW).writers()).containsExactly(new NodeId(1));

@@ -1,9 +1,7 @@
 package io.pgbaton.monitor.diagnose.check;
 
 import io.pgbaton.contracts.Severity;
-import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Phase;
-import io.pgbaton.contracts.report.Role;
 import io.pgbaton.monitor.fleet.ClusterSnapshot;
 import java.time.Duration;
 import java.util.stream.Stream;
@@ -27,16 +25,9 @@ public final class NoElectableStandby implements ClusterCheck {
     @Override
     public Stream<ClusterFinding> evaluate(ClusterSnapshot now) {
         return now.view().phase() instanceof Phase.Steady
-                ? now.view().primary().filter(_ -> !hasSuccessor(now)).stream()
+                ? now.view().primary().filter(_ -> now.promotableStandbys().isEmpty()).stream()
                         .map(primary ->
                                 KIND.found("No standby can be promoted if %s fails.".formatted(now.name(primary))))
                 : Stream.empty();
-    }
-
-    private static boolean hasSuccessor(ClusterSnapshot now) {
-        return now.view().members().stream()
-                .filter(member -> member.electable() && !now.view().isPrimary(member.node()))
-                .map(ClusterView.Member::node)
-                .anyMatch(node -> now.isReporting(node) && now.node(node).serves(Role.STANDBY));
     }
 }

@@ -22,8 +22,9 @@ public final class SettingsDiffer implements VitalsCheck {
                     "settings_differ",
                     Severity.WARNING,
                     "a setting that affects failover differs between a standby and the primary",
-                    "Set the same value on all nodes with `ALTER SYSTEM`. Raise the lower values and restart those"
-                            + " servers, standbys first. See `docs/troubleshooting/replication-problems.md`.")
+                    "Set the same value on all nodes with `ALTER SYSTEM`. Then restart each server with"
+                            + " `pgbaton node service --action=restart`. To raise a value, restart the standbys first."
+                            + " To lower it, restart the primary first. See `docs/operations/restarting.md`.")
             .withMinDuration(Duration.ofMinutes(10));
 
     @Override

@@ -2,6 +2,8 @@ package io.pgbaton.monitor.diagnose.check;
 
 import io.pgbaton.contracts.Severity;
 import io.pgbaton.contracts.fleet.ClusterStatus.Health;
+import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.contracts.vitals.ServerVitals;
 import io.pgbaton.monitor.fleet.ClusterSnapshot;
 import io.pgbaton.monitor.fleet.SizeText;
 import java.util.TreeMap;
@@ -30,8 +32,16 @@ public final class SlotUnused implements ClusterCheck {
                 .filter(node -> now.isReporting(node) && !now.isForeign(node))
                 .flatMap(node -> now.node(node).condition().stream()
                         .flatMap(condition -> new TreeMap<>(condition.unusedSlots()).entrySet().stream())
+                        .filter(slot -> !isCopy(now, node, slot.getKey()))
                         .map(slot -> KIND.found(node, message(now.name(node), slot.getKey(), slot.getValue()))
                                 .about(slot.getKey())));
+    }
+
+    /// A copy of one of the primary's logical slots is inactive until the standby is promoted.
+    private static boolean isCopy(ClusterSnapshot now, NodeId node, String slot) {
+        return now.vitals(node)
+                .filter(vitals -> vitals.logicalSlots().contains(new ServerVitals.LogicalSlot(slot, true)))
+                .isPresent();
     }
 
     private static String message(String node, String slot, long bytes) {

@@ -15,7 +15,8 @@ public final class SystemIdDiffers implements ClusterCheck {
                     "system_id_differs",
                     Severity.ERROR,
                     "a node's server belongs to a different database cluster",
-                    "Correct `cluster` or `data_directory` in its `agent.conf`, or empty the data directory and run"
+                    "After `pg_upgrade`, run `pgbaton primary register --force` for the upgraded node. Otherwise correct"
+                            + " `cluster` or `data_directory` in its `agent.conf`, or empty the data directory and run"
                             + " `pgbaton standby clone`. See `docs/troubleshooting/standby-not-rejoining.md`.")
             .withHealth(Health.DEGRADED);
 
@@ -34,9 +35,10 @@ public final class SystemIdDiffers implements ClusterCheck {
     private static String message(ClusterSnapshot now, NodeId node) {
         SystemId expected = now.view().reign().systemId();
         String actual = now.node(node).systemId().map(SystemId::toString).orElse("unknown");
-        return ("%s belongs to a different cluster: its system identifier is %s, but that of %s is %s. Correct cluster or"
+        return ("%s belongs to a different cluster: its system identifier is %s, but that of %s is %s. If it was upgraded"
+                        + " with pg_upgrade, run pgbaton primary register --force --node-id %s. Otherwise correct cluster or"
                         + " data_directory in its agent.conf. To discard its data and make it a standby of this cluster, empty its"
                         + " data directory and run pgbaton standby clone --node-id %s.")
-                .formatted(now.name(node), actual, now.state().cluster(), expected, node);
+                .formatted(now.name(node), actual, now.state().cluster(), expected, node, node);
     }
 }
