@@ -17,8 +17,9 @@ const refresh = atMostOnceASecond(() => {
   charts.load();
 });
 
-hearAt(document.getElementById("news"), ["happened", "lag"], (name, data) => {
-  if (name === "happened") refresh();
+hearAt(document.getElementById("news"), ["happened", "lag", "removed"], (name, data) => {
+  if (name === "removed") location.replace("/");
+  else if (name === "happened") refresh();
   else charts.add(JSON.parse(data), nameOf);
 });
 offerActions(cluster);

@@ -113,6 +113,7 @@ function showWrong(sick) {
 function take(news) {
   isTold = true;
   for (const said of news.clusters) clusters.set(said.cluster, entry(said));
+  for (const name of news.removed ?? []) clusters.delete(name);
   offerLabels(news.clusters);
   plan();
 }

@@ -1,7 +1,7 @@
 package io.pgbaton.monitor.api;
 
-import io.pgbaton.contracts.fleet.ClusterStatus;
 import io.pgbaton.contracts.fleet.HistoryCleanup;
+import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.monitor.history.History;
 import io.pgbaton.monitor.live.VisibleFleet;
@@ -51,13 +51,12 @@ public class CleanupResource {
     public HistoryCleanup.Done cleanUp(
             @RequestBody(content = @Content(schema = @Schema(implementation = HistoryCleanup.class))) byte[] body) {
         HistoryCleanup request = parse(body);
-        ClusterStatus status = ClusterLookup.status(fleet, request.cluster());
+        Term term = ClusterLookup.includingRemoved(fleet, request.cluster()).view().term();
         ApiErrors.requireAllowed(callers.authorize(
                 new AccessRequest.Body(request.cluster(), null, request.asked().dryRun()),
                 Map.of("keepDays", Integer.toString(request.keepDays()))));
         try {
-            return history.cleanUp(
-                    withAuthenticatedUser(request), status.standing().term(), fleet.instant());
+            return history.cleanUp(withAuthenticatedUser(request), term, fleet.instant());
         } catch (History.Unavailable e) {
             throw ApiErrors.unavailable(e);
         }

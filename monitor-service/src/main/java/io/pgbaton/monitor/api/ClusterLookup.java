@@ -27,7 +27,19 @@ public final class ClusterLookup {
         ClusterSnapshot _ = snapshot(fleet, cluster);
     }
 
+    public static void requireIncludingRemoved(VisibleFleet fleet, ClusterId cluster) {
+        ClusterSnapshot _ = includingRemoved(fleet, cluster);
+    }
+
+    /// Also finds a removed cluster, whose events and history are kept.
+    public static ClusterSnapshot includingRemoved(VisibleFleet fleet, ClusterId cluster) {
+        return fleet.includingRemoved(cluster).orElseThrow(() -> ApiErrors.notFound(unknown(fleet, cluster)));
+    }
+
     private static String unknown(VisibleFleet fleet, ClusterId cluster) {
+        if (fleet.includingRemoved(cluster).isPresent()) {
+            return "unknown cluster \"%s\"; it was removed from the fleet".formatted(cluster);
+        }
         List<ClusterId> names = fleet.names();
         String known = names.stream().limit(NAMES_SHOWN).map(ClusterId::name).collect(Collectors.joining(", "));
         String more = names.size() > NAMES_SHOWN ? " and %d more".formatted(names.size() - NAMES_SHOWN) : "";

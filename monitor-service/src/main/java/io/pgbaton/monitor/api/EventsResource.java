@@ -90,7 +90,7 @@ public class EventsResource {
             @Context UriInfo uri,
             @Context HttpHeaders headers) {
         Optional<ClusterId> clusterId = QueryParameters.optionalCluster(cluster);
-        clusterId.ifPresent(name -> ClusterLookup.require(fleet, name));
+        clusterId.ifPresent(name -> ClusterLookup.requireIncludingRemoved(fleet, name));
         int pageSize = QueryParameters.limit(limit, DEFAULT_LIMIT, MAX_LIMIT);
         EventFilter filter = new EventFilter(
                 clusterId,

@@ -44,8 +44,8 @@ public class FleetResource {
     }
 
     /// Cluster summaries. `run` identifies this monitor process; when it changes, a client must reload without
-    /// `since`.
-    public record Summaries(long edition, String run, List<ClusterSummary> clusters) {}
+    /// `since`. `removed` lists the clusters that have left the fleet since that edition.
+    public record Summaries(long edition, String run, List<ClusterSummary> clusters, List<ClusterId> removed) {}
 
     @GET
     @Operation(
@@ -77,6 +77,7 @@ public class FleetResource {
     }
 
     private JsonResponse response(FleetSummaries.Edition snapshot, long seen) {
-        return JsonResponse.of(new Summaries(snapshot.edition(), run, snapshot.changedSince(seen)));
+        List<ClusterId> removed = seen == 0 ? List.of() : snapshot.removedSince(seen);
+        return JsonResponse.of(new Summaries(snapshot.edition(), run, snapshot.changedSince(seen), removed));
     }
 }

@@ -64,7 +64,7 @@ public class HistoryResource {
             @Context HttpHeaders headers) {
         ClusterId clusterId = QueryParameters.optionalCluster(cluster)
                 .orElseThrow(() -> ApiErrors.badRequest("missing query parameter: add ?cluster=NAME"));
-        ClusterLookup.require(fleet, clusterId);
+        ClusterLookup.requireIncludingRemoved(fleet, clusterId);
         // Samples carry the broker's timestamp, which may be slightly ahead of this host's clock.
         Instant end =
                 QueryParameters.time("to", to).orElseGet(() -> fleet.instant().plus(DEFAULT_SPAN));

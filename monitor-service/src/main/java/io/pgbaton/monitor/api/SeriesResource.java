@@ -69,7 +69,7 @@ public class SeriesResource {
                     String points,
             @Context HttpHeaders headers) {
         ClusterId clusterId = QueryParameters.cluster(cluster);
-        ClusterSnapshot now = ClusterLookup.snapshot(fleet, clusterId);
+        ClusterSnapshot now = ClusterLookup.includingRemoved(fleet, clusterId);
         Instant end = QueryParameters.time("to", to).orElseGet(fleet::instant);
         Instant begin = QueryParameters.time("from", from).orElseGet(() -> end.minus(DEFAULT_SPAN));
         if (!begin.isBefore(end) || Duration.between(begin, end).compareTo(MAX_SPAN) > 0) {

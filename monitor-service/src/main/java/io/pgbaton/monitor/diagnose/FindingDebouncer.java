@@ -54,7 +54,7 @@ public final class FindingDebouncer {
             if (!seen.containsKey(finding.key()) && canEvaluate(now, finding.key())) {
                 Since since = since(before, finding.key(), true, now);
                 next.put(finding.key(), since);
-                if (hasLasted(since, now, resolveAfter(finding))) {
+                if (now.view().wasRemoved() || hasLasted(since, now, resolveAfter(finding))) {
                     changes.add(new FindingChange.Resolved(now, finding));
                 }
             }
@@ -80,15 +80,16 @@ public final class FindingDebouncer {
         return Diagnosis.check(finding.key().finding()).isPresent() ? RESOLVE_AFTER : UNKNOWN_RESOLVE_AFTER;
     }
 
-    /// Whether there is enough data to resolve a finding. The findings of a removed node can always be resolved.
+    /// Whether there is enough data to resolve a finding. The findings of a removed cluster, and of a node that is
+    /// not a member, can always be resolved.
     private static boolean canEvaluate(ClusterSnapshot now, FindingKey key) {
         if (now.isViewMissing() && now.view().members().isEmpty()) {
             // Most checks compare a node with the view and find nothing without one.
             return false;
         }
         NodeId node = key.node();
-        boolean hasLeft = node != null && !now.isRegistered(node) && !now.isReporting(node);
-        return hasLeft
+        return now.view().wasRemoved()
+                || (node != null && !now.isRegistered(node))
                 || Diagnosis.check(key.finding())
                         .map(check -> check.canEvaluate(now, node))
                         .orElse(true);

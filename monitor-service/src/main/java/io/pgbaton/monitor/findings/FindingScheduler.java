@@ -81,7 +81,7 @@ public class FindingScheduler {
     private void evaluate() {
         try {
             if (fleet.isCurrent()) {
-                open = reporter.evaluate(fleet::now);
+                open = reporter.evaluate(fleet::includingRemoved);
                 lastEvaluated = fleet.instant();
                 updateGauge();
             } else {

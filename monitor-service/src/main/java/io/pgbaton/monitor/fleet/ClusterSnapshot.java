@@ -51,7 +51,7 @@ public final class ClusterSnapshot {
     /// monitor read, or empty if the monitor started after the loss. Only a registration gives an agent a term.
     public boolean isViewMissing() {
         if (view().term().isAbove(Term.NONE)) {
-            return viewLost;
+            return viewLost && !view().wasRemoved();
         }
         return state.nodes().all().stream()
                 .flatMap(node -> node.heartbeat().stream())
@@ -85,7 +85,7 @@ public final class ClusterSnapshot {
 
     /// Whether the node is unregistered and has stopped sending heartbeats.
     private boolean hasLeft(NodeId node) {
-        return !view().members().isEmpty() && !isRegistered(node) && !isReporting(node);
+        return (!view().members().isEmpty() || view().wasRemoved()) && !isRegistered(node) && !isReporting(node);
     }
 
     public MonitoredNode node(NodeId node) {

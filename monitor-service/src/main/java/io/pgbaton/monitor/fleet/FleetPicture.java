@@ -52,11 +52,16 @@ public final class FleetPicture {
         }
     }
 
-    public List<ClusterId> names() {
-        return List.copyOf(byName.keySet());
+    /// Returns the sorted names, without those of removed clusters.
+    public List<ClusterId> names(Instant asOf) {
+        return listed(asOf).stream().map(LiveCluster::cluster).toList();
     }
 
-    /// Returns the clusters sorted by name.
+    private List<LiveCluster> listed(Instant asOf) {
+        return byName.values().stream().filter(live -> !live.isRemoved(asOf)).toList();
+    }
+
+    /// Returns the clusters sorted by name, including removed ones.
     public List<LiveCluster> clusters() {
         return List.copyOf(byName.values());
     }
@@ -77,9 +82,17 @@ public final class FleetPicture {
     }
 
     /// Returns a lazy list sorted by name. Each access builds a new snapshot, so iterating over a large fleet holds
-    /// only one at a time.
+    /// only one at a time. Removed clusters are omitted.
     public List<ClusterSnapshot> at(Instant asOf) {
-        List<LiveCluster> all = clusters();
+        return snapshots(listed(asOf), asOf);
+    }
+
+    /// Like [#at], for callers that clean up after removed clusters or read their events.
+    public List<ClusterSnapshot> includingRemovedAt(Instant asOf) {
+        return snapshots(clusters(), asOf);
+    }
+
+    private static List<ClusterSnapshot> snapshots(List<LiveCluster> all, Instant asOf) {
         return new AbstractList<>() {
             @Override
             public ClusterSnapshot get(int index) {

@@ -8,6 +8,7 @@ import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.NodeDescribed;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 
@@ -57,6 +58,11 @@ public final class LiveCluster {
             now = 31 * now + Boolean.hashCode(node.isFresh(asOf));
         }
         return new ChangeMarker(updateCount, now);
+    }
+
+    /// Whether an operator removed the cluster and none of its agents is sending heartbeats. It is then not listed.
+    public synchronized boolean isRemoved(Instant asOf) {
+        return base.view().wasRemoved() && Arrays.stream(counters).noneMatch(node -> node.isFresh(asOf));
     }
 
     public synchronized ClusterSnapshot at(Instant asOf) {

@@ -63,7 +63,7 @@ class Housekeeping {
     private void register() throws SQLException {
         seconds++;
         if (seconds % (1 + fleet.names().size() / CLUSTERS_PER_SECOND) == 0) {
-            register.sync(fleet.now());
+            register.sync(fleet.includingRemoved());
         }
     }
 

@@ -22,6 +22,6 @@ class ForgedViewReporter {
 
     void start(@Observes StartupEvent started) {
         alarm.enableEvents((topic, cluster) ->
-                topic.equals(Topic.VIEWS.topicName()) && fleet.now(cluster).isPresent());
+                topic.equals(Topic.VIEWS.topicName()) && fleet.includingRemoved(cluster).isPresent());
     }
 }

@@ -37,13 +37,14 @@ public class FleetSummaries {
     private final LiveFleet fleet;
     private final FailoverParameters settings;
     private final Map<ClusterId, Known> known = new TreeMap<>();
+    private final Map<ClusterId, Removal> removals = new TreeMap<>();
     private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("summaries").daemon().factory());
     private int ticks;
     private int nextIndex;
 
     /// Starts above any edition of an earlier process, so that a reconnecting client receives every summary.
-    private volatile Edition current = new Edition(System.currentTimeMillis(), List.of());
+    private volatile Edition current = new Edition(System.currentTimeMillis(), List.of(), List.of());
 
     FleetSummaries(LiveFleet fleet, FailoverParameters settings) {
         this.fleet = fleet;
@@ -57,8 +58,18 @@ public class FleetSummaries {
     /// @param changed the edition in which the summary or a node's state last changed
     public record Entry(ClusterSummary summary, long changed) {}
 
-    /// All summaries of one edition, sorted by name.
-    public record Edition(long edition, List<Entry> entries) {
+    /// A removed cluster and the first edition that does not list it.
+    public record Removal(ClusterId cluster, long edition) {}
+
+    /// All summaries of one edition, and the clusters that earlier editions listed, sorted by name.
+    public record Edition(long edition, List<Entry> entries, List<Removal> removals) {
+
+        public List<ClusterId> removedSince(long seen) {
+            return removals.stream()
+                    .filter(removal -> removal.edition() > seen)
+                    .map(Removal::cluster)
+                    .toList();
+        }
 
         public List<ClusterSummary> changedSince(long seen) {
             return entries.stream()
@@ -93,6 +104,9 @@ public class FleetSummaries {
                 now.edition(),
                 now.entries().stream()
                         .filter(entry -> visible.test(entry.summary().cluster()))
+                        .toList(),
+                now.removals().stream()
+                        .filter(removal -> visible.test(removal.cluster()))
                         .toList());
     }
 
@@ -133,13 +147,16 @@ public class FleetSummaries {
     private void publish(long next, boolean anyChanged) {
         if (anyChanged) {
             current =
-                    new Edition(next, known.values().stream().map(Known::entry).toList());
+                    new Edition(next, known.values().stream().map(Known::entry).toList(), List.copyOf(removals.values()));
         }
     }
 
     /// Refreshes one summary and returns whether it changed.
     private boolean update(LiveCluster live, Instant asOf, boolean isDue, long next) {
         ClusterId cluster = live.cluster();
+        if (live.isRemoved(asOf)) {
+            return remove(cluster, next);
+        }
         // Read the marker before the state, so that a change in between is detected by the next scan.
         LiveCluster.ChangeMarker marker = live.changeMarker(asOf);
         Known before = known.get(cluster);
@@ -154,6 +171,15 @@ public class FleetSummaries {
             return false;
         }
         known.put(cluster, new Known(new Entry(summary, next), marker));
+        removals.remove(cluster);
         return true;
+    }
+
+    private boolean remove(ClusterId cluster, long next) {
+        boolean wasListed = known.remove(cluster) != null;
+        if (wasListed) {
+            removals.put(cluster, new Removal(cluster, next));
+        }
+        return wasListed;
     }
 }

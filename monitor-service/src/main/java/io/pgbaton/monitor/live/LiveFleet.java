@@ -27,6 +27,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /// Combines the fleet state with a clock, and notifies listeners of new events.
 @ApplicationScoped
@@ -103,12 +104,21 @@ public class LiveFleet implements CommandLabels {
     }
 
     public List<ClusterId> names() {
-        return state.names();
+        return state.names(clock.instant());
+    }
+
+    Stream<ClusterId> namesIncludingRemoved() {
+        return state.clusters().stream().map(LiveCluster::cluster);
     }
 
     /// See [FleetPicture#at].
     public List<ClusterSnapshot> now() {
         return state.at(clock.instant());
+    }
+
+    /// See [FleetPicture#includingRemovedAt].
+    public List<ClusterSnapshot> includingRemoved() {
+        return state.includingRemovedAt(clock.instant());
     }
 
     List<LiveCluster> clusters() {
@@ -125,7 +135,13 @@ public class LiveFleet implements CommandLabels {
                 .toList();
     }
 
+    /// Returns empty for an unknown or removed cluster.
     public Optional<ClusterSnapshot> now(ClusterId cluster) {
+        Instant asOf = clock.instant();
+        return state.cluster(cluster).filter(live -> !live.isRemoved(asOf)).map(live -> live.at(asOf));
+    }
+
+    public Optional<ClusterSnapshot> includingRemoved(ClusterId cluster) {
         return state.cluster(cluster).map(live -> live.at(clock.instant()));
     }
 
@@ -143,8 +159,9 @@ public class LiveFleet implements CommandLabels {
 
     /// Returns the matching events in memory, newest first.
     public List<ClusterEvent> events(EventFilter filter) {
-        List<ClusterSnapshot> snapshots =
-                filter.cluster().map(cluster -> now(cluster).stream().toList()).orElseGet(this::now);
+        List<ClusterSnapshot> snapshots = filter.cluster()
+                .map(cluster -> includingRemoved(cluster).stream().toList())
+                .orElseGet(this::includingRemoved);
         return snapshots.stream()
                 .flatMap(now -> now.state().recent().stream())
                 .filter(filter::matches)

@@ -57,7 +57,7 @@ public class VisibleFleet {
     public Optional<Set<ClusterId>> visibleClusters() {
         return caller().sees(ClusterId.FLEET)
                 ? Optional.empty()
-                : Optional.of(names().stream().collect(Collectors.toUnmodifiableSet()));
+                : Optional.of(fleet.namesIncludingRemoved().filter(caller()::sees).collect(Collectors.toUnmodifiableSet()));
     }
 
     public Instant instant() {
@@ -70,6 +70,11 @@ public class VisibleFleet {
 
     public Optional<ClusterSnapshot> now(ClusterId cluster) {
         return caller().sees(cluster) ? fleet.now(cluster) : Optional.empty();
+    }
+
+    /// Also finds a removed cluster, whose events and history are kept.
+    public Optional<ClusterSnapshot> includingRemoved(ClusterId cluster) {
+        return caller().sees(cluster) ? fleet.includingRemoved(cluster) : Optional.empty();
     }
 
     public Optional<ClusterStatus> status(ClusterId cluster) {

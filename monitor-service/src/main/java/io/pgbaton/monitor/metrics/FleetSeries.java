@@ -60,8 +60,10 @@ final class FleetSeries {
         for (ClusterSnapshot cluster : fleet) {
             int writerCount = cluster.writers().size();
             totals.clusters++;
-            totals.withoutPrimary += writerCount == 0 ? 1 : 0;
-            if (detail.clusters()) {
+            // A removed cluster whose agents are still running must not raise the alert for a missing primary.
+            boolean countsWriters = writerCount > 0 || !cluster.view().wasRemoved();
+            totals.withoutPrimary += countsWriters && writerCount == 0 ? 1 : 0;
+            if (detail.clusters() && countsWriters) {
                 addSeries(cluster, writerCount);
             }
             for (NodeId node : cluster.nodes()) {

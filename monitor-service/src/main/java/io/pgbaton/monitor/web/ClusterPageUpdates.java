@@ -36,6 +36,9 @@ final class ClusterPageUpdates implements StreamUpdates {
     @Override
     public List<Message> poll(FleetTick snapshot) {
         List<Message> messages = new ArrayList<>(events.poll(snapshot));
+        if (snapshot.number() % RENDER_TICKS == 0 && snapshot.now(cluster).isEmpty()) {
+            return List.of(new Message("removed", cluster.name()));
+        }
         if (!caller.sees(cluster)) {
             return List.of(); // a label change revoked the caller's access
         }

@@ -277,6 +277,34 @@ class RunningMonitorTest {
         reader.interrupt();
     }
 
+    @Test
+    @Order(5)
+    void removedClusterLeavesListsAndStreamsButKeepsItsEvents() {
+        publishSteadyCluster("retired");
+        awaitHealth("retired", "OK");
+        List<String> stream = new CopyOnWriteArrayList<>();
+        List<String> page = new CopyOnWriteArrayList<>();
+        List<Thread> readers = List.of(
+                Thread.ofVirtual().start(() -> read("/api/v1/stream?cluster=retired", stream)),
+                Thread.ofVirtual().start(() -> read("/live/fleet", page)));
+        await().atMost(TIMEOUT).until(() -> stream.contains("event:cluster") && page.contains("event:summaries"));
+
+        publisher.publish(Views.removed(Views.steady("retired", 1, 2)));
+        publisher.publish(Views.event("retired", "retired-1", EventKind.CLUSTER_REMOVED, "removed", Instant.now()));
+        publisher.flush();
+
+        await().atMost(TIMEOUT).untilAsserted(() -> {
+            assertThat(stream).contains("event:removed");
+            assertThat(page).anyMatch(line -> line.contains("\"removed\":[\"retired\"]"));
+            assertThat(get("/api/v1/clusters/retired").body()).contains("it was removed from the fleet");
+            assertThat(get("/api/v1/clusters").body()).doesNotContain("retired");
+            assertThat(get("/api/v1/fleet").body()).doesNotContain("retired");
+            assertThat(get("/api/v1/events?cluster=retired").body()).contains("retired-1");
+            assertThat(metrics()).doesNotContain("cluster=\"retired\"");
+        });
+        readers.forEach(Thread::interrupt);
+    }
+
     private void read(String path, List<String> lines) {
         try {
             client.send(HttpRequest.newBuilder(baseUri.resolve(path)).build(), HttpResponse.BodyHandlers.ofLines())

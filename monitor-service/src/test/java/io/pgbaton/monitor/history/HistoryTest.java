@@ -336,6 +336,11 @@ class HistoryTest {
 
         register.sync(List.of(picture.with(Views.steady(cluster, 2, 2)).at(now.plusSeconds(60))));
         assertThat(server.query(rows)).isEqualTo("1,2,f,standby 2,f,primary");
+
+        NodeTableSync afterRestart = new NodeTableSync(database);
+        afterRestart.sync(List.of(picture.with(Views.removed(picture.view())).at(now)));
+        assertThat(server.query("SELECT count(*) FROM repmgr.show_nodes WHERE cluster = '" + cluster + "'"))
+                .isEqualTo("0");
     }
 
     @Test

@@ -62,6 +62,21 @@ class FleetSeriesTest {
     }
 
     @Test
+    void removedClusterRaisesNoAlertAndThenHasNoSeries() {
+        FleetPicture picture = new FleetPicture(FindingThresholds.DEFAULTS);
+        picture.apply(Views.removed(Views.steady("orders", 1, 2)));
+        picture.apply(Node.of("orders", 2).standby(1, 1, 10, 10), RECEIVED_AT);
+
+        assertThat(series(ALL, picture.at(RECEIVED_AT)))
+                .containsEntry("pgbaton_fleet_clusters", 1.0)
+                .containsEntry("pgbaton_fleet_clusters_without_primary", 0.0)
+                .doesNotContainKey("pgbaton_cluster_writersorders");
+        assertThat(series(ALL, picture.at(RECEIVED_AT.plusSeconds(60))))
+                .containsEntry("pgbaton_fleet_clusters", 0.0)
+                .allSatisfy((name, _) -> assertThat(name).startsWith("pgbaton_fleet_"));
+    }
+
+    @Test
     void dropsSeriesOfUnregisteredUnreachableNode() {
         FleetPicture picture = new FleetPicture(FindingThresholds.DEFAULTS);
         picture.apply(Node.of("orders", 1).primary(1, 9_000), RECEIVED_AT.plusSeconds(60));

@@ -46,6 +46,9 @@ final class StatusUpdates implements StreamUpdates {
     /// Reports that events may be missing. `reason` is human-readable.
     record Gap(String reason) {}
 
+    /// Reports that a cluster whose status was sent has left the fleet.
+    record Removed(ClusterId cluster) {}
+
     @Override
     public List<Message> poll(FleetTick snapshot) {
         List<Message> messages = new ArrayList<>();
@@ -58,6 +61,7 @@ final class StatusUpdates implements StreamUpdates {
             logged = snapshot.asOf();
         }
         addStatuses(snapshot, messages);
+        addRemovals(snapshot, messages);
         return messages;
     }
 
@@ -108,6 +112,14 @@ final class StatusUpdates implements StreamUpdates {
                 snapshot.statusText(cluster)
                         .ifPresent(status -> messages.add(new Message("cluster", status, cursorId())));
                 left--;
+            }
+        }
+    }
+
+    private void addRemovals(FleetTick snapshot, List<Message> messages) {
+        for (FleetSummaries.Removal removal : snapshot.summaries(summaries).removals()) {
+            if (sentEditions.remove(removal.cluster()) != null) {
+                messages.add(new Message("removed", json(new Removed(removal.cluster())), cursorId()));
             }
         }
     }

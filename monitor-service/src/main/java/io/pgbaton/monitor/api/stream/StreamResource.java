@@ -59,7 +59,7 @@ public class StreamResource {
             description =
                     "The stream starts with the status of each cluster. A client that reconnects with Last-Event-ID, as"
                             + " browsers do, first receives the events that it missed. A `gap` message explains why events may be"
-                            + " missing. A keep-alive comment is sent every 15 seconds. A client that does not read for one minute"
+                            + " missing. A `removed` message names a cluster that has left the fleet. A keep-alive comment is sent every 15 seconds. A client that does not read for one minute"
                             + " is disconnected and may reconnect.")
     @APIResponse(
             responseCode = "200",

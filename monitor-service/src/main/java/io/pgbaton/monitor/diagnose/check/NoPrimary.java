@@ -39,6 +39,9 @@ public final class NoPrimary implements ClusterCheck {
     }
 
     private static Optional<String> withoutRegisteredPrimary(ClusterSnapshot now) {
+        if (now.view().wasRemoved()) {
+            return Optional.empty(); // NotRegistered reports the agents that are still running.
+        }
         if (!now.isViewMissing()) {
             return Optional.of("No primary is registered.");
         }

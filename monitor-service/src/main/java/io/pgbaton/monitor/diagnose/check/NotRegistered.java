@@ -26,6 +26,9 @@ public final class NotRegistered implements ClusterCheck {
 
     @Override
     public Stream<ClusterFinding> evaluate(ClusterSnapshot now) {
+        if (now.view().wasRemoved()) {
+            return now.nodes().stream().map(node -> KIND.found(node, ofRemovedCluster(now, node)));
+        }
         if (now.view().primary().isEmpty()) {
             return Stream.empty();
         }
@@ -35,6 +38,12 @@ public final class NotRegistered implements ClusterCheck {
                         && !now.isRegistered(node)
                         && now.role(node) != Role.WITNESS)
                 .map(node -> KIND.found(node, message(now, node)));
+    }
+
+    private static String ofRemovedCluster(ClusterSnapshot now, NodeId node) {
+        return ("%s is not registered: the cluster was removed, but its agent is still running. Stop the agent, or"
+                        + " register the cluster again with pgbaton primary register.")
+                .formatted(now.name(node));
     }
 
     private static String message(ClusterSnapshot now, NodeId node) {
