@@ -53,6 +53,43 @@ class ImpliedResolutionsTest extends ClusterFixtureTestBase {
     }
 
     @Test
+    void removingClusterResolvesAllItsIncidents() {
+        cluster.subscribe("pagerduty", Severity.WARNING);
+        cluster.detachStandby(3);
+        cluster.emit(cluster.event(EventKind.FINDING_OPENED, 2, "test details", Map.of("finding", "disk_filling")));
+        cluster.emit(EventKind.STANDBY_FAILURE, 2);
+        cluster.emit(EventKind.FAILOVER_REFUSED, 1);
+        cluster.sent.clear();
+
+        cluster.emit(EventKind.CLUSTER_REMOVED, 1);
+
+        assertThat(cluster.sentSummaries())
+                .containsExactlyInAnyOrder(
+                        "resolves standby_detached/n3",
+                        "resolves finding/disk_filling/2",
+                        "resolves node_down/2",
+                        "resolves primary_lost");
+        assertThat(cluster.planLastEvent())
+                .as("read again")
+                .extracting(QueuedDelivery::id)
+                .containsExactlyInAnyOrderElementsOf(
+                        cluster.sent.stream().map(Delivery::id).toList());
+    }
+
+    @Test
+    void registeringPrimaryResolvesIncidentsOfLostNodes() {
+        cluster.subscribe("pagerduty", Severity.WARNING);
+        cluster.emit(cluster.event(EventKind.SERVER_DEGRADED, 3, "test details", Map.of("reason", "DISK_FULL")));
+        cluster.emit(EventKind.SERVER_DOWN, 1);
+        cluster.emit(EventKind.FAILOVER_REFUSED, 1);
+        cluster.sent.clear();
+
+        cluster.emit(EventKind.PRIMARY_REGISTER, 2);
+
+        assertThat(cluster.sentSummaries()).containsExactlyInAnyOrder("resolves primary_lost", "resolves node_down/1");
+    }
+
+    @Test
     void webhookReceivesOnlyRealEvents() {
         cluster.subscribe("webhook", Severity.INFO);
 
