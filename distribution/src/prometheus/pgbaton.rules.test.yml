@@ -93,6 +93,21 @@ tests:
               runbook: 'docs/troubleshooting/standby-not-rejoining.md'
       - {eval_time: 15m, alertname: PgbatonFailover}
 
+  - name: an archive gap alerts for an hour
+    interval: 1m
+    input_series:
+      - {series: 'pgbaton_archive_gaps_total', values: '0 0 1x70'}
+    alert_rule_test:
+      - eval_time: 50m
+        alertname: PgbatonArchiveGap
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations:
+              summary: 'WAL may be missing from the archive of a cluster'
+              description: 'Point-in-time recovery across the gap is impossible. Run "pgbaton cluster event --event archive_gap" to find the cluster, then take a new base backup.'
+              runbook: 'docs/troubleshooting/replication-problems.md'
+      - {eval_time: 65m, alertname: PgbatonArchiveGap}
+
   - name: the fleet-wide alert reports a missing primary without per-cluster series
     interval: 30s
     input_series:

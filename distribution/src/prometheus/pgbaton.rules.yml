@@ -42,6 +42,14 @@ groups:
           description: 'Run "pgbaton cluster explain {{ $labels.cluster }}" to see the cause and any data loss. Check that the old primary rejoins.'
           runbook: 'docs/troubleshooting/standby-not-rejoining.md'
 
+      - alert: PgbatonArchiveGap
+        expr: max(increase(pgbaton_archive_gaps_total[1h])) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: 'WAL may be missing from the archive of a cluster'
+          description: 'Point-in-time recovery across the gap is impossible. Run "pgbaton cluster event --event archive_gap" to find the cluster, then take a new base backup.'
+          runbook: 'docs/troubleshooting/replication-problems.md'
+
       # Covers every finding in docs/reference/findings.md, with its threshold and delay. Requires the history
       # database.
       - alert: PgbatonFinding

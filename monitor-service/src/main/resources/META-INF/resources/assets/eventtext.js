@@ -49,6 +49,7 @@ export const EVENT_TITLES = {
   failover_acknowledged: "Failover acknowledged",
   view_restored: "Cluster view restored",
   cluster_labelled: "Labels changed",
+  cluster_removed: "Cluster removed",
   synchronous_changed: "Synchronous standbys changed",
   synchronous_degraded: "Synchronous replication degraded",
   decision_explained: "Decision recorded",
@@ -60,6 +61,8 @@ export const EVENT_TITLES = {
   agent_turned_away: "Agent connection rejected",
   server_restored: "Server recovered",
   setting_overruled: "Setting overridden",
+  archive_gap: "Gap in the WAL archive",
+  unlogged_tables_reset: "Unlogged tables emptied",
   standby_failure: "Standby down",
   standby_recovery: "Standby recovered",
   child_node_disconnect: "Standby disconnected",
@@ -108,6 +111,8 @@ const REQUEST_PHRASES = {
   "acknowledge": () => "acknowledgment of the last failover",
   "accept-loss": (node) => `${node ? `promotion of ${node}` : "a promotion"} despite possible data loss`,
   "label-cluster": () => "a label change",
+  "reregister-primary": (node) => `forced registration of ${node} as the primary`,
+  "remove-cluster": () => "removal of the cluster",
 };
 
 /**

@@ -1,5 +1,6 @@
 package io.pgbaton.monitor.metrics;
 
+import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.prometheus.PrometheusMeterRegistry;
 import io.pgbaton.contracts.ClusterEvent;
@@ -16,7 +17,6 @@ import jakarta.enterprise.event.Observes;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /// Exports fleet metrics by reading the fleet state on each scrape. Only the failover counts are kept between
@@ -49,7 +49,10 @@ class FleetMetrics {
     /// Quarkus still ships this deprecated registry.
     @SuppressWarnings("deprecation")
     void start(@Observes StartupEvent startup, PrometheusMeterRegistry metrics, UpdateTicker ticker) {
-        fleet.onEvent(this::count);
+        Counter archiveGaps = Counter.builder("pgbaton.archive.gaps")
+                .description("Events of the type archive_gap in all clusters since the monitor started")
+                .register(metrics);
+        fleet.onEvent(event -> count(event, archiveGaps));
         metrics.getPrometheusRegistry().register(new Collector() {
             @Override
             public List<MetricFamilySamples> collect() {
@@ -61,11 +64,13 @@ class FleetMetrics {
                 .register(metrics);
     }
 
-    /// Counts only failovers since startup, as is usual for a counter. Earlier ones are in the history database.
-    private void count(ClusterEvent event) {
-        boolean failover = event.knownKind().equals(Optional.of(EventKind.FAILOVER_PROMOTE));
-        if (failover && !event.at().isBefore(started)) {
+    /// Counts only events since startup, as is usual for a counter. Earlier ones are in the history database.
+    private void count(ClusterEvent event, Counter archiveGaps) {
+        EventKind kind = event.at().isBefore(started) ? null : event.knownKind().orElse(null);
+        if (kind == EventKind.FAILOVER_PROMOTE) {
             failovers.merge(event.cluster(), 1L, Long::sum);
+        } else if (kind == EventKind.ARCHIVE_GAP) {
+            archiveGaps.increment();
         }
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.fleet.access.MetricsReference;
 import io.pgbaton.fleet.access.PrometheusServer;
@@ -22,6 +23,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -95,6 +97,13 @@ class ScrapedMonitorTest {
 
         assertThat(Promtool.problems(metrics)).isEmpty();
         assertThat(MetricsReference.difference("monitor", metrics)).isEmpty();
+    }
+
+    @Test
+    void countsArchiveGaps() {
+        publisher.publish(Views.event("scraped", "scraped-gap", EventKind.ARCHIVE_GAP, "WAL is missing", Instant.now()));
+
+        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(metrics()).contains("pgbaton_archive_gaps_total 1.0"));
     }
 
     /// Every query must be valid, use documented metrics, and return data if the monitor exports those metrics.

@@ -85,6 +85,7 @@ class PageScriptsTest {
                   (id) => "n" + id));
                 describe("access_granted", '{"type":"clone-standby","node":3}');
                 describe("access_denied", '{"type":"switchover"}', "requires the operator role");
+                describe("access_granted", '{"type":"remove-cluster"}');
                 describe("access_granted", '{"type":"from-a-newer-version"}');
                 describe("access_granted", '{"type":"trunca');
                 describe("access_granted", "POST /api/v1/silences");
@@ -94,6 +95,7 @@ class PageScriptsTest {
                 .containsExactly(
                         "admin requested a clone of n3.",
                         "admin was not authorized to request a switchover: requires the operator role",
+                        "admin requested removal of the cluster.",
                         "admin requested an operation.",
                         "admin requested an operation.",
                         "POST /api/v1/silences");

@@ -40,6 +40,8 @@ public record SubjectLine(String text) {
             case STANDBY_SWITCHOVER -> "switchover";
             case STANDBY_PROMOTE -> "new primary";
             case DELIVERY_EXHAUSTED -> "delivery failed";
+            case ARCHIVE_GAP -> "WAL archiving";
+            case UNLOGGED_TABLES_RESET -> "unlogged tables emptied";
             default -> kind.wireName().replace('_', ' ');
         };
     }
