@@ -73,7 +73,9 @@ export class Charts {
     const series = get(`/api/v1/clusters/${this.#cluster}/series` + query({ ...period, points: POINTS }));
     const events = getRows("/api/v1/events" + query({ ...period, cluster: this.#cluster, severity: "notice", audit: false, limit: 300 }));
     this.#note.textContent = this.#zoom ? `${absolute(Date.parse(from))} to ${absolute(Date.parse(to))}` : "";
-    this.#events = await events.then(({ rows }) => rows, () => []);
+    const { rows, next } = await events.catch(() => ({ rows: [] }));
+    this.#events = rows;
+    if (next) this.#note.textContent = `${this.#note.textContent} Only the newest ${rows.length} events are marked.`.trim();
     await series.then((known) => { this.#nodes = known.nodes.map((node) => ({ ...node, live: [node.at, node.lagBytes] })); },
       (problem) => { this.#note.textContent = "Showing live lag only: " + problem.message; });
     this.#draw();

@@ -77,7 +77,7 @@ function account(explained) {
 
 /** The newest one in full, and a button for each of the others. */
 export async function showDecisions(place, cluster) {
-  const { rows } = await getRows(`/api/v1/events?cluster=${cluster}&event=decision_explained&limit=8`);
+  const { rows, next } = await getRows(`/api/v1/events?cluster=${cluster}&event=decision_explained&limit=8`);
   // whoever reads an older one goes on reading, whatever else happens
   const ids = rows.map((event) => event.id).join(" ");
   if (place.dataset.shown === ids) return;
@@ -91,6 +91,7 @@ export async function showDecisions(place, cluster) {
     buttons.forEach((button, i) => button.setAttribute("aria-pressed", String(all[i] === one)));
     shown.replaceChildren(account(one));
   };
-  place.replaceChildren(el("div.ranges", { role: "group", "aria-label": "Select a decision" }, ...buttons), shown);
+  place.replaceChildren(el("div.ranges", { role: "group", "aria-label": "Select a decision" }, ...buttons), shown,
+    ...(next ? [el("a", { href: `/events?cluster=${cluster}&event=decision_explained` }, "View older decisions")] : []));
   choose(all[0]);
 }

@@ -24,6 +24,7 @@ async function open() {
     next = page.next;
     warning = page.warning;
   }
+  if (next) warning ??= `only the first ${found.length} findings are shown. Filter by label or cluster to see the others`;
   return { found, warning };
 }
 

@@ -97,9 +97,10 @@ function openSilence() {
       { name: "hours", label: "Duration", options: [["1", "1 hour"], ["4", "4 hours"], ["24", "1 day"], ["168", "1 week"]] },
       { name: "reason", label: "Reason", required: true, maxlength: 200 }],
     check: async ({ clusters, hours }) => {
-      const open = (await pages("/api/v1/incidents", MOST_PAGES)).rows.filter((one) => covers(clusters, one.cluster));
+      const { rows, more } = await pages("/api/v1/incidents", MOST_PAGES);
+      const open = rows.filter((one) => covers(clusters, one.cluster));
       return { good: true, lines: [`Notifications for ${clusters} will be silenced for ${hours} h.`,
-        `These clusters have ${open.length} open incident${open.length === 1 ? "" : "s"}.`] };
+        `These clusters have ${more ? "at least " : ""}${open.length} open incident${open.length === 1 ? "" : "s"}.`] };
     },
     act: async ({ clusters, what, hours, reason }) => {
       await post("/api/v1/silences", { clusters, what, until: inHours(hours), by: BY, reason });

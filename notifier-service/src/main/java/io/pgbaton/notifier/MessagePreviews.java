@@ -20,9 +20,6 @@ import java.util.Map;
 /// Renders the messages that receivers would get for an event, without sending them and with secrets masked.
 public record MessagePreviews(Subscriptions subscriptions, Instant now) {
 
-    /// Keeps the response short enough to read.
-    private static final int MAX_PREVIEWS = 20;
-
     public record ReceiverPreview(String target, Map<String, String> head, String body) {}
 
     /// Renders previews for the `to` receivers of the named subscriptions.
@@ -32,7 +29,6 @@ public record MessagePreviews(Subscriptions subscriptions, Instant now) {
                 .map(Subscription::to)
                 .flatMap(List::stream)
                 .distinct()
-                .limit(MAX_PREVIEWS)
                 .flatMap(target -> subscriptions.directory().of(target).stream())
                 .map(endpoint -> preview(endpoint, kind))
                 .toList();

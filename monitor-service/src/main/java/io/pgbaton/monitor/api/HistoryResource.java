@@ -15,6 +15,7 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
@@ -47,7 +48,7 @@ public class HistoryResource {
     @Operation(
             operationId = "listSamples",
             summary = "List replication lag samples of a cluster's standbys, oldest first",
-            description = "If the period has more samples than the limit, the newest are returned.")
+            description = "If the period has more samples than the limit, the newest are returned with a Warning header.")
     @APIResponse(
             responseCode = "200",
             description = "Samples",
@@ -73,13 +74,18 @@ public class HistoryResource {
         if (!begin.isBefore(end)) {
             throw ApiErrors.badRequest("from must be before to");
         }
+        int maxSamples = QueryParameters.limit(limit, DEFAULT_LIMIT, MAX_LIMIT);
         try {
-            return JsonResponse.of(history.samples(
-                            clusterId,
-                            QueryParameters.node(node),
-                            new History.Period(begin, end),
-                            QueryParameters.limit(limit, DEFAULT_LIMIT, MAX_LIMIT)))
-                    .to(headers);
+            List<HistorySample> found = history.samples(
+                    clusterId, QueryParameters.node(node), new History.Period(begin, end), maxSamples + 1);
+            if (found.size() <= maxSamples) {
+                return JsonResponse.of(found).to(headers);
+            }
+            return Response.fromResponse(JsonResponse.of(found.subList(1, found.size())).to(headers))
+                    .header(
+                            "Warning",
+                            "199 pgbaton \"only the newest %d samples of the period are returned\"".formatted(maxSamples))
+                    .build();
         } catch (History.Unavailable e) {
             throw ApiErrors.unavailable(e);
         }

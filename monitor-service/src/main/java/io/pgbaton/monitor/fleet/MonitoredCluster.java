@@ -1,6 +1,7 @@
 package io.pgbaton.monitor.fleet;
 
 import io.pgbaton.contracts.ClusterEvent;
+import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
@@ -9,6 +10,8 @@ import io.pgbaton.contracts.report.NodeDescribed;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -23,6 +26,9 @@ public record MonitoredCluster(
 
     /// The number of events kept in memory. Older events are in the history database.
     public static final int RECENT_EVENTS = 50;
+
+    private static final Set<String> SYNCHRONOUS_EVENTS =
+            Set.of(EventKind.SYNCHRONOUS_DEGRADED.wireName(), EventKind.SYNCHRONOUS_CHANGED.wireName());
 
     public MonitoredCluster {
         recent = List.copyOf(recent);
@@ -74,8 +80,25 @@ public record MonitoredCluster(
         List<ClusterEvent> more = new ArrayList<>(recent);
         more.addFirst(event);
         more.sort(ClusterEvent.NEWEST_FIRST);
-        return new MonitoredCluster(
-                cluster, view, nodes, duplicateAgents, more.subList(0, Math.min(more.size(), RECENT_EVENTS)));
+        ClusterEvent synchronous = lastSynchronousEvent(more).orElse(null);
+        for (int index = more.size() - 1; more.size() > RECENT_EVENTS; index--) {
+            if (!more.get(index).equals(synchronous)) {
+                more.remove(index);
+            }
+        }
+        return new MonitoredCluster(cluster, view, nodes, duplicateAgents, more);
+    }
+
+    /// Returns the newest event about the synchronous set. It is kept however many other events follow, because the
+    /// view alone does not distinguish an empty synchronous set from disabled synchronous replication.
+    public Optional<ClusterEvent> lastSynchronousEvent() {
+        return lastSynchronousEvent(recent);
+    }
+
+    private static Optional<ClusterEvent> lastSynchronousEvent(List<ClusterEvent> events) {
+        return events.stream()
+                .filter(event -> SYNCHRONOUS_EVENTS.contains(event.subject().kind()))
+                .findFirst();
     }
 
     public ClusterSnapshot at(Instant asOf) {

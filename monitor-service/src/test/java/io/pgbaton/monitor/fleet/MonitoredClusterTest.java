@@ -214,6 +214,18 @@ class MonitoredClusterTest {
     }
 
     @Test
+    void keepsLastSynchronousEventBeyondTheLimit() {
+        MonitoredCluster withEvents =
+                steady.with(Views.event("orders", "degraded", EventKind.SYNCHRONOUS_DEGRADED, "no standby", NOW));
+        for (int i = 1; i <= 80; i++) {
+            withEvents = withEvents.with(Views.event("orders", "e" + i, EventKind.SERVER_UP, "up", NOW.plusSeconds(i)));
+        }
+
+        assertThat(withEvents.recent()).hasSize(MonitoredCluster.RECENT_EVENTS);
+        assertThat(withEvents.lastSynchronousEvent().orElseThrow().id()).isEqualTo("degraded");
+    }
+
+    @Test
     void keepsBoundedDistinctEventsNewestFirst() {
         MonitoredCluster withEvents = steady;
         for (int i = 0; i < 80; i++) {

@@ -18,8 +18,6 @@ import java.util.function.Supplier;
 /// when it restarts. Every instance re-sends; Alertmanager deduplicates.
 public final class AlertResender {
 
-    private static final int MAX_INCIDENTS = 10_000;
-
     private final IncidentTracker incidents;
     private final SilenceTracker silences;
     private final Supplier<Subscriptions> subscriptions;
@@ -60,7 +58,7 @@ public final class AlertResender {
     /// A resend does not start firing an inhibited incident, but keeps one firing that was already sent.
     private List<Notice> open(ReceiverId target) {
         Instant now = transport.clock().instant();
-        return incidents.open(target, MAX_INCIDENTS).stream()
+        return incidents.open(target).stream()
                 .flatMap(context -> context
                         .incident()
                         .filter(incident -> context.notified()

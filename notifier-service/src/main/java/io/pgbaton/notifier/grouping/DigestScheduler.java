@@ -53,7 +53,8 @@ public final class DigestScheduler {
         try {
             for (ReceiverId target : subscription.to()) {
                 List<Delivery> waiting = rows.waiting(subscription.name(), target, end);
-                if (!waiting.isEmpty()) {
+                // One query returns a limited number of rows, so a large backlog yields several digests.
+                while (!waiting.isEmpty()) {
                     Delivery digest = SummaryMessages.ofPeriod(waiting, end);
                     QueuedDelivery queued =
                             new QueuedDelivery(digest, new EventPosition(0, 0), DeliveryProgress.initial(end));
@@ -61,6 +62,7 @@ public final class DigestScheduler {
                         return false;
                     }
                     rows.markIncluded(waiting, digest.id());
+                    waiting = rows.waiting(subscription.name(), target, end);
                 }
             }
             return true;

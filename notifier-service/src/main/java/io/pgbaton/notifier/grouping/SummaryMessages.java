@@ -63,18 +63,21 @@ final class SummaryMessages {
         Delivery first = all.getFirst();
         Map<String, Set<String>> byDescription = new TreeMap<>();
         Map<String, String> lines = new TreeMap<>();
+        int listed = 0;
         for (Delivery each : all) {
             ClusterEvent event = each.event();
             byDescription
                     .computeIfAbsent(describe(each.notice()), _ -> new TreeSet<>())
                     .add(event.id());
             if (lines.size() < MAX_LINES) {
+                listed++;
                 String when =
                         TIME_FORMAT.format(event.at()) + " " + event.cluster().name();
                 lines.merge(when, EventMessage.of(event).sentence(), (one, other) -> one + " " + other);
             }
         }
-        String sentence = all.size() + (all.size() == 1 ? " event: " : " events: ") + counted(byDescription);
+        String omitted = listed < all.size() ? " (only the first " + listed + " are listed)" : "";
+        String sentence = all.size() + (all.size() == 1 ? " event" : " events") + omitted + ": " + counted(byDescription);
         String id =
                 StableId.of("digest_", all.stream().map(Delivery::id).sorted().toArray(String[]::new));
         ClusterEvent event = new ClusterEvent(

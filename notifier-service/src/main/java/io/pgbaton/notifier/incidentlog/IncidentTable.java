@@ -104,8 +104,8 @@ public final class IncidentTable {
     }
 
     /// Returns the fleet's open and recent incidents: open ones first, then newest first.
-    IncidentsForReceiver all(ReceiverId target, int limit) throws DeliveryLogException {
-        return query(target, OPEN_OR_RECENT + " ORDER BY status = 'resolved', since DESC LIMIT " + limit);
+    IncidentsForReceiver all(ReceiverId target) throws DeliveryLogException {
+        return query(target, OPEN_OR_RECENT + " ORDER BY status = 'resolved', since DESC");
     }
 
     private IncidentsForReceiver query(ReceiverId target, String condition, String... values)

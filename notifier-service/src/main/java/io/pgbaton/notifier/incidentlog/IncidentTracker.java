@@ -190,12 +190,12 @@ public final class IncidentTracker {
     }
 
     /// Returns the context of every open incident for a receiver, or an empty list if the database is unavailable.
-    public List<IncidentContext> open(ReceiverId target, int limit) {
+    public List<IncidentContext> open(ReceiverId target) {
         if (!deliveryLog.isAvailable()) {
             return List.of();
         }
         try {
-            IncidentTable.IncidentsForReceiver known = table.all(target, limit);
+            IncidentTable.IncidentsForReceiver known = table.all(target);
             return known.incidents().stream()
                     .collect(Collectors.groupingBy(incident -> incident.key().cluster()))
                     .values()

@@ -36,14 +36,19 @@ public record EventMessage(String title, String sentence, Map<String, String> fa
         };
     }
 
-    /// Returns the facts and data, limited in number and length for receivers with size limits.
+    /// Returns the facts and data, limited in number and length for receivers with size limits. If entries are
+    /// omitted, the last one gives their number.
     public Map<String, String> shortened(int maxEntries, int maxLength) {
         Map<String, String> all = new LinkedHashMap<>(facts);
         data.forEach(all::putIfAbsent);
         Map<String, String> shortened = new LinkedHashMap<>();
+        int kept = all.size() > maxEntries ? maxEntries - 1 : all.size();
         all.entrySet().stream()
-                .limit(maxEntries)
+                .limit(kept)
                 .forEach(fact -> shortened.put(fact.getKey(), PrintableText.shortened(fact.getValue(), maxLength)));
+        if (kept < all.size()) {
+            shortened.put("Omitted", all.size() - kept + " more fields");
+        }
         return shortened;
     }
 

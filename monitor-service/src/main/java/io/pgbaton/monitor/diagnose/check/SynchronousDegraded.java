@@ -1,19 +1,16 @@
 package io.pgbaton.monitor.diagnose.check;
 
+import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Severity;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.monitor.fleet.ClusterSnapshot;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Finds a cluster that is configured for synchronous replication but has no synchronous standby left.
 public final class SynchronousDegraded implements ClusterCheck {
-
-    private static final Set<Optional<EventKind>> SYNCHRONOUS_EVENTS =
-            Set.of(Optional.of(EventKind.SYNCHRONOUS_DEGRADED), Optional.of(EventKind.SYNCHRONOUS_CHANGED));
 
     private static final FindingKind KIND = FindingKind.of(
             "synchronous_degraded",
@@ -43,13 +40,8 @@ public final class SynchronousDegraded implements ClusterCheck {
                 .isPresent();
     }
 
-    /// The view alone does not distinguish an empty synchronous set from disabled synchronous replication.
     private static Optional<EventKind> lastSynchronousEvent(ClusterSnapshot now) {
-        return now.state().recent().stream()
-                .map(event -> event.knownKind())
-                .filter(SYNCHRONOUS_EVENTS::contains)
-                .findFirst()
-                .flatMap(kind -> kind);
+        return now.state().lastSynchronousEvent().flatMap(ClusterEvent::knownKind);
     }
 
     @Override
