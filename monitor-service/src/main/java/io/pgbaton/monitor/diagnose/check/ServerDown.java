@@ -29,6 +29,9 @@ public final class ServerDown implements ClusterCheck {
 
     @Override
     public Stream<ClusterFinding> evaluate(ClusterSnapshot now) {
+        if (now.view().wasRemoved()) {
+            return Stream.empty();
+        }
         return now.nodes().stream()
                 .filter(node -> now.role(node) == Role.STANDBY && now.isReporting(node) && !now.isForeign(node))
                 .flatMap(node -> now.node(node).state().flatMap(ServerDown::description).stream()
