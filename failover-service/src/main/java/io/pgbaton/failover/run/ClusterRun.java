@@ -100,8 +100,9 @@ final class ClusterRun {
         return awaited != null;
     }
 
-    boolean isSteady() {
-        return state.view().phase() instanceof Phase.Steady;
+    /// Whether no timeout is running that needs a decision on every turn.
+    boolean isSettled() {
+        return state.view().phase() instanceof Phase.Steady || state.view().wasRemoved();
     }
 
     /// When the input of the current decision was read.

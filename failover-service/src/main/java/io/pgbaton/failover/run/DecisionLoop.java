@@ -100,8 +100,11 @@ public final class DecisionLoop {
         return partitions.values().stream().anyMatch(PartitionTransactions::isWriting);
     }
 
+    /// The number of clusters, without the removed ones.
     public int size() {
-        return clusters.size();
+        return (int) clusters.values().stream()
+                .filter(cluster -> !cluster.state().view().wasRemoved())
+                .count();
     }
 
     /// Applies one record. An exception affects only that record.
@@ -168,7 +171,7 @@ public final class DecisionLoop {
             if (!isOwned(cluster)) {
                 continue;
             }
-            boolean timed = !cluster.isAwaiting() && (tick || !cluster.isSteady());
+            boolean timed = !cluster.isAwaiting() && (tick || !cluster.isSettled());
             if (timed || cluster.isDue(silence, now.moment())) {
                 decideSafely(cluster, now);
             }

@@ -129,7 +129,7 @@ public record CandidateRanking(
         if (all.contains(Disqualification.LAG_UNKNOWN)) {
             return Reason.LAG_UNKNOWN;
         }
-        if (all.contains(Disqualification.REFUSED_BY_VALIDATION)) {
+        if (all.contains(Disqualification.REFUSED_BY_VALIDATION) || all.contains(Disqualification.PROMOTION_BLOCKED)) {
             return Reason.VALIDATION_REFUSED;
         }
         if (all.contains(Disqualification.NOT_SYNCHRONOUS)) {
@@ -164,6 +164,7 @@ public record CandidateRanking(
                     case NOT_SYNCHRONOUS -> "may lack acknowledged commits";
                     case LAG_UNKNOWN -> "is behind by an unknown amount";
                     case REFUSED_BY_VALIDATION -> "was refused by failover_validation_command";
+                    case PROMOTION_BLOCKED -> "cannot be promoted by its agent";
                     case LAG ->
                         String.format(
                                 Locale.ROOT,

@@ -14,5 +14,7 @@ public enum Disqualification {
     /// The node may lack acknowledged commits (rule F5).
     NOT_SYNCHRONOUS,
     /// `failover_validation_command` rejected the node.
-    REFUSED_BY_VALIDATION
+    REFUSED_BY_VALIDATION,
+    /// The node's agent reports that it is unable to promote its server.
+    PROMOTION_BLOCKED
 }

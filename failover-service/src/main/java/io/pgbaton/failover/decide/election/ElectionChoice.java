@@ -40,6 +40,7 @@ public final class ElectionChoice {
     private final DecisionBuilder draft;
     private final CommitProof proof;
     private final LagReference lag;
+    private final OldPrimaryPreference old;
 
     public ElectionChoice(Situation situation, Phase.Freezing freezing, FreezeAnswers answers, DecisionBuilder draft) {
         this.situation = situation;
@@ -48,10 +49,10 @@ public final class ElectionChoice {
         this.draft = draft;
         this.proof = CommitProof.in(situation, freezing, answers);
         this.lag = new LagReference(situation, freezing);
+        this.old = new OldPrimaryPreference(situation, freezing, answers);
     }
 
     public void choose(LeaseEndProof leaseEnd) {
-        OldPrimaryPreference old = new OldPrimaryPreference(situation, freezing, answers);
         if (freezing.cause() == Reason.FAILED_OVER_LATELY || old.isRestarting()) {
             resumeOldPrimary();
             return;
@@ -96,15 +97,19 @@ public final class ElectionChoice {
 
     /// The flapping limit (rule F11) and a restart in place keep the role where it is.
     private void resumeOldPrimary() {
-        List<Candidate> old = formerPrimaries().stream()
+        List<Candidate> last = formerPrimaries().stream()
                 .filter(former -> situation.view().isPrimary(former.node()))
                 .toList();
-        RankingResult ranking = rankingByPosition(Map.of()).rank(old);
+        RankingResult ranking = rankingByPosition(Map.of()).rank(last);
         if (ranking.chosen().isPresent()) {
-            promoteFormer(ranking, Reason.OLD_PRIMARY_AGAIN);
-        } else {
-            ElectionCommands.resendFreeze(situation, draft, freezing);
+            promoteFormer(ranking, old.isRestart() ? Reason.CHOSEN_BY_OPERATOR : Reason.OLD_PRIMARY_AGAIN);
+            return;
         }
+        if (old.isRestart() && situation.phaseLasted(situation.rules().timeouts().promotion())) {
+            new ElectionEvents(situation, freezing, answers, draft)
+                    .refuseOnce(Reason.PAUSED, situation.primaryName() + " has not started after its restart");
+        }
+        ElectionCommands.resendFreeze(situation, draft, freezing);
     }
 
     /// Chooses the fenced old primary, which has the most WAL, when no standby can be chosen.
@@ -257,8 +262,9 @@ public final class ElectionChoice {
         return excluded;
     }
 
+    /// An operator who restarts the primary has requested no standby, so the limits of a failover apply.
     private ElectionInitiator initiator() {
-        boolean operator = freezing.cause() == Reason.SWITCHOVER_REQUESTED
+        boolean operator = (freezing.cause() == Reason.SWITCHOVER_REQUESTED && !old.isRestart())
                 || freezing.cause() == Reason.CHOSEN_BY_OPERATOR
                 || freezing.cause() == Reason.LOSS_ACCEPTED;
         Phase.Switchover switchover = freezing.switchover();
@@ -267,13 +273,18 @@ public final class ElectionChoice {
                 : new ElectionInitiator.Automatic();
     }
 
-    /// Returns the candidates that their validation command rejected. An operator's request overrides it (rule F5).
+    /// Returns the candidates that their agents rejected. An operator's request overrides the validation command
+    /// (rule F5), but not a promotion blocker.
     private Map<NodeId, Disqualification> refused(List<Candidate> candidates) {
-        return initiator() instanceof ElectionInitiator.ByOperator
-                ? Map.of()
-                : candidates.stream()
-                        .filter(Candidate::refused)
-                        .collect(Collectors.toMap(Candidate::node, _ -> Disqualification.REFUSED_BY_VALIDATION));
+        Map<NodeId, Disqualification> refused = new HashMap<>();
+        candidates.stream().filter(Candidate::refused).map(Candidate::node).forEach(node -> {
+            if (situation.of(node).promotionBlocker().isPresent()) {
+                refused.put(node, Disqualification.PROMOTION_BLOCKED);
+            } else if (initiator() instanceof ElectionInitiator.Automatic) {
+                refused.put(node, Disqualification.REFUSED_BY_VALIDATION);
+            }
+        });
+        return refused;
     }
 
     private String location() {

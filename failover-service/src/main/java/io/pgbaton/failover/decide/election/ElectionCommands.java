@@ -19,6 +19,7 @@ import io.pgbaton.failover.decide.state.Milestone;
 import io.pgbaton.failover.decide.state.Situation;
 import io.pgbaton.failover.decide.state.SwitchoverEvents;
 import io.pgbaton.failover.evidence.LastHeartbeat;
+import io.pgbaton.failover.evidence.NodeEvidence;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -122,13 +123,15 @@ public final class ElectionCommands {
     }
 
     /// Returns the WAL that the last primary leaves for `successor` to archive (rule A1). The report of a stopped
-    /// primary is final. A silent one may have filled more segments since its last heartbeat.
+    /// primary is final. Any other may have filled more segments since it last reported a position.
     private static Optional<ArchiveBacklog> unarchived(Situation situation, NodeId successor) {
         NodeId last = situation.lastWriter();
         if (last == null || last.equals(successor)) {
             return Optional.empty();
         }
-        boolean stopped = FreezeAnswers.wasPrimary(situation, situation.of(last));
+        NodeEvidence node = situation.of(last);
+        boolean stopped = FreezeAnswers.wasPrimary(situation, node)
+                && node.heartbeat().map(heartbeat -> heartbeat.server().wal()).isPresent();
         return situation
                 .evidence()
                 .lastWal(last)

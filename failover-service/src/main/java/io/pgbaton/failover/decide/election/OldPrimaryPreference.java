@@ -38,14 +38,20 @@ record OldPrimaryPreference(Situation situation, Phase.Freezing freezing, Freeze
                 && situation.synchronousSets().isEmpty();
     }
 
-    /// Whether an operator restarts the primary in place. A standby takes over only if the primary does not return
-    /// within the promotion timeout.
-    boolean isRestarting() {
+    /// Whether an operator restarts the primary in place.
+    boolean isRestart() {
         Phase.Switchover switchover = freezing.switchover();
         return freezing.cause() == Reason.SWITCHOVER_REQUESTED
                 && switchover != null
-                && situation.primary().equals(switchover.to())
-                && !situation.phaseLasted(situation.rules().timeouts().promotion());
+                && situation.primary().equals(switchover.to());
+    }
+
+    /// Whether only the restarted primary may be chosen: until the promotion timeout, and while automatic failover
+    /// is paused.
+    boolean isRestarting() {
+        return isRestart()
+                && (situation.view().policy().paused().isPresent()
+                        || !situation.phaseLasted(situation.rules().timeouts().promotion()));
     }
 
     /// Whether the old primary's agent is reporting and its server is about to return. The wait is limited to the

@@ -25,7 +25,7 @@ public record PromotionEvents(Situation situation, Phase.Promoting promoting, De
 
     public void emit(@Nullable Timeline timeline) {
         Phase.Switchover switchover = promoting.switchover();
-        if (promoting.cause() == Reason.PRIMARY_REGISTERED) {
+        if (isRegistration()) {
             draft.emit(promotionEvent(EventKind.PRIMARY_REGISTER, name() + " is registered as the primary", timeline)
                     .forRequest(switchover == null ? null : switchover.request()));
         } else if (promoting.cause() == Reason.PRIMARY_CAME_BACK) {
@@ -44,6 +44,13 @@ public record PromotionEvents(Situation situation, Phase.Promoting promoting, De
             emitAndExplain(promotionEvent(EventKind.FAILOVER_PROMOTE, details, timeline));
         }
         PhaseTimes.reset(draft);
+    }
+
+    /// A registration whose first promotion failed is completed by an election, which has no earlier primary.
+    private boolean isRegistration() {
+        return promoting.cause() == Reason.PRIMARY_REGISTERED
+                || (promoting.switchover() != null
+                        && situation.view().reign().held().isEmpty());
     }
 
     private boolean isRestart(Phase.Switchover switchover) {
@@ -83,6 +90,9 @@ public record PromotionEvents(Situation situation, Phase.Promoting promoting, De
 
     private String mismatchSuffix(Phase.Switchover switchover, String fallback) {
         NodeId to = switchover.to();
+        if (to != null && to.equals(promoting.former()) && promoting.cause() == Reason.SWITCHOVER_REQUESTED) {
+            return ", because " + situation.name(to) + " did not start after its restart";
+        }
         return to == null || !isNotRequestedNode(switchover)
                 ? fallback
                 : ", not " + (isSamePrimary() ? "" : "to ") + situation.name(to) + " as requested";

@@ -162,6 +162,11 @@ public final class SynchronousSet {
         emit(next, reason);
     }
 
+    /// Reports that the decision of `draft` leaves no synchronous standby.
+    public void emitEmptied() {
+        emit(EMPTY, Reason.SYNCHRONOUS_SET_EMPTY);
+    }
+
     private void emit(ClusterPolicy.Synchronous next, Reason reason) {
         EventKind kind =
                 reason == Reason.SYNCHRONOUS_SET_EMPTY ? EventKind.SYNCHRONOUS_DEGRADED : EventKind.SYNCHRONOUS_CHANGED;

@@ -6,18 +6,24 @@ import io.pgbaton.contracts.decision.ClusterPolicy;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.decision.Phase;
+import io.pgbaton.contracts.decision.StandingOrders;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.SystemId;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.request.Request;
+import io.pgbaton.failover.decide.membership.SynchronousSet;
 import io.pgbaton.failover.decide.state.DecisionBuilder;
 import io.pgbaton.failover.decide.state.EventDraft;
 import io.pgbaton.failover.decide.state.LeaseStatus;
 import io.pgbaton.failover.decide.state.Milestone;
 import io.pgbaton.failover.decide.state.Situation;
+import io.pgbaton.failover.decide.state.SwitchoverEvents;
+import io.pgbaton.failover.evidence.LastHeartbeat;
 import io.pgbaton.failover.evidence.NodeCondition;
 import io.pgbaton.failover.evidence.NodeEvidence;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// Handles the requests that start or end a cluster's history: registering its primary, registering it again after a
@@ -61,15 +67,29 @@ record LifecycleRequests(Situation situation) {
             return Feasibility.notYet("the cluster already has a primary, " + situation.primaryName() + ", and " + name
                     + " has neither reached a recovery target nor a new system identifier");
         }
-        return hasNewSystemId(id)
-                ? Feasibility.possible(
-                        "change the cluster's system identifier to "
-                                + situation.of(id).systemId().orElseThrow(),
-                        "promote " + name + " under term " + situation.nextTerm(),
-                        "the standbys must be cloned again")
-                : Feasibility.possible(
-                        "promote " + name + " at its recovery target under term " + situation.nextTerm(),
-                        "rewind or clone the standbys, which discards all later transactions");
+        List<String> steps = new ArrayList<>();
+        if (hasNewSystemId(id)) {
+            steps.add("change the cluster's system identifier to "
+                    + situation.of(id).systemId().orElseThrow());
+            steps.add("promote " + name + " under term " + situation.nextTerm());
+            steps.add("the standbys must be cloned again");
+        } else {
+            steps.add("promote " + name + " at its recovery target under term " + situation.nextTerm());
+            steps.add("rewind or clone the standbys, which discards all later transactions");
+        }
+        if (isSynchronous()) {
+            steps.add("warning: commits do not wait for a synchronous standby until one is streaming");
+        }
+        return new Feasibility.Possible(steps);
+    }
+
+    private boolean isSynchronous() {
+        return situation
+                .view()
+                .policy()
+                .commitsWaitFor()
+                .filter(set -> set.required() > 0)
+                .isPresent();
     }
 
     Feasibility checkRemove(Request.RemoveCluster wish) {
@@ -86,8 +106,11 @@ record LifecycleRequests(Situation situation) {
         return !(situation.view().phase() instanceof Phase.Unregistered);
     }
 
+    /// A description can be older than the last heartbeat, so the heartbeat must show a server in recovery too.
     private boolean isReplaced(NodeId id) {
-        return hasNewSystemId(id) || situation.of(id).trouble().equals(Optional.of(Reason.RESTORE_COMPLETE));
+        NodeEvidence node = situation.of(id);
+        return hasNewSystemId(id)
+                || (node.is(NodeCondition.DETACHED) && node.trouble().equals(Optional.of(Reason.RESTORE_COMPLETE)));
     }
 
     private boolean hasNewSystemId(NodeId id) {
@@ -117,10 +140,17 @@ record LifecycleRequests(Situation situation) {
     /// must vouch for a silent primary.
     private Optional<Feasibility> checkStopped(boolean confirmed) {
         LeaseStatus lease = situation.lease();
-        if (lease.hasCertainlyEnded() || (confirmed && lease.hasEnded())) {
+        if (lease.hasCertainlyEnded()) {
             return Optional.empty();
         }
         String primary = situation.primaryName();
+        if (confirmed && lease.hasEnded()) {
+            return streamingStandby()
+                    .map(standby -> new Feasibility.NotYet(
+                            Reason.PRIMARY_MAY_BE_RUNNING,
+                            "primary " + primary + " is not stopped: " + situation.name(standby)
+                                    + " is streaming from it"));
+        }
         if (lease.hasEnded()) {
             return Optional.of(new Feasibility.Refused(
                     Reason.PRIMARY_MAY_BE_RUNNING,
@@ -135,6 +165,18 @@ record LifecycleRequests(Situation situation) {
                         : Feasibility.notYet("the lease of primary " + primary + " has not ended yet"));
     }
 
+    private Optional<NodeId> streamingStandby() {
+        return situation.view().members().stream()
+                .map(ClusterView.Member::node)
+                .filter(node -> situation.isReporting(node) && situation.of(node).is(NodeCondition.STREAMING))
+                .filter(node -> situation
+                        .of(node)
+                        .lastHeartbeat()
+                        .flatMap(LastHeartbeat::upstream)
+                        .equals(situation.view().primary()))
+                .findFirst();
+    }
+
     /// Starts a term above every promised one, with `id` as the only member. The other nodes join as new standbys,
     /// so none can be elected before it streams from this primary.
     void register(DecisionBuilder draft, Request request, NodeId id) {
@@ -143,8 +185,19 @@ record LifecycleRequests(Situation situation) {
         List<ClusterView.Opened> opened =
                 hasNewSystemId(id) ? List.of() : situation.view().reign().opened();
         ClusterPolicy policy = situation.view().policy();
+        // a restored data directory still names the synchronous standbys, and only an empty set clears that setting
+        ClusterPolicy.Synchronous synchronous = policy.commitsWaitFor()
+                .map(_ -> new ClusterPolicy.Synchronous(0, List.of()))
+                .orElse(null);
+        if (isSynchronous()) {
+            new SynchronousSet(situation, draft).emitEmptied();
+        }
+        failOpenRequest(draft, Reason.PRIMARY_REGISTERED);
         draft.setPolicy(new ClusterPolicy(
-                policy.pause(), null, null, policy.standingOrders().register(id).start(id)));
+                policy.pause(),
+                synchronous,
+                null,
+                policy.standingOrders().register(id).start(id)));
         draft.change(
                 new ClusterView.Reign(first, id, node.systemId().orElse(null), null, opened, null),
                 new Phase.Promoting(null, Reason.PRIMARY_REGISTERED, new Phase.Switchover(request.id(), id)),
@@ -155,12 +208,24 @@ record LifecycleRequests(Situation situation) {
         draft.command(version -> new Decision.Promote(situation.view().cluster(), version, first, id, null));
     }
 
-    /// Keeps the term, so that a cluster that reuses the name starts above it.
+    /// Fails the request that the open election would have completed.
+    private void failOpenRequest(DecisionBuilder draft, Reason reason) {
+        if (situation.view().phase() instanceof Phase.Freezing freezing) {
+            SwitchoverEvents.fail(draft, freezing.switchover(), reason);
+        }
+    }
+
+    /// The new term voids all pending commands. The view keeps what the nodes' state directories still refer to:
+    /// the timelines (rule R4), and the stopped nodes, so that an operator can start them.
     void remove(DecisionBuilder draft, Request request) {
         String details = request.asked().by() + " removed the cluster";
-        draft.setPolicy(ClusterPolicy.NONE);
+        failOpenRequest(draft, Reason.CLUSTER_REMOVED);
+        situation.orders().plannedSwitchover().ifPresent(plan -> PlannedSwitchover.emitFailure(draft, plan, details));
+        draft.setPolicy(ClusterPolicy.NONE.with(
+                new StandingOrders(List.of(), situation.orders().resting(), List.of(), null, Map.of())));
+        List<ClusterView.Opened> opened = situation.view().reign().opened();
         draft.change(
-                new ClusterView.Reign(situation.view().term(), null, null, null),
+                new ClusterView.Reign(situation.nextTerm(), null, null, null, opened, null),
                 new Phase.Unregistered(),
                 List.of(),
                 new DecisionBuilder.Justification(Reason.CLUSTER_REMOVED, details));

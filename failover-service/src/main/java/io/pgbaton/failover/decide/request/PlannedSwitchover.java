@@ -124,7 +124,7 @@ public final class PlannedSwitchover {
         draft.phase(situation.view().phase(), new DecisionBuilder.Justification(Reason.SWITCHOVER_PLANNED, details));
     }
 
-    private static void emitFailure(DecisionBuilder draft, StandingOrders.Planned planned, String why) {
+    static void emitFailure(DecisionBuilder draft, StandingOrders.Planned planned, String why) {
         draft.emit(EventDraft.of(
                         EventKind.REQUEST_FAILED,
                         "The switchover planned for " + planned.at() + " will not run: " + why)

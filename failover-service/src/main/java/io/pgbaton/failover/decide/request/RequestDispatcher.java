@@ -78,7 +78,9 @@ public final class RequestDispatcher {
             return;
         }
         if (isSuperseded(pending)) {
-            refuse(request, Reason.SWITCHOVER_REFUSED, "the primary has changed since the request was sent");
+            Reason reason =
+                    request.wish() instanceof Request.Switchover ? Reason.SWITCHOVER_REFUSED : Reason.REQUEST_REFUSED;
+            refuse(request, reason, "the primary has changed since the request was sent");
             return;
         }
         switch (new RequestCheck(situation).check(request.wish())) {
@@ -94,11 +96,13 @@ public final class RequestDispatcher {
     }
 
     /// A switchover without a target is meant to move away from the primary at the time of the request. It must not
-    /// move a newer primary.
+    /// move a newer primary. Likewise, a confirmation that the primary is stopped does not cover a newer one.
     private boolean isSuperseded(ServiceMemory.PendingRequest pending) {
-        return pending.request().wish() instanceof Request.Switchover wish
-                && wish.to() == null
-                && wish.at() == null
+        Request.Wish wish = pending.request().wish();
+        boolean refersToPrimary = (wish instanceof Request.Switchover move && move.to() == null && move.at() == null)
+                || (wish instanceof Request.ReregisterPrimary again && again.confirmsStopped())
+                || (wish instanceof Request.RemoveCluster remove && remove.confirmsStopped());
+        return refersToPrimary
                 && situation
                         .state()
                         .memory()

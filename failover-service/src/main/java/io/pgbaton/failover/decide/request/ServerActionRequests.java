@@ -6,13 +6,13 @@ import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.decision.StandingOrders;
 import io.pgbaton.contracts.id.NodeId;
-import io.pgbaton.contracts.report.NodeProfile;
 import io.pgbaton.contracts.request.Request;
 import io.pgbaton.contracts.request.ServiceAction;
 import io.pgbaton.failover.decide.membership.SynchronousSet;
 import io.pgbaton.failover.decide.state.DecisionBuilder;
 import io.pgbaton.failover.decide.state.Situation;
 import io.pgbaton.failover.evidence.NodeCondition;
+import io.pgbaton.failover.evidence.NodeEvidence;
 import java.util.Optional;
 
 /// Handles requests to start, stop, restart, reload or checkpoint one server. The primary cannot be stopped this
@@ -31,10 +31,11 @@ final class ServerActionRequests {
     Feasibility check(Request.ServeNode wish) {
         NodeId node = wish.node();
         Optional<ClusterView.Member> member = situation.view().member(node);
-        if (member.isEmpty()) {
+        // a node that was stopped before a removal or a registration can join only after it is started
+        if (member.isEmpty() && !(wish.action() == ServiceAction.START && isStoppedByOperator(node))) {
             return Feasibility.refused("node " + node + " is not a member of this cluster");
         }
-        if (member.get().profile().kind() == NodeProfile.Kind.WITNESS) {
+        if (member.isPresent() && !situation.isServer(node)) {
             return Feasibility.refused(situation.name(node) + " is a witness and has no server");
         }
         if (!situation.isReporting(node)) {
@@ -59,12 +60,20 @@ final class ServerActionRequests {
     }
 
     private Feasibility restartPrimary(String name) {
-        return situation.of(situation.primary()).is(NodeCondition.WRITABLE)
+        NodeEvidence primary = situation.of(situation.primary());
+        Optional<String> blocker = primary.promotionBlocker();
+        if (blocker.isPresent()) {
+            return Feasibility.refused(name + " could not be promoted after a restart: " + blocker.get());
+        }
+        String fallback = situation.view().policy().paused().isPresent()
+                ? "promote no standby if it does not start, because automatic failover is paused"
+                : "fail over if it does not start within "
+                        + situation.rules().timeouts().promotion().toSeconds() + " s";
+        return primary.is(NodeCondition.WRITABLE)
                 ? Feasibility.possible(
                         "stop primary " + name + " cleanly, which interrupts all clients",
                         "start it, which empties unlogged tables, and promote it under term " + situation.nextTerm(),
-                        "promote a standby instead if it does not start within "
-                                + situation.rules().timeouts().promotion().toSeconds() + " s")
+                        fallback)
                 : Feasibility.notYet("primary " + name + " is unhealthy");
     }
 

@@ -1,5 +1,6 @@
 package io.pgbaton.failover.decide.state;
 
+import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.ClusterPolicy;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Decision;
@@ -121,11 +122,13 @@ public record LeaseHistory(
             // the start of the decision log has expired
             return new LeaseHistory(true, UNKNOWN.older, List.of(version));
         }
+        if (next.wasRemoved() || isRegistration(before, next)) {
+            // the earlier commits are discarded (rule C1), and an adopted server may have been writable all the time
+            return new LeaseHistory(false, UNKNOWN.older, List.of(version));
+        }
         if (!before.primary().equals(next.primary())) {
-            // a server that was adopted may have been writable all the time
-            Term adopted = before.primary().isEmpty() ? UNKNOWN.older : Term.NONE;
             return new LeaseHistory(
-                    false, adopted, List.of(version), new Inherited(next.version(), synchronous()), position);
+                    false, Term.NONE, List.of(version), new Inherited(next.version(), synchronous()), position);
         }
         LeaseHistory extended =
                 with(version).adopted(next.policy().leaseTerms().acknowledged()).inheritIfPromoting(next);
@@ -133,6 +136,13 @@ public record LeaseHistory(
                 ? extended
                 : new LeaseHistory(
                         false, claimed ? before.term() : older, extended.versions, extended.inherited, position);
+    }
+
+    private static boolean isRegistration(ClusterView before, ClusterView next) {
+        return before.primary().isEmpty()
+                || (next.term().isAbove(before.term())
+                        && next.phase() instanceof Phase.Promoting promoting
+                        && promoting.cause() == Reason.PRIMARY_REGISTERED);
     }
 
     /// A node that is being promoted reports the version of its promote command before any standby streams from it.
