@@ -30,8 +30,13 @@ final class IdentityRules {
     private Optional<Move> wrongSystem() {
         SystemId local = situation.server().systemId();
         SystemId clusterSystemId = view.reign().systemId();
-        return local == null || clusterSystemId == null || local.equals(clusterSystemId)
-                ? Optional.empty()
+        if (local == null || clusterSystemId == null || local.equals(clusterSystemId)) {
+            return Optional.empty();
+        }
+        LeaseClock lease = situation.lease().clock();
+        return lease.begun()
+                ? Optional.of(new Move.Fence(
+                        lease.term(), Move.ShutdownMode.AT_ONCE, "the cluster has another system identifier"))
                 : Optional.of(new Move.Refuse("the data directory has system identifier " + local + ", but cluster "
                         + view.cluster() + " has " + clusterSystemId
                         + "; the data is left unchanged. Clone the node into an empty data directory."

@@ -1,7 +1,5 @@
 package io.pgbaton.agent.decide;
 
-import io.pgbaton.contracts.Reason;
-import io.pgbaton.contracts.decision.Phase;
 import java.util.Optional;
 
 /// Pure rules for a server in a deliberate point-in-time recovery (rule C1). It neither follows a primary, which would
@@ -29,10 +27,9 @@ record RestoreRules(MoveSituation situation) {
                 });
     }
 
+    /// A registration lasts until the node is seen writable, so that an election can repeat a failed promotion.
     private boolean isRegistered() {
         DecisionLog log = situation.log();
-        return log.isSelfPrimary()
-                && log.view().phase() instanceof Phase.Promoting promoting
-                && promoting.cause() == Reason.PRIMARY_REGISTERED;
+        return log.isSelfPrimary() && log.view().reign().held().isEmpty();
     }
 }
