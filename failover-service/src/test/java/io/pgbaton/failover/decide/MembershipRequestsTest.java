@@ -187,13 +187,11 @@ class MembershipRequestsTest {
     }
 
     @Test
-    void reloadsPrimaryButRefusesToStopOrRestartIt() {
+    void reloadsPrimaryButRefusesToStopIt() {
         submit(new Request.ServeNode(N1, ServiceAction.RELOAD));
         assertThat(world.logged(Decision.Serve.class))
                 .singleElement()
                 .satisfies(serve -> assertThat(serve.node()).isEqualTo(N1));
-        submit(new Request.ServeNode(N1, ServiceAction.RESTART));
-        assertThat(refusal()).contains("n1 is the primary; run `pgbaton standby switchover` first");
         submit(new Request.ServeNode(N1, ServiceAction.STOP));
         assertThat(refusal()).contains("`pgbaton standby switchover` first, then stop it");
         submit(new Request.ServeNode(N2, ServiceAction.START));

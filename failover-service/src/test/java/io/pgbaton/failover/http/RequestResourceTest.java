@@ -117,6 +117,8 @@ class RequestResourceTest {
             "{\"by\":\"alice\",\"wish\":{\"type\":\"from-the-future\"}}",
             "{\"by\":\"alice\",\"wish\":{\"type\":\"switchover\",\"to\":\"two\"}}",
             "{\"by\":\"alice\",\"wish\":{\"type\":\"register-primary\"}}",
+            "{\"by\":\"alice\",\"wish\":{\"type\":\"reregister-primary\"}}",
+            "{\"by\":\"alice\",\"wish\":{\"type\":\"remove-cluster\",\"unreachableStopped\":\"maybe\"}}",
             "{\"by\":\"alice\",\"id\":\"\",\"wish\":{\"type\":\"switchover\",\"to\":2}}"
         }) {
             assertError(resource.submit(cluster, body), 400);
@@ -163,6 +165,11 @@ class RequestResourceTest {
         assertThat(body(new ExplainResource(service).explanations(cluster))).isEqualTo("[]");
         Response dry = resource.submit(cluster, REGISTER.formatted(true));
         assertThat(dry.getStatus()).isEqualTo(200);
+        String dryRun = "{\"by\":\"alice\",\"dryRun\":true,\"wish\":%s}";
+        assertThat(body(resource.submit(cluster, dryRun.formatted("{\"type\":\"reregister-primary\",\"node\":1}"))))
+                .contains("promote n1 as the first primary");
+        assertThat(body(resource.submit(cluster, dryRun.formatted("{\"type\":\"remove-cluster\"}"))))
+                .contains("the cluster is not registered");
         Response accepted = resource.submit(cluster, REGISTER.formatted(false));
         assertThat(accepted.getStatus()).as(body(accepted)).isEqualTo(202);
         assertThat(body(accepted)).contains("\"id\"", "Requested by alice");

@@ -1,5 +1,6 @@
 package io.pgbaton.failover.script;
 
+import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.decision.Phase;
@@ -11,6 +12,7 @@ import io.pgbaton.contracts.id.RequestId;
 import io.pgbaton.contracts.id.SystemId;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.id.Timeline;
+import io.pgbaton.contracts.report.ArchiveBacklog;
 import io.pgbaton.contracts.report.FreezeAnswer;
 import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.NodeDescribed;
@@ -23,6 +25,7 @@ import io.pgbaton.contracts.report.ServerState;
 import io.pgbaton.failover.evidence.MonotonicTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -57,6 +60,10 @@ public final class ScriptedAgent {
     public boolean ignoresCommands;
     /// The switchover readiness that it reports in addition to heartbeats.
     public @Nullable Readiness readiness;
+    /// The progress of a point-in-time recovery, during which it neither follows nor votes (rule C1).
+    public @Nullable Reason restore;
+    /// The WAL that it has not archived (rule A1).
+    public @Nullable ArchiveBacklog unarchived;
     /// Whether it manages a PgBouncer, which pauses for a switchover unless `poolerStuck` is set.
     public boolean pooler;
     public boolean poolerStuck;
@@ -132,7 +139,13 @@ public final class ScriptedAgent {
         return isOffline()
                 ? Optional.empty()
                 : Optional.of(new NodeDescribed(
-                        cluster, node, boot, profile, readiness, pooler ? new NodeDescribed.Pooler(held) : null));
+                        cluster,
+                        node,
+                        boot,
+                        profile,
+                        readiness,
+                        pooler ? new NodeDescribed.Pooler(held) : null,
+                        restore == null ? null : new NodeDescribed.Condition(restore, null, Map.of())));
     }
 
     public Optional<Report> heartbeat() {
@@ -165,7 +178,7 @@ public final class ScriptedAgent {
                         state,
                         answers ? role : null,
                         state == ServerState.NO_DATA ? null : system,
-                        wal,
+                        wal == null ? null : wal.with(unarchived),
                         replication,
                         null,
                         unansweredMillis()));
@@ -291,6 +304,7 @@ public final class ScriptedAgent {
             timeline++;
         }
         role = Role.PRIMARY;
+        restore = null;
         upstream = null;
         term = newTerm;
         promised = newTerm;
@@ -375,7 +389,7 @@ public final class ScriptedAgent {
             // rule L4: the agent can see that its node is not serving that term
             fenced = Term.highest(fenced, view.term());
         }
-        if (isPrimary() || state != ServerState.RUNNING || promised.isAbove(freeze.term())) {
+        if (restore != null || isPrimary() || state != ServerState.RUNNING || promised.isAbove(freeze.term())) {
             return Optional.empty();
         }
         if ((reachesPrimary || now.compareTo(granted) < 0) && !freeze.released()) {
@@ -421,7 +435,7 @@ public final class ScriptedAgent {
     }
 
     private void follow(NodeId primary, Term newTerm) {
-        if (isSecondAgent()) {
+        if (isSecondAgent() || restore != null) {
             return;
         }
         if (isPrimary() && !newTerm.isAbove(term)) {

@@ -14,6 +14,7 @@ import io.pgbaton.contracts.report.Marker;
 import io.pgbaton.contracts.report.Report;
 import io.pgbaton.contracts.request.Request;
 import io.pgbaton.failover.decide.FailoverPolicy;
+import io.pgbaton.failover.decide.request.Feasibility;
 import io.pgbaton.failover.decide.state.ClusterState;
 import io.pgbaton.failover.decide.state.DecisionResult;
 import io.pgbaton.failover.decide.state.DecisionTime;
@@ -124,6 +125,19 @@ public final class World {
         RequestId id = new RequestId("r" + ++requests);
         read(new FailoverEvent.RequestRead(new Request(id, cluster, new Request.Asked("alice", at, false), action)));
         return id;
+    }
+
+    /// Checks a request as a dry run does.
+    public Feasibility check(Request.Wish wish) {
+        return policy.check(state, wish, new DecisionTime(moment, instant));
+    }
+
+    /// Returns the last event that refers to `request`.
+    public ClusterEvent resultOf(RequestId request) {
+        return events.stream()
+                .filter(event -> request.equals(event.subject().request()))
+                .toList()
+                .getLast();
     }
 
     public void read(Report report) {

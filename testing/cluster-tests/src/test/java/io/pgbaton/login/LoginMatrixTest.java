@@ -53,6 +53,8 @@ class LoginMatrixTest {
             "'accept-loss'",
             "'promote-standby','to':2",
             "'register-primary','node':1",
+            "'reregister-primary','node':1",
+            "'remove-cluster'",
             "'register-node','node':2",
             "'unregister-node','node':2,'force':false",
             "'serve-node','node':2,'action':'START'",

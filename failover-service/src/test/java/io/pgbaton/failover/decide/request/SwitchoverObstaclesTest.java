@@ -8,9 +8,12 @@ import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.report.Readiness;
 import io.pgbaton.contracts.request.Request;
+import io.pgbaton.contracts.vitals.ServerVitals;
 import io.pgbaton.failover.script.World;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -67,6 +70,32 @@ class SwitchoverObstaclesTest {
         assertThat(refusal()).contains(message);
         assertThat(world.isSteady(1)).isTrue();
         assertThat(world.logged(Decision.Fence.class)).isEmpty();
+    }
+
+    private void reportSlots(int node, ServerVitals.LogicalSlot... slots) {
+        ServerVitals vitals = new ServerVitals(
+                List.of(), List.of(), null, new ServerVitals.Ages(0, 0), Map.of(), List.of(slots), List.of(), null);
+        reportReadiness(node, new Readiness(null, 0, 0, PLENTY, null, vitals));
+    }
+
+    @Test
+    void planNamesLogicalSlotsThatWouldBeLost() {
+        ServerVitals.LogicalSlot billing = new ServerVitals.LogicalSlot("billing", true);
+        ServerVitals.LogicalSlot search = new ServerVitals.LogicalSlot("search", true);
+        reportSlots(1, billing, search);
+        reportSlots(2, billing, search);
+        reportSlots(3, billing, new ServerVitals.LogicalSlot("search", false));
+
+        assertThat(world.check(new Request.Switchover(N2)))
+                .isInstanceOfSatisfying(
+                        Feasibility.Possible.class,
+                        plan -> assertThat(plan.steps()).noneMatch(step -> step.startsWith("warning")));
+        assertThat(world.check(new Request.Switchover(null)))
+                .isInstanceOfSatisfying(
+                        Feasibility.Possible.class,
+                        plan -> assertThat(plan.steps().getLast())
+                                .startsWith("warning: n3 has no usable copy")
+                                .endsWith("promoted: search"));
     }
 
     @Test

@@ -136,6 +136,8 @@ class AccessTableTest {
                 new Request.AcceptLoss(null),
                 new Request.PromoteStandby(SECOND),
                 new Request.RegisterPrimary(SECOND),
+                new Request.ReregisterPrimary(SECOND, null),
+                new Request.RemoveCluster(null),
                 new Request.RegisterNode(SECOND),
                 new Request.UnregisterNode(SECOND, false),
                 new Request.ServeNode(SECOND, ServiceAction.START),
