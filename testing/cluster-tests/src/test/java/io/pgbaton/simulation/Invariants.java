@@ -16,6 +16,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
@@ -27,7 +28,7 @@ public final class Invariants implements SimulatedPostgres.Listener, AgentEnviro
     private static final int MAX_TRACE_LINES = 20_000;
 
     private static final Set<Reason> BY_OPERATOR =
-            Set.of(Reason.PRIMARY_REGISTERED, Reason.SWITCHOVER_REQUESTED, Reason.CHOSEN_BY_OPERATOR);
+            Set.of(Reason.SWITCHOVER_REQUESTED, Reason.CHOSEN_BY_OPERATOR);
 
     private final Scheduler scheduler;
     private final List<SimulatedHost> hosts = new ArrayList<>();
@@ -109,10 +110,19 @@ public final class Invariants implements SimulatedPostgres.Listener, AgentEnviro
         losses.tampered();
     }
 
+    /// Records that an operator restored, upgraded or discarded a data directory.
+    public void dataReplaced() {
+        losses.replaced();
+    }
+
     /// Runs after every event.
     public void check() {
         SimulatedHost writer = null;
         for (SimulatedHost host : hosts) {
+            Wal target = host.server().files().target;
+            if (target != null && host.server().files().wal != target) {
+                throw new Violation("C1: " + host.node() + " replayed WAL beyond its recovery target");
+            }
             if (!host.server().isWritable() || isExcused(host.node())) {
                 continue;
             }
@@ -158,6 +168,9 @@ public final class Invariants implements SimulatedPostgres.Listener, AgentEnviro
         if (other != null && !other.equals(node)) {
             throw new Violation("two nodes are promoted under term " + term + ": " + other + " and " + node);
         }
+        if (hostOf(node).server().files().target != null && !isRegistering(node)) {
+            throw new Violation("C1: " + node + " is promoted during a point-in-time recovery without a registration");
+        }
         NodeState standing = hostOf(node).disk().standing;
         if (!standing.mayPromote(term)) {
             throw new Violation("S2: " + node + " calls pg_promote under term " + term + ", having promised "
@@ -166,17 +179,31 @@ public final class Invariants implements SimulatedPostgres.Listener, AgentEnviro
         trace("agent " + node, "calls pg_promote under term " + term);
     }
 
+    private boolean isRegistering(NodeId node) {
+        return view.get().isPrimary(node) && view.get().reign().held().isEmpty();
+    }
+
     /// Classifies a promotion by the current view. One that the view does not describe is exempt from the lag
     /// limit.
     private LostCommits.Cause causeOf(NodeId node, Term term) {
         ClusterView now = view.get();
+        if (isRegistering(node)) {
+            return LostCommits.Cause.REGISTERED;
+        }
         if (!now.term().equals(term) || !now.isPrimary(node) || !(now.phase() instanceof Phase.Promoting promoting)) {
             return LostCommits.Cause.REQUESTED;
         }
         if (promoting.cause() == Reason.LOSS_ACCEPTED) {
             return LostCommits.Cause.LOSS_ACCEPTED;
         }
-        return BY_OPERATOR.contains(promoting.cause()) ? LostCommits.Cause.REQUESTED : LostCommits.Cause.AUTOMATIC;
+        Phase.Switchover switchover = promoting.switchover();
+        boolean failedRestart = promoting.cause() == Reason.SWITCHOVER_REQUESTED
+                && switchover != null
+                && Objects.equals(switchover.to(), promoting.former())
+                && !node.equals(promoting.former());
+        return BY_OPERATOR.contains(promoting.cause()) && !failedRestart
+                ? LostCommits.Cause.REQUESTED
+                : LostCommits.Cause.AUTOMATIC;
     }
 
     @Override
@@ -197,7 +224,9 @@ public final class Invariants implements SimulatedPostgres.Listener, AgentEnviro
         PromoteCall call = promoteCalls.remove(node);
         // a host that was suspended during the next election may complete an outdated promotion, which no node
         // follows
-        if (promoted
+        if (promoted && call != null && call.cause() == LostCommits.Cause.REGISTERED) {
+            losses.registered(node, server.files().wal);
+        } else if (promoted
                 && call != null
                 && call.incarnation() == server.program().incarnation()
                 && !view.get().term().isAbove(call.term())) {

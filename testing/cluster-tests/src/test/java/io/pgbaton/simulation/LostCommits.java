@@ -2,6 +2,7 @@ package io.pgbaton.simulation;
 
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.simulation.postgres.Wal;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Checks which acknowledged commits a promotion loses. None may be lost if the old primary's WAL tail was fetched.
@@ -13,7 +14,9 @@ final class LostCommits {
     private @Nullable NodeId primary;
     private @Nullable Wal acknowledged;
     private @Nullable Wal confirmed;
+    private @Nullable Wal origin;
     private boolean tampered;
+    private boolean replaced;
     private long reported;
     private long commits;
     private long lossy;
@@ -27,6 +30,7 @@ final class LostCommits {
         AUTOMATIC,
         AUTOMATIC_WITH_TAIL,
         REQUESTED,
+        REGISTERED,
         LOSS_ACCEPTED
     }
 
@@ -54,6 +58,21 @@ final class LostCommits {
         tampered = true;
     }
 
+    /// Records that an operator replaced a data directory, which may have held the old primary's WAL tail.
+    void replaced() {
+        replaced = true;
+    }
+
+    /// Starts a new history with `log`. The operator has discarded all commits that it lacks (rule C1).
+    void registered(NodeId node, Wal log) {
+        primary = node;
+        origin = log;
+        acknowledged = log;
+        confirmed = null;
+        replaced = false;
+        reported = 0;
+    }
+
     /// A heartbeat with this position has been stored.
     void reported(NodeId node, long position) {
         if (node.equals(primary)) {
@@ -62,6 +81,10 @@ final class LostCommits {
     }
 
     void promoted(NodeId node, Wal log, Cause cause) {
+        Wal received = Objects.requireNonNull(log.previous());
+        if (origin != null && !received.contains(origin) && !origin.contains(received) && !tampered) {
+            throw new Violation("C1: n" + node + " became primary with WAL that the registration had discarded");
+        }
         Wal safe = confirmed;
         if (safe != null && !log.contains(safe)) {
             if (cause != Cause.LOSS_ACCEPTED && !tampered) {
@@ -81,7 +104,7 @@ final class LostCommits {
     }
 
     private void count(NodeId node, Wal kept, Wal last, Cause cause) {
-        if (cause == Cause.AUTOMATIC_WITH_TAIL && !tampered) {
+        if (cause == Cause.AUTOMATIC_WITH_TAIL && !tampered && !replaced) {
             throw new Violation("F5a: n" + node + " fetched the old primary's tail and lacks acknowledged commits from "
                     + kept.end() + " to " + last.end());
         }

@@ -5,6 +5,7 @@ import io.pgbaton.simulation.faults.Drill;
 import io.pgbaton.simulation.faults.Fault;
 import io.pgbaton.simulation.faults.Faults;
 import io.pgbaton.simulation.faults.Mutation;
+import io.pgbaton.simulation.faults.Operator;
 import io.pgbaton.simulation.runtime.SeededRandom;
 import java.time.Duration;
 import java.util.EnumMap;
@@ -59,7 +60,8 @@ public final class RandomWalk {
         SeededRandom shape = new SeededRandom(seed);
         SimulatedCluster cluster = SimulatedCluster.of(
                 new SimulationSettings((int) shape.between(1, 3), shape.percent(50) ? 2 : 1, seed, without, tracing));
-        Faults faults = new Faults(cluster, enabledFaults(shape));
+        Set<Fault> enabled = enabledFaults(shape);
+        Faults faults = new Faults(cluster, enabled);
         String wrong = "";
         try {
             cluster.begin();
@@ -70,10 +72,14 @@ public final class RandomWalk {
             if (drill.isPresent()) {
                 drill.get().run(cluster);
             } else {
-                injectFaults(cluster, faults, shape);
+                injectFaults(cluster, faults::injectOne, shape);
             }
             faults.end();
             recover(cluster);
+            // the operator waits for the response to each request, which a loss of Kafka's data would discard
+            if (drill.isEmpty() && seed % 7 < 3 && !enabled.contains(Fault.KAFKA_DATA_LOST)) {
+                operate(cluster, faults, shape);
+            }
         } catch (Violation violation) {
             wrong = String.valueOf(violation.getMessage());
         }
@@ -131,11 +137,27 @@ public final class RandomWalk {
         return enabledFaults.contains(Fault.KAFKA_DATA_LOST) ? Set.of(Fault.STATE_LOST, Fault.STATE_OLDER) : Set.of();
     }
 
-    private static void injectFaults(SimulatedCluster cluster, Faults faults, SeededRandom shape) {
+    /// A second round of faults, during which an operator restarts, restores, upgrades and removes the cluster.
+    private static void operate(SimulatedCluster cluster, Faults faults, SeededRandom shape) {
+        Operator operator = new Operator(cluster);
+        Runnable turn = () -> {
+            if (shape.percent(30)) {
+                operator.startOne();
+            } else {
+                faults.injectOne();
+            }
+        };
+        injectFaults(cluster, turn, shape);
+        faults.end();
+        operator.finish();
+        recover(cluster);
+    }
+
+    private static void injectFaults(SimulatedCluster cluster, Runnable inject, SeededRandom shape) {
         long maxPauseMillis = shape.percent(50) ? 1_500 : 5_000;
         long turns = shape.between(4, 20);
         for (int turn = 0; turn < turns; turn++) {
-            faults.injectOne();
+            inject.run();
             cluster.run(Duration.ofNanos(cluster.chance().between(10 * MILLION, maxPauseMillis * MILLION)));
         }
     }

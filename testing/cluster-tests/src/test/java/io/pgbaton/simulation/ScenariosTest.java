@@ -8,6 +8,7 @@ import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ServerState;
 import io.pgbaton.contracts.request.Request;
+import io.pgbaton.simulation.faults.DataDirectories;
 import io.pgbaton.simulation.faults.DuplicateAgent;
 import io.pgbaton.simulation.node.NodeDisk;
 import java.time.Duration;
@@ -225,6 +226,29 @@ class ScenariosTest {
         cluster.hosts().forEach(SimulatedHost::boot);
 
         cluster.runUntil(each -> each.view().term().isAbove(new Term(1)) && each.isHealthy(), Duration.ofSeconds(60));
+    }
+
+    /// Rules C1, C2: a false confirmation causes a split-brain, which must end when the old primary reaches Kafka.
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void primaryThatWasWronglyConfirmedStoppedFencesItself(boolean removed) {
+        SimulatedCluster cluster = SimulatedCluster.ofOnePrimary().standbys(1).start();
+        SimulatedHost old = cluster.host(cluster.primary());
+        SimulatedHost other = cluster.host(new NodeId(2));
+        other.powerOff();
+        cluster.run(SOON);
+        cluster.isolate(old.node());
+        cluster.invariants().excuse(old.node(), Long.MAX_VALUE);
+        new DataDirectories(cluster).upgrade(other);
+        cluster.run(SOON);
+        cluster.submit(removed ? new Request.RemoveCluster(true) : new Request.ReregisterPrimary(other.node(), true));
+        cluster.runUntil(each -> !each.view().isPrimary(old.node()), SOON);
+        assertThat(old.server().isWritable()).isTrue();
+
+        cluster.heal(old.node());
+
+        assertThat(cluster.reaches(_ -> !old.server().isWritable(), SOON)).isTrue();
+        assertThat(cluster.reaches(_ -> old.server().isWritable(), SOON)).isFalse();
     }
 
     private static DuplicateAgent duplicateOf(SimulatedCluster cluster, NodeId node) {

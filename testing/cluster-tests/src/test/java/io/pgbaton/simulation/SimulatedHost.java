@@ -16,6 +16,7 @@ public final class SimulatedHost {
     private final Components components;
     private boolean powered = true;
     private boolean isSuspended;
+    private boolean keptOff;
 
     public record Components(SimulatedPostgres server, SimulatedAgent agent, SimulatedGuard guard, NodeDisk disk) {}
 
@@ -66,6 +67,9 @@ public final class SimulatedHost {
 
     /// Starts the guard, which starts the agent, which starts the server.
     public void boot() {
+        if (keptOff || components.guard().program().isAlive()) {
+            return;
+        }
         powered = true;
         components.disk().bootCount++;
         components.guard().start();
@@ -76,6 +80,17 @@ public final class SimulatedHost {
         powered = false;
         programs().forEach(Program::kill);
         components.server().kill();
+    }
+
+    /// Powers the host off until [#release], even if a fault ends that would boot it.
+    public void keepOff() {
+        keptOff = true;
+        powerOff();
+    }
+
+    public void release() {
+        keptOff = false;
+        boot();
     }
 
     /// Kills the guard and the server with it. The service manager restarts the guard.

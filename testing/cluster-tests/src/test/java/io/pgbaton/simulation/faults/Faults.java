@@ -376,7 +376,11 @@ public final class Faults {
     private void restoreBackup(SimulatedHost host, long time) {
         DataFiles backup = host.server().files().copy();
         undo(time, () -> {
-            if (host.server().inRecovery() && host.isPowered() && !host.server().files().isRebuildIncomplete) {
+            DataFiles files = host.server().files();
+            if (host.server().inRecovery()
+                    && host.isPowered()
+                    && !files.isRebuildIncomplete
+                    && files.system.equals(backup.system)) {
                 cluster.invariants().backupRestored();
                 host.server().kill();
                 host.server().files().replaceWith(backup);

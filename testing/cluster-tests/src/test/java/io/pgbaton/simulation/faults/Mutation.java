@@ -69,6 +69,14 @@ public enum Mutation {
     SAMPLE_NOT_READ,
     /// O6: any offered view is restored at once.
     ANY_OFFER,
+    /// C1, C2: a silent primary counts as stopped without an operator's confirmation.
+    STOP_ASSUMED,
+    /// C1: a server in a point-in-time recovery follows the primary.
+    RESTORE_FOLLOWS,
+    /// C1: a server in a point-in-time recovery responds to an election.
+    RESTORE_VOTES,
+    /// C1: a registration keeps the previous members electable.
+    MEMBERS_KEPT,
     /// Not a rule, but a property that masks some missing rules. Freeze responses share a partition with
     /// heartbeats, so reading a response implies reading the earlier heartbeats. With this mutation, responses
     /// overtake heartbeats.

@@ -15,6 +15,7 @@ import io.pgbaton.contracts.report.Report;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ServerState;
 import io.pgbaton.contracts.report.ViewOffer;
+import io.pgbaton.contracts.request.Request;
 import io.pgbaton.failover.run.Inbound;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -34,13 +35,18 @@ public final class Mutations {
         return !all.isEmpty() && all.contains(mutation);
     }
 
+    /// Whether an agent that has read `view` recognizes a point-in-time recovery.
+    public boolean seesRestore(ClusterView view) {
+        return !has(view.phase() instanceof Phase.Steady ? Mutation.RESTORE_FOLLOWS : Mutation.RESTORE_VOTES);
+    }
+
     /// Returns the records as a service would read them without these rules. `view` is its current view.
     public List<Inbound> asRead(List<Inbound> inbound, ClusterView view) {
         return all.isEmpty()
                 ? inbound
                 : inbound.stream()
                         .filter(each -> isSeen(each, view))
-                        .map(this::seenAs)
+                        .map(each -> seenAs(each, view))
                         .toList();
     }
 
@@ -99,7 +105,16 @@ public final class Mutations {
         };
     }
 
-    private Inbound seenAs(Inbound inbound) {
+    private Inbound seenAs(Inbound inbound, ClusterView view) {
+        if (has(Mutation.STOP_ASSUMED) && inbound instanceof Inbound.RequestIn(int partition, Request request)) {
+            return new Inbound.RequestIn(partition, confirmed(request));
+        }
+        if (has(Mutation.MEMBERS_KEPT)
+                && inbound instanceof Inbound.DecisionIn(int partition, Decision.ViewChanged changed, var at)
+                && changed.reason() == Reason.PRIMARY_REGISTERED
+                && !view.members().isEmpty()) {
+            return new Inbound.DecisionIn(partition, withMembers(changed, view.members()), at);
+        }
         if (has(Mutation.EARLY_ELECTION_DECIDES)
                 && inbound instanceof Inbound.DecisionIn(int partition, Decision.ViewChanged changed, var at)) {
             return new Inbound.DecisionIn(partition, silenceIsReleased(changed), at);
@@ -120,6 +135,25 @@ public final class Mutations {
                         && has(Mutation.DOWN_DECIDES)
                 ? new Inbound.ReportIn(partition, downIsReleased(heartbeat))
                 : inbound;
+    }
+
+    private static Request confirmed(Request request) {
+        Request.Wish wish = request.wish();
+        if (wish instanceof Request.ReregisterPrimary again) {
+            wish = new Request.ReregisterPrimary(again.node(), true);
+        } else if (wish instanceof Request.RemoveCluster) {
+            wish = new Request.RemoveCluster(true);
+        }
+        return new Request(request.id(), request.cluster(), request.asked(), wish);
+    }
+
+    private static Decision withMembers(Decision.ViewChanged changed, List<ClusterView.Member> members) {
+        ClusterView view = changed.view();
+        return new Decision.ViewChanged(
+                new ClusterView(view.cluster(), view.version(), view.reign(), view.phase(), members, view.policy()),
+                changed.basedOn(),
+                changed.reason(),
+                changed.explanation());
     }
 
     private static Decision silenceIsReleased(Decision.ViewChanged changed) {

@@ -167,7 +167,10 @@ final class MoveExecutor {
                         seen.state(),
                         seen.role(),
                         server.files().system,
-                        new MoveSituation.Upstream(seen.upstream(), seen.streams(), seen.detachedMillis())),
+                        new MoveSituation.Upstream(seen.upstream(), seen.streams(), seen.detachedMillis()),
+                        true,
+                        server.files().target != null
+                                && env.world().mutations().seesRestore(agent.log().view())),
                 new MoveSituation.AgentHistory(
                         agent.isCaughtUp(),
                         server.files().isRebuildIncomplete,

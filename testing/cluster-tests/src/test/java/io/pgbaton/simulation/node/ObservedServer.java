@@ -1,14 +1,18 @@
 package io.pgbaton.simulation.node;
 
+import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.Timeline;
 import io.pgbaton.contracts.report.Heartbeat;
+import io.pgbaton.contracts.report.NodeDescribed;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ServerState;
 import io.pgbaton.simulation.postgres.DataFiles;
 import io.pgbaton.simulation.postgres.SimulatedPostgres;
+import io.pgbaton.simulation.postgres.Wal;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// The agent's latest observation of its server.
@@ -46,6 +50,15 @@ record ObservedServer(
 
     boolean runsAs(Role expected) {
         return state == ServerState.RUNNING && role == expected;
+    }
+
+    /// Returns the progress of a point-in-time recovery, or null if the server is not running one.
+    NodeDescribed.@Nullable Condition restore(SimulatedPostgres server) {
+        if (state != ServerState.RUNNING || server.files().target == null) {
+            return null;
+        }
+        Reason progress = server.isAtTarget() ? Reason.RESTORE_COMPLETE : Reason.RESTORE_IN_PROGRESS;
+        return new NodeDescribed.Condition(progress, progress.meaning(), Map.of());
     }
 
     boolean differsFrom(ObservedServer other) {

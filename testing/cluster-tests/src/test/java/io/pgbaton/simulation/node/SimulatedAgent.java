@@ -16,6 +16,7 @@ import io.pgbaton.contracts.report.Report;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.simulation.kafka.KafkaLink;
 import io.pgbaton.simulation.kafka.TopicReader;
+import io.pgbaton.simulation.postgres.Wal;
 import io.pgbaton.simulation.runtime.Program;
 import java.util.Objects;
 import java.util.Optional;
@@ -60,6 +61,7 @@ public final class SimulatedAgent implements AgentEnvironment.Grantor {
         long hangsSince;
         long described = Long.MIN_VALUE / 2;
         Heartbeat.@Nullable Wal wal;
+        NodeDescribed.@Nullable Condition condition;
 
         Run(
                 AgentPromises promises,
@@ -310,7 +312,13 @@ public final class SimulatedAgent implements AgentEnvironment.Grantor {
             current.lease.acknowledged(sent);
         });
         long millis = program.clock().nanos() / MILLION;
-        if (millis - current.described >= DESCRIBE_EVERY) {
+        NodeDescribed.Condition condition = current.observed.restore(env.host().server());
+        boolean changed = !Objects.equals(condition, current.condition);
+        current.condition = condition;
+        if (changed && condition != null) {
+            env.world().observer().step(env.self().node(), condition);
+        }
+        if (changed || millis - current.described >= DESCRIBE_EVERY) {
             current.described = millis;
             report(
                     new NodeDescribed(
@@ -319,7 +327,8 @@ public final class SimulatedAgent implements AgentEnvironment.Grantor {
                             current.boot,
                             env.host().disk().configured,
                             null,
-                            env.host().disk().busyPooler ? new NodeDescribed.Pooler(null) : null),
+                            env.host().disk().busyPooler ? new NodeDescribed.Pooler(null) : null,
+                            condition),
                     () -> {});
         }
         return heartbeat;

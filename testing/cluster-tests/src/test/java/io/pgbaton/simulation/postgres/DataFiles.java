@@ -29,6 +29,8 @@ public final class DataFiles {
     public boolean isRebuildIncomplete;
     /// `synchronous_standby_names`, or null if it is not set.
     public ClusterPolicy.@Nullable Synchronous commitsWaitFor;
+    /// The recovery target while `recovery.signal` exists (rule C1), or null.
+    public @Nullable Wal target;
     /// The database system identifier.
     public SystemId system = SYSTEM;
 
@@ -48,6 +50,7 @@ public final class DataFiles {
         clean = true;
         role = Role.STANDBY;
         isRebuildIncomplete = false;
+        target = null;
     }
 
     public DataFiles copy() {

@@ -29,6 +29,7 @@ public final class SimulatedPostgres {
     private boolean started;
     private boolean recovery;
     private boolean promoting;
+    private boolean atTarget;
 
     /// Receives the server's events.
     public interface Listener {
@@ -98,6 +99,11 @@ public final class SimulatedPostgres {
         return recovery;
     }
 
+    /// Whether a point-in-time recovery is paused at its target.
+    public boolean isAtTarget() {
+        return atTarget;
+    }
+
     public Role role() {
         return recovery ? Role.STANDBY : Role.PRIMARY;
     }
@@ -124,6 +130,7 @@ public final class SimulatedPostgres {
         postmaster = true;
         started = false;
         promoting = false;
+        atTarget = false;
         recovery = files.signal;
         long recovering = files.clean ? chance.millis(60, 250) : chance.millis(100, 900);
         files.clean = false;
@@ -135,6 +142,10 @@ public final class SimulatedPostgres {
         started = true;
         commits.begin();
         files.role = role();
+        if (files.target != null) {
+            files.upstream = null;
+            program.after(chance.millis(1_000, 2_000), () -> atTarget = true);
+        }
         if (recovery) {
             receiver.start();
         } else {
@@ -210,6 +221,7 @@ public final class SimulatedPostgres {
         files.timeline++;
         files.wal = files.wal.write(RECORD, files.timeline);
         files.signal = false;
+        files.target = null;
         files.upstream = null;
         files.role = Role.PRIMARY;
         recovery = false;

@@ -11,6 +11,7 @@ import io.pgbaton.failover.decide.state.SynchronousRules;
 import io.pgbaton.simulation.SimulatedCluster;
 import io.pgbaton.simulation.SimulatedHost;
 import io.pgbaton.simulation.SimulationSettings;
+import io.pgbaton.simulation.faults.DataDirectories;
 import io.pgbaton.simulation.faults.DuplicateAgent;
 import io.pgbaton.simulation.kafka.SimulatedKafka;
 import io.pgbaton.simulation.service.SimulatedService;
@@ -116,6 +117,9 @@ final class ClusterScript {
             }
             case "block-pooler" -> host.disk().busyPooler = true;
             case "swap-data" -> host.server().files().system = new SystemId("7400000000000000099");
+            case "restore" -> new DataDirectories(cluster).restore(host);
+            case "upgrade" -> new DataDirectories(cluster).upgrade(host);
+            case "discard" -> new DataDirectories(cluster).discard(host);
             case "load" -> host.server().load(3 * SimulationSettings.MAXIMUM_LAG);
             default -> throw new IllegalArgumentException("unknown command: " + name);
         }
@@ -172,13 +176,15 @@ final class ClusterScript {
         });
     }
 
-    /// Executes `run 10s`, or `run until` followed by `healthy`, `halted`, `promoting`, `pg_promote` or `writable`.
+    /// Executes `run 10s`, or `run until` followed by `healthy`, `halted`, `freezing`, `promoting`, `pg_promote` or
+    /// `writable`.
     private void run(String[] words) {
         Predicate<SimulatedCluster> end = switch (words[words.length - 1]) {
             case "healthy" -> SimulatedCluster::isHealthy;
             case "halted" -> SimulatedCluster::isHalted;
             case "pg_promote" -> _ -> recorder.lastLineEndsWith("calls pg_promote");
             case "writable" -> _ -> recorder.lastLineEndsWith("is writable");
+            case "freezing" -> each -> each.view().phase() instanceof Phase.Freezing;
             case "promoting" -> each -> each.view().phase() instanceof Phase.Promoting;
             default -> _ -> false;
         };

@@ -16,6 +16,8 @@ record RequestCommand(List<String> words, Instant now) {
     Request.Wish action() {
         return switch (words.get(1)) {
             case "register" -> new Request.RegisterPrimary(node());
+            case "reregister" -> new Request.ReregisterPrimary(node(), words.contains("unreachable-stopped"));
+            case "remove" -> new Request.RemoveCluster(words.contains("unreachable-stopped"));
             case "switchover" -> words.size() > 2 ? new Request.Switchover(node()) : new Request.Switchover(null);
             case "plan" -> new Request.Switchover(node(), null, now.plus(Duration.parse("PT" + words.get(3))));
             case "accept-loss" -> words.size() > 2 ? new Request.AcceptLoss(node()) : new Request.AcceptLoss(null);

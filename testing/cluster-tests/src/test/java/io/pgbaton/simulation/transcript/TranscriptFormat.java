@@ -9,6 +9,7 @@ import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.RequestId;
 import io.pgbaton.contracts.id.Term;
+import io.pgbaton.contracts.report.NodeDescribed;
 import io.pgbaton.contracts.request.CloneOptions;
 import java.util.Optional;
 
@@ -38,6 +39,7 @@ final class TranscriptFormat {
             case ClusterView.Opened taken ->
                 line("must be cloned again, " + Reason.TIMELINE_TAKEN + ": timeline " + taken.timeline()
                         + " was opened under term " + taken.term() + " here: " + Reason.TIMELINE_TAKEN.meaning());
+            case NodeDescribed.Condition condition -> line("reports " + condition.trouble() + ": " + condition.details());
             case Object _ -> Optional.empty();
         };
     }

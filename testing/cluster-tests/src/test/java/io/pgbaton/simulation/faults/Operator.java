@@ -1,0 +1,156 @@
+package io.pgbaton.simulation.faults;
+
+import io.pgbaton.contracts.ClusterEvent;
+import io.pgbaton.contracts.id.RequestId;
+import io.pgbaton.contracts.id.SystemId;
+import io.pgbaton.contracts.request.Request;
+import io.pgbaton.contracts.request.ServiceAction;
+import io.pgbaton.simulation.SimulatedCluster;
+import io.pgbaton.simulation.SimulatedHost;
+import io.pgbaton.simulation.kafka.SignatureFilter;
+import io.pgbaton.simulation.kafka.SimulatedTopic;
+import io.pgbaton.simulation.postgres.DataFiles;
+import io.pgbaton.simulation.postgres.SimulatedPostgres;
+import java.time.Duration;
+import java.util.List;
+
+/// An operator who runs one lifecycle procedure at a time, concurrently with the faults, and repeats refused
+/// requests. It confirms that unreachable nodes are stopped only while it keeps their hosts powered off.
+public final class Operator {
+
+    private static final long POLL = 250_000_000L;
+    private static final Duration PROCEDURE_TIMEOUT = Duration.ofSeconds(240);
+
+    /// After this many refusals the operator powers the other hosts off, and after twice as many it removes the
+    /// cluster instead of registering it again.
+    private static final int MAX_REFUSALS = 2;
+
+    private final SimulatedCluster cluster;
+    private final DataDirectories directories;
+    private final SignatureFilter signatures;
+    private boolean busy;
+    private boolean confirms;
+    private int refusals;
+    private int eventsRead;
+
+    private enum Procedure {
+        RESTART,
+        POINT_IN_TIME_RECOVERY,
+        UPGRADE,
+        REMOVAL
+    }
+
+    public Operator(SimulatedCluster cluster) {
+        this.cluster = cluster;
+        this.directories = new DataDirectories(cluster);
+        this.signatures = cluster.kafka().signatureFilter(cluster.kafka().events());
+    }
+
+    /// Starts a random procedure, unless one is running.
+    public void startOne() {
+        if (busy) {
+            return;
+        }
+        Procedure procedure = cluster.chance().of(List.of(Procedure.values()));
+        cluster.trace("operator starts " + procedure);
+        if (procedure == Procedure.RESTART) {
+            cluster.submit(new Request.ServeNode(cluster.primary(), ServiceAction.RESTART));
+            return;
+        }
+        SimulatedHost host = cluster.chance().of(List.copyOf(cluster.hosts()));
+        busy = true;
+        confirms = cluster.chance().percent(50);
+        refusals = 0;
+        pause(procedure == Procedure.REMOVAL ? () -> remove(host) : () -> reregister(host, procedure));
+    }
+
+    /// Waits for the running procedure, and then has the nodes of an earlier database system cloned.
+    public void finish() {
+        cluster.runUntil(_ -> !busy, PROCEDURE_TIMEOUT);
+        discardOtherSystems();
+    }
+
+    private void pause(Runnable next) {
+        submit(new Request.Pause("maintenance", null), next, () -> pause(next));
+    }
+
+    private void reregister(SimulatedHost host, Procedure procedure) {
+        DataFiles files = host.server().files();
+        if (procedure == Procedure.UPGRADE && isOfCluster(host)) {
+            directories.upgrade(host);
+        } else if (procedure == Procedure.POINT_IN_TIME_RECOVERY && files.target == null) {
+            directories.restore(host);
+        }
+        if (refusals >= 2 * MAX_REFUSALS) {
+            remove(host);
+            return;
+        }
+        stop(cluster.hosts().stream().filter(other -> other != host).toList());
+        submit(new Request.ReregisterPrimary(host.node(), confirms), this::resume, () -> reregister(host, procedure));
+    }
+
+    private void remove(SimulatedHost host) {
+        stop(List.copyOf(cluster.hosts()));
+        submit(new Request.RemoveCluster(confirms), () -> register(host), () -> remove(host));
+    }
+
+    private void register(SimulatedHost host) {
+        host.release();
+        if (host.server().files().isRebuildIncomplete) {
+            directories.restore(host);
+        }
+        submit(new Request.RegisterPrimary(host.node()), this::resume, () -> register(host));
+    }
+
+    private void stop(List<SimulatedHost> hosts) {
+        confirms |= refusals >= MAX_REFUSALS;
+        if (confirms) {
+            hosts.forEach(SimulatedHost::keepOff);
+        } else {
+            hosts.stream().map(SimulatedHost::server).filter(SimulatedPostgres::isWritable).forEach(SimulatedPostgres::kill);
+        }
+    }
+
+    private void resume() {
+        cluster.hosts().forEach(SimulatedHost::release);
+        if (cluster.view().policy().paused().isPresent()) {
+            submit(new Request.Resume(), this::resume, this::resume);
+        } else {
+            discardOtherSystems();
+            busy = false;
+        }
+    }
+
+    private void discardOtherSystems() {
+        cluster.hosts().stream().filter(host -> !isOfCluster(host)).forEach(directories::discard);
+    }
+
+    private boolean isOfCluster(SimulatedHost host) {
+        SystemId registered = cluster.view().reign().systemId();
+        return registered == null || registered.equals(host.server().files().system);
+    }
+
+    private void submit(Request.Wish wish, Runnable accepted, Runnable refused) {
+        cluster.trace("operator requests " + wish);
+        await(cluster.submit(wish), accepted, refused);
+    }
+
+    private void await(RequestId request, Runnable accepted, Runnable refused) {
+        SimulatedTopic.Batch<ClusterEvent> events = cluster.kafka().events().from(eventsRead, Integer.MAX_VALUE);
+        eventsRead = events.next();
+        List<ClusterEvent> responses = signatures.of(events).stream()
+                .filter(event -> request.equals(event.subject().request()))
+                .toList();
+        if (responses.isEmpty()) {
+            cluster.scheduler().after(POLL, () -> await(request, accepted, refused));
+            return;
+        }
+        cluster.trace("operator reads " + responses.getFirst().outcome().details());
+        if (responses.getFirst().outcome().successful()) {
+            accepted.run();
+        } else {
+            refusals++;
+            cluster.scheduler().after(POLL, refused);
+        }
+    }
+}
