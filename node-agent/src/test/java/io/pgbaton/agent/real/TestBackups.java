@@ -27,6 +27,7 @@ record TestBackups(PostgresServer server, Tool tool, Path directory) {
 
     /// Prepares backups for a server that has not started yet, so that all of its WAL is archived.
     static TestBackups prepare(PostgresServer server, Tool tool, String... barmanSettings) throws IOException {
+        server.binaries().assumeBackupTools();
         Path directory = server.dataDirectory().resolveSibling("backups");
         TestBackups backups = new TestBackups(server, tool, directory);
         Files.createDirectories(directory.resolve("barman/orders/incoming"));

@@ -48,6 +48,7 @@ final class RepmgrCluster implements AutoCloseable {
             IntStream.rangeClosed(0, 3).mapToObj(_ -> FreePort.next()).toList();
 
     RepmgrCluster() throws IOException {
+        binaries.assumeRepmgr();
         // the servers' OS user may be unable to read the default temporary directory
         directory = Files.createTempDirectory(Path.of("/var/tmp"), "pgbaton-adopt-");
         Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
