@@ -34,8 +34,8 @@ final class SubjectNames {
         return new GeneralNames(names.toArray(GeneralName[]::new));
     }
 
-    /// Returns the usual spelling of an IPv6 address (RFC 5952), in which `::` replaces the first longest run of two
-    /// or more zeros. An IPv4 address is unchanged.
+    /// Returns the usual spelling of an IPv6 address (RFC 5952), in which `::` replaces the first longest run of
+    /// two or more zeros. An IPv4 address is unchanged.
     private static String shortest(String canonical) {
         List<String> groups = List.of(canonical.split(":", -1));
         for (int length = groups.size(); length >= 2; length--) {

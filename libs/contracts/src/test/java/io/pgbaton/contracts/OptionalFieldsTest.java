@@ -56,7 +56,9 @@ class OptionalFieldsTest {
                         new Request.ReregisterPrimary(NODE, true),
                         List.of("unreachableStopped")),
                 new Case(
-                        new Request.RemoveCluster(null), new Request.RemoveCluster(true), List.of("unreachableStopped")));
+                        new Request.RemoveCluster(null),
+                        new Request.RemoveCluster(true),
+                        List.of("unreachableStopped")));
     }
 
     @ParameterizedTest

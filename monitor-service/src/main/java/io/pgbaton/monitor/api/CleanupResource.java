@@ -51,7 +51,8 @@ public class CleanupResource {
     public HistoryCleanup.Done cleanUp(
             @RequestBody(content = @Content(schema = @Schema(implementation = HistoryCleanup.class))) byte[] body) {
         HistoryCleanup request = parse(body);
-        Term term = ClusterLookup.includingRemoved(fleet, request.cluster()).view().term();
+        Term term =
+                ClusterLookup.includingRemoved(fleet, request.cluster()).view().term();
         ApiErrors.requireAllowed(callers.authorize(
                 new AccessRequest.Body(request.cluster(), null, request.asked().dryRun()),
                 Map.of("keepDays", Integer.toString(request.keepDays()))));

@@ -48,7 +48,8 @@ public class HistoryResource {
     @Operation(
             operationId = "listSamples",
             summary = "List replication lag samples of a cluster's standbys, oldest first",
-            description = "If the period has more samples than the limit, the newest are returned with a Warning header.")
+            description =
+                    "If the period has more samples than the limit, the newest are returned with a Warning header.")
     @APIResponse(
             responseCode = "200",
             description = "Samples",
@@ -81,10 +82,12 @@ public class HistoryResource {
             if (found.size() <= maxSamples) {
                 return JsonResponse.of(found).to(headers);
             }
-            return Response.fromResponse(JsonResponse.of(found.subList(1, found.size())).to(headers))
+            return Response.fromResponse(
+                            JsonResponse.of(found.subList(1, found.size())).to(headers))
                     .header(
                             "Warning",
-                            "199 pgbaton \"only the newest %d samples of the period are returned\"".formatted(maxSamples))
+                            "199 pgbaton \"only the newest %d samples of the period are returned\""
+                                    .formatted(maxSamples))
                     .build();
         } catch (History.Unavailable e) {
             throw ApiErrors.unavailable(e);

@@ -174,7 +174,8 @@ public final class ClusterSnapshot {
     /// Returns the standbys that a switchover could promote. An automatic failover has further conditions.
     public List<NodeId> promotableStandbys() {
         return view().members().stream()
-                .filter(member -> member.electable() && member.profile().election().priority() > 0)
+                .filter(member ->
+                        member.electable() && member.profile().election().priority() > 0)
                 .map(ClusterView.Member::node)
                 .filter(node -> !view().isPrimary(node) && isReporting(node) && !isForeign(node))
                 .filter(node -> node(node).serves(Role.STANDBY)

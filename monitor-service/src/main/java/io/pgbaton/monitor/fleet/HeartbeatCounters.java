@@ -103,7 +103,12 @@ final class HeartbeatCounters {
 
     private Heartbeat.Wal applyTo(Heartbeat.Wal rest) {
         return new Heartbeat.Wal(
-                rest.timeline(), position(written), position(flushed), position(received), position(replayed), rest.unarchived());
+                rest.timeline(),
+                position(written),
+                position(flushed),
+                position(received),
+                position(replayed),
+                rest.unarchived());
     }
 
     private Heartbeat.Replication applyTo(Heartbeat.Replication rest) {

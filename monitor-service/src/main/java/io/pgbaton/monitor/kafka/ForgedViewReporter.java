@@ -21,7 +21,7 @@ class ForgedViewReporter {
     }
 
     void start(@Observes StartupEvent started) {
-        alarm.enableEvents((topic, cluster) ->
-                topic.equals(Topic.VIEWS.topicName()) && fleet.includingRemoved(cluster).isPresent());
+        alarm.enableEvents((topic, cluster) -> topic.equals(Topic.VIEWS.topicName())
+                && fleet.includingRemoved(cluster).isPresent());
     }
 }

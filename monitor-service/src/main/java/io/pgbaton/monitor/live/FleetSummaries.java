@@ -146,8 +146,8 @@ public class FleetSummaries {
 
     private void publish(long next, boolean anyChanged) {
         if (anyChanged) {
-            current =
-                    new Edition(next, known.values().stream().map(Known::entry).toList(), List.copyOf(removals.values()));
+            current = new Edition(
+                    next, known.values().stream().map(Known::entry).toList(), List.copyOf(removals.values()));
         }
     }
 

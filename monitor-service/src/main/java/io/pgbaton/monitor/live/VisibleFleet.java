@@ -57,7 +57,8 @@ public class VisibleFleet {
     public Optional<Set<ClusterId>> visibleClusters() {
         return caller().sees(ClusterId.FLEET)
                 ? Optional.empty()
-                : Optional.of(fleet.namesIncludingRemoved().filter(caller()::sees).collect(Collectors.toUnmodifiableSet()));
+                : Optional.of(
+                        fleet.namesIncludingRemoved().filter(caller()::sees).collect(Collectors.toUnmodifiableSet()));
     }
 
     public Instant instant() {

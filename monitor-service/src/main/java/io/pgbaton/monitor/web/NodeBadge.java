@@ -28,7 +28,8 @@ public record NodeBadge(int id, String name, String role, String mark, String wo
     public String tone() {
         return switch (mark) {
             case "-" -> "bad";
-            case "?", "!" -> word.equals("rebuilding") || word.equals("restoring") || word.startsWith("cloning") ? "busy" : "warn";
+            case "?", "!" ->
+                word.equals("rebuilding") || word.equals("restoring") || word.startsWith("cloning") ? "busy" : "warn";
             default -> "good";
         };
     }

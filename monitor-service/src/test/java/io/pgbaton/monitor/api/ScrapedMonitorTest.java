@@ -101,7 +101,8 @@ class ScrapedMonitorTest {
 
     @Test
     void countsArchiveGaps() {
-        publisher.publish(Views.event("scraped", "scraped-gap", EventKind.ARCHIVE_GAP, "WAL is missing", Instant.now()));
+        publisher.publish(
+                Views.event("scraped", "scraped-gap", EventKind.ARCHIVE_GAP, "WAL is missing", Instant.now()));
 
         await().atMost(TIMEOUT).untilAsserted(() -> assertThat(metrics()).contains("pgbaton_archive_gaps_total 1.0"));
     }

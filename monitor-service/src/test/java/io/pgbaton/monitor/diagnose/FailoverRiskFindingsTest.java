@@ -57,7 +57,12 @@ class FailoverRiskFindingsTest {
         NodeProfile.Software software = new NodeProfile.Software("0.1.0", major * 10_000 + 2);
         NodeProfile profile = new NodeProfile(base.name(), base.kind(), base.election(), base.address(), software);
         return new NodeDescribed(
-                N1.cluster(), N1.id(), N1.boot(), profile, N1.described(vitals, NOW).readiness(), null);
+                N1.cluster(),
+                N1.id(),
+                N1.boot(),
+                profile,
+                N1.described(vitals, NOW).readiness(),
+                null);
     }
 
     private static List<String> findings(MonitoredCluster cluster) {
@@ -111,7 +116,8 @@ class FailoverRiskFindingsTest {
         LogicalSlotUnprotected check = new LogicalSlotUnprotected();
 
         assertThat(check.canEvaluate(unprotected.at(NOW), null)).isTrue();
-        assertThat(check.canEvaluate(unprotected.with(N1.primary(2, 1_000), later).at(later), null))
+        assertThat(check.canEvaluate(
+                        unprotected.with(N1.primary(2, 1_000), later).at(later), null))
                 .isFalse();
     }
 
@@ -173,7 +179,8 @@ class FailoverRiskFindingsTest {
     void blockedStandbyIsNotTheSuccessor() {
         MonitoredCluster cluster = healthy.with(N2.blocked(slots(), NO_PRIVILEGE), NOW);
 
-        assertThat(findings(cluster)).containsExactly("promotion_blocked: n2 cannot be promoted: " + NO_PRIVILEGE + ".");
+        assertThat(findings(cluster))
+                .containsExactly("promotion_blocked: n2 cannot be promoted: " + NO_PRIVILEGE + ".");
         assertThat(readiness(healthy).expectedLossBytes()).isEqualTo(100);
         assertThat(readiness(cluster).expectedLossBytes()).isEqualTo(900);
     }
@@ -197,7 +204,9 @@ class FailoverRiskFindingsTest {
 
         assertThat(readiness(healthy.with(view(ClusterPolicy.NONE, N2.id()))).expectedLossBytes())
                 .isEqualTo(900);
-        assertThat(allManual.reasons()).extracting(ClusterReadiness.Reason::finding).containsExactly("failover_manual");
+        assertThat(allManual.reasons())
+                .extracting(ClusterReadiness.Reason::finding)
+                .containsExactly("failover_manual");
         assertThat(allManual.score()).isEqualTo(50);
         assertThat(allManual.expectedMillis()).isNull();
     }

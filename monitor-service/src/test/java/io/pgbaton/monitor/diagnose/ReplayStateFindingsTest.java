@@ -61,7 +61,8 @@ class ReplayStateFindingsTest {
         return with(
                 base,
                 base.server().wal(),
-                new Heartbeat.Replication(stream.upstream(), stream.receiver(), null, HOUR_MILLIS, List.of(), blockedBy));
+                new Heartbeat.Replication(
+                        stream.upstream(), stream.receiver(), null, HOUR_MILLIS, List.of(), blockedBy));
     }
 
     private static NodeDescribed described(long delayMillis, @Nullable Reason trouble) {
@@ -112,7 +113,8 @@ class ReplayStateFindingsTest {
 
         Heartbeat onNewerTimeline = third(new Node.Stream(null, null, 3), 500 * MB, null);
         assertThat(findings(cluster(onNewerTimeline, described(HOUR_MILLIS, null))))
-                .containsExactly("timeline_differs: The standby n3 is on timeline 3, but the primary is on timeline 2.");
+                .containsExactly(
+                        "timeline_differs: The standby n3 is on timeline 3, but the primary is on timeline 2.");
     }
 
     @Test

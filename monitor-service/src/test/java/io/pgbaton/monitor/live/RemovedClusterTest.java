@@ -124,7 +124,8 @@ class RemovedClusterTest {
                 open("disk_filling", N2.id()),
                 open("from_a_newer_version", null));
 
-        assertThat(new FindingDebouncer().evaluate(picture.includingRemovedAt(LATER).getFirst(), open))
+        assertThat(new FindingDebouncer()
+                        .evaluate(picture.includingRemovedAt(LATER).getFirst(), open))
                 .hasSameSizeAs(open)
                 .hasOnlyElementsOfType(FindingChange.Resolved.class);
     }

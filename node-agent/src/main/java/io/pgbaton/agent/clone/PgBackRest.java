@@ -77,7 +77,13 @@ record PgBackRest(String stanza, Optional<Path> file) implements BackupTool {
         List<String> reasons = new ArrayList<>();
         for (JsonNode repository : stanza.path("repo")) {
             reasons.add("repo" + repository.path("key").asText() + ": "
-                    + repository.path("status").path("message").asText().lines().findFirst().orElse(""));
+                    + repository
+                            .path("status")
+                            .path("message")
+                            .asText()
+                            .lines()
+                            .findFirst()
+                            .orElse(""));
         }
         throw new IOException(
                 reasons.isEmpty()

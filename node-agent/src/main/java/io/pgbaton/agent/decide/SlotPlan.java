@@ -58,8 +58,7 @@ public record SlotPlan(List<String> create, List<String> drop) {
             return current;
         }
         Stream<String> standbys = view.members().stream()
-                .filter(member ->
-                        view.isPrimary(self) && member.electable() && !view.isPrimary(member.node()))
+                .filter(member -> view.isPrimary(self) && member.electable() && !view.isPrimary(member.node()))
                 .map(member -> nameFor(member.node()));
         return Stream.concat(current.stream().filter(slot -> !isManaged(slot)), standbys)
                 .toList();

@@ -5,8 +5,8 @@ import java.util.Locale;
 /// Suggests a fix for a failed connection, based on its error.
 final class AccessAdvice {
 
-    /// Does not suggest `superuser_reserved_connections`, which leaves fewer connections for the agent's role unless
-    /// it is a superuser. The server's version may be unknown while the agent cannot connect.
+    /// Does not suggest `superuser_reserved_connections`, which leaves fewer connections for the agent's role
+    /// unless it is a superuser. The server's version may be unknown while the agent cannot connect.
     static final String NO_FREE_CONNECTION = "Check which clients hold the connections, or raise max_connections."
             + " On PostgreSQL 16 and later, set reserved_connections and grant pg_use_reserved_connections to the"
             + " agent's role.";

@@ -92,8 +92,8 @@ public final class ServerProblemDetector {
         };
     }
 
-    /// PostgreSQL starts no WAL receiver while replay is delayed, paused or blocked, so such a standby cannot stream
-    /// after a restart or a failover.
+    /// PostgreSQL starts no WAL receiver while replay is delayed, paused or blocked, so such a standby cannot
+    /// stream after a restart or a failover.
     private static boolean isReplayHeld(Observation observation) {
         ServerStatus status = observation.status();
         return observation.isDelayed() || (status != null && status.receiver().replayBlockedBy() != null);
@@ -159,8 +159,8 @@ public final class ServerProblemDetector {
         return full
                 ? new ServerProblem(
                         Reason.TOO_MANY_CONNECTIONS,
-                        "PostgreSQL is running but has no free connection for the agent (" + rejection.reason()
-                                + "). " + AccessAdvice.NO_FREE_CONNECTION)
+                        "PostgreSQL is running but has no free connection for the agent (" + rejection.reason() + "). "
+                                + AccessAdvice.NO_FREE_CONNECTION)
                 : new ServerProblem(
                         Reason.AGENT_TURNED_AWAY,
                         "PostgreSQL is running but rejects the agent's connections (" + rejection.reason()
@@ -201,9 +201,7 @@ public final class ServerProblemDetector {
         Long since = observation.detachedSince();
         boolean shouldStream =
                 !observation.status().receiver().primaryConninfo().isEmpty();
-        if (shouldStream
-                && since != null
-                && nowMillis - Math.max(since / 1_000_000, replayHeldAt) >= DETACHED_MILLIS) {
+        if (shouldStream && since != null && nowMillis - Math.max(since / 1_000_000, replayHeldAt) >= DETACHED_MILLIS) {
             return problem(
                     Reason.STANDBY_DETACHED,
                     "The standby has not been streaming for more than " + DETACHED_MILLIS / 1000
@@ -221,8 +219,8 @@ public final class ServerProblemDetector {
         if (stall.isStalled(nowMillis) && blocked != null) {
             return problem(
                     Reason.REPLICATION_STALLED,
-                    "The standby has replayed nothing for " + ReplicationStall.TIMEOUT_MILLIS / 1000
-                            + " s: " + blocked + ". Until replay resumes, it is the last choice in a failover.");
+                    "The standby has replayed nothing for " + ReplicationStall.TIMEOUT_MILLIS / 1000 + " s: " + blocked
+                            + ". Until replay resumes, it is the last choice in a failover.");
         }
         return stall.isStalled(nowMillis)
                 ? problem(

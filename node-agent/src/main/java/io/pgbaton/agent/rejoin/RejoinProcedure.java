@@ -222,7 +222,8 @@ final class RejoinProcedure {
             throws SQLException, IOException {
         Conninfo upstream = conninfo(attempt.upstream());
         Optional<String> mismatch = clones.mismatch(steps.replicationSettings().forStreaming(upstream));
-        Optional<String> obstacle = mismatch.isPresent() ? mismatch : steps.rebuild().obstacle(upstream);
+        Optional<String> obstacle =
+                mismatch.isPresent() ? mismatch : steps.rebuild().obstacle(upstream);
         if (obstacle.isPresent()) {
             return MoveResult.failed(reason + "; " + obstacle.get());
         }

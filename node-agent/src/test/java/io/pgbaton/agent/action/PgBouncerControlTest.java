@@ -120,8 +120,8 @@ class PgBouncerControlTest {
         FIRST.stop(StopMode.FAST);
         await(() -> pgBouncer.database(TRANSACTION).connections() == 0);
         Future<Integer> waiting = inBackground(() -> portThrough(TRANSACTION));
-        await(() -> Files.readString(pgBouncer.directory.resolve("pgbouncer.log"))
-                .contains("connect failed"));
+        await(() ->
+                Files.readString(pgBouncer.directory.resolve("pgbouncer.log")).contains("connect failed"));
         FIRST.start();
 
         failOver(new NodeId(next));

@@ -58,7 +58,8 @@ final class TestPgBouncer implements AutoCloseable {
                 #!/bin/sh
                 printf '%%s\\n' "$*" >> '%s'
                 exec '%s' "$@"
-                """.formatted(commandLines, server.binaries().program("psql")));
+                """.formatted(
+                        commandLines, server.binaries().program("psql")));
         Files.setPosixFilePermissions(psql, PosixFilePermissions.fromString("rwxr-xr-x"));
         List<String> command = List.of(PgBouncer.program().orElseThrow().toString(), configuration.toString());
         process = new ProcessBuilder(server.user().command(command))

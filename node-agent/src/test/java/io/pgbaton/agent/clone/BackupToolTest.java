@@ -114,7 +114,8 @@ class BackupToolTest {
     @Test
     void readsSizeAndSystemIdentifierOfOldAndNewBarman() throws IOException {
         String renamed = BARMAN.replace("disk_usage_bytes", "backup_size_bytes");
-        String current = renamed.replace("\"status\"", "\"cluster_size_bytes\": 99000000, \"system_id\": \"8\", \"status\"");
+        String current =
+                renamed.replace("\"status\"", "\"cluster_size_bytes\": 99000000, \"system_id\": \"8\", \"status\"");
 
         Backup old = tool(Tool.BARMAN)
                 .latest(command -> command.contains("json") ? BARMAN : "Backup 1:\n  System Id              : 7\n");

@@ -130,7 +130,8 @@ class SlotCopyStepTest {
             switch (step) {
                 case SlotCopyStep.Stage _ -> local.put(STAGED, staged(replayed));
                 case SlotCopyStep.Publish(LogicalSlot from, String name) -> {
-                    local.put(name, slot(Objects.requireNonNull(from.confirmed()).bytes()));
+                    local.put(
+                            name, slot(Objects.requireNonNull(from.confirmed()).bytes()));
                     local.remove(from.name());
                 }
                 case SlotCopyStep.Advance(LogicalSlot copy, Lsn to) -> local.put(copy.name(), slot(to.bytes()));

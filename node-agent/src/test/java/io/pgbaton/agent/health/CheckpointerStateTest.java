@@ -24,7 +24,8 @@ class CheckpointerStateTest {
     @Test
     void recognizesPauseOfSpreadCheckpointWithoutWaitEvent() throws SQLException {
         PostgresBinaries binaries = PostgresBinaries.assumeVersion(13);
-        try (PostgresServer server = PostgresServer.in(TestDirectories.temporary("spread"), FreePort.next(), binaries)) {
+        try (PostgresServer server =
+                PostgresServer.in(TestDirectories.temporary("spread"), FreePort.next(), binaries)) {
             server.initdb("log_checkpoints = on", "checkpoint_timeout = 1h");
             server.start();
             server.execute("CREATE TABLE t AS SELECT generate_series(1, 200000) AS n");

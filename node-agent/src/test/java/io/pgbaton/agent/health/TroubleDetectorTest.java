@@ -125,7 +125,9 @@ class TroubleDetectorTest {
     @Test
     void recommendsReservedConnectionsForRoleWithoutSuperuser() {
         refusal = Optional.of(new StatusProbe.Rejected("53300", "sorry, too many clients already"));
-        assertThat(troubles.detect(running(Role.PRIMARY, null, 0), 0).orElseThrow().details())
+        assertThat(troubles.detect(running(Role.PRIMARY, null, 0), 0)
+                        .orElseThrow()
+                        .details())
                 .contains("16 and later", "pg_use_reserved_connections")
                 .doesNotContain("superuser_reserved_connections");
     }

@@ -61,7 +61,9 @@ class ArchiveHandoverTest {
             first.server.execute("INSERT INTO t VALUES (3)");
             changes.promote(second, first, changes.crash(first));
             assertThat(rows(second)).isEqualTo("1,2,3");
-            assertThat(cluster.awaitEvent(2, EventKind.STANDBY_PROMOTE).outcome().data())
+            assertThat(cluster.awaitEvent(2, EventKind.STANDBY_PROMOTE)
+                            .outcome()
+                            .data())
                     .hasEntrySatisfying("tail_bytes", bytes -> assertThat(bytes).isNotEqualTo("0"));
             archive.end(Fault.DOWN);
             archive.awaitArchived(second, List.of(streamed, fetched, "00000003.history"));

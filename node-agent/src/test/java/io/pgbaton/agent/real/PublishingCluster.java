@@ -121,9 +121,9 @@ final class PublishingCluster implements AutoCloseable {
         awaitCopyOn(node);
         await("the report of the slot")
                 .atMost(TIMEOUT)
-                .untilAsserted(() -> assertThat(
-                                readiness(node).map(Readiness::vitals).map(ServerVitals::logicalSlots))
-                        .contains(List.of(new ServerVitals.LogicalSlot(Subscriber.SLOT, true))));
+                .untilAsserted(
+                        () -> assertThat(readiness(node).map(Readiness::vitals).map(ServerVitals::logicalSlots))
+                                .contains(List.of(new ServerVitals.LogicalSlot(Subscriber.SLOT, true))));
     }
 
     void awaitCopyOn(TestNode node) {
@@ -226,9 +226,7 @@ final class PublishingCluster implements AutoCloseable {
     }
 
     private List<TestNode> standbys() {
-        return nodes.stream()
-                .filter(node -> !cluster.view().isPrimary(node.id))
-                .toList();
+        return nodes.stream().filter(node -> !cluster.view().isPrimary(node.id)).toList();
     }
 
     @Override

@@ -70,7 +70,8 @@ class RestoreAcrossFailoversTest {
                 restored.start();
                 await("the end of recovery")
                         .atMost(TIMEOUT)
-                        .until(() -> restored.query("SELECT pg_is_in_recovery()").equals("f"));
+                        .until(() ->
+                                restored.query("SELECT pg_is_in_recovery()").equals("f"));
                 assertThat(restored.query("SELECT string_agg(n::text, ',' ORDER BY n) FROM t"))
                         .isEqualTo("1,2,3,4");
             }

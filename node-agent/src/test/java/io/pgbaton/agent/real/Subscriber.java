@@ -51,13 +51,11 @@ final class Subscriber implements AutoCloseable {
                 CONNECTION 'host=%s port=%s user=postgres dbname=%s target_session_attrs=read-write connect_timeout=2'
                 PUBLICATION orders WITH (copy_data = false%s)
                 """.formatted(
-                        SLOT,
-                        nodes.stream().map(_ -> "127.0.0.1").collect(Collectors.joining(",")),
-                        nodes.stream()
-                                .map(node -> Integer.toString(node.server.port()))
-                                .collect(Collectors.joining(",")),
-                        DATABASE,
-                        server.binaries().majorVersion() >= 17 ? ", failover = true" : ""));
+                SLOT,
+                nodes.stream().map(_ -> "127.0.0.1").collect(Collectors.joining(",")),
+                nodes.stream().map(node -> Integer.toString(node.server.port())).collect(Collectors.joining(",")),
+                DATABASE,
+                server.binaries().majorVersion() >= 17 ? ", failover = true" : ""));
         writer.start();
     }
 

@@ -80,8 +80,10 @@ record TestArchive(Path directory) {
 
     /// Cuts short the archiver's one-minute pause after a failure. A reload would not on PostgreSQL 13.
     static void wakeArchiver(TestNode primary) throws IOException {
-        for (ProcessHandle child :
-                ProcessHandle.of(primary.postmasterPid()).orElseThrow().children().toList()) {
+        for (ProcessHandle child : ProcessHandle.of(primary.postmasterPid())
+                .orElseThrow()
+                .children()
+                .toList()) {
             if (titleOf(child).contains("archiver")) {
                 primary.server.run("pg_ctl", "kill", "USR1", Long.toString(child.pid()));
             }

@@ -1,6 +1,5 @@
 package io.pgbaton.agent.real;
 
-import io.pgbaton.contracts.report.ArchiveBacklog;
 import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Reason;
@@ -15,6 +14,7 @@ import io.pgbaton.contracts.id.RequestId;
 import io.pgbaton.contracts.id.SystemId;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.id.Timeline;
+import io.pgbaton.contracts.report.ArchiveBacklog;
 import io.pgbaton.contracts.report.FreezeAnswer;
 import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.NodeDescribed;

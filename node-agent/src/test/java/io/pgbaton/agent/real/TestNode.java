@@ -39,7 +39,8 @@ final class TestNode implements AutoCloseable {
     private final String scheme;
     private @Nullable Process agent;
 
-    TestNode(ClusterId cluster, int id, String bootstrap, List<String> settings, PostgresBinaries binaries) { this.id = new NodeId(id);
+    TestNode(ClusterId cluster, int id, String bootstrap, List<String> settings, PostgresBinaries binaries) {
+        this.id = new NodeId(id);
         this.directory = TestDirectories.temporary("node" + id);
         this.scheme = settings.stream().anyMatch(line -> line.startsWith("credentials =")) ? "https" : "http";
         this.server = PostgresServer.in(directory.resolve("server"), FreePort.next(), binaries);

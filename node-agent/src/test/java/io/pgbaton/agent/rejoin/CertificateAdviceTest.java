@@ -9,8 +9,8 @@ import org.junit.jupiter.api.Test;
 
 class CertificateAdviceTest {
 
-    private static final Postgres.Outcome MISMATCH = Postgres.Outcome.failed("pg_basebackup: error: server certificate"
-            + " for \"localhost\" does not match host name \"10.0.0.1\"");
+    private static final Postgres.Outcome MISMATCH = Postgres.Outcome.failed(
+            "pg_basebackup: error: server certificate" + " for \"localhost\" does not match host name \"10.0.0.1\"");
     private static final Conninfo BY_ADDRESS = Conninfo.parse("host=10.0.0.1");
 
     @Test

@@ -77,7 +77,8 @@ final class SummaryMessages {
             }
         }
         String omitted = listed < all.size() ? " (only the first " + listed + " are listed)" : "";
-        String sentence = all.size() + (all.size() == 1 ? " event" : " events") + omitted + ": " + counted(byDescription);
+        String sentence =
+                all.size() + (all.size() == 1 ? " event" : " events") + omitted + ": " + counted(byDescription);
         String id =
                 StableId.of("digest_", all.stream().map(Delivery::id).sorted().toArray(String[]::new));
         ClusterEvent event = new ClusterEvent(

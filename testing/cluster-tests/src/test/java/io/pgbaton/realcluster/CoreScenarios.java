@@ -65,7 +65,9 @@ abstract class CoreScenarios {
         Files.writeString(sandbox.passfile(), ScenarioCluster.PASSFILE_ENTRY, StandardOpenOption.APPEND);
         for (int index = 0; index < installed.size(); index++) {
             int major = installed.get(index);
-            clusters.put(major, new ScenarioCluster(sandbox, fleet, fleet.plan().clusters().get(index), major));
+            clusters.put(
+                    major,
+                    new ScenarioCluster(sandbox, fleet, fleet.plan().clusters().get(index), major));
         }
     }
 

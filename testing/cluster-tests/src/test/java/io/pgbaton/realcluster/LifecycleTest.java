@@ -116,8 +116,8 @@ class LifecycleTest {
         String target = primary.query("SELECT clock_timestamp()");
         primary.query("DROP TABLE accounts; CREATE TABLE later (); SELECT pg_switch_wal()");
         primary.run("mkdir " + archive + "; cp \"$PGDATA\"/pg_wal/0* " + archive);
-        eventually(() -> assertThat(nodes.getLast().query("SELECT to_regclass('later')"))
-                .isEqualTo("later"));
+        eventually(() ->
+                assertThat(nodes.getLast().query("SELECT to_regclass('later')")).isEqualTo("later"));
 
         follow(
                 "point-in-time-recovery.md",
@@ -215,10 +215,14 @@ class LifecycleTest {
                 "Procedure",
                 nodes,
                 Map.of(
-                        "OLD_BIN", primary.binaries().directory().toString(),
-                        "NEW_BIN", newest.directory().toString(),
-                        "SUPERUSER", "pgbaton",
-                        "INITDB_OPTIONS", "--no-sync --encoding=UTF8 --locale=C " + checksums + "data-checksums"));
+                        "OLD_BIN",
+                        primary.binaries().directory().toString(),
+                        "NEW_BIN",
+                        newest.directory().toString(),
+                        "SUPERUSER",
+                        "pgbaton",
+                        "INITDB_OPTIONS",
+                        "--no-sync --encoding=UTF8 --locale=C " + checksums + "data-checksums"));
 
         awaitWhole(nodes);
         primary.query("INSERT INTO kept VALUES (2)");

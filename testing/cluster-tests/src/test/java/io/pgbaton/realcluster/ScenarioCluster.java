@@ -195,11 +195,11 @@ final class ScenarioCluster {
                     .until(() -> cluster.nodes().stream()
                             .allMatch(node ->
                                     SurvivingRows.on(node, servers).ids().contains(first)));
-            List<Long> senders = query(primary, "SELECT pid FROM pg_stat_replication ORDER BY application_name")
-                    .stream()
-                    .limit(count)
-                    .map(Long::valueOf)
-                    .toList();
+            List<Long> senders =
+                    query(primary, "SELECT pid FROM pg_stat_replication ORDER BY application_name").stream()
+                            .limit(count)
+                            .map(Long::valueOf)
+                            .toList();
             assertThat(senders).hasSize(count);
             Signal.STOP.sendTo(senders);
             awaitMoreRows(client);

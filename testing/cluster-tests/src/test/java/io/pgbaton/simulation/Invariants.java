@@ -27,8 +27,7 @@ public final class Invariants implements SimulatedPostgres.Listener, AgentEnviro
 
     private static final int MAX_TRACE_LINES = 20_000;
 
-    private static final Set<Reason> BY_OPERATOR =
-            Set.of(Reason.SWITCHOVER_REQUESTED, Reason.CHOSEN_BY_OPERATOR);
+    private static final Set<Reason> BY_OPERATOR = Set.of(Reason.SWITCHOVER_REQUESTED, Reason.CHOSEN_BY_OPERATOR);
 
     private final Scheduler scheduler;
     private final List<SimulatedHost> hosts = new ArrayList<>();

@@ -105,7 +105,8 @@ public final class ElectionChoice {
             promoteFormer(ranking, old.isRestart() ? Reason.CHOSEN_BY_OPERATOR : Reason.OLD_PRIMARY_AGAIN);
             return;
         }
-        if (old.isRestart() && situation.phaseLasted(situation.rules().timeouts().promotion())) {
+        if (old.isRestart()
+                && situation.phaseLasted(situation.rules().timeouts().promotion())) {
             new ElectionEvents(situation, freezing, answers, draft)
                     .refuseOnce(Reason.PAUSED, situation.primaryName() + " has not started after its restart");
         }

@@ -26,7 +26,7 @@ final class WalTailSource {
         boolean served = freezing.released()
                 || (situation.lease() instanceof LeaseStatus.Released && situation.isReporting(old));
         boolean everPrimary = freezing.cause() != Reason.PROMOTION_TIMED_OUT;
-        if (!served || !everPrimary || chosen.node().equals(old) ) {
+        if (!served || !everPrimary || chosen.node().equals(old)) {
             return Optional.empty();
         }
         long timeoutMillis = situation.rules().timeouts().tailRescue().toMillis();
@@ -36,6 +36,4 @@ final class WalTailSource {
                 .map(ClusterView.Member::profile)
                 .map(profile -> new Decision.Tail(old, profile.address().forPeers(), timeoutMillis, required));
     }
-
-    
 }

@@ -168,7 +168,8 @@ record LifecycleRequests(Situation situation) {
     private Optional<NodeId> streamingStandby() {
         return situation.view().members().stream()
                 .map(ClusterView.Member::node)
-                .filter(node -> situation.isReporting(node) && situation.of(node).is(NodeCondition.STREAMING))
+                .filter(node ->
+                        situation.isReporting(node) && situation.of(node).is(NodeCondition.STREAMING))
                 .filter(node -> situation
                         .of(node)
                         .lastHeartbeat()

@@ -21,7 +21,8 @@ public record PostgresVersion(int major) {
         IDLE_SESSION_TIMEOUT(14),
         /// `ALTER SYSTEM` and `CHECKPOINT` can be granted to a role that is not a superuser.
         GRANTABLE_ADMINISTRATION(15),
-        /// libpq matches an IP address with a certificate's `iPAddress` names, not only with its `dNSName` names.
+        /// libpq matches an IP address with a certificate's `iPAddress` names, not only with its `dNSName`
+        /// names.
         IP_ADDRESS_VERIFICATION(15),
         /// libpq can refuse to send a password in cleartext (`require_auth`).
         REQUIRE_AUTH(16),

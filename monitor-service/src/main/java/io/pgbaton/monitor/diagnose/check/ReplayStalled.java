@@ -33,8 +33,8 @@ public final class ReplayStalled implements ClusterCheck {
         return now.nodes().stream()
                 .filter(node -> now.isReporting(node) && !now.isForeign(node))
                 .flatMap(node -> cause(now, node).stream()
-                        .map(cause -> KIND.found(
-                                node, "%s: %s.".formatted(now.name(node), cause.replaceFirst("\\.$", "")))));
+                        .map(cause ->
+                                KIND.found(node, "%s: %s.".formatted(now.name(node), cause.replaceFirst("\\.$", "")))));
     }
 
     /// The agent reports a stall only after a while, but a pause is known from the first heartbeat.

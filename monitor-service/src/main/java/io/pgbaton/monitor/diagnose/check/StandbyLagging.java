@@ -38,7 +38,8 @@ public final class StandbyLagging implements ClusterCheck {
                         && now.node(node).serves(Role.STANDBY))
                 .flatMap(node -> switch (now.replay(node)) {
                     case NORMAL -> replayLag(now, node);
-                    case BLOCKED -> now.node(node).applyDelayMillis() > 0 ? receiveLag(now, node) : replayLag(now, node);
+                    case BLOCKED ->
+                        now.node(node).applyDelayMillis() > 0 ? receiveLag(now, node) : replayLag(now, node);
                     case DELAYED -> receiveLag(now, node);
                     case PAUSED, RESTORING, RESTORED -> Stream.empty();
                 });

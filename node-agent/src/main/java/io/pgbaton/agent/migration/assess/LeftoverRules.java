@@ -56,7 +56,8 @@ final class LeftoverRules {
     }
 
     private void overruled() {
-        SettingOverrideRules.Context target = new SettingOverrideRules.Context(server.majorVersion().major(), false, false);
+        SettingOverrideRules.Context target =
+                new SettingOverrideRules.Context(server.majorVersion().major(), false, false);
         for (SettingOverride setting : SettingOverrideRules.of(target, server::setting)) {
             if (setting.name().equals("restore_command")) {
                 findings.add(fine(

@@ -16,8 +16,13 @@ public record DataDirectories(SimulatedCluster cluster) {
     /// Restores a backup for a point-in-time recovery to shortly before the end of the primary's WAL. The archive
     /// hides later timelines, so the promotion may reuse their numbers (rule R4).
     public void restore(SimulatedHost host) {
-        DataFiles archive =
-                cluster.view().primary().map(cluster::host).orElse(host).server().files().copy();
+        DataFiles archive = cluster.view()
+                .primary()
+                .map(cluster::host)
+                .orElse(host)
+                .server()
+                .files()
+                .copy();
         Wal target = archive.wal.until(archive.wal.end() - DISCARDED_BYTES);
         replace(host, files -> {
             files.replaceWith(archive);

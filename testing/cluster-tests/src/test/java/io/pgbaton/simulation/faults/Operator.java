@@ -107,7 +107,10 @@ public final class Operator {
         if (confirms) {
             hosts.forEach(SimulatedHost::keepOff);
         } else {
-            hosts.stream().map(SimulatedHost::server).filter(SimulatedPostgres::isWritable).forEach(SimulatedPostgres::kill);
+            hosts.stream()
+                    .map(SimulatedHost::server)
+                    .filter(SimulatedPostgres::isWritable)
+                    .forEach(SimulatedPostgres::kill);
         }
     }
 

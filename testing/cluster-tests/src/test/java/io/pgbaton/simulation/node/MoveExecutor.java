@@ -170,7 +170,9 @@ final class MoveExecutor {
                         new MoveSituation.Upstream(seen.upstream(), seen.streams(), seen.detachedMillis()),
                         true,
                         server.files().target != null
-                                && env.world().mutations().seesRestore(agent.log().view())),
+                                && env.world()
+                                        .mutations()
+                                        .seesRestore(agent.log().view())),
                 new MoveSituation.AgentHistory(
                         agent.isCaughtUp(),
                         server.files().isRebuildIncomplete,

@@ -10,7 +10,6 @@ import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ServerState;
 import io.pgbaton.simulation.postgres.DataFiles;
 import io.pgbaton.simulation.postgres.SimulatedPostgres;
-import io.pgbaton.simulation.postgres.Wal;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

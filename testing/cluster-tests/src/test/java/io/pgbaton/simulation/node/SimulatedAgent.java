@@ -16,7 +16,6 @@ import io.pgbaton.contracts.report.Report;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.simulation.kafka.KafkaLink;
 import io.pgbaton.simulation.kafka.TopicReader;
-import io.pgbaton.simulation.postgres.Wal;
 import io.pgbaton.simulation.runtime.Program;
 import java.util.Objects;
 import java.util.Optional;

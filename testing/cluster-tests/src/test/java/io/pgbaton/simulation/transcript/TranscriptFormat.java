@@ -39,7 +39,8 @@ final class TranscriptFormat {
             case ClusterView.Opened taken ->
                 line("must be cloned again, " + Reason.TIMELINE_TAKEN + ": timeline " + taken.timeline()
                         + " was opened under term " + taken.term() + " here: " + Reason.TIMELINE_TAKEN.meaning());
-            case NodeDescribed.Condition condition -> line("reports " + condition.trouble() + ": " + condition.details());
+            case NodeDescribed.Condition condition ->
+                line("reports " + condition.trouble() + ": " + condition.details());
             case Object _ -> Optional.empty();
         };
     }

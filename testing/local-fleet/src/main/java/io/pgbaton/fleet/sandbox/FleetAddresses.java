@@ -37,7 +37,8 @@ public final class FleetAddresses {
         Path bin = fleet.folder().cli().getParent();
         console.println("  export PGPASSFILE=" + fleet.folder().passfile()
                 + (plan.secured()
-                        ? " PGSSLMODE=verify-full PGSSLROOTCERT=" + fleet.folder().caCertificate()
+                        ? " PGSSLMODE=verify-full PGSSLROOTCERT="
+                                + fleet.folder().caCertificate()
                         : ""));
         console.println("  export PATH=" + bin + ":$PATH      # pgbaton cluster show orders");
         if (plan.secured()) {

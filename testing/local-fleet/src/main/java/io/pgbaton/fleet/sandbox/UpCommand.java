@@ -84,13 +84,14 @@ final class UpCommand implements Runnable {
                 ? FleetPlan.defaults(basePort, brokers)
                 : FleetPlan.of(basePort, brokers, clusters.orElse(2), standbys.orElse(1));
         if (postgres.size() > plan.clusters().size()) {
-            throw new FleetException("--postgres lists more versions than there are clusters. Add --clusters "
-                    + postgres.size() + ".");
+            throw new FleetException(
+                    "--postgres lists more versions than there are clusters. Add --clusters " + postgres.size() + ".");
         }
         FleetPlan withServices = plan.withFailoverServices(failoverServices)
                 .withPostgres(postgres.stream()
-                        .map(major ->
-                                PostgresBinaries.requireVersion(major).directory().toString())
+                        .map(major -> PostgresBinaries.requireVersion(major)
+                                .directory()
+                                .toString())
                         .toList());
         return insecure ? withServices.insecure() : withServices;
     }
