@@ -80,8 +80,8 @@ public final class FindingDebouncer {
         return Diagnosis.check(finding.key().finding()).isPresent() ? RESOLVE_AFTER : UNKNOWN_RESOLVE_AFTER;
     }
 
-    /// Whether there is enough data to resolve a finding. The findings of a removed cluster, and of a node that is
-    /// not a member, can always be resolved.
+    /// Whether there is enough data to resolve a finding. The findings of a removed cluster, and of a node
+    /// that is not a member, can always be resolved.
     private static boolean canEvaluate(ClusterSnapshot now, FindingKey key) {
         if (now.isViewMissing() && now.view().members().isEmpty()) {
             // Most checks compare a node with the view and find nothing without one.

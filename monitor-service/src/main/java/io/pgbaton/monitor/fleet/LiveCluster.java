@@ -60,7 +60,8 @@ public final class LiveCluster {
         return new ChangeMarker(updateCount, now);
     }
 
-    /// Whether an operator removed the cluster and none of its agents is sending heartbeats. It is then not listed.
+    /// Whether an operator removed the cluster and none of its agents is sending heartbeats. It is then not
+    /// listed.
     public synchronized boolean isRemoved(Instant asOf) {
         return base.view().wasRemoved() && Arrays.stream(counters).noneMatch(node -> node.isFresh(asOf));
     }

@@ -89,8 +89,9 @@ public record MonitoredCluster(
         return new MonitoredCluster(cluster, view, nodes, duplicateAgents, more);
     }
 
-    /// Returns the newest event about the synchronous set. It is kept however many other events follow, because the
-    /// view alone does not distinguish an empty synchronous set from disabled synchronous replication.
+    /// Returns the newest event about the synchronous set. It is kept however many other events follow,
+    /// because the view alone does not distinguish an empty synchronous set from disabled synchronous
+    /// replication.
     public Optional<ClusterEvent> lastSynchronousEvent() {
         return lastSynchronousEvent(recent);
     }
