@@ -73,12 +73,22 @@ final class CheckpointWait {
         }
     }
 
+    /// A primary that is in recovery may be a restored backup that no operator has confirmed (rule C1). Copying it
+    /// would discard this node's later transactions.
+    Optional<String> primaryInRecovery(Conninfo primary, String name) {
+        return sources.isInRecovery(primary)
+                ? Optional.of("waiting for " + name + " to become writable")
+                : Optional.empty();
+    }
+
     /// Returns the reason to wait, or empty once the source has a checkpoint on its timeline. Before that,
     /// `pg_rewind` would rewind to the previous timeline and leave a server that cannot start.
     Optional<String> sourceNotReady(Conninfo source, String name, Timeline expected, MoveScope scope)
             throws SQLException, IOException {
-        if (sourceShows(source, expected, scope)) {
-            return Optional.empty();
+        Optional<String> inRecovery =
+                scope.call(() -> primaryInRecovery(source, name)).flatMap(reason -> reason);
+        if (inRecovery.isPresent() || sourceShows(source, expected, scope)) {
+            return inRecovery;
         }
         try {
             scope.call(() -> {

@@ -221,9 +221,11 @@ final class RejoinProcedure {
     private MoveResult clone(String reason, StandbyDiagnosis diagnosis, Attempt attempt)
             throws SQLException, IOException {
         Conninfo upstream = conninfo(attempt.upstream());
-        Optional<String> mismatch = clones.mismatch(steps.replicationSettings().forStreaming(upstream));
-        Optional<String> obstacle =
-                mismatch.isPresent() ? mismatch : steps.rebuild().obstacle(upstream);
+        Optional<String> obstacle = clones.mismatch(steps.replicationSettings().forStreaming(upstream));
+        if (obstacle.isEmpty() && cluster.decisions().log().view().isPrimary(attempt.upstream())) {
+            obstacle = checkpoints.primaryInRecovery(upstream, name(attempt.upstream()));
+        }
+        obstacle = obstacle.or(() -> steps.rebuild().obstacle(upstream));
         if (obstacle.isPresent()) {
             return MoveResult.failed(reason + "; " + obstacle.get());
         }

@@ -40,6 +40,17 @@ public final class SourceTimeline {
         }
     }
 
+    /// Returns false if the source cannot be queried.
+    public boolean isInRecovery(Conninfo source) {
+        try (Connection connection = sessions.open(source, TIMEOUT);
+                Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery("SELECT pg_catalog.pg_is_in_recovery()")) {
+            return row.next() && row.getBoolean(1);
+        } catch (SQLException e) {
+            return false;
+        }
+    }
+
     /// Runs a checkpoint on the source. The source enforces the timeout, because an abandoned session would wait
     /// for the checkpoint indefinitely.
     public void checkpoint(Conninfo source, Duration timeout) throws SQLException {
