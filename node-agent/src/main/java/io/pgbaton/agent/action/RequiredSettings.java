@@ -2,6 +2,7 @@ package io.pgbaton.agent.action;
 
 import io.pgbaton.agent.health.Observation;
 import io.pgbaton.agent.postgres.AutoConf;
+import io.pgbaton.agent.postgres.TargetedRecovery;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.report.Role;
@@ -112,6 +113,8 @@ public final class RequiredSettings {
 
     /// Removes only values in the agent's spelling, so that an operator's `ALTER SYSTEM` on the primary stays.
     private void applyToPrimary() throws IOException, SQLException {
+        // The previous agent process may have died right after promoting a restored server.
+        new TargetedRecovery(server.directory()).finish();
         AutoConf file = server.directory().autoConf();
         if (!ReplicationSettings.ALWAYS.keySet().stream()
                 .allMatch(name -> file.get(name).equals(Optional.ofNullable(ReplicationSettings.ALWAYS.get(name))))) {
