@@ -2,6 +2,7 @@ package io.pgbaton.cli.client;
 
 import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.contracts.ClusterEvent;
+import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.fleet.AuditEntry;
 import io.pgbaton.contracts.fleet.ClusterStatus;
 import io.pgbaton.contracts.fleet.HistoryCleanup;
@@ -80,12 +81,26 @@ public final class MonitorClient {
 
     /// Returns one cluster as a list, so that an unreadable status does not fail the whole command.
     public PartialList<ClusterStatus> only(ClusterId cluster) {
-        ServiceResponse response = service.get("/api/v1/clusters/" + cluster).orThrow();
+        ServiceResponse response = service.get("/api/v1/clusters/" + cluster);
+        if (response.status() == 404 && wasRemoved(cluster)) {
+            return new PartialList<>(List.of(), List.of());
+        }
+        response.orThrow();
         try {
             return new PartialList<>(List.of(response.as(ClusterStatus.class)), List.of());
         } catch (CommandFailed e) {
             return new PartialList<>(List.of(), List.of(new PartialList.Unreadable(cluster.name(), e.line())));
         }
+    }
+
+    /// A removed cluster has no status, but keeps its events.
+    private boolean wasRemoved(ClusterId cluster) {
+        String kind = EventKind.CLUSTER_REMOVED.wireName();
+        ServiceResponse response = service.get("/api/v1/events?"
+                + new EventFilter(Optional.of(cluster), Optional.empty(), Optional.of(kind), 1).query());
+        return response.status() == 200
+                && response.each(ClusterEvent.class).all().stream()
+                        .anyMatch(event -> event.subject().kind().equals(kind));
     }
 
     /// Returns matching events, newest first.
