@@ -94,7 +94,13 @@ public final class NodeChecks {
         }
         return Topology.upstream(node)
                 .map(upstream -> CheckResult.ok("node is attached to " + name(upstream) + " (ID: " + upstream + ")"))
-                .orElseGet(() -> CheckResult.critical("node is not attached to an upstream"));
+                .orElseGet(() -> isDelayed(node)
+                        ? CheckResult.ok("node is delayed, and attaches when it has replayed its local WAL")
+                        : CheckResult.critical("node is not attached to an upstream"));
+    }
+
+    private static boolean isDelayed(NodeStatus standby) {
+        return standby.status().endsWith("running, delayed");
     }
 
     /// A standby without an upstream is reported as missing from the primary.
@@ -112,7 +118,7 @@ public final class NodeChecks {
                 .toList();
         List<NodeStatus> missing = node.node().equals(cluster.primary())
                 ? standbys.stream()
-                        .filter(other -> Topology.upstream(other).isEmpty())
+                        .filter(other -> Topology.upstream(other).isEmpty() && !isDelayed(other))
                         .toList()
                 : List.of();
         CheckResult result = missing.isEmpty()
