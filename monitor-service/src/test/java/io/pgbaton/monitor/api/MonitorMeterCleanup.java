@@ -1,17 +1,16 @@
-package io.pgbaton.monitor;
+package io.pgbaton.monitor.api;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.runtime.ShutdownEvent;
-import jakarta.annotation.Priority;
+import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
-import jakarta.inject.Singleton;
 
 /// Removes the meters of a stopped test application. Micrometer's global registry outlives it, so the next
 /// application in this JVM would export gauges that are bound to the old objects.
-@Singleton
+@ApplicationScoped
 class MonitorMeterCleanup {
 
-    void clear(@Observes @Priority(Integer.MAX_VALUE) ShutdownEvent event, MeterRegistry registry) {
+    void clear(@Observes ShutdownEvent event, MeterRegistry registry) {
         registry.clear();
     }
 }

@@ -121,12 +121,13 @@ public final class ReplicationSlots implements Runnable {
             readiness = current;
             server.observer().promotionBlocker(current.promotionBlocker());
             List<SlotPlan.Slot> existing = listSlots(connection);
+            ServerStatus status = server.observer().last().status();
             if (server.config().server().replication().slots()) {
                 SlotPlan plan =
                         SlotPlan.of(decisions.log().view(), decisions.log().self(), existing);
                 executeForEach(connection, plan.create(), CREATE, "Created");
                 executeForEach(connection, plan.drop(), DROP, "Dropped");
-            } else if (server.observer().last().status() instanceof ServerStatus status) {
+            } else if (status != null) {
                 List<String> obsolete = ObsoleteSlots.of(decisions.log().view(), existing, status.attached());
                 executeForEach(connection, obsolete, DROP, "Dropped");
             }

@@ -30,7 +30,7 @@ final class VitalsQuery {
                    ARRAY(SELECT name FROM pg_catalog.pg_settings
                          WHERE (pending_restart AND name NOT LIKE 'recovery\\_target%')
                             OR (source = 'command line' AND name = ANY (?)) ORDER BY 1)
-            """;
+        """;
 
     private static final String SLOTS = """
         SELECT slot_name, active,

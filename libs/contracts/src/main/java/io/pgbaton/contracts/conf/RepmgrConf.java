@@ -78,8 +78,10 @@ public final class RepmgrConf {
             case ConfLine.Blank _ -> {}
             case ConfLine.Wrong(String why) ->
                 throw new IllegalArgumentException(file.getFileName() + " line " + number + ": " + why);
-            case ConfLine.Setting(String name, String bytes) -> {
-                String value = new String(bytes.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
+            case ConfLine.Setting setting -> {
+                String name = setting.name();
+                String value =
+                        new String(setting.value().getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
                 switch (name) {
                     case "include", "include_if_exists", "include_dir" ->
                         include(name, file.toAbsolutePath().resolveSibling(value), depth + 1);

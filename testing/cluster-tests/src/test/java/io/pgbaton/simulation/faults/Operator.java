@@ -19,7 +19,7 @@ import java.util.List;
 public final class Operator {
 
     private static final long POLL = 250_000_000L;
-    private static final Duration PROCEDURE_TIMEOUT = Duration.ofSeconds(240);
+    private static final Duration PROCEDURE_TIMEOUT = Duration.ofMinutes(4);
 
     /// After this many refusals the operator powers the other hosts off, and after twice as many it removes the
     /// cluster instead of registering it again.
