@@ -225,7 +225,7 @@ final class RejoinProcedure {
         if (obstacle.isEmpty() && cluster.decisions().log().view().isPrimary(attempt.upstream())) {
             obstacle = checkpoints.primaryInRecovery(upstream, name(attempt.upstream()));
         }
-        obstacle = obstacle.or(() -> steps.rebuild().obstacle(upstream));
+        obstacle = obstacle.isPresent() ? obstacle : steps.rebuild().obstacle(upstream);
         if (obstacle.isPresent()) {
             return MoveResult.failed(reason + "; " + obstacle.get());
         }
