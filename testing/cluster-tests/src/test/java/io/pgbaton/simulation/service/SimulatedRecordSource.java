@@ -48,6 +48,8 @@ final class SimulatedRecordSource implements RecordSource {
     private final Supplier<Instant> wallClock;
     private final List<Inbound> injected = new ArrayList<>();
     private final int decisionsEnd;
+    private final int requestsEnd;
+    private final int eventsEnd;
     private @Nullable TopicReader<Report> heartbeats;
     private int heartbeatsEnd = Integer.MAX_VALUE;
     private boolean requested;
@@ -77,6 +79,8 @@ final class SimulatedRecordSource implements RecordSource {
         this.link = link;
         this.arrived = arrived;
         this.decisionsEnd = start.decisionsEnd();
+        this.requestsEnd = kafka.requests().end();
+        this.eventsEnd = kafka.events().end();
         this.decisions = new TopicReader<>(link, kafka.decisions(), 0, arrived);
         this.requests = new TopicReader<>(link, kafka.requests(), 0, arrived);
         this.events = new TopicReader<>(link, kafka.events(), 0, arrived);
@@ -104,11 +108,18 @@ final class SimulatedRecordSource implements RecordSource {
                 inbound.add(
                         new Inbound.ReportIn(PARTITION, delayed.removeFirst().report()));
             }
-        } else if (decisions.position() >= decisionsEnd && !requested) {
+        } else if (hasReadHistory() && !requested) {
             requested = true;
             requestHeartbeatsEnd();
         }
         return inbound;
+    }
+
+    /// A request whose response has not been read yet would be executed again.
+    private boolean hasReadHistory() {
+        return decisions.position() >= decisionsEnd
+                && requests.position() >= requestsEnd
+                && events.position() >= eventsEnd;
     }
 
     private void requestHeartbeatsEnd() {
