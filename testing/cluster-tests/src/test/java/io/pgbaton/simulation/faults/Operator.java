@@ -1,6 +1,7 @@
 package io.pgbaton.simulation.faults;
 
 import io.pgbaton.contracts.ClusterEvent;
+import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.RequestId;
 import io.pgbaton.contracts.id.SystemId;
 import io.pgbaton.contracts.request.Request;
@@ -125,7 +126,15 @@ public final class Operator {
     }
 
     private void discardOtherSystems() {
-        cluster.hosts().stream().filter(host -> !isOfCluster(host)).forEach(directories::discard);
+        cluster.hosts().stream().filter(this::isObsolete).forEach(directories::discard);
+    }
+
+    /// The agent holds an abandoned restore at its target until the operator replaces it.
+    private boolean isObsolete(SimulatedHost host) {
+        ClusterView view = cluster.view();
+        boolean restored = host.server().files().target != null;
+        boolean abandoned = restored && view.reign().systemId() != null && !view.isPrimary(host.node());
+        return abandoned || !isOfCluster(host);
     }
 
     private boolean isOfCluster(SimulatedHost host) {
