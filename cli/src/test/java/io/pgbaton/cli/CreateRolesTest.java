@@ -28,7 +28,8 @@ class CreateRolesTest {
     private static String grantsIn(String sql) {
         // The script wraps a version-dependent grant in a condition.
         String unwrapped = sql.replaceAll("SELECT '(GRANT [^']*)' WHERE .*", ";$1;");
-        return Arrays.stream(unwrapped.replaceAll("--[^\n]*", "").replace("\"", "").split(";"))
+        return Arrays.stream(
+                        unwrapped.replaceAll("--[^\n]*", "").replace("\"", "").split(";"))
                 .map(statement -> statement.replaceAll("\\s+", " ").strip())
                 .filter(statement -> statement.startsWith("GRANT"))
                 .reduce("", (one, other) -> one + other + ";\n");
