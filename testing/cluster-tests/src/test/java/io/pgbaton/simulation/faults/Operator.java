@@ -47,9 +47,9 @@ public final class Operator {
         this.signatures = cluster.kafka().signatureFilter(cluster.kafka().events());
     }
 
-    /// Starts a random procedure, unless one is running.
+    /// Starts a random procedure, unless one is running or its registration is not readable yet.
     public void startOne() {
-        if (busy) {
+        if (busy || cluster.view().primary().isEmpty()) {
             return;
         }
         Procedure procedure = cluster.chance().of(List.of(Procedure.values()));
