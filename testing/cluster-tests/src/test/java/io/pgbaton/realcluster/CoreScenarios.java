@@ -54,7 +54,7 @@ abstract class CoreScenarios {
                 .filter(major -> PostgresBinaries.ofVersion(major).isPresent())
                 .toList();
         assumeFalse(installed.isEmpty(), "none of the PostgreSQL versions " + majors + " is installed");
-        // The longer timeouts keep a busy machine from causing failovers or data loss of its own.
+        // With the default timeouts, a busy machine could trigger an extra failover or abort the WAL tail copy.
         sandbox = Sandbox.up(
                 "--postgres=" + installed.stream().map(String::valueOf).collect(Collectors.joining(",")),
                 "--clusters=" + installed.size(),
