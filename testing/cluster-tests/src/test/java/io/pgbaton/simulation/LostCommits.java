@@ -85,6 +85,9 @@ final class LostCommits {
         if (origin != null && !received.contains(origin) && !origin.contains(received) && !tampered) {
             throw new Violation("C1: n" + node + " became primary with WAL that the registration had discarded");
         }
+        if (origin != null && origin.contains(received)) {
+            origin = received;
+        }
         Wal safe = confirmed;
         if (safe != null && !log.contains(safe)) {
             if (cause != Cause.LOSS_ACCEPTED && !tampered) {

@@ -60,13 +60,14 @@ final class SimulationWorld implements AgentEnvironment.Peers, SimulatedWalRecei
         this.chance = new SeededRandom(settings.seed());
         this.network = new Network(scheduler, chance);
         this.mutations = new Mutations(settings.mutations());
+        this.invariants = new Invariants(
+                scheduler, () -> logged().view(), settings.leaseRules().killBefore() * 1_000_000, settings.tracing());
         this.bus = new SimulatedKafka(
                 scheduler,
                 CLUSTER,
-                new SimulatedKafka.Options(!mutations.has(Mutation.NO_FIRST_WINS), mutations.has(Mutation.ANY_SIGNER)));
+                new SimulatedKafka.Options(!mutations.has(Mutation.NO_FIRST_WINS), mutations.has(Mutation.ANY_SIGNER)),
+                line -> invariants.trace("service", line));
         this.filter = bus.signatureFilter(bus.decisions());
-        this.invariants = new Invariants(
-                scheduler, () -> logged().view(), settings.leaseRules().killBefore() * 1_000_000, settings.tracing());
     }
 
     Instant wallClock() {

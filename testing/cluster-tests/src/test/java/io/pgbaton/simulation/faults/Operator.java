@@ -20,6 +20,9 @@ import java.util.List;
 public final class Operator {
 
     private static final long POLL = 250_000_000L;
+    /// Replacing a data directory takes longer than the last heartbeat from before it stays current.
+    private static final long REPLACEMENT = 4_000_000_000L;
+
     private static final Duration PROCEDURE_TIMEOUT = Duration.ofMinutes(4);
 
     /// After this many refusals the operator powers the other hosts off, and after twice as many it removes the
@@ -81,7 +84,14 @@ public final class Operator {
             directories.upgrade(host);
         } else if (procedure == Procedure.POINT_IN_TIME_RECOVERY && files.target == null) {
             directories.restore(host);
+        } else {
+            requestReregistration(host, procedure);
+            return;
         }
+        cluster.scheduler().after(REPLACEMENT, () -> requestReregistration(host, procedure));
+    }
+
+    private void requestReregistration(SimulatedHost host, Procedure procedure) {
         if (refusals >= 2 * MAX_REFUSALS) {
             remove(host);
             return;
@@ -100,7 +110,10 @@ public final class Operator {
         if (host.server().files().isRebuildIncomplete) {
             directories.restore(host);
         }
-        submit(new Request.RegisterPrimary(host.node()), this::resume, () -> register(host));
+        cluster.scheduler()
+                .after(
+                        REPLACEMENT,
+                        () -> submit(new Request.RegisterPrimary(host.node()), this::resume, () -> register(host)));
     }
 
     private void stop(List<SimulatedHost> hosts) {
@@ -159,10 +172,19 @@ public final class Operator {
         }
         cluster.trace("operator reads " + responses.getFirst().outcome().details());
         if (responses.getFirst().outcome().successful()) {
-            accepted.run();
+            awaitReadable(cluster.kafka().decisions().size(), accepted);
         } else {
             refusals++;
             cluster.scheduler().after(POLL, refused);
+        }
+    }
+
+    /// An open transaction can hide the accepted view, which the next step reads.
+    private void awaitReadable(int offset, Runnable next) {
+        if (cluster.kafka().decisions().end() >= offset) {
+            next.run();
+        } else {
+            cluster.scheduler().after(POLL, () -> awaitReadable(offset, next));
         }
     }
 }

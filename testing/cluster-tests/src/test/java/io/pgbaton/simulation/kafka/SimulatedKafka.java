@@ -34,6 +34,7 @@ public final class SimulatedKafka {
     private static final long START_MILLIS = 1_800_000_000_000L;
 
     private final Scheduler scheduler;
+    private final Consumer<String> trace;
     private final InstantSource clock;
     private final SimulatedTopic<Report> heartbeats;
     private final SimulatedTopic<Decision> decisions;
@@ -50,7 +51,9 @@ public final class SimulatedKafka {
     /// readers do not check signatures.
     public record Options(boolean fences, boolean acceptsAll) {}
 
-    public SimulatedKafka(Scheduler scheduler, ClusterId cluster, Options options) {
+    /// `trace` receives each view that a service writes and each event that it commits.
+    public SimulatedKafka(Scheduler scheduler, ClusterId cluster, Options options, Consumer<String> trace) {
+        this.trace = trace;
         this.cluster = cluster;
         this.scheduler = scheduler;
         this.options = options;
@@ -165,7 +168,13 @@ public final class SimulatedKafka {
         abort(options.fences() ? open : null);
         Transaction begun = new Transaction();
         open = begun;
-        written.forEach(decision -> decisions.append(decision, begun));
+        for (Decision decision : written) {
+            decisions.append(decision, begun);
+            if (decision instanceof Decision.ViewChanged changed) {
+                trace.accept("writes view " + changed.view().version() + ", " + changed.reason() + ": "
+                        + changed.explanation());
+            }
+        }
         scheduler.after(TRANSACTION_TIMEOUT, () -> abort(begun));
         return begun;
     }
@@ -176,8 +185,9 @@ public final class SimulatedKafka {
             transaction.commit();
             decisions.ended(transaction);
             published.forEach(event -> events.append(event));
+            published.forEach(event -> trace.accept("emits: " + event.outcome().details()));
         }
-        return transaction.isCommitted() ? decisions.end() : 0;
+        return transaction.isCommitted() ? decisions.size() : 0;
     }
 
     /// Simulates another client's open transaction, which blocks readers until it ends.
