@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// Handles the requests that start or end a cluster's history: registering its primary, registering it again after a
 /// restore or an upgrade (rule C1), and removing the cluster (rule C2).
@@ -186,17 +187,14 @@ record LifecycleRequests(Situation situation) {
         List<ClusterView.Opened> opened =
                 hasNewSystemId(id) ? List.of() : situation.view().reign().opened();
         ClusterPolicy policy = situation.view().policy();
-        // a restored data directory still names the synchronous standbys, and only an empty set clears that setting
-        ClusterPolicy.Synchronous synchronous = policy.commitsWaitFor()
-                .map(_ -> new ClusterPolicy.Synchronous(0, List.of()))
-                .orElse(null);
+
         if (isSynchronous()) {
             new SynchronousSet(situation, draft).emitEmptied();
         }
         failOpenRequest(draft, Reason.PRIMARY_REGISTERED);
         draft.setPolicy(new ClusterPolicy(
                 policy.pause(),
-                synchronous,
+                emptiedSet(),
                 null,
                 policy.standingOrders().register(id).start(id)));
         draft.change(
@@ -207,6 +205,16 @@ record LifecycleRequests(Situation situation) {
                         Reason.PRIMARY_REGISTERED, request.asked().by() + " registered " + situation.name(id)));
         draft.mark(Milestone.of(Milestone.Kind.PROMOTE_SENT));
         draft.command(version -> new Decision.Promote(situation.view().cluster(), version, first, id, null));
+    }
+
+    /// The data directories still name the synchronous standbys, and only an empty set clears that setting.
+    private ClusterPolicy.@Nullable Synchronous emptiedSet() {
+        return situation
+                .view()
+                .policy()
+                .commitsWaitFor()
+                .map(_ -> new ClusterPolicy.Synchronous(0, List.of()))
+                .orElse(null);
     }
 
     /// Fails the request that the open election would have completed.
@@ -222,8 +230,9 @@ record LifecycleRequests(Situation situation) {
         String details = request.asked().by() + " removed the cluster";
         failOpenRequest(draft, Reason.CLUSTER_REMOVED);
         situation.orders().plannedSwitchover().ifPresent(plan -> PlannedSwitchover.emitFailure(draft, plan, details));
-        draft.setPolicy(ClusterPolicy.NONE.with(
-                new StandingOrders(List.of(), situation.orders().resting(), List.of(), null, Map.of())));
+        draft.setPolicy(ClusterPolicy.NONE
+                .with(emptiedSet())
+                .with(new StandingOrders(List.of(), situation.orders().resting(), List.of(), null, Map.of())));
         List<ClusterView.Opened> opened = situation.view().reign().opened();
         draft.change(
                 new ClusterView.Reign(situation.nextTerm(), null, null, null, opened, null),
