@@ -144,7 +144,10 @@ record WhatIfAnalysis(Situation live) {
                 longAgo);
         ServiceMemory memory = new ServiceMemory(opened, marks, Map.of(), List.of(), null);
         ClusterState state = new ClusterState(
-                frozen, simulated.state().leaseHistory().entered(view, frozen), promised(simulated, freezing), memory);
+                frozen,
+                simulated.state().leaseHistory().entered(view, frozen, freezing.cause()),
+                promised(simulated, freezing),
+                memory);
         Situation situation = new Situation(state, simulated.rules(), simulated.now());
         DecisionBuilder draft = new DecisionBuilder(situation);
         new WhileFreezing(situation, freezing, draft).decide();

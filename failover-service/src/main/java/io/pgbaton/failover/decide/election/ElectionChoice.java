@@ -205,7 +205,8 @@ public final class ElectionChoice {
                 ranking.evaluated());
         if (situation.phaseLasted(situation.rules().timeouts().promotion())
                 && answers.alive().isEmpty()) {
-            String advice = "bring back " + missing + " or " + situation.primaryName()
+            String primary = proof.missing().contains(situation.primary()) ? "" : " or " + situation.primaryName();
+            String advice = "bring back " + missing + primary
                     + ", or accept the data loss by running `pgbaton cluster accept-loss`";
             halt(outcome, advice);
             return;

@@ -123,7 +123,7 @@ public record ClusterState(
         boolean opened = next instanceof Phase.Freezing && !(view.phase() instanceof Phase.Freezing);
         return new ClusterState(
                 change.view(),
-                leaseHistory.entered(view, change.view()),
+                leaseHistory.entered(view, change.view(), change.reason()),
                 withReplacedAgents(change.view(), now).with(StoredViews.NONE),
                 opened ? carried.marked(Milestone.of(Milestone.Kind.FROZEN), now) : carried);
     }

@@ -12,12 +12,7 @@ public record LeaseExtension(Situation situation) {
 
     /// Whether neither Kafka nor the electable standbys together can renew the lease (rules L1, L2).
     public boolean haveFullRenewalsEnded() {
-        LeaseHistory history = situation.state().leaseHistory();
-        return situation.lease().hasEnded()
-                && (history.isKafkaOnly()
-                        || promised().stream()
-                                .filter(member -> situation.isServer(member.node()))
-                                .anyMatch(history::neededGrantOf));
+        return situation.lease().hasEnded() && situation.state().leaseHistory().hasNoPeerRouteWithout(promised());
     }
 
     /// Starts the grace period. The primary's last full renewal has already expired, so its own grace period ends

@@ -116,11 +116,11 @@ public record LeaseHistory(
     /// Without a history, every term must be assumed to have been claimed.
     static final LeaseHistory UNKNOWN = new LeaseHistory(true, new Term(Long.MAX_VALUE), List.of());
 
-    public LeaseHistory entered(ClusterView before, ClusterView next) {
+    public LeaseHistory entered(ClusterView before, ClusterView next, Reason reason) {
         Version version = Version.of(next);
         if (before.version() == 0 && next.version() > 1) {
-            // the start of the decision log has expired
-            return new LeaseHistory(true, UNKNOWN.older, List.of(version));
+            // the decision log was lost, or its start has expired
+            return new LeaseHistory(true, UNKNOWN.older, List.of(version), inheritedAtStart(next, reason), null);
         }
         if (next.wasRemoved() || isRegistration(before, next)) {
             // the earlier commits are discarded (rule C1), and an adopted server may have been writable all the time
@@ -136,6 +136,19 @@ public record LeaseHistory(
                 ? extended
                 : new LeaseHistory(
                         false, claimed ? before.term() : older, extended.versions, extended.inherited, position);
+    }
+
+    /// Nothing records the sets that preceded the first view. If they may still apply, only the primary is certain
+    /// to have every acknowledged commit (rule O6). A steady view that was merely repeated has outlived them.
+    private static Inherited inheritedAtStart(ClusterView first, Reason reason) {
+        boolean steady = first.phase() instanceof Phase.Steady || first.phase() instanceof Phase.Stopping;
+        if (first.policy().commitsWaitFor().isEmpty() || (steady && reason != Reason.VIEW_RESTORED)) {
+            return Inherited.NOTHING;
+        }
+        List<ClusterPolicy.Synchronous> primary = first.primary().stream()
+                .map(node -> new ClusterPolicy.Synchronous(1, List.of(node)))
+                .toList();
+        return new Inherited(steady ? first.version() - 1 : first.version(), primary);
     }
 
     private static boolean isRegistration(ClusterView before, ClusterView next) {
@@ -216,6 +229,15 @@ public record LeaseHistory(
         return versions.stream()
                 .allMatch(version -> version.electable().isEmpty()
                         || version.electable().stream().anyMatch(now::represents));
+    }
+
+    /// Whether each version that the primary may have adopted lacks a grant if `promised` grant nothing (rule L2).
+    boolean hasNoPeerRouteWithout(List<ClusterView.Member> promised) {
+        List<Follower> followers = promised.stream().map(Follower::of).toList();
+        return versions.stream()
+                .allMatch(version -> version.electable().isEmpty()
+                        || followers.stream()
+                                .anyMatch(now -> version.electable().stream().anyMatch(now::represents)));
     }
 
     /// Whether the primary had no electable standby, so that only Kafka could renew its lease.
