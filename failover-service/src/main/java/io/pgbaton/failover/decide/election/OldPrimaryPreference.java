@@ -21,7 +21,7 @@ import java.util.Optional;
 ///
 /// With `on-server-crash = restart`, the first election chooses a standby that fetches the WAL tail from the old
 /// primary's host, which is faster. If it cannot, it gives up its term, and the next election waits for the fenced
-/// and restarted old primary.
+/// and restarted old primary. A switchover does the same regardless of that setting.
 ///
 /// A primary that is alone on its timeline is preferred regardless of that setting, because no standby can fetch
 /// its WAL tail.
@@ -33,8 +33,10 @@ record OldPrimaryPreference(Situation situation, Phase.Freezing freezing, Freeze
     /// The preference does not override an operator who requests a standby or accepts the loss. It is also
     /// unnecessary with synchronous replication, where every eligible candidate has all acknowledged commits.
     boolean applies(boolean automatic) {
+        boolean failedSwitchover = freezing.cause() == Reason.PROMOTION_TIMED_OUT && freezing.switchover() != null;
         return automatic
-                && situation.rules().options().onServerCrash() == FailoverRules.OnServerCrash.RESTART
+                && (failedSwitchover
+                        || situation.rules().options().onServerCrash() == FailoverRules.OnServerCrash.RESTART)
                 && situation.synchronousSets().isEmpty();
     }
 

@@ -17,7 +17,8 @@ final class WalTailSource {
 
     /// A switchover needs the tail too: the candidate may have lost its connection during the shutdown.
     ///
-    /// If `required` is true, the candidate must not be promoted without the WAL tail.
+    /// The candidate must not be promoted without the tail if `required` is true, or if a switchover would lose
+    /// WAL.
     static Optional<Decision.Tail> offer(
             Situation situation, Phase.Freezing freezing, Candidate chosen, boolean required) {
         NodeId old = situation.primary();
@@ -29,11 +30,22 @@ final class WalTailSource {
         if (!served || !everPrimary || chosen.node().equals(old)) {
             return Optional.empty();
         }
+        boolean needed = required || losesWalInSwitchover(situation, freezing, chosen);
         long timeoutMillis = situation.rules().timeouts().tailRescue().toMillis();
         return situation
                 .view()
                 .member(old)
                 .map(ClusterView.Member::profile)
-                .map(profile -> new Decision.Tail(old, profile.address().forPeers(), timeoutMillis, required));
+                .map(profile -> new Decision.Tail(old, profile.address().forPeers(), timeoutMillis, needed));
+    }
+
+    /// With synchronous replication, every eligible candidate has all acknowledged commits.
+    private static boolean losesWalInSwitchover(Situation situation, Phase.Freezing freezing, Candidate chosen) {
+        return freezing.cause() == Reason.SWITCHOVER_REQUESTED
+                && situation.synchronousSets().isEmpty()
+                && situation
+                        .knownEnd(situation.primary())
+                        .filter(end -> end.compareTo(chosen.furthest()) > 0)
+                        .isPresent();
     }
 }
