@@ -159,6 +159,31 @@ final class ControlPlaneDrills {
         cluster.run(Duration.ofSeconds(25));
     }
 
+    /// The synchronous set changes to a standby that receives nothing. Kafka comes back empty before that standby
+    /// has the earlier commits, and then the primary is lost.
+    void setChangeRestored() {
+        SimulatedHost late = standbys.getFirst();
+        cluster.network().slow(primary.address(), late.address(), chance.millis(1_000, 3_000));
+        standbys.stream().skip(1).forEach(faults::cutFromKafka);
+        cluster.reaches(_ -> waitsOnlyFor(late), Duration.ofSeconds(20));
+        cluster.run(Duration.ofMillis(50));
+        cluster.network().cut(primary.address(), late.address());
+        correlated.loseKafkaData(chance.millis(100, 300), true);
+        cluster.reaches(_ -> !cluster.decisions().isEmpty(), Duration.ofSeconds(20));
+        primary.powerOff();
+        cluster.run(Duration.ofSeconds(40));
+        cluster.network().heal();
+        primary.boot();
+    }
+
+    private boolean waitsOnlyFor(SimulatedHost standby) {
+        return cluster.view()
+                .policy()
+                .commitsWaitFor()
+                .filter(set -> set.standbys().equals(List.of(standby.node())))
+                .isPresent();
+    }
+
     private void ensureThreeVoters() {
         if (standbys.size() + cluster.witnesses().size() < 2) {
             cluster.addWitness();

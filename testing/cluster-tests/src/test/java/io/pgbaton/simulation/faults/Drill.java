@@ -294,11 +294,13 @@ public enum Drill {
     LAG_AND_SERVICES_LOST((cluster, _) -> new ControlPlaneDrills(cluster).lagAndServicesLost()),
     KAFKA_DATA_LOST((cluster, _) -> new ControlPlaneDrills(cluster).kafkaDataLost()),
     STALE_VIEW_OFFERED((cluster, _) -> new ControlPlaneDrills(cluster).staleViewOffered()),
+    SET_CHANGE_RESTORED((cluster, _) -> new ControlPlaneDrills(cluster).setChangeRestored()),
     REGISTERED_WHILE_CUT_OFF((cluster, _) -> new LifecycleDrills(cluster).registeredWhileCutOff()),
     REMOVED_WHILE_CUT_OFF((cluster, _) -> new LifecycleDrills(cluster).removedWhileCutOff()),
     STANDBYS_RESTORED((cluster, _) -> new LifecycleDrills(cluster).standbysRestored()),
     OLD_HISTORY_RETURNS((cluster, _) -> new LifecycleDrills(cluster).oldHistoryReturns()),
     OLD_VIEW_RETURNS((cluster, _) -> new LifecycleDrills(cluster).oldViewReturns()),
+    DETACHED_DURING_SWITCHOVER((cluster, _) -> new LifecycleDrills(cluster).detachedDuringSwitchover()),
     LOST_DURING_RESTART((cluster, _) -> new LifecycleDrills(cluster).lostDuringRestart());
 
     private final BiConsumer<SimulatedCluster, SeededRandom> scenario;

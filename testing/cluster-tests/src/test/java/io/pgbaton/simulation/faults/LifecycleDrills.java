@@ -6,6 +6,7 @@ import io.pgbaton.contracts.request.ServiceAction;
 import io.pgbaton.simulation.SimulatedCluster;
 import io.pgbaton.simulation.SimulatedHost;
 import io.pgbaton.simulation.SimulationSettings;
+import io.pgbaton.simulation.Violation;
 import java.time.Duration;
 import java.util.List;
 
@@ -109,6 +110,23 @@ final class LifecycleDrills {
         primary.powerOff();
         run(15_000, 20_000);
         primary.boot();
+    }
+
+    /// The standbys receive nothing while the primary shuts down for a switchover. No commit may be lost, whether
+    /// or not they can fetch the WAL tail.
+    void detachedDuringSwitchover() {
+        standbys.forEach(standby -> cluster.network().cut(primary.address(), standby.address()));
+        run(600, 900);
+        cluster.submit(new Request.Switchover(null));
+        cluster.runUntil(each -> each.view().phase() instanceof Phase.Freezing, LONG);
+        if (cluster.chance().percent(50)) {
+            cluster.network().heal();
+        }
+        run(8_000, 10_000);
+        // with synchronous replication, the invariants protect the confirmed commits
+        if (cluster.view().policy().commitsWaitFor().isEmpty() && cluster.invariants().lostCommits() > 0) {
+            throw new Violation("F5a: a switchover lost " + cluster.invariants().lostCommits() + " commits");
+        }
     }
 
     private void run(long minMillis, long maxMillis) {

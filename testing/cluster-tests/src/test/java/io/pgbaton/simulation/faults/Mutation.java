@@ -69,6 +69,12 @@ public enum Mutation {
     SAMPLE_NOT_READ,
     /// O6: any offered view is restored at once.
     ANY_OFFER,
+    /// O6: the synchronous set of a restored view counts as the only one in effect.
+    RESTORED_SET_TRUSTED,
+    /// F5a: a candidate does not fetch the old primary's WAL tail.
+    NO_TAIL,
+    /// F5a: a candidate that cannot fetch a required WAL tail is promoted anyway.
+    TAIL_OPTIONAL,
     /// C1, C2: a silent primary counts as stopped without an operator's confirmation.
     STOP_ASSUMED,
     /// C1: a server in a point-in-time recovery follows the primary.

@@ -66,6 +66,14 @@ public final class Mutations {
 
     /// The view as an agent reads it without the rules L8 and L9.
     public Decision asReadByAgent(Decision decision, ClusterView known) {
+        if (decision instanceof Decision.Promote promote
+                && promote.tail() instanceof Decision.Tail tail
+                && (has(Mutation.NO_TAIL) || has(Mutation.TAIL_OPTIONAL))) {
+            Decision.Tail read = has(Mutation.NO_TAIL)
+                    ? null
+                    : new Decision.Tail(tail.from(), tail.url(), tail.timeoutMillis(), false);
+            return new Decision.Promote(promote.cluster(), promote.basedOn(), promote.term(), promote.node(), read);
+        }
         if (all.isEmpty() || !(decision instanceof Decision.ViewChanged changed)) {
             return decision;
         }
@@ -118,6 +126,13 @@ public final class Mutations {
         if (has(Mutation.EARLY_ELECTION_DECIDES)
                 && inbound instanceof Inbound.DecisionIn(int partition, Decision.ViewChanged changed, var at)) {
             return new Inbound.DecisionIn(partition, silenceIsReleased(changed), at);
+        }
+        if (has(Mutation.RESTORED_SET_TRUSTED)
+                && inbound instanceof Inbound.DecisionIn(int partition, Decision.ViewChanged changed, var at)
+                && changed.reason() == Reason.VIEW_RESTORED) {
+            Decision repeated =
+                    new Decision.ViewChanged(changed.view(), changed.basedOn(), Reason.PROMOTED, changed.explanation());
+            return new Inbound.DecisionIn(partition, repeated, at);
         }
         if (has(Mutation.ANY_OFFER) && inbound instanceof Inbound.ReportIn(int partition, ViewOffer offer)) {
             return new Inbound.ReportIn(
