@@ -3,6 +3,7 @@ package io.pgbaton.agent.action;
 import io.pgbaton.agent.postgres.InheritedSettings;
 import io.pgbaton.agent.postgres.LocalPostgres;
 import io.pgbaton.agent.postgres.SettingOverride;
+import io.pgbaton.agent.postgres.SettingOverrideRules;
 import io.pgbaton.agent.report.Events;
 import io.pgbaton.contracts.EventKind;
 import java.io.IOException;
@@ -10,7 +11,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Overrides harmful inherited settings before each start, and whenever `postgresql.auto.conf` changes while the
+/// Overrides harmful inherited settings before each start, and whenever the configuration changes while the
 /// server runs. The files are then also correct if something else starts the server. Each override is reported
 /// once.
 public final class InheritedSettingsRepair {
@@ -27,10 +30,14 @@ public final class InheritedSettingsRepair {
     private static final Logger LOG = LoggerFactory.getLogger(InheritedSettingsRepair.class);
     private static final long RETRY_NANOS = Duration.ofSeconds(30).toNanos();
 
+    private static final long RELOAD_POLL_NANOS = Duration.ofSeconds(5).toNanos();
+
     private final ServerContext server;
     private final ClusterContext cluster;
     private final InheritedSettings inherited;
     private @Nullable FileTime lastChecked;
+    private long reloadPolledAt = System.nanoTime() - RELOAD_POLL_NANOS;
+    private String lastReload = "";
     private long failedAt;
     private String lastFailure = "";
 
@@ -61,10 +68,14 @@ public final class InheritedSettingsRepair {
     void check(SessionSupplier session) throws IOException {
         FileTime lastModified = lastModified();
         boolean wait = !lastFailure.isEmpty() && System.nanoTime() - failedAt < RETRY_NANOS;
-        if (lastModified.equals(lastChecked) || wait) {
+        if (wait) {
             return;
         }
         try {
+            if (lastModified.equals(lastChecked)) {
+                checkAfterReload(session);
+                return;
+            }
             List<SettingOverride> found = inherited.whileRunning(session.borrow());
             Map<String, String> settings = inherited.missingSettings();
             found.forEach(setting -> settings.put(setting.name(), setting.set()));
@@ -83,6 +94,33 @@ public final class InheritedSettingsRepair {
                 lastFailure = message;
                 LOG.warn("Failed to override inherited PostgreSQL settings: {}", message);
             }
+        }
+    }
+
+    /// An edit of `postgresql.conf` leaves `postgresql.auto.conf` unchanged, but is followed by a reload.
+    private void checkAfterReload(SessionSupplier session) throws SQLException, IOException {
+        if (System.nanoTime() - reloadPolledAt < RELOAD_POLL_NANOS) {
+            return;
+        }
+        reloadPolledAt = System.nanoTime();
+        String reload = reloadTime(session.borrow());
+        if (reload.equals(lastReload)) {
+            return;
+        }
+        Optional<String> edited = inherited.editedRestoreCommand();
+        if (edited.filter(String::isEmpty).isPresent()) {
+            server.postgres().reset(SettingOverrideRules.RESTORE);
+        } else if (edited.isPresent()) {
+            server.postgres().configure(Map.of(SettingOverrideRules.RESTORE, edited.get()));
+        }
+        lastReload = reload;
+        lastChecked = null;
+    }
+
+    private static String reloadTime(Connection connection) throws SQLException {
+        try (Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery("SELECT pg_catalog.pg_conf_load_time()")) {
+            return row.next() ? String.valueOf(row.getString(1)) : "";
         }
     }
 

@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /// Finds leftover settings that must be overridden, in the configuration files of a stopped server or on a running
 /// one.
@@ -22,6 +23,7 @@ public final class InheritedSettings {
 
     private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(10);
     private static final int DEFAULT_MAJOR_VERSION = 13;
+    private static final String RESTORE = SettingOverrideRules.RESTORE;
     private static final List<String> LOG_PREFIXES = List.of("LOG:  ", "WARNING:  ", "HINT:  ", "DETAIL:  ");
     private static final String SETTINGS_QUERY =
             "SELECT name, setting FROM pg_catalog.pg_settings WHERE name = ANY (?)";
@@ -65,8 +67,10 @@ public final class InheritedSettings {
             return List.of();
         }
         AutoConf file = directory.autoConf();
-        List<SettingOverride> overrides =
-                SettingOverrideRules.of(context(), name -> file.get(name).orElseGet(() -> configured(name)));
+        if (editedRestoreCommand().isPresent()) {
+            file.remove(RESTORE);
+        }
+        List<SettingOverride> overrides = overrides(context(), this::configured);
         Map<String, String> settings = missingSettings();
         overrides.forEach(one -> settings.put(one.name(), one.set()));
         if (!settings.isEmpty()) {
@@ -100,8 +104,34 @@ public final class InheritedSettings {
                 }
             }
         }
+        return overrides(context, name -> current.getOrDefault(name, ""));
+    }
+
+    /// `otherFiles` returns the value of a setting that is not in `postgresql.auto.conf`.
+    private List<SettingOverride> overrides(SettingOverrideRules.Context context, UnaryOperator<String> otherFiles) {
         AutoConf file = directory.autoConf();
-        return SettingOverrideRules.of(context, name -> file.get(name).orElseGet(() -> current.getOrDefault(name, "")));
+        return SettingOverrideRules.of(context, name -> file.get(name).orElseGet(() -> otherFiles.apply(name))).stream()
+                .map(found -> found.name().equals(RESTORE) && file.get(RESTORE).isEmpty()
+                        ? SettingOverrideRules.copyOf(found.found()).orElse(found)
+                        : found)
+                .toList();
+    }
+
+    /// Returns the value that the copy needs after `postgresql.conf` was edited: an empty string if the command was
+    /// removed. Empty if there is no copy, if it is current, or if the configuration is invalid.
+    public Optional<String> editedRestoreCommand() {
+        // PostgreSQL reads postgresql.auto.conf from data_directory, and the state directory has none.
+        List<String> withoutAutoConf =
+                List.of("-c", "data_directory=" + config.local().stateDirectory());
+        return directory
+                .autoConf()
+                .get(RESTORE)
+                .filter(SettingOverrideRules::isCopy)
+                .flatMap(copy -> read(RESTORE, withoutAutoConf)
+                        .map(command -> SettingOverrideRules.copyOf(command)
+                                .map(SettingOverride::set)
+                                .orElse(""))
+                        .filter(current -> !current.equals(copy)));
     }
 
     private SettingOverrideRules.Context context() {
@@ -126,14 +156,20 @@ public final class InheritedSettings {
     /// Returns the value of a setting according to all configuration files (including `/etc/postgresql`) and the
     /// command line, or an empty string if it is not set.
     public String configured(String name) {
+        return read(name, List.of()).orElse("");
+    }
+
+    /// Returns empty if the configuration is invalid.
+    private Optional<String> read(String name, List<String> options) {
         List<String> command =
                 new ArrayList<>(List.of("postgres", "-D", directory.path().toString()));
         command.addAll(ShellWords.serverOptions(config.server().ctlOptions()));
+        command.addAll(options);
         command.addAll(List.of("-C", name));
         PostgresPrograms.Result result = programs.run(command, COMMAND_TIMEOUT);
         String line = result.output().isBlank() ? "" : result.lastLine();
         // An empty value prints an empty line, so the last line may be a log message instead.
         boolean message = LOG_PREFIXES.stream().anyMatch(line::contains);
-        return result.succeeded() && !message ? line : "";
+        return result.succeeded() ? Optional.of(message ? "" : line) : Optional.empty();
     }
 }

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /// Pure rules that decide which settings are overridden, and with which values.
 public final class SettingOverrideRules {
 
-    private static final String RESTORE = "restore_command";
+    public static final String RESTORE = "restore_command";
     private static final String DELAY = "recovery_min_apply_delay";
     private static final String TRIGGER = "promote_trigger_file";
     private static final String TIMELINE = "recovery_target_timeline";
@@ -21,6 +21,9 @@ public final class SettingOverrideRules {
     /// Prefix for `restore_command`, so that timeline history files come only from the upstream. PostgreSQL falls
     /// back to `pg_wal` for files that the archive does not supply.
     private static final String SKIP_HISTORY_FILES = "case %f in *.history) exit 1;; esac; ";
+
+    /// Prefix for a filtered copy of the command in `postgresql.conf`. The shell ignores the marker.
+    private static final String COPY = SKIP_HISTORY_FILES + ": from postgresql.conf; ";
 
     private SettingOverrideRules() {}
 
@@ -33,9 +36,19 @@ public final class SettingOverrideRules {
 
     /// Returns a `restore_command` without the agent's filter for history files.
     public static String unfiltered(String restoreCommand) {
-        return restoreCommand.startsWith(SKIP_HISTORY_FILES)
-                ? restoreCommand.substring(SKIP_HISTORY_FILES.length())
-                : restoreCommand;
+        String prefix = isCopy(restoreCommand) ? COPY : SKIP_HISTORY_FILES;
+        return restoreCommand.startsWith(prefix) ? restoreCommand.substring(prefix.length()) : restoreCommand;
+    }
+
+    static boolean isCopy(String restoreCommand) {
+        return restoreCommand.startsWith(COPY);
+    }
+
+    /// Returns the override for a `restore_command` in `postgresql.conf`, marked so that it can follow later edits.
+    static Optional<SettingOverride> copyOf(String restoreCommand) {
+        return overrideFor(RESTORE, restoreCommand)
+                .map(filtered -> new SettingOverride(
+                        RESTORE, restoreCommand, COPY + unfiltered(filtered.set()), filtered.reason()));
     }
 
     /// Returns the names of the settings to check.

@@ -68,6 +68,24 @@ class InheritedSettingsTest {
         }
     }
 
+    @Test
+    void followsRestoreCommandInPostgresqlConf(KafkaBroker broker) throws IOException {
+        try (TestCluster cluster = new TestCluster(broker)) {
+            TestNode node = cluster.primary(1);
+            Path conf = node.server.dataDirectory().resolve("postgresql.conf");
+            String original = Files.readString(conf);
+            for (String command : List.of("cp /first/%f %p", "cp \"/it's second/%f\" %p", "")) {
+                Files.writeString(conf, original + "\nrestore_command = '" + command.replace("'", "''") + "'\n");
+                node.server.execute("SELECT pg_reload_conf()");
+                String expected = command.isEmpty()
+                        ? ""
+                        : "case %f in *.history) exit 1;; esac; : from postgresql.conf; " + command;
+                await().atMost(TIMEOUT).until(() -> node.server.query("SHOW restore_command"), expected::equals);
+            }
+            assertThat(autoConf(node)).doesNotContain("restore_command");
+        }
+    }
+
     private static void awaitOverruledEvents(TestCluster cluster, String... settings) {
         await().atMost(TIMEOUT).until(() -> settings(cluster).containsAll(List.of(settings)));
     }
