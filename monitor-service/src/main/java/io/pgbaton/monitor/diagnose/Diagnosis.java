@@ -19,6 +19,7 @@ import io.pgbaton.monitor.diagnose.check.NoElectableStandby;
 import io.pgbaton.monitor.diagnose.check.NoPrimary;
 import io.pgbaton.monitor.diagnose.check.NodeSilent;
 import io.pgbaton.monitor.diagnose.check.NotRegistered;
+import io.pgbaton.monitor.diagnose.check.PoolerNotControlled;
 import io.pgbaton.monitor.diagnose.check.PreparedTransactionOld;
 import io.pgbaton.monitor.diagnose.check.PrimaryAgentSilent;
 import io.pgbaton.monitor.diagnose.check.PromotionBlocked;
@@ -82,6 +83,7 @@ public record Diagnosis(List<ClusterFinding> findings) {
             new SynchronousDegraded(),
             new NoElectableStandby(),
             new PromotionBlocked(),
+            new PoolerNotControlled(),
             new LogicalSlotUnprotected(),
             new SlotRetainsWal(),
             new SlotIdle(),

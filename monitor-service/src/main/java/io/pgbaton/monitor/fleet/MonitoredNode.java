@@ -145,6 +145,11 @@ public record MonitoredNode(
         return Optional.ofNullable(description).map(NodeDescribed::condition);
     }
 
+    /// Returns why the agent cannot control its PgBouncer.
+    public Optional<String> poolerProblem() {
+        return Optional.ofNullable(description).map(NodeDescribed::pooler).map(NodeDescribed.Pooler::problem);
+    }
+
     public Optional<SystemId> systemId() {
         return heartbeat().map(heartbeat -> heartbeat.server().systemId());
     }

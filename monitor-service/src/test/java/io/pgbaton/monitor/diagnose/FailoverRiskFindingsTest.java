@@ -176,6 +176,22 @@ class FailoverRiskFindingsTest {
     }
 
     @Test
+    void reportsPgBouncerThatAgentCannotControl() {
+        NodeDescribed base = N2.described(slots(), NOW);
+        NodeDescribed failing = new NodeDescribed(
+                N2.cluster(),
+                N2.id(),
+                N2.boot(),
+                base.profile(),
+                base.readiness(),
+                new NodeDescribed.Pooler(null, "database app is still paused"));
+
+        assertThat(findings(healthy.with(failing, NOW)))
+                .containsExactly(
+                        "pooler_not_controlled: n2 cannot control its PgBouncer: database app is still paused.");
+    }
+
+    @Test
     void blockedStandbyIsNotTheSuccessor() {
         MonitoredCluster cluster = healthy.with(N2.blocked(slots(), NO_PRIVILEGE), NOW);
 
