@@ -58,6 +58,20 @@ class ClusterHistoryTest {
     }
 
     @Test
+    void removedClusterKeepsItsHistoryAndEvents() {
+        monitor.returning("/api/v1/history", List.of(sample(600, 2, 4096, 0)))
+                .failing("/api/v1/clusters/orders", 404, "it was removed from the fleet")
+                .returning("/api/v1/events", List.of(ClusterFixtures.event("cluster_removed", null, true, "removed")));
+
+        Run history = Run.of("cluster", "history", "orders", "--monitor-url", monitor.url());
+        Run events = Run.of("cluster", "event", "orders", "--monitor-url", monitor.url());
+
+        assertThat(history.out().lines().toList().get(2)).contains("node 2", "4096 bytes");
+        assertThat(events.out()).contains("cluster_removed");
+        assertThat(List.of(history.code(), events.code())).containsOnly(ExitCode.SUCCESS);
+    }
+
+    @Test
     void showsPromotedStandbyAsPrimary() {
         Run run = history(List.of(sample(600, 1, 4096, 0)));
 

@@ -99,13 +99,16 @@ public final class ClusterHistoryCommand implements Verb {
         } else if (samples.isEmpty()) {
             out.println("No samples of " + clusterId + " in the last " + length);
         } else {
-            chart(LagHistory.of(samples), session.monitor().cluster(clusterId), begin, span)
+            // A removed cluster keeps its history, but has no status.
+            Optional<ClusterStatus> status =
+                    session.monitor().only(clusterId).all().stream().findFirst();
+            chart(LagHistory.of(samples), status, begin, span)
                     .print(out, session.screen().terminal());
         }
         return ExitCode.SUCCESS;
     }
 
-    private Table chart(List<LagHistory> standbys, ClusterStatus status, Instant begin, Duration span) {
+    private Table chart(List<LagHistory> standbys, Optional<ClusterStatus> status, Instant begin, Duration span) {
         Table table = new Table("Standby", "Current", "Peak", "Peak at", "Last " + length);
         int width = session.screen().terminal().remainingWidth(OTHER_COLUMNS_WIDTH, CHART_WIDTH);
         for (LagHistory standby : standbys) {
@@ -113,8 +116,10 @@ public final class ClusterHistoryCommand implements Verb {
             table.row(
                     Color.NONE,
                     List.of(
-                            ClusterRows.nameOf(status, standby.standby()),
-                            currentLag(status, standby.standby()),
+                            status.map(known -> ClusterRows.nameOf(known, standby.standby()))
+                                    .orElse("node " + standby.standby()),
+                            status.map(known -> currentLag(known, standby.standby()))
+                                    .orElse("?"),
                             Amounts.bytes(LagHistory.lagBytes(worst)),
                             session.screen().times().second(worst.at()),
                             Sparkline.of(standby.buckets(begin, span, width))));
