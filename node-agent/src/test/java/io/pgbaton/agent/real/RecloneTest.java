@@ -106,6 +106,31 @@ class RecloneTest {
         }
     }
 
+    @Test
+    void doesNotCloneFromPrimaryInRecovery(KafkaBroker broker) throws IOException {
+        try (TestCluster cluster = new TestCluster(broker)) {
+            TestNode primary = cluster.primary(1);
+            TestNode node = cluster.standby(2);
+            node.killAgent();
+            node.server.stop(StopMode.FAST);
+            node.server.run("pg_resetwal", "-f", node.server.dataDirectory().toString());
+            Path own = unrelatedFile(node.server.dataDirectory().resolve("own"));
+            OsUser.forServers().own(own);
+            primary.killAgent();
+            primary.server.stop(StopMode.FAST);
+            Path signal = primary.server.dataDirectory().resolve("standby.signal");
+            OsUser.forServers().own(Files.writeString(signal, ""));
+            primary.server.start();
+            node.startAgent();
+
+            await().atMost(TIMEOUT).until(() -> node.log().contains("to become writable"));
+            assertThat(own).exists();
+
+            primary.server.execute("SELECT pg_promote()");
+            awaitClone(cluster, 2);
+        }
+    }
+
     private static String slot(TestNode primary) {
         return primary.server.query("SELECT wal_status FROM pg_replication_slots WHERE slot_name = 'repmgr_slot_2'");
     }
