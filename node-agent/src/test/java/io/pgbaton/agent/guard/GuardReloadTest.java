@@ -83,6 +83,8 @@ class GuardReloadTest {
         Signal.HUP.sendTo(guard.pid());
         ProcessId second = guard.awaitAgentOtherThan(old);
         try (OutputStream written = Files.newOutputStream(program)) {
+            // the next reload would block on the FIFO forever
+            Files.delete(program);
             Signal.HUP.sendTo(guard.pid());
             written.write('\n');
         }
