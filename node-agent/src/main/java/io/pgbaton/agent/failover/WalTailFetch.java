@@ -9,6 +9,7 @@ import io.pgbaton.agent.postgres.DataDirectory;
 import io.pgbaton.agent.postgres.wal.WalFiles;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.report.FreezeAnswer;
+import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
@@ -101,10 +102,21 @@ public final class WalTailFetch {
             }
             return new Result(
                     true,
-                    "fetched " + bytes + " more bytes of WAL from the old primary's disk",
+                    isPadding(staged) ? "no WAL of the old primary was missing" : "fetched " + bytes + " more bytes of WAL from the old primary's disk",
                     Map.of("tail_bytes", Long.toString(bytes)));
         } finally {
             Files.deleteIfExists(staged);
+        }
+    }
+
+    /// The tail extends to the end of a page, so it consists of zeros if this node already had every record.
+    private static boolean isPadding(Path tail) throws IOException {
+        try (InputStream in = new BufferedInputStream(Files.newInputStream(tail))) {
+            int next = in.read();
+            while (next == 0) {
+                next = in.read();
+            }
+            return next < 0;
         }
     }
 

@@ -65,7 +65,18 @@ class WalTailFetchTest {
         WalTailFetch.Result rescued = fetch(tail, query -> signed(SECRET, query, tail));
 
         assertThat(rescued.complete()).as(rescued.message()).isTrue();
+        assertThat(rescued.message()).startsWith("fetched ");
         assertThat(segment()).hasBinaryContent(primarySegment());
+    }
+
+    @Test
+    void doesNotReportPaddingAsMissingWal() throws IOException {
+        byte[] padding = new byte[2 * PAGE - END];
+
+        WalTailFetch.Result rescued = fetch(padding, query -> signed(SECRET, query, padding));
+
+        assertThat(rescued.complete()).isTrue();
+        assertThat(rescued.message()).isEqualTo("no WAL of the old primary was missing");
     }
 
     @Test
