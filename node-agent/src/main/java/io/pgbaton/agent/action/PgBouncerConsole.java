@@ -4,12 +4,14 @@ import io.pgbaton.agent.config.Conninfo;
 import io.pgbaton.agent.postgres.PostgresPrograms;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// PgBouncer's admin console, accessed with `psql`.
@@ -17,6 +19,10 @@ final class PgBouncerConsole {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
+    /// A reset needs one session for the status and one for its commands.
+    private static final int SPARE_SESSIONS = 2;
+
+    private final Queue<PostgresPrograms.Started> spare = new ArrayDeque<>();
     private final String conninfo;
     private final PostgresPrograms programs;
 
@@ -33,13 +39,26 @@ final class PgBouncerConsole {
         return databases.stream().map(name -> verb + " \"" + name + "\"").toList();
     }
 
+    /// Logs in ahead of a reset, because two logins take longer than all of its commands.
+    void openSpareSessions() {
+        while (spare.size() < SPARE_SESSIONS) {
+            spare.add(programs.start(psqlCommand()));
+        }
+    }
+
+    void closeSpareSessions() {
+        while (!spare.isEmpty()) {
+            spare.remove().finish("", TIMEOUT, _ -> {});
+        }
+    }
+
     /// Runs all commands in one session, even if some of them fail, and returns the resulting status.
     PgBouncerStatus run(List<String> commands) throws IOException {
+        List<String> script = Stream.concat(commands.stream(), PgBouncerStatus.QUERIES.stream())
+                .toList();
         Queue<String> lines = new ConcurrentLinkedQueue<>();
-        PostgresPrograms.Result result = psql(
-                Stream.concat(commands.stream(), PgBouncerStatus.QUERIES.stream())
-                        .toList(),
-                lines::add);
+        PostgresPrograms.Result result =
+                spare.isEmpty() ? psql(script, lines::add) : spare.remove().finish(input(script), TIMEOUT, lines::add);
         return PgBouncerStatus.parse(List.copyOf(lines))
                 .filter(_ -> result.succeeded())
                 .orElseThrow(() -> new IOException("cannot query the admin console: " + reason(result)));
@@ -69,9 +88,19 @@ final class PgBouncerConsole {
     }
 
     private PostgresPrograms.Result psql(List<String> commands, Consumer<String> eachLine) {
-        List<String> psql = new ArrayList<>(List.of("psql", "-XAqw", "-F", PgBouncerStatus.SEPARATOR, "-d", conninfo));
+        List<String> psql = new ArrayList<>(psqlCommand());
         commands.forEach(command -> psql.addAll(List.of("-c", command)));
         return programs.run(psql, TIMEOUT, eachLine);
+    }
+
+    private List<String> psqlCommand() {
+        return List.of("psql", "-XAqw", "-F", PgBouncerStatus.SEPARATOR, "-d", conninfo);
+    }
+
+    private static String input(List<String> script) {
+        return script.stream()
+                .map(command -> command + (command.startsWith("\\") ? "\n" : ";\n"))
+                .collect(Collectors.joining());
     }
 
     /// After a connection failure, the last line is only a hint.

@@ -38,6 +38,7 @@ public final class PgBouncerControl implements Runnable {
     private final DecisionLogState decisions;
     private final Runnable changed;
     private final WakeUp wakeUp = new WakeUp();
+    private final PgBouncerConsole console;
     private final PgBouncerPause pause;
     private final PgBouncerRouter router;
     private final LogThrottle reminders = new LogThrottle();
@@ -61,7 +62,7 @@ public final class PgBouncerControl implements Runnable {
         this.pooler = pooler;
         this.decisions = decisions;
         this.changed = changed;
-        PgBouncerConsole console = new PgBouncerConsole(pooler.console(), programs);
+        this.console = new PgBouncerConsole(pooler.console(), programs);
         this.pause = new PgBouncerPause(console, pooler.databases(), wakeUp::signal);
         this.router = new PgBouncerRouter(pooler, console, stateDirectory.resolve("pgbouncer"));
     }
@@ -113,6 +114,11 @@ public final class PgBouncerControl implements Runnable {
             if (!Thread.currentThread().isInterrupted()) {
                 report(Optional.of(String.valueOf(e.getMessage())));
             }
+        }
+        if (PoolerPlan.isFailingOver(view)) {
+            console.openSpareSessions();
+        } else {
+            console.closeSpareSessions();
         }
         return plan instanceof PoolerPlan.PauseClients && pausedFor == null;
     }

@@ -42,6 +42,12 @@ public sealed interface PoolerPlan {
         }
     }
 
+    /// Whether the pools will probably have to be reset soon.
+    static boolean isFailingOver(ClusterView view) {
+        return (view.phase() instanceof Phase.Freezing freezing && freezing.switchover() == null)
+                || (view.phase() instanceof Phase.Promoting promoting && promoting.switchover() == null);
+    }
+
     static PoolerPlan of(ClusterView view, History history) {
         Optional<NodeId> primary = view.primary();
         if (primary.isEmpty() || view.wasRemoved()) {

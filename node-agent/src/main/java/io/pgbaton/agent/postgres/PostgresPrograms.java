@@ -2,6 +2,7 @@ package io.pgbaton.agent.postgres;
 
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.Reader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -102,13 +103,36 @@ public final class PostgresPrograms implements ServerStarter {
     /// Runs a program and passes each output line to `eachLine`. A carriage return also ends a line, for progress
     /// reports.
     public Result run(List<String> command, Duration timeout, Consumer<String> eachLine) {
+        return start(command).finish("", timeout, eachLine);
+    }
+
+    /// Starts a program that waits for its input. The caller must finish it.
+    public Started start(List<String> command) {
         List<String> full = resolve(command);
         ProcessBuilder builder = new ProcessBuilder(Niceness.atNormalPriority(full)).redirectErrorStream(true);
         builder.environment().putAll(environment());
         try {
             Process process = builder.start();
-            process.getOutputStream().close();
-            Tail tail = new Tail(eachLine);
+            return (input, timeout, eachLine) -> finish(process, input, timeout, new Tail(eachLine));
+        } catch (IOException e) {
+            return (_, _, _) -> new Result(-1, "cannot run " + full.getFirst() + ": " + e.getMessage());
+        }
+    }
+
+    /// A running program.
+    public interface Started {
+
+        /// Sends a short `input`, and waits for the program to exit.
+        Result finish(String input, Duration timeout, Consumer<String> eachLine);
+    }
+
+    private static Result finish(Process process, String input, Duration timeout, Tail tail) {
+        try (OutputStream in = process.getOutputStream()) {
+            in.write(input.getBytes(StandardCharsets.UTF_8));
+        } catch (IOException e) {
+            // The program has exited, and its output has the reason.
+        }
+        try {
             Thread reader = Thread.ofVirtual().start(() -> tail.read(process.inputReader(StandardCharsets.UTF_8)));
             boolean exited = process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS);
             if (!exited) {
@@ -119,8 +143,6 @@ public final class PostgresPrograms implements ServerStarter {
             return exited
                     ? new Result(process.exitValue(), tail.text())
                     : new Result(-1, tail.text() + "\ntimed out after " + timeout.toSeconds() + " s");
-        } catch (IOException e) {
-            return new Result(-1, "cannot run " + full.getFirst() + ": " + e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return new Result(-1, "interrupted");

@@ -92,10 +92,14 @@ class PgBouncerControlTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"running", "restarted", "restarted after RELOAD"})
+    @ValueSource(strings = {"running", "running with spare sessions", "restarted", "restarted after RELOAD"})
     void replacesDeadConnectionsAfterFailover(String agent) throws Exception {
         List<Future<Integer>> stuck = fillPoolsAndFreezeFirst();
 
+        if (agent.endsWith("spare sessions")) {
+            view(N1, new Phase.Freezing(new Term(2), Reason.PRIMARY_SILENT, false, null));
+            control.reconcile();
+        }
         failOver(N2);
         if (agent.endsWith("RELOAD")) {
             Files.writeString(pgBouncer.databases, TestPgBouncer.entries(SECOND));
@@ -106,6 +110,7 @@ class PgBouncerControlTest {
         }
         control.reconcile();
 
+        assertThat(control.problem()).isEmpty();
         assertDisconnected(stuck);
         assertRoutedTo(SECOND);
         assertThat(Files.readString(pgBouncer.databases)).isEqualTo(TestPgBouncer.entries(SECOND));
