@@ -72,8 +72,7 @@ public final class RequestLedger {
         return switch (wish) {
             case Request.CloneStandby clone ->
                 // an interrupted clone is resumed as a rejoin
-                CompletionEvents.of(
-                        clone.node(), EventKind.STANDBY_CLONE, EventKind.STANDBY_REGISTER, EventKind.NODE_REJOIN);
+                CompletionEvents.of(clone.node(), EventKind.STANDBY_CLONE, EventKind.NODE_REJOIN);
             case Request.RejoinNode(NodeId node) ->
                 CompletionEvents.of(node, EventKind.NODE_REJOIN, EventKind.STANDBY_FOLLOW, EventKind.STANDBY_REGISTER);
             case Request.RegisterNode(NodeId node) ->
