@@ -10,8 +10,8 @@ import io.pgbaton.fleet.process.Deadline;
 import io.pgbaton.fleet.process.ProcessId;
 import io.pgbaton.fleet.process.Signal;
 import io.pgbaton.fleet.run.AgentConfTemplate;
-import io.pgbaton.fleet.run.FaultTarget;
 import io.pgbaton.fleet.run.Fleet;
+import io.pgbaton.fleet.run.Host;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -57,7 +58,7 @@ public final class PgBouncer implements AutoCloseable {
                 .findFirst();
     }
 
-    /// Starts PgBouncer on the host of the standby `node`, and restarts that node's agent to manage it. This causes
+    /// Starts PgBouncer on the host of the standby `node`, and reloads that node's agent to manage it. This causes
     /// no failover. Returns when clients can reach the primary through the pool.
     public static PgBouncer startOn(Fleet fleet, NodePlan node) {
         return startOn(fleet, node, "pool_mode = transaction\nserver_login_retry = 1\n");
@@ -79,7 +80,7 @@ public final class PgBouncer implements AutoCloseable {
                                     pooler.directory.resolve("pgbouncer.ini").toString()),
                             Map.of(),
                             pooler.directory.resolve("pgbouncer.log")));
-            pooler.restartAgentWith(pooler.originalConf + pooler.agentLines());
+            pooler.reloadAgentWith(pooler.originalConf + pooler.agentLines());
             if (!Deadline.in(TIMEOUT).await(pooler::reachesPrimary)) {
                 throw new FleetException("Clients cannot reach the primary through PgBouncer. See "
                         + pooler.directory.resolve("pgbouncer.log") + " and "
@@ -116,7 +117,7 @@ public final class PgBouncer implements AutoCloseable {
     @Override
     public void close() {
         kill();
-        restartAgentWith(originalConf);
+        reloadAgentWith(originalConf);
     }
 
     private void send(Signal signal) {
@@ -135,7 +136,7 @@ public final class PgBouncer implements AutoCloseable {
             write("databases.ini", "[databases]\n");
             write(
                     "userlist.txt",
-                    user(Secrets.APP, fleet.secrets().app())
+                    user(Secrets.APP, scramSecret(Secrets.APP))
                             + user(Secrets.SUPERUSER, fleet.secrets().superuser()));
             Files.setPosixFilePermissions(
                     directory.resolve("userlist.txt"), PosixFilePermissions.fromString("rw-------"));
@@ -193,15 +194,22 @@ public final class PgBouncer implements AutoCloseable {
                         Secrets.APP);
     }
 
-    /// Writes the configuration and kills the agent. The guard restarts it with the new file.
-    private void restartAgentWith(String conf) {
+    /// Writes the configuration and reloads the agent, which keeps its lease if the node has become the primary.
+    private void reloadAgentWith(String conf) {
         try {
             Files.writeString(fleet.folder().agentConf(node), conf);
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot write the configuration of " + node.label(), e);
         }
-        if (fleet.host(node).isAgentRunning()) {
-            fleet.host(node).kill(FaultTarget.AGENT);
+        Host host = fleet.host(node);
+        if (host.isAgentRunning()) {
+            Optional<ProcessId> old = host.agent();
+            host.reload();
+            if (!Deadline.in(TIMEOUT)
+                    .await(() -> host.isAgentRunning() && !host.agent().equals(old))) {
+                throw new FleetException("The agent of " + node.label() + " was not reloaded. See "
+                        + fleet.folder().agentLog(node));
+            }
         }
     }
 
@@ -212,6 +220,22 @@ public final class PgBouncer implements AutoCloseable {
             return row.next() && !row.getBoolean(1);
         } catch (SQLException e) {
             return false;
+        }
+    }
+
+    /// With a plain password in its user list, PgBouncer derives the SCRAM keys again for every login.
+    private String scramSecret(String role) {
+        try (Connection connection = fleet.servers().connect(node, Secrets.SUPERUSER, "postgres");
+                PreparedStatement query =
+                        connection.prepareStatement("SELECT rolpassword FROM pg_authid WHERE rolname = ?")) {
+            query.setString(1, role);
+            try (ResultSet row = query.executeQuery()) {
+                row.next();
+                return row.getString(1);
+            }
+        } catch (SQLException e) {
+            throw new FleetException(
+                    "Cannot read the password of " + role + " on " + node.label() + ": " + e.getMessage(), e);
         }
     }
 
