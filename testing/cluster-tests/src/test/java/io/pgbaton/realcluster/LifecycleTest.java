@@ -84,7 +84,8 @@ class LifecycleTest {
                     check(billing, "staging copy", () -> createsStagingCopy(nodesOf("billing"))),
                     check(billing, "major upgrade", () -> upgrades(nodesOf("billing"))),
                     check(stock, "raising and lowering", () -> changesMaxConnections(nodesOf("stock"))),
-                    check(stock, "stop and start", () -> stopsAndStarts(nodesOf("stock"))));
+                    check(stock, "stop and start", () -> stopsAndStarts(nodesOf("stock"))),
+                    check(stock, "paused and delayed standby", () -> reportsHeldReplay(nodesOf("stock"))));
         }
     }
 
@@ -255,6 +256,34 @@ class LifecycleTest {
         awaitOnAll(nodes, "TABLE logged", "1");
         assertThat(primary.query("TABLE sessions")).isEmpty();
         awaitEvent(primary, "unlogged_tables_reset", "unlogged tables are emptied");
+    }
+
+    /// The restart opens a timeline that the delayed standby does not reach.
+    private static void reportsHeldReplay(List<RunbookHost> nodes) {
+        RunbookHost primary = nodes.getFirst();
+        RunbookHost standby = nodes.getLast();
+        standby.query("SELECT pg_wal_replay_pause()");
+        primary.query("INSERT INTO logged VALUES (2)");
+        awaitShown(primary, "running, paused");
+        standby.query("SELECT pg_wal_replay_resume()");
+
+        standby.run(
+                "sed -i '/^priority/d' \"$CONF\"; printf '%s\\n' 'priority = 0' \"recovery_min_apply_delay = '1h'\" >>\"$CONF\";"
+                        + " systemctl reload pgbaton-agent");
+        eventually(
+                () -> assertThat(standby.query("SHOW recovery_min_apply_delay")).isEqualTo("1h"));
+        primary.query("INSERT INTO logged VALUES (3)");
+        primary.run("pgbaton node service --cluster $CLUSTER --node-id $NODE_ID --action=restart");
+        awaitShown(primary, "running, delayed");
+        assertThat(standby.query("SELECT max(x) FROM logged AS t(x)")).isEqualTo("2");
+    }
+
+    private static void awaitShown(RunbookHost host, String status) {
+        eventually(() -> assertThat(host.tryToRun("pgbaton cluster show $CLUSTER", host.variables())
+                        .output())
+                .contains(status)
+                .doesNotContainIgnoringCase("on timeline")
+                .doesNotContain("not attached"));
     }
 
     /// Runs a section of a page, and checks that its dry runs change nothing.

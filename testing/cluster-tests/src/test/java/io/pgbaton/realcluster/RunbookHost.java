@@ -37,6 +37,7 @@ record RunbookHost(FleetDirectory fleet, NodePlan node, OsUser user, PostgresBin
                         kill "$guard"
                         while grep -qs '^State:.[^Z]' "/proc/$guard/status"; do command sleep 0.1; done
                         ;;
+                    'reload pgbaton-agent') kill -HUP "$(sed -n 's/^pid=//p' "$NODE_HOME/state/guard.pid")" ;;
                     *) return 1 ;;
                 esac
             }
