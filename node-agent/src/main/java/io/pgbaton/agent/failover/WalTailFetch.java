@@ -102,7 +102,9 @@ public final class WalTailFetch {
             }
             return new Result(
                     true,
-                    isPadding(staged) ? "no WAL of the old primary was missing" : "fetched " + bytes + " more bytes of WAL from the old primary's disk",
+                    isPadding(staged)
+                            ? "no WAL of the old primary was missing"
+                            : "fetched " + bytes + " more bytes of WAL from the old primary's disk",
                     Map.of("tail_bytes", Long.toString(bytes)));
         } finally {
             Files.deleteIfExists(staged);

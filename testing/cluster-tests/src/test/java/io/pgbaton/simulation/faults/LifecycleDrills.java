@@ -124,7 +124,8 @@ final class LifecycleDrills {
         }
         run(8_000, 10_000);
         // with synchronous replication, the invariants protect the confirmed commits
-        if (cluster.view().policy().commitsWaitFor().isEmpty() && cluster.invariants().lostCommits() > 0) {
+        if (cluster.view().policy().commitsWaitFor().isEmpty()
+                && cluster.invariants().lostCommits() > 0) {
             throw new Violation("F5a: a switchover lost " + cluster.invariants().lostCommits() + " commits");
         }
     }
