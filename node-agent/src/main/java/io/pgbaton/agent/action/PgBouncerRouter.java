@@ -145,7 +145,7 @@ final class PgBouncerRouter {
         return dead;
     }
 
-    /// Resets the databases in `reset`, runs `reload` and resumes those in `resume`, all in one `psql`
+    /// Runs `reload`, resets the databases in `reset` and resumes those in `resume`, all in one `psql`
     /// process. A database that an operator has disabled stays disabled.
     private PgBouncerStatus execute(
             List<String> reload, Map<String, PgBouncerStatus.Database> reset, List<String> resume) throws IOException {
@@ -163,13 +163,12 @@ final class PgBouncerRouter {
         Set<String> paused = new LinkedHashSet<>(killed);
         paused.addAll(resume);
         List<String> script = new ArrayList<>(commands("DISABLE", dead));
+        script.addAll(reload);
         script.addAll(commands("KILL", dead));
+        script.addAll(commands("RESUME", paused));
         if (!dead.isEmpty()) {
             script.add(AWAIT_LOGINS);
         }
-        // After KILL, so that the clients prepare their next login while PgBouncer reloads.
-        script.addAll(reload);
-        script.addAll(commands("RESUME", paused));
         script.addAll(commands("ENABLE", disabled));
         PgBouncerStatus status = console.run(script);
         killed.removeIf(name ->
