@@ -67,8 +67,9 @@ public final class Mutations {
     /// The view as an agent reads it without the rules L8 and L9.
     public Decision asReadByAgent(Decision decision, ClusterView known) {
         if (decision instanceof Decision.Promote promote
-                && promote.tail() instanceof Decision.Tail tail
+                && promote.tail() != null
                 && (has(Mutation.NO_TAIL) || has(Mutation.TAIL_OPTIONAL))) {
+            Decision.Tail tail = promote.tail();
             Decision.Tail read = has(Mutation.NO_TAIL)
                     ? null
                     : new Decision.Tail(tail.from(), tail.url(), tail.timeoutMillis(), false);
