@@ -102,8 +102,7 @@ public sealed interface PromotionStep {
                 return new FetchTail(tail);
             }
             if (progress.tail() == TailFetch.MISSED && tail.required()) {
-                return new Abandon("the WAL tail of node " + tail.from()
-                        + " could not be fetched, and on-server-crash is restart");
+                return new Abandon("the WAL tail of node " + tail.from() + " is required but could not be fetched");
             }
         }
         if (!leads) {

@@ -106,7 +106,7 @@ class TailRescueTest {
 
             cluster.await(2, beat -> beat.releases(next));
             assertThat(cluster.awaitEvent(2, EventKind.PROMOTE_ERROR).outcome().details())
-                    .contains("on-server-crash is restart");
+                    .contains("is required but could not be fetched");
             cluster.await(2, beat -> beat.servesAs(Role.STANDBY));
             // the heartbeat may predate the restart that released the term
             await().atMost(Duration.ofMinutes(1))
