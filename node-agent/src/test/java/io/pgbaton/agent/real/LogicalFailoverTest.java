@@ -140,7 +140,12 @@ class LogicalFailoverTest {
     private static void refuseElectionWithoutPrivilege(PublishingCluster nodes) {
         TestNode standby = nodes.candidate();
         String blocker = "the agent's role lacks the EXECUTE privilege on pg_promote";
-        assertThat(nodes.readiness(standby).orElseThrow().promotionBlocker()).isNull();
+        // A check that coincides with the failover reports no readiness.
+        await("a readiness report without a blocker")
+                .atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(nodes.readiness(standby))
+                        .hasValueSatisfying(
+                                ready -> assertThat(ready.promotionBlocker()).isNull()));
 
         nodes.primary().server.execute("REVOKE EXECUTE ON FUNCTION pg_promote FROM agent");
         await("the blocker")
