@@ -1,5 +1,6 @@
 package io.pgbaton.kafka;
 
+import io.pgbaton.credentials.signing.ClusterFilter;
 import io.pgbaton.credentials.signing.RecordSigner;
 import io.pgbaton.credentials.signing.RecordVerifier;
 import io.pgbaton.credentials.signing.SignedRecord;
@@ -9,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.apache.kafka.clients.consumer.ConsumerInterceptor;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
@@ -26,11 +28,16 @@ public final class VerifyingInterceptor implements ConsumerInterceptor<byte[], b
 
     private static final Logger LOG = LoggerFactory.getLogger(VerifyingInterceptor.class);
 
+    /// The consumer setting for an optional [ClusterFilter].
+    public static final String FILTER = "pgbaton.filter";
+
     private @Nullable RecordVerifier verifier;
+    private @Nullable ClusterFilter filter;
 
     @Override
     public void configure(Map<String, ?> settings) {
         verifier = ClientSettings.recordsOf(settings).verifier();
+        filter = (ClusterFilter) settings.get(FILTER);
     }
 
     @Override
@@ -53,11 +60,12 @@ public final class VerifyingInterceptor implements ConsumerInterceptor<byte[], b
     }
 
     /// Never throws, because the Kafka client would then deliver the whole batch unverified.
-    private static boolean accepts(RecordVerifier recordVerifier, ConsumerRecord<byte[], byte[]> record) {
+    private boolean accepts(RecordVerifier recordVerifier, ConsumerRecord<byte[], byte[]> record) {
         try {
-            return record.timestampType() == TimestampType.LOG_APPEND_TIME
-                    ? recordVerifier.accepts(signed(record))
-                    : recordVerifier.acceptsWithCreateTime(signed(record));
+            Predicate<SignedRecord> check = record.timestampType() == TimestampType.LOG_APPEND_TIME
+                    ? recordVerifier::accepts
+                    : recordVerifier::acceptsWithCreateTime;
+            return filter == null ? check.test(signed(record)) : filter.accepts(signed(record), check);
         } catch (RuntimeException e) {
             LOG.error("Failed to verify a record on {}; dropping it", record.topic(), e);
             return false;

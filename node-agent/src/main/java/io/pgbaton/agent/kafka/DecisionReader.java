@@ -7,9 +7,11 @@ import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.contracts.json.Placement;
+import io.pgbaton.credentials.signing.ClusterFilter;
 import io.pgbaton.kafka.KafkaEndpoint;
 import io.pgbaton.kafka.KafkaErrors;
 import io.pgbaton.kafka.StartOffsets;
+import io.pgbaton.kafka.VerifyingInterceptor;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
@@ -65,6 +67,10 @@ public final class DecisionReader implements Runnable {
     private long lastIgnoreWarning = lastWaitWarning;
     private boolean caughtUp;
     private volatile boolean replaced;
+    private boolean filtering = true;
+
+    /// Where the next consumer resumes delivery, after reading the earlier records only to verify them.
+    private long resumeAt;
 
     /// The last record with this cluster's view, while the decision log is expected to retain it.
     private @Nullable ViewRecord lastView;
@@ -105,8 +111,9 @@ public final class DecisionReader implements Runnable {
     @Override
     public void run() {
         while (!Thread.currentThread().isInterrupted()) {
-            try (KafkaConsumer<byte[], byte[]> consumer = open()) {
-                follow(consumer);
+            ClusterFilter filter = new ClusterFilter(key);
+            try (KafkaConsumer<byte[], byte[]> consumer = open(filter)) {
+                follow(consumer, filter);
             } catch (InterruptException e) {
                 Thread.currentThread().interrupt();
             } catch (OffsetOutOfRangeException e) {
@@ -135,14 +142,19 @@ public final class DecisionReader implements Runnable {
         listener.logLost();
     }
 
-    private KafkaConsumer<byte[], byte[]> open() {
+    private KafkaConsumer<byte[], byte[]> open(ClusterFilter filter) {
         AgentKafkaSettings.requireBroker(kafka);
         Map<String, Object> settings = AgentKafkaSettings.consumer(kafka, client);
         settings.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "none");
+        if (filtering) {
+            settings.put(VerifyingInterceptor.FILTER, filter);
+        }
         return new KafkaConsumer<>(settings);
     }
 
-    private void follow(KafkaConsumer<byte[], byte[]> consumer) {
+    private void follow(KafkaConsumer<byte[], byte[]> consumer, ClusterFilter filter) {
+        long delivered = resumeAt;
+        resumeAt = 0;
         Placement placement = placement(consumer);
         if (placement == null) {
             return;
@@ -174,11 +186,18 @@ public final class DecisionReader implements Runnable {
                 listener.caughtUp();
             }
             for (ConsumerRecord<byte[], byte[]> consumed : consumer.poll(caughtUp ? POLL : POLL_CATCHING_UP)) {
-                if (Arrays.equals(key, consumed.key())) {
+                if (consumed.offset() >= delivered && Arrays.equals(key, consumed.key())) {
+                    delivered = consumed.offset() + 1;
                     decode(placement, consumed);
                 }
             }
             listener.batchEnded();
+            if (filter.isAmbiguous()) {
+                LOG.warn("{} has replayed or forged records. Verifying the records of all its clusters.", partition);
+                filtering = false;
+                resumeAt = delivered;
+                return;
+            }
         }
     }
 

@@ -19,7 +19,7 @@ public final class ReplayDetector {
     /// Events can be queued for a minute while Kafka is unavailable. They are deduplicated by ID.
     private static final Duration MAX_EVENT_DELAY = Duration.ofMinutes(2);
 
-    private static final int WINDOW_SIZE = Long.SIZE;
+    static final int WINDOW_SIZE = Long.SIZE;
 
     private final KafkaClock clock;
     private final Map<PartitionKey, PartitionState> partitions = new HashMap<>();
