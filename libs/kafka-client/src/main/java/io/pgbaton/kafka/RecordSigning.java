@@ -3,6 +3,7 @@ package io.pgbaton.kafka;
 import io.pgbaton.credentials.CertificateSignature;
 import io.pgbaton.credentials.LiveCredentials;
 import io.pgbaton.credentials.signing.KafkaClock;
+import io.pgbaton.credentials.signing.OwnSignatures;
 import io.pgbaton.credentials.signing.RecordSigner;
 import io.pgbaton.credentials.signing.RecordVerifier;
 import io.pgbaton.credentials.signing.SignatureRules;
@@ -29,6 +30,10 @@ public final class RecordSigning {
     private static final AlgorithmParameterSpec DECISION_CURVE = NamedParameterSpec.ED25519;
     private static final AlgorithmParameterSpec CLAIM_CURVE = new ECGenParameterSpec("secp256r1");
 
+    /// More than the failover service has in flight when a zone fails.
+    private static final int OWN_SIGNATURES = 8_192;
+
+    private final OwnSignatures own = new OwnSignatures(OWN_SIGNATURES);
     private final LiveCredentials credentials;
     private final SignatureRules rules;
     private final SignatureViolations violations = new SignatureViolations();
@@ -45,12 +50,12 @@ public final class RecordSigning {
 
     /// Creates a signer for one producer.
     RecordSigner signer() {
-        return new RecordSigner(credentials, clock);
+        return new RecordSigner(credentials::current, clock, own);
     }
 
     /// Creates a verifier for one consumer.
     RecordVerifier verifier() {
-        return new RecordVerifier(credentials, rules, clock, violations);
+        return new RecordVerifier(credentials, rules, clock, violations, own);
     }
 
     KafkaClock clock() {

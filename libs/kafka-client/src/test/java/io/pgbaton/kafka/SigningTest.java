@@ -149,6 +149,20 @@ class SigningTest {
     }
 
     @Test
+    void ownSignatureIsValidOnlyOnceAndOnlyForItsContent() {
+        RecordSigning signing =
+                RecordSigning.of(service(Identity.Kind.FAILOVER), SignatureRules.all(SignatureRules.Mode.REQUIRE));
+        RecordVerifier reader = signing.verifier();
+        byte[] signature = signed(signing.signer(), Topic.DECISIONS, VIEW).signature();
+
+        assertThat(reader.accepts(record(Topic.DECISIONS, VIEW + " ", signature)))
+                .isFalse();
+        assertThat(reader.accepts(record(Topic.VIEWS, VIEW, signature))).isFalse();
+        assertThat(reader.accepts(record(Topic.DECISIONS, VIEW, signature))).isTrue();
+        assertThat(reader.accepts(record(Topic.DECISIONS, VIEW, signature))).isFalse();
+    }
+
+    @Test
     void rejectsReplayedRecord() {
         RecordVerifier failover = verifier(service(Identity.Kind.FAILOVER));
         RecordSigner agent = signer(node(1));

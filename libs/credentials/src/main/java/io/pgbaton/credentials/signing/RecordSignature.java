@@ -5,7 +5,6 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The value of the header [RecordSigner#HEADER]: version 1, the form, the stamp, the signer with a two-byte length
@@ -29,7 +28,12 @@ record RecordSignature(Form form, Stamp stamp, byte[] signer, byte[] signature) 
         }
 
         static Optional<Form> of(byte encoded) {
-            return Stream.of(values()).filter(form -> form.encoded == encoded).findFirst();
+            for (Form form : values()) {
+                if (form.encoded == encoded) {
+                    return Optional.of(form);
+                }
+            }
+            return Optional.empty();
         }
     }
 

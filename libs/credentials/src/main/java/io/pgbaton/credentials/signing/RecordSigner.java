@@ -9,8 +9,10 @@ import io.pgbaton.credentials.LiveCredentials;
 import io.pgbaton.credentials.signing.RecordSignature.Form;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
+import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Signs the records of one producer. Producers must not share a signer, or records would arrive out of sequence.
@@ -19,19 +21,25 @@ public final class RecordSigner {
     /// The name of the Kafka header that holds the signature.
     public static final String HEADER = "pgbaton-signature";
 
-    private final LiveCredentials credentials;
+    private final Supplier<Credentials> credentials;
     private final KafkaClock clock;
+    private final OwnSignatures own;
     private final long producerId = ThreadLocalRandom.current().nextLong();
     private final AtomicLong sequence = new AtomicLong();
 
     public RecordSigner(LiveCredentials credentials, KafkaClock clock) {
+        this(credentials::current, clock, new OwnSignatures(0));
+    }
+
+    public RecordSigner(Supplier<Credentials> credentials, KafkaClock clock, OwnSignatures own) {
+        this.own = own;
         this.credentials = credentials;
         this.clock = clock;
     }
 
     /// Returns the header value. `partition` is null if the producer chooses it.
     public byte[] sign(String topic, @Nullable Integer partition, byte @Nullable [] key, byte @Nullable [] value) {
-        Credentials current = credentials.current();
+        Credentials current = credentials.get();
         ReplayDetector.Stamp stamp =
                 new ReplayDetector.Stamp(producerId, sequence.incrementAndGet(), clock.millis(topic, partition));
         HeartbeatKeys keys = current.heartbeats();
@@ -46,7 +54,7 @@ public final class RecordSigner {
         return byCertificate(current.records(), stamp, topic, key, value);
     }
 
-    private static byte[] byCertificate(
+    private byte[] byCertificate(
             Credentials.CertifiedKey signingKey,
             ReplayDetector.Stamp stamp,
             String topic,
@@ -55,8 +63,10 @@ public final class RecordSigner {
         try {
             RecordSignature unsigned = RecordSignature.unsigned(
                     Form.CERTIFICATE, stamp, signingKey.certificate().getEncoded());
-            return unsigned.with(CertificateSignature.sign(signingKey.key(), unsigned.content(topic, key, value)))
-                    .encoded();
+            List<byte[]> content = unsigned.content(topic, key, value);
+            byte[] signature = CertificateSignature.sign(signingKey.key(), content);
+            own.add(content, signature);
+            return unsigned.with(signature).encoded();
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("Failed to sign with a previously validated key", e);
         }

@@ -35,11 +35,22 @@ public final class RecordVerifier {
     private final SignatureViolation.Listener listener;
     private final SignerCache signers = new SignerCache();
     private final KafkaClock clock;
+    private final OwnSignatures own;
     private final ReplayDetector replays;
     private final ReportHmac hash = new ReportHmac();
 
     public RecordVerifier(
             LiveCredentials credentials, SignatureRules rules, KafkaClock clock, SignatureViolation.Listener listener) {
+        this(credentials, rules, clock, listener, new OwnSignatures(0));
+    }
+
+    public RecordVerifier(
+            LiveCredentials credentials,
+            SignatureRules rules,
+            KafkaClock clock,
+            SignatureViolation.Listener listener,
+            OwnSignatures own) {
+        this.own = own;
         this.credentials = credentials;
         this.rules = rules;
         this.listener = listener;
@@ -184,10 +195,11 @@ public final class RecordVerifier {
                 + " s before Kafka appended it: it was replayed, or the sender's clock was wrong";
     }
 
-    private static boolean isSignedBy(PublicKey key, RecordSignature found, SignedRecord record) {
+    private boolean isSignedBy(PublicKey key, RecordSignature found, SignedRecord record) {
         try {
-            return CertificateSignature.verify(
-                    key, found.content(record.topic(), record.key(), record.value()), found.signature());
+            List<byte[]> content = found.content(record.topic(), record.key(), record.value());
+            return own.remove(content, found.signature())
+                    || CertificateSignature.verify(key, content, found.signature());
         } catch (GeneralSecurityException e) {
             return false;
         }
