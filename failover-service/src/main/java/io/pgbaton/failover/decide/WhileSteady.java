@@ -103,7 +103,13 @@ public final class WhileSteady {
         }
         if (situation
                 .evidence()
-                .isOnlySilent(situation.primary(), situation.rules().suspicionTimeout(), situation.moment())) {
+                .isOnlySilent(
+                        situation.primary(),
+                        situation
+                                .rules()
+                                .suspicionTimeout()
+                                .plus(situation.now().lag()),
+                        situation.moment())) {
             return Optional.of(Reason.PRIMARY_SILENT);
         }
         return primary.heartbeat().map(heartbeat -> heartbeat.server().state()).flatMap(state -> switch (state) {

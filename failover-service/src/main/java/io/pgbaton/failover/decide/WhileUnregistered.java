@@ -81,7 +81,7 @@ public final class WhileUnregistered {
 
     /// A node acts under a newer term, so a newer view exists.
     private boolean isSuperseded(ClusterView view) {
-        return situation.evidence().nodes().values().stream()
+        return situation.evidence().nodes().stream()
                 .flatMap(node -> node.heartbeat().stream())
                 .filter(heartbeat ->
                         view.admits(heartbeat.node(), heartbeat.beat().boot()))

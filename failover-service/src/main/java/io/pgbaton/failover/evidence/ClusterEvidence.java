@@ -9,12 +9,13 @@ import io.pgbaton.contracts.report.NodeDescribed;
 import io.pgbaton.contracts.report.Report;
 import io.pgbaton.contracts.report.ViewOffer;
 import java.time.Duration;
-import java.util.Collections;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
 /// The reports from one cluster's nodes.
@@ -23,7 +24,7 @@ import java.util.function.UnaryOperator;
 /// earlier heartbeats may have been missed (rule O1). `nodes` is sorted by ID, so that every process reaches the
 /// same decision. `earlierPositions` are the WAL positions from before this instance took over.
 public record ClusterEvidence(
-        Map<NodeId, NodeEvidence> nodes,
+        List<NodeEvidence> nodes,
         Barrier barrier,
         MonotonicTime renewed,
         ClusterTraffic traffic,
@@ -31,13 +32,13 @@ public record ClusterEvidence(
         StoredViews storedViews) {
 
     public ClusterEvidence {
-        nodes = Collections.unmodifiableMap(new TreeMap<>(nodes));
+        nodes = List.copyOf(nodes);
         earlierPositions = Map.copyOf(earlierPositions);
     }
 
     public static ClusterEvidence none(MonotonicTime renewed) {
         return new ClusterEvidence(
-                Map.of(), new Barrier.None(), renewed, new ClusterTraffic(renewed, false), Map.of(), StoredViews.NONE);
+                List.of(), new Barrier.None(), renewed, new ClusterTraffic(renewed, false), Map.of(), StoredViews.NONE);
     }
 
     /// Restarts the silence of every node.
@@ -159,14 +160,29 @@ public record ClusterEvidence(
     }
 
     private ClusterEvidence changed(NodeId node, UnaryOperator<NodeEvidence> change) {
-        Map<NodeId, NodeEvidence> all = new TreeMap<>(nodes);
-        all.put(node, change.apply(of(node)));
+        List<NodeEvidence> all = new ArrayList<>(nodes);
+        int index = indexOf(node);
+        if (index >= 0) {
+            all.set(index, change.apply(nodes.get(index)));
+        } else {
+            all.add(change.apply(NodeEvidence.none(node)));
+            all.sort(Comparator.comparing(NodeEvidence::node));
+        }
         return new ClusterEvidence(all, barrier, renewed, traffic, earlierPositions, storedViews);
     }
 
     public NodeEvidence of(NodeId node) {
-        NodeEvidence known = nodes.get(node);
-        return known == null ? NodeEvidence.none(node) : known;
+        int index = indexOf(node);
+        return index < 0 ? NodeEvidence.none(node) : nodes.get(index);
+    }
+
+    private int indexOf(NodeId node) {
+        for (int index = 0; index < nodes.size(); index++) {
+            if (nodes.get(index).node().equals(node)) {
+                return index;
+            }
+        }
+        return -1;
     }
 
     /// How long ago the last record of this node was read.
@@ -187,7 +203,7 @@ public record ClusterEvidence(
 
     /// The highest term that any node has promised or fenced.
     public Term highestPromise() {
-        return nodes.values().stream()
+        return nodes.stream()
                 .flatMap(node -> node.heartbeat().stream())
                 .map(Heartbeat::standing)
                 .map(standing -> Term.highest(standing.promised(), standing.fenced()))

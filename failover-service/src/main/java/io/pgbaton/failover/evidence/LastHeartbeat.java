@@ -31,16 +31,20 @@ public record LastHeartbeat(
     }
 
     LastHeartbeat then(Heartbeat next, MonotonicTime now) {
-        NodeCondition condition = NodeCondition.of(next);
-        boolean same = condition == this.condition && Objects.equals(upstreamOf(next), upstreamOf(heartbeat));
+
         Heartbeat.Wal reported = next.server().wal();
         return new LastHeartbeat(
-                next,
+                ReportInterner.intern(heartbeat, next),
                 now,
-                condition,
-                same ? since : now,
+                NodeCondition.of(next),
+                hasConditionOf(next) ? since : now,
                 reported == null ? wal : reported,
                 writes.then(heartbeat, next, now));
+    }
+
+    /// Whether `next` reports the same condition and upstream.
+    public boolean hasConditionOf(Heartbeat next) {
+        return NodeCondition.of(next) == condition && Objects.equals(upstreamOf(next), upstreamOf(heartbeat));
     }
 
     /// Uses the position `before` if this heartbeat has none.

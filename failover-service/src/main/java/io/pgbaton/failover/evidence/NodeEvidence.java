@@ -65,7 +65,8 @@ public record NodeEvidence(
         if (latest != null && isFromOtherHost(boot, latest, now)) {
             return withSecondAgent(described, now);
         }
-        return new NodeEvidence(node, latest, described, lastAnswer, boots, lastClaim, secondAgent);
+        NodeDescribed kept = description == null ? described : ReportInterner.intern(description, described);
+        return new NodeEvidence(node, latest, kept, lastAnswer, boots, lastClaim, secondAgent);
     }
 
     /// Records a report from an agent that is not registered for this node (rule D2). It has no other effect.

@@ -109,6 +109,16 @@ final class RegistryMeters implements Meters {
         Gauge.builder("pgbaton.failover.clusters.awaiting.restore", thread, FailoverThread::awaitingRestore)
                 .description("Clusters whose agents are bound to a term but which have no view in the decision log")
                 .register(registry);
+        Gauge.builder("pgbaton.failover.lag", thread, watched -> watched.lag().toMillis() / 1e3)
+                .baseUnit("seconds")
+                .description("How long the oldest unread heartbeat of this instance's partitions has been waiting")
+                .register(registry);
+        FunctionCounter.builder(
+                        "pgbaton.failover.records.read",
+                        thread,
+                        watched -> watched.decoder().total())
+                .description("Kafka records that this instance has decoded")
+                .register(registry);
         FunctionCounter.builder(
                         "pgbaton.failover.records.malformed",
                         thread,

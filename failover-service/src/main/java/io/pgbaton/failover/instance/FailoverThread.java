@@ -1,7 +1,6 @@
 package io.pgbaton.failover.instance;
 
 import io.pgbaton.contracts.id.ClusterId;
-import io.pgbaton.failover.decide.FailoverPolicy;
 import io.pgbaton.failover.decide.state.DecisionTime;
 import io.pgbaton.failover.decide.state.FailoverRules;
 import io.pgbaton.failover.evidence.MonotonicTime;
@@ -54,6 +53,7 @@ public final class FailoverThread implements AutoCloseable {
     private final TopicWatch topics;
     private final DeferredRecords backlog;
     private final InstantSource clock;
+    private final Overload overload = new Overload();
     private final Thread thread;
     private volatile @Nullable DecisionLoop fleet;
     private volatile @Nullable KafkaRecordSource bus;
@@ -106,8 +106,7 @@ public final class FailoverThread implements AutoCloseable {
                 KafkaRecordSource opened = new KafkaRecordSource(shape, decoder, journal, meters)) {
             opened.open(clock.millis());
             DecisionLoop run = new DecisionLoop(
-                    new FailoverPolicy(rules),
-                    rules.suspicionTimeout(),
+                    rules,
                     new DecisionLoop.Ports(opened, journal, sender, meters),
                     new DecisionLoop.ReadModels(ledger, explanations));
             fleet().ifPresent(previous -> run.remember(previous.views()));
@@ -150,7 +149,8 @@ public final class FailoverThread implements AutoCloseable {
                 caughtUp = false;
                 return;
             }
-            List<Inbound> inbound = bus.poll(run.isWriting() ? SHORT_POLL_TIMEOUT : POLL_TIMEOUT);
+            List<Inbound> inbound =
+                    bus.poll(run.isWriting() || run.hasDueDecisions() ? SHORT_POLL_TIMEOUT : POLL_TIMEOUT);
             DecisionTime now = new DecisionTime(new MonotonicTime(System.nanoTime()), clock.instant());
             Duration stall = now.moment().since(last);
             if (stall.compareTo(rules.lease()) >= 0) {
@@ -162,6 +162,7 @@ public final class FailoverThread implements AutoCloseable {
             bus.introduction().ifPresent(sender::send);
             inbound.forEach(each -> run.read(each, now.moment()));
             run.turn(now);
+            overload.update(bus.maxLag());
             if (!caughtUp && bus.isCaughtUp()) {
                 caughtUp = true;
                 LOG.info(
@@ -203,6 +204,11 @@ public final class FailoverThread implements AutoCloseable {
         return open == null ? OwnershipStatus.NONE : open.ownership();
     }
 
+    /// How long the oldest unread heartbeat has been waiting.
+    public Duration lag() {
+        return overload.lag();
+    }
+
     /// The Kafka problems that this instance has detected.
     public KafkaStatus kafkaStatus() {
         TransactionalJournal journal = activeJournal;
@@ -217,6 +223,7 @@ public final class FailoverThread implements AutoCloseable {
     /// Everything that prevents or delays failovers, one line each.
     public List<String> problems() {
         List<String> problems = new ArrayList<>(kafkaStatus().problems());
+        overload.problem().ifPresent(problems::add);
         int awaiting = awaitingRestore();
         if (awaiting > 0) {
             problems.add((awaiting == 1 ? "1 cluster has" : awaiting + " clusters have")
@@ -240,7 +247,10 @@ public final class FailoverThread implements AutoCloseable {
     /// Whether this instance can make and store decisions for all of its partitions. An instance without partitions
     /// is ready if the other instances own them all.
     public boolean isReady() {
-        return isCaughtUp() && ownership().isSettled() && !kafkaStatus().stopsDecisions();
+        return isCaughtUp()
+                && ownership().isSettled()
+                && !kafkaStatus().stopsDecisions()
+                && overload.problem().isEmpty();
     }
 
     @Override

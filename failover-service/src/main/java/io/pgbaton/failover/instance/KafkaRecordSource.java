@@ -91,15 +91,16 @@ public final class KafkaRecordSource implements RecordSource, AutoCloseable {
         List<Inbound> inbound = new ArrayList<>();
         try {
             updateOwnership();
-            for (ConsumerRecord<byte[], byte[]> record : log.poll(timeout)) {
+            // a takeover must read the events, which show the requests that are already answered
+            log.poll(timeout, !ownership.isSettled(), record -> {
                 if (isServiceMessage(record)) {
                     watch.members().read(record.value());
-                    continue;
+                } else {
+                    decoder.read(topicOf(record), record, placement)
+                            .flatMap(read -> asEvidence(record, read))
+                            .ifPresent(inbound::add);
                 }
-                decoder.read(topicOf(record), record, placement)
-                        .flatMap(read -> asEvidence(record, read))
-                        .ifPresent(inbound::add);
-            }
+            });
             owned.advance(group.assigned(), new MonotonicTime(System.nanoTime()));
         } catch (InterruptException | InvalidSessionTimeoutException e) {
             throw e;
@@ -123,7 +124,8 @@ public final class KafkaRecordSource implements RecordSource, AutoCloseable {
     }
 
     private void updateOwnership() {
-        Set<Integer> revoked = group.poll();
+        // joining earlier would take partitions from a working instance before this one can decide
+        Set<Integer> revoked = log.hasReadHistory() ? group.poll() : Set.of();
         owned.end(revoked, group.assigned());
         log.checkPartitions();
         if (log.haveBrokersChanged()) {
@@ -192,6 +194,16 @@ public final class KafkaRecordSource implements RecordSource, AutoCloseable {
     @Override
     public Optional<MonotonicTime> heartbeatsReadSince(int partition) {
         return owned.of(partition).flatMap(OwnedPartition::liveSince);
+    }
+
+    @Override
+    public Duration lag(int partition) {
+        return owned.lag(partition);
+    }
+
+    /// The highest lag of any partition as of the last poll.
+    Duration maxLag() {
+        return owned.maxLag();
     }
 
     /// The ownership as of the last poll. Thread-safe.

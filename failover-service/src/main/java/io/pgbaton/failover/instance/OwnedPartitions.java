@@ -46,6 +46,7 @@ final class OwnedPartitions {
     /// The offset lookup that a partition is waiting for. It is discarded when the ownership ends.
     private final Map<Integer, CompletableFuture<OffsetLookup.Offsets>> lookups = new HashMap<>();
 
+    private final Map<Integer, ReadLag> lags = new HashMap<>();
     private long count;
 
     OwnedPartitions(LogReader reader, TransactionalJournal journal, Meters meters, HeartbeatOffsets sampled) {
@@ -67,6 +68,7 @@ final class OwnedPartitions {
 
     private void end(int partition) {
         owned.remove(partition);
+        lags.remove(partition);
         lookups.remove(partition);
         journal.release(partition);
         reader.drop(LogReader.heartbeatsOf(partition));
@@ -84,6 +86,25 @@ final class OwnedPartitions {
         fence();
         startReadingHeartbeats(now);
         goLive(now);
+        live().forEach(partition -> measureLag(partition, now));
+    }
+
+    private void measureLag(int partition, MonotonicTime now) {
+        TopicPartition heartbeats = LogReader.heartbeatsOf(partition);
+        long position = reader.positionOf(heartbeats);
+        if (position >= 0) {
+            lags.computeIfAbsent(partition, _ -> new ReadLag())
+                    .update(position, position + reader.unreadOf(heartbeats).orElse(0), now);
+        }
+    }
+
+    Duration lag(int partition) {
+        ReadLag lag = lags.get(partition);
+        return lag == null ? Duration.ZERO : lag.get();
+    }
+
+    Duration maxLag() {
+        return lags.values().stream().map(ReadLag::get).max(Duration::compareTo).orElse(Duration.ZERO);
     }
 
     private void endFenced(MonotonicTime now) {

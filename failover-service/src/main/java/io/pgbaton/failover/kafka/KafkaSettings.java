@@ -70,6 +70,18 @@ public record KafkaSettings(KafkaEndpoint bus, int partitions, OptionalInt repli
         return settings;
     }
 
+    /// The consumer of the decision thread.
+    Map<String, Object> reader(int recordsPerPoll) {
+        Map<String, Object> settings = consumer();
+        settings.put(ConsumerConfig.MAX_POLL_RECORDS_CONFIG, recordsPerPoll);
+        // a decision is read only after the previous fetch has been processed, so a backlog must come in small parts
+        settings.put(ConsumerConfig.MAX_PARTITION_FETCH_BYTES_CONFIG, 256 * 1024);
+        settings.put(ConsumerConfig.FETCH_MAX_BYTES_CONFIG, 1536 * 1024);
+        // lets the operating system size the socket buffer
+        settings.put(ConsumerConfig.RECEIVE_BUFFER_CONFIG, -1);
+        return settings;
+    }
+
     /// A member of the consumer group that distributes the partitions. Only `session` is subject to the brokers'
     /// `group.min.session.timeout.ms`; all other timeouts follow the lease.
     public Map<String, Object> member(Duration session, Duration lease) {

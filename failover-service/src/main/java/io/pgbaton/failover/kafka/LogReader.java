@@ -11,23 +11,36 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
+import org.jspecify.annotations.Nullable;
 
 /// Reads all topics with one consumer, so that the decision thread sees a single order. After [#open], only [#poll]
 /// blocks; offsets are looked up in the background by [#offsets].
 public final class LogReader implements AutoCloseable {
+
+    /// A poll verifies its records, which takes milliseconds for each claim or agent event.
+    private static final int RECORDS_PER_POLL = 100;
+
+    /// Reading stops after this long, so that the caller keeps deciding and stays in its consumer group.
+    private static final Duration READ_BUDGET = Duration.ofMillis(20);
+
+    /// A flood of events gets a quarter of the time.
+    private static final int EVENT_PAUSE_FACTOR = 3;
 
     private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration REQUESTS_LOOKBACK = Duration.ofHours(1);
@@ -44,9 +57,10 @@ public final class LogReader implements AutoCloseable {
     private final Map<Topic, CompletableFuture<OffsetLookup.Offsets>> lateTopics = new EnumMap<>(Topic.class);
     private Map<TopicPartition, Long> unread = Map.of();
     private Set<Integer> brokers = Set.of();
+    private @Nullable Long eventsPausedUntil;
 
     public LogReader(KafkaSettings settings, int partitions, TopicWatch topics) {
-        this.consumer = new KafkaConsumer<>(settings.consumer());
+        this.consumer = new KafkaConsumer<>(settings.reader(RECORDS_PER_POLL));
         try {
             this.offsets = new OffsetLookup(
                     settings, List.of(new TopicPartition(Topic.DECISIONS.topicName(), 0), heartbeatsOf(0)));
@@ -122,9 +136,31 @@ public final class LogReader implements AutoCloseable {
         return new TopicPartition(Topic.HEARTBEATS.topicName(), partition);
     }
 
-    /// Throws [OffsetOutOfRangeException] if a partition does not contain the next offset to read.
-    public Iterable<ConsumerRecord<byte[], byte[]>> poll(Duration timeout) {
-        return consumer.poll(timeout);
+    /// Passes the available records to `handler`. Events only report what has happened, so a flood of them yields
+    /// to the other topics unless `eventsUrgent` is set. Throws [OffsetOutOfRangeException] if a partition does
+    /// not contain the next offset to read.
+    public void poll(Duration timeout, boolean eventsUrgent, Consumer<ConsumerRecord<byte[], byte[]>> handler) {
+        long begin = System.nanoTime();
+        if (eventsPausedUntil != null && (eventsUrgent || begin - eventsPausedUntil >= 0)) {
+            consumer.resume(consumer.paused());
+            eventsPausedUntil = null;
+        }
+        int events = 0;
+        Duration wait = timeout;
+        ConsumerRecords<byte[], byte[]> records;
+        do {
+            records = consumer.poll(wait);
+            wait = Duration.ZERO;
+            for (ConsumerRecord<byte[], byte[]> record : records) {
+                handler.accept(record);
+                events += record.topic().equals(Topic.EVENTS.topicName()) ? 1 : 0;
+            }
+        } while (records.count() == RECORDS_PER_POLL && System.nanoTime() - begin < READ_BUDGET.toNanos());
+        if (!eventsUrgent && events >= RECORDS_PER_POLL / 4) {
+            long now = System.nanoTime();
+            consumer.pause(of(Topic.EVENTS));
+            eventsPausedUntil = now + EVENT_PAUSE_FACTOR * (now - begin);
+        }
     }
 
     public boolean hasReadHistory() {
@@ -150,6 +186,11 @@ public final class LogReader implements AutoCloseable {
         } catch (TimeoutException _) {
             return -1;
         }
+    }
+
+    /// The number of unread records according to the last fetch, if it is known.
+    public OptionalLong unreadOf(TopicPartition log) {
+        return consumer.currentLag(log);
     }
 
     /// Whether the set of brokers with an in-sync replica of the decision log has changed since the last call.

@@ -28,6 +28,7 @@ public final class RecordDecoder {
 
     private static final Duration LOG_INTERVAL = Duration.ofMinutes(1);
 
+    private final AtomicLong total = new AtomicLong();
     private final AtomicLong unknown = new AtomicLong();
     private final AtomicLong malformed = new AtomicLong();
     private final AtomicLong misplaced = new AtomicLong();
@@ -35,6 +36,7 @@ public final class RecordDecoder {
 
     public Optional<Inbound> read(Topic topic, ConsumerRecord<byte[], byte[]> record, Placement placement) {
         int partition = record.partition();
+        total.incrementAndGet();
         return switch (topic) {
             case HEARTBEATS -> read(record, placement, Report.class, report -> new Inbound.ReportIn(partition, report));
             case DECISIONS ->
@@ -87,6 +89,10 @@ public final class RecordDecoder {
                     record.offset(),
                     why);
         }
+    }
+
+    public long total() {
+        return total.get();
     }
 
     public long unknown() {

@@ -2,16 +2,16 @@ package io.pgbaton.failover.run;
 
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Decision;
-import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
-import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.Marker;
 import io.pgbaton.contracts.report.Report;
 import io.pgbaton.contracts.report.ViewOffer;
 import io.pgbaton.failover.decide.state.ClusterState;
 import io.pgbaton.failover.decide.state.DecisionResult;
+import io.pgbaton.failover.decide.state.DecisionTime;
 import io.pgbaton.failover.decide.state.FailoverEvent;
+import io.pgbaton.failover.decide.state.FailoverRules;
 import io.pgbaton.failover.decide.state.ServiceMemory;
 import io.pgbaton.failover.evidence.ClusterEvidence;
 import io.pgbaton.failover.evidence.MonotonicTime;
@@ -34,7 +34,10 @@ final class ClusterRun {
     private static final Duration REWRITE_INTERVAL = Duration.ofDays(1);
 
     private final int partition;
+    private final DecisionSchedule schedule;
     private volatile ClusterState state;
+    private MonotonicTime lastChange;
+    private MonotonicTime lastDecision;
     private @Nullable DecisionResult awaited;
     private @Nullable MonotonicTime changedAt;
     private @Nullable MonotonicTime lastErrorLogged;
@@ -43,8 +46,11 @@ final class ClusterRun {
     private boolean rewriteNeeded;
     private @Nullable MonotonicTime releasedAt;
 
-    ClusterRun(int partition, ClusterState state) {
+    ClusterRun(int partition, ClusterState state, DecisionSchedule schedule) {
         this.partition = partition;
+        this.schedule = schedule;
+        this.lastChange = state.memory().phaseSince();
+        this.lastDecision = lastChange;
         this.state = state;
     }
 
@@ -61,48 +67,42 @@ final class ClusterRun {
     }
 
     void read(FailoverEvent event, MonotonicTime now) {
-        boolean isChange = !(event instanceof FailoverEvent.ReportRead(Report report)) || isChange(report);
+        boolean isChange = !(event instanceof FailoverEvent.ReportRead(Report report))
+                || DecisionTriggers.isChange(state, report, now);
         state = state.after(event, now);
         // an agent offers its view only if it found none in the decision log
         rewriteNeeded |= event instanceof FailoverEvent.ReportRead(ViewOffer _);
-        if (isChange && changedAt == null) {
-            changedAt = now;
+        if (isChange) {
+            changed(now);
         }
     }
 
-    /// A heartbeat that is equivalent to the previous one can wait for the next tick.
-    private boolean isChange(Report report) {
-        if (!(report instanceof Heartbeat heartbeat) || !(state.view().phase() instanceof Phase.Steady)) {
-            return true;
-        }
-        Optional<Heartbeat> before = state.evidence().of(heartbeat.node()).heartbeat();
-        return before.filter(last -> isEquivalent(last, heartbeat)).isEmpty();
+    private void changed(MonotonicTime now) {
+        lastChange = now;
+        changedAt = changedSince(now);
+        schedule.changed(this);
     }
 
-    private static boolean isEquivalent(Heartbeat last, Heartbeat next) {
-        return last.standing().equals(next.standing())
-                && last.beat().boot().equals(next.beat().boot())
-                && last.server().state() == next.server().state()
-                && last.server().role() == next.server().role();
+    /// Most timers only find that the primary has sent another heartbeat, which needs no decision.
+    boolean isDue(FailoverRules rules, DecisionTime now) {
+        return awaited == null
+                && (changedAt != null
+                        || DecisionTriggers.isPrimarySuspected(state, rules, now.moment())
+                        || now.readUntil().since(lastDecision).compareTo(interval(rules, now)) >= 0);
     }
 
-    /// Whether something new was read, or the primary has been silent for `silence`.
-    boolean isDue(Duration silence, MonotonicTime now) {
-        return awaited == null && (changedAt != null || isPrimarySilent(silence, now));
+    /// Sets the timer for the next check without new input.
+    void scheduleNext(FailoverRules rules, DecisionTime now) {
+        Duration interval = interval(rules, now);
+        Duration remaining = interval.minus(now.readUntil().since(lastDecision));
+        Duration delay = DecisionTriggers.shorter(
+                remaining.isPositive() ? remaining : interval,
+                DecisionTriggers.untilSilenceCheck(state, rules, now.moment()));
+        schedule.at(now.moment().plus(delay), this);
     }
 
-    private boolean isPrimarySilent(Duration silence, MonotonicTime now) {
-        NodeId primary = state.view().reign().primary();
-        return primary != null && state.evidence().silence(primary, now).compareTo(silence) >= 0;
-    }
-
-    boolean isAwaiting() {
-        return awaited != null;
-    }
-
-    /// Whether no timeout is running that needs a decision on every turn.
-    boolean isSettled() {
-        return state.view().phase() instanceof Phase.Steady || state.view().wasRemoved();
+    private Duration interval(FailoverRules rules, DecisionTime now) {
+        return DecisionTriggers.interval(state, rules, lastDecision.since(lastChange), now.readUntil());
     }
 
     /// When the input of the current decision was read.
@@ -110,13 +110,14 @@ final class ClusterRun {
         return changedAt != null ? changedAt : now;
     }
 
-    void decided() {
+    void decided(MonotonicTime now) {
+        lastDecision = now;
         changedAt = null;
     }
 
     /// Logs, with rate limiting, that the decision logic failed for this cluster.
     void failed(RuntimeException cause, MonotonicTime now) {
-        changedAt = null;
+        decided(now);
         if (lastErrorLogged == null || now.since(lastErrorLogged).compareTo(LOG_INTERVAL) >= 0) {
             lastErrorLogged = now;
             LOG.error(
@@ -137,6 +138,9 @@ final class ClusterRun {
         if (awaited != null) {
             state = state.stored(awaited.memoryUpdate());
             awaited = null;
+            if (changedAt != null) {
+                schedule.changed(this);
+            }
         }
     }
 
@@ -144,7 +148,7 @@ final class ClusterRun {
     /// decided again.
     void discardAwaited(MonotonicTime now) {
         awaited = null;
-        changedAt = now;
+        changed(now);
     }
 
     /// Called when another instance takes over. Discards the pending decision and the nodes' reports, which would
@@ -176,6 +180,7 @@ final class ClusterRun {
                 renewed.evidence().readSince(releasedAt == null ? since : MonotonicTime.later(since, releasedAt)),
                 new ServiceMemory(memory.phaseSince(), memory.marks(), memory.facts(), waiting, memory.explained()));
         changedAt = now;
+        changed(now);
     }
 
     /// Applies a view from the decision log and returns whether it is the current one. `at` is its Kafka timestamp.
@@ -210,7 +215,7 @@ final class ClusterRun {
     boolean awaitsRestore() {
         ClusterState now = state;
         return now.view().version() == 0
-                && now.evidence().nodes().values().stream()
+                && now.evidence().nodes().stream()
                         .flatMap(node -> node.heartbeat().stream())
                         .anyMatch(heartbeat -> heartbeat.standing().view() > 0);
     }
@@ -218,6 +223,7 @@ final class ClusterRun {
     /// Called when Kafka has lost the view.
     void requestRewrite() {
         rewriteNeeded = true;
+        schedule.changed(this);
     }
 
     void applyMemoryUpdate(DecisionResult result) {

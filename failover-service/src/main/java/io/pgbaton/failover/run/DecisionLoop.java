@@ -4,7 +4,6 @@ import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.id.ClusterId;
-import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.RequestId;
 import io.pgbaton.contracts.report.Marker;
 import io.pgbaton.failover.decide.FailoverPolicy;
@@ -12,9 +11,11 @@ import io.pgbaton.failover.decide.state.ClusterState;
 import io.pgbaton.failover.decide.state.DecisionResult;
 import io.pgbaton.failover.decide.state.DecisionTime;
 import io.pgbaton.failover.decide.state.FailoverEvent;
+import io.pgbaton.failover.decide.state.FailoverRules;
 import io.pgbaton.failover.decide.state.MemoryUpdate;
 import io.pgbaton.failover.evidence.MonotonicTime;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -22,10 +23,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -37,20 +36,22 @@ public final class DecisionLoop {
 
     private static final Logger LOG = LoggerFactory.getLogger(DecisionLoop.class);
 
-    /// How often a steady cluster is evaluated without new input. Other clusters are evaluated on every turn.
-    private static final Duration TICK = Duration.ofMillis(250);
+    /// Keeps a turn short when thousands of clusters are due at once, so that reading continues.
+    private static final int DECISIONS_PER_TURN = 250;
 
     /// After a gap of this length between turns, records may have been missed, so every proof of silence is void.
     private static final Duration STALL_THRESHOLD = Duration.ofSeconds(1);
 
     private final FailoverPolicy policy;
-    private final Duration silence;
+    private final FailoverRules rules;
     private final Ports ports;
     private final ReadModels readModels;
     private final Map<ClusterId, ClusterRun> clusters = new ConcurrentHashMap<>();
     private final Map<Integer, PartitionTransactions> partitions = new TreeMap<>();
     private final Map<ClusterId, ClusterView> recalled = new HashMap<>();
-    private MonotonicTime lastTick = new MonotonicTime(0);
+    private final Map<Integer, List<ClusterRun>> byPartition = new TreeMap<>();
+    private final Map<Integer, PartitionBarrier> barriers = new TreeMap<>();
+    private final DecisionSchedule schedule = new DecisionSchedule();
     private @Nullable MonotonicTime lastTurn;
 
     /// The loop's connections to Kafka and the metrics.
@@ -65,10 +66,9 @@ public final class DecisionLoop {
         }
     }
 
-    /// A cluster whose primary has been silent for `silence` is decided on every turn, without waiting for a tick.
-    public DecisionLoop(FailoverPolicy policy, Duration silence, Ports ports, ReadModels readModels) {
-        this.policy = policy;
-        this.silence = silence;
+    public DecisionLoop(FailoverRules rules, Ports ports, ReadModels readModels) {
+        this.policy = new FailoverPolicy(rules);
+        this.rules = rules;
         this.ports = ports;
         this.readModels = readModels;
     }
@@ -100,6 +100,11 @@ public final class DecisionLoop {
         return partitions.values().stream().anyMatch(PartitionTransactions::isWriting);
     }
 
+    /// Whether the last turn left decisions for the next one.
+    public boolean hasDueDecisions() {
+        return lastTurn != null && schedule.hasDue(lastTurn);
+    }
+
     /// The number of clusters, without the removed ones.
     public int size() {
         return (int) clusters.values().stream()
@@ -119,6 +124,8 @@ public final class DecisionLoop {
 
     private void apply(Inbound inbound, MonotonicTime now) {
         switch (inbound) {
+            case Inbound.ReportIn(int partition, Marker marker) ->
+                barrier(partition).read(marker, now);
             case Inbound.ReportIn(int partition, var report) ->
                 contextOf(report.cluster(), partition, now).read(new FailoverEvent.ReportRead(report), now);
             case Inbound.PositionIn(int partition, var heartbeat) ->
@@ -150,7 +157,10 @@ public final class DecisionLoop {
         return clusters.computeIfAbsent(cluster, name -> {
             ClusterState unknown = ClusterState.unknown(name, now);
             ClusterView earlier = recalled.remove(name);
-            return new ClusterRun(partition, earlier == null ? unknown : unknown.recalling(earlier));
+            ClusterRun created =
+                    new ClusterRun(partition, earlier == null ? unknown : unknown.recalling(earlier), schedule);
+            of(partition).add(created);
+            return created;
         });
     }
 
@@ -162,32 +172,26 @@ public final class DecisionLoop {
         }
         lastTurn = now.moment();
         settle(now.moment());
-        boolean tick = now.moment().since(lastTick).compareTo(TICK) >= 0;
-        lastTick = tick ? now.moment() : lastTick;
-        if (tick && ports.bus().hasLostViews()) {
+        if (ports.bus().hasLostViews()) {
             clusters.values().forEach(ClusterRun::requestRewrite);
         }
-        for (ClusterRun cluster : clusters.values()) {
-            if (!isOwned(cluster)) {
-                continue;
-            }
-            boolean timed = !cluster.isAwaiting() && (tick || !cluster.isSettled());
-            if (timed || cluster.isDue(silence, now.moment())) {
-                decideSafely(cluster, now);
-            }
-            if (tick) {
-                rewriteView(cluster, now);
+        for (ClusterRun cluster : schedule.takeDue(now.moment(), DECISIONS_PER_TURN)) {
+            if (isOwned(cluster)) {
+                DecisionTime time = now.withLag(ports.bus().lag(cluster.partition()));
+                if (cluster.isDue(rules, time)) {
+                    decideSafely(cluster, time);
+                }
+                rewriteView(cluster, time);
+                cluster.scheduleNext(rules, time);
             }
         }
+        barriers.values().forEach(barrier -> barrier.flush(now.moment()));
         partitions.values().forEach(partition -> partition.flush(ports.journal()));
     }
 
     /// Discards the pending work of lost partitions, and starts gained partitions as after a restart (rule O1).
     private void changeOwner(MonotonicTime now) {
-        Set<Integer> known =
-                clusters.values().stream().map(ClusterRun::partition).collect(Collectors.toSet());
-        known.addAll(partitions.keySet());
-        for (int partition : known) {
+        for (int partition : byPartition.keySet()) {
             PartitionTransactions before = partitions.get(partition);
             OptionalLong ownershipEpoch = ports.bus().ownershipEpoch(partition);
             boolean same = before == null
@@ -211,9 +215,7 @@ public final class DecisionLoop {
     }
 
     private List<ClusterRun> of(int partition) {
-        return clusters.values().stream()
-                .filter(cluster -> cluster.partition() == partition)
-                .toList();
+        return byPartition.computeIfAbsent(partition, _ -> new ArrayList<>());
     }
 
     private boolean isOwned(ClusterRun cluster) {
@@ -255,8 +257,8 @@ public final class DecisionLoop {
     private void decide(ClusterRun cluster, DecisionTime now) {
         DecisionResult result = policy.decide(cluster.state(), now);
         MonotonicTime since = cluster.changedSince(now.moment());
-        cluster.decided();
-        result.barrier().ifPresent(silent -> prove(cluster, silent, now.moment()));
+        cluster.decided(now.moment());
+        result.barrier().ifPresent(silent -> barrier(cluster.partition()).join(cluster, silent, now.moment()));
         if (result.isEmpty()) {
             cluster.applyMemoryUpdate(result);
         } else {
@@ -264,10 +266,8 @@ public final class DecisionLoop {
         }
     }
 
-    private void prove(ClusterRun cluster, NodeId silent, MonotonicTime now) {
-        Marker marker = ports.markers().next(cluster.cluster());
-        cluster.barrierSent(silent, marker, now);
-        ports.markers().send(cluster.partition(), marker);
+    private PartitionBarrier barrier(int partition) {
+        return barriers.computeIfAbsent(partition, _ -> new PartitionBarrier(partition, ports.markers()));
     }
 
     private PartitionTransactions partition(int number) {

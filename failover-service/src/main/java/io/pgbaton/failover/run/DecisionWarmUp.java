@@ -6,7 +6,6 @@ import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.RequestId;
 import io.pgbaton.contracts.request.Request;
-import io.pgbaton.failover.decide.FailoverPolicy;
 import io.pgbaton.failover.decide.state.ClusterState;
 import io.pgbaton.failover.decide.state.DecisionTime;
 import io.pgbaton.failover.decide.state.FailoverRules;
@@ -45,8 +44,7 @@ public final class DecisionWarmUp {
         FailoverRules own =
                 new FailoverRules(rules.lease(), rules.drift(), rules.timeouts(), rules.maximumLag(), options);
         this.run = new DecisionLoop(
-                new FailoverPolicy(own),
-                own.suspicionTimeout(),
+                own,
                 new DecisionLoop.Ports(bus, bus, bus, meters),
                 new DecisionLoop.ReadModels(new RequestLedger(), new ExplanationStore()));
     }

@@ -28,6 +28,11 @@ public interface RecordSource {
         return Optional.empty();
     }
 
+    /// How long the oldest unread report of `partition` has been waiting (rule O7).
+    default Duration lag(int partition) {
+        return Duration.ZERO;
+    }
+
     /// Whether the decision log or the view copies were lost since the last call, so that the views must be written
     /// again.
     default boolean hasLostViews() {

@@ -11,14 +11,21 @@ import io.pgbaton.kafka.KafkaEndpoint;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,7 +56,8 @@ class LogReaderTest {
                 TopicPartition decisions = new TopicPartition(Topic.DECISIONS.topicName(), 0);
                 reader.readAgain(Set.of(decisions));
                 assertThat(reader.positionOf(decisions)).isEqualTo(-1);
-                assertThatCode(() -> reader.poll(Duration.ofMillis(200))).doesNotThrowAnyException();
+                assertThatCode(() -> reader.poll(Duration.ofMillis(200), true, _ -> {}))
+                        .doesNotThrowAnyException();
                 broker.resume();
 
                 await().atMost(Duration.ofSeconds(60))
@@ -61,5 +69,52 @@ class LogReaderTest {
                 assertThat(reader.positionOf(HEARTBEATS.getFirst())).isZero();
             }
         }
+    }
+
+    @Test
+    void floodOfSlowEventsDelaysNeitherTheCallerNorAHeartbeat(@TempDir Path directory)
+            throws ExecutionException, InterruptedException {
+        try (KafkaBroker broker = KafkaBroker.startIn(directory.resolve("broker"))) {
+            KafkaSettings settings = new KafkaSettings(KafkaEndpoint.plain(broker.bootstrapServers()), 1);
+            TopicWatch topics = new TopicWatch(settings, Duration.ofSeconds(2));
+            try (Admin admin = Admin.create(settings.admin())) {
+                topics.keep(new TopicSetup(admin, settings).ensure(1));
+            }
+            try (LogReader reader = new LogReader(settings, 1, topics);
+                    KafkaProducer<byte[], byte[]> producer = new KafkaProducer<>(
+                            Map.of("bootstrap.servers", broker.bootstrapServers()),
+                            new ByteArraySerializer(),
+                            new ByteArraySerializer())) {
+                reader.open(System.currentTimeMillis());
+                reader.add(Map.of(HEARTBEATS.getFirst(), 0L));
+                for (int event = 0; event < 2_000; event++) {
+                    var _ = producer.send(new ProducerRecord<>(Topic.EVENTS.topicName(), new byte[1]));
+                }
+                producer.flush();
+                List<String> read = new ArrayList<>();
+
+                readUntil(reader, read, () -> !read.isEmpty());
+                assertThat(read).hasSizeLessThanOrEqualTo(200);
+
+                producer.send(new ProducerRecord<>(Topic.HEARTBEATS.topicName(), new byte[1]))
+                        .get();
+                readUntil(reader, read, () -> read.size() == 2_001);
+                assertThat(read.indexOf(Topic.HEARTBEATS.topicName())).isLessThan(2_000);
+            }
+        }
+    }
+
+    /// Each record takes about as long as a certificate signature.
+    private static void readUntil(LogReader reader, List<String> topics, BooleanSupplier done) {
+        await().atMost(Duration.ofMinutes(2))
+                .pollInSameThread()
+                .pollInterval(Duration.ofMillis(1))
+                .until(() -> {
+                    reader.poll(Duration.ofMillis(20), false, record -> {
+                        topics.add(record.topic());
+                        LockSupport.parkNanos(500_000);
+                    });
+                    return done.getAsBoolean();
+                });
     }
 }

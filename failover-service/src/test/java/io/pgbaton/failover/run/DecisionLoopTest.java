@@ -22,7 +22,6 @@ import io.pgbaton.contracts.report.Marker;
 import io.pgbaton.contracts.report.Report;
 import io.pgbaton.contracts.request.Request;
 import io.pgbaton.contracts.request.RequestStatus;
-import io.pgbaton.failover.decide.FailoverPolicy;
 import io.pgbaton.failover.decide.state.DecisionTime;
 import io.pgbaton.failover.evidence.MonotonicTime;
 import io.pgbaton.failover.script.ScriptedAgent;
@@ -48,10 +47,7 @@ class DecisionLoopTest {
     private final RequestLedger ledger = new RequestLedger();
     private final ExplanationStore explanations = new ExplanationStore();
     private final DecisionLoop run = new DecisionLoop(
-            new FailoverPolicy(World.RULES),
-            World.RULES.suspicionTimeout(),
-            new DecisionLoop.Ports(log, log, log, log),
-            new DecisionLoop.ReadModels(ledger, explanations));
+            World.RULES, new DecisionLoop.Ports(log, log, log, log), new DecisionLoop.ReadModels(ledger, explanations));
     private final ScriptedAgent first = new ScriptedAgent(ORDERS, 1);
     private final ScriptedAgent second = new ScriptedAgent(ORDERS, 2);
     private MonotonicTime moment = new MonotonicTime(1_000_000_000L);
@@ -213,6 +209,60 @@ class DecisionLoopTest {
         ledger.readAgain();
         assertThat(ledger.onRequest(request)).isTrue();
         assertThat(ledger.status(request.id()).orElseThrow().state()).isEqualTo(RequestStatus.State.RUNNING);
+    }
+
+    @Test
+    void oneMarkerProvesTheSilenceOfManyClusters() {
+        List<ScriptedAgent> standbys = new ArrayList<>();
+        for (int number = 0; number < 600; number++) {
+            ClusterId cluster = new ClusterId("c" + number);
+            ScriptedAgent standby = new ScriptedAgent(cluster, 2);
+            standbys.add(standby);
+            read(view(
+                    cluster,
+                    new ClusterView.Reign(new Term(1), first.node, ScriptedAgent.SYSTEM, null),
+                    new ScriptedAgent(cluster, 1),
+                    standby));
+        }
+        run(Duration.ofSeconds(4), standbys.toArray(ScriptedAgent[]::new));
+
+        assertThat(run.views())
+                .hasSize(600)
+                .allMatch(view ->
+                        run.stateOf(view.cluster()).orElseThrow().evidence().isSilenceProven(first.node));
+        assertThat(log.markers).isBetween(1L, 6L);
+    }
+
+    @Test
+    void quietClusterIsRarelyDecidedButFailsOverOnTime() {
+        registerBoth();
+        run(Duration.ofMinutes(2), first, second);
+        Duration interval = DecisionTriggers.interval(
+                run.stateOf(ORDERS).orElseThrow(), World.RULES, Duration.ofMinutes(2), moment);
+        assertThat(interval).isEqualTo(Duration.ofSeconds(10));
+        assertThat(DecisionTriggers.isChange(run.stateOf(ORDERS).orElseThrow(), second.beat(), moment))
+                .isFalse();
+
+        read(first.beat());
+        run(Duration.ofMillis(2_800), second);
+        assertThat(log.decisions).noneMatch(Decision.Freeze.class::isInstance);
+        run(Duration.ofMillis(50), second);
+        assertThat(log.decisions).anyMatch(Decision.Freeze.class::isInstance);
+    }
+
+    @Test
+    void silentStandbyOfQuietClusterStopsBeingElectableOnTime() {
+        registerBoth();
+        run(Duration.ofMinutes(2), first, second);
+        run(Duration.ofMillis(6_500), first);
+
+        assertThat(run.stateOf(ORDERS)
+                        .orElseThrow()
+                        .view()
+                        .member(second.node)
+                        .orElseThrow()
+                        .electable())
+                .isFalse();
     }
 
     private static ClusterEvent explanationEvent(int number) {

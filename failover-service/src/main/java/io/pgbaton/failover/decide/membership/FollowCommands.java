@@ -74,7 +74,7 @@ public final class FollowCommands {
             return;
         }
         LastHeartbeat last = situation.of(node).lastHeartbeat().orElseThrow();
-        if (last.lasted(situation.moment()).compareTo(CORRECTION_DELAY) < 0
+        if (last.lasted(situation.now().readUntil()).compareTo(CORRECTION_DELAY) < 0
                 || !situation.phaseLasted(CORRECTION_DELAY)) {
             return;
         }

@@ -214,7 +214,7 @@ public final class Membership {
     }
 
     private List<ClusterView.Member> newMembers() {
-        return situation.evidence().nodes().values().stream()
+        return situation.evidence().nodes().stream()
                 .filter(node -> situation.view().member(node.node()).isEmpty())
                 .filter(node -> !situation.orders().unregistered().contains(node.node()))
                 .filter(node -> !node.isDuplicate(situation.moment()))

@@ -27,7 +27,7 @@ public final class RefusedAgents {
     }
 
     public void check() {
-        situation.evidence().nodes().values().forEach(node -> {
+        situation.evidence().nodes().forEach(node -> {
             checkDuplicateId(node);
             checkSystemId(node);
             checkDuplicateName(node);

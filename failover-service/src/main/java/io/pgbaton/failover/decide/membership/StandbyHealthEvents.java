@@ -67,7 +67,7 @@ public final class StandbyHealthEvents {
     private boolean isSilent(NodeId node) {
         return situation
                         .evidence()
-                        .silence(node, situation.moment())
+                        .silence(node, situation.now().readUntil())
                         .compareTo(situation.rules().standbySilenceTimeout())
                 >= 0;
     }

@@ -53,15 +53,18 @@ public final class SynchronousSet {
     }
 
     private Optional<ClusterPolicy.Synchronous> desired() {
-        NavigableSet<NodeId> eligible = situation.view().members().stream()
+        return switch (rule.mode()) {
+            case OFF -> Optional.of(EMPTY);
+            case ON -> Optional.of(of(eligible()));
+            case STRICT -> strictSet(eligible());
+        };
+    }
+
+    private NavigableSet<NodeId> eligible() {
+        return situation.view().members().stream()
                 .filter(this::isEligible)
                 .map(ClusterView.Member::node)
                 .collect(Collectors.toCollection(TreeSet::new));
-        return switch (rule.mode()) {
-            case OFF -> Optional.of(EMPTY);
-            case ON -> Optional.of(of(eligible));
-            case STRICT -> strictSet(eligible);
-        };
     }
 
     /// Whether strict mode would have too few synchronous standbys without this node.

@@ -87,7 +87,7 @@ public record ClusterState(
     }
 
     public ClusterState stored(MemoryUpdate update) {
-        return withMemory(memory.with(update));
+        return update.equals(MemoryUpdate.NONE) ? this : withMemory(memory.with(update));
     }
 
     public ClusterState barrierSent(NodeId silent, Marker marker, MonotonicTime now) {

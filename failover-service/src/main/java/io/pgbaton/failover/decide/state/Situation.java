@@ -83,11 +83,7 @@ public record Situation(ClusterState state, FailoverRules rules, DecisionTime no
     }
 
     public boolean phaseLasted(Duration atLeast) {
-        return phaseAge().compareTo(atLeast) >= 0;
-    }
-
-    Duration phaseAge() {
-        return moment().since(state.memory().phaseSince());
+        return now.readUntil().since(state.memory().phaseSince()).compareTo(atLeast) >= 0;
     }
 
     /// Whether a heartbeat of this node was read within a lease.
@@ -119,7 +115,7 @@ public record Situation(ClusterState state, FailoverRules rules, DecisionTime no
     public boolean isDue(Milestone mark, Duration every) {
         return state.memory()
                 .when(mark)
-                .map(last -> moment().since(last).compareTo(every) >= 0)
+                .map(last -> now.readUntil().since(last).compareTo(every) >= 0)
                 .orElse(true);
     }
 
@@ -177,7 +173,7 @@ public record Situation(ClusterState state, FailoverRules rules, DecisionTime no
         ClusterView.Reign reign = view().reign();
         ClusterView.Opened last =
                 reign.opened().isEmpty() ? null : reign.opened().getLast();
-        Stream<PrimaryPosition> answered = evidence().nodes().values().stream()
+        Stream<PrimaryPosition> answered = evidence().nodes().stream()
                 .flatMap(node -> Stream.ofNullable(node.lastAnswer()))
                 .flatMap(answer -> Stream.ofNullable(answer.last().primaryPosition()));
         return Stream.concat(answered, Stream.ofNullable(state.leaseHistory().position()))

@@ -1,5 +1,7 @@
 package io.pgbaton.simulation.faults;
 
+import io.pgbaton.contracts.Reason;
+import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.simulation.SimulatedCluster;
 import io.pgbaton.simulation.SimulatedHost;
 import io.pgbaton.simulation.SimulationSettings;
@@ -37,6 +39,21 @@ final class ControlPlaneDrills {
         ensureThreeVoters();
         correlated.loseZone(standbys.getLast(), cluster.services().members().getFirst(), chance.millis(0, 9_000));
         expectNoInterruption(Duration.ofSeconds(60));
+    }
+
+    /// The service is further behind than the promotion timeout. A successful promotion must not be declared
+    /// failed.
+    void serviceOverloaded() {
+        cluster.services().members().forEach(service -> service.lag(chance.millis(35_000, 40_000)));
+        cluster.run(Duration.ofSeconds(45));
+        primary.powerOff();
+        cluster.run(Duration.ofMinutes(4));
+        if (cluster.decisions().stream()
+                .anyMatch(decision -> decision instanceof Decision.ViewChanged changed
+                        && changed.reason() == Reason.PROMOTION_TIMED_OUT)) {
+            throw new Violation("O7: a promotion timed out because the service was behind");
+        }
+        primary.boot();
     }
 
     /// The primary and a bare majority lose Kafka and the other voters, which elect a new primary.

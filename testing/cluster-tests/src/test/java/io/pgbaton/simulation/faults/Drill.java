@@ -1,10 +1,12 @@
 package io.pgbaton.simulation.faults;
 
 import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.request.Request;
 import io.pgbaton.simulation.SimulatedCluster;
 import io.pgbaton.simulation.SimulatedHost;
 import io.pgbaton.simulation.SimulationSettings;
+import io.pgbaton.simulation.Violation;
 import io.pgbaton.simulation.kafka.SimulatedKafka;
 import io.pgbaton.simulation.node.NodeDisk;
 import io.pgbaton.simulation.runtime.SeededRandom;
@@ -95,11 +97,15 @@ public enum Drill {
     }),
     /// Rule D2: a second agent with the primary's node ID reports that it has released every term.
     SECOND_AGENT((cluster, chance) -> {
+        Term term = cluster.view().term();
         DuplicateAgent duplicate = DuplicateAgent.fenced(cluster.scheduler(), cluster.kafka(), cluster.primary());
         duplicate.sendHeartbeats(Long.MAX_VALUE);
         cluster.run(millis(chance, 2_000, 8_000));
         duplicate.stop();
         cluster.run(millis(chance, 3_000, 6_000));
+        if (!cluster.view().term().equals(term)) {
+            throw new Violation("D2: a second agent caused a failover");
+        }
     }),
     /// Rule D1: the records of a lost primary are repeatedly copied to wrong keys and partitions.
     MISPLACED_RECORDS((cluster, chance) -> {
@@ -301,7 +307,21 @@ public enum Drill {
     OLD_HISTORY_RETURNS((cluster, _) -> new LifecycleDrills(cluster).oldHistoryReturns()),
     OLD_VIEW_RETURNS((cluster, _) -> new LifecycleDrills(cluster).oldViewReturns()),
     DETACHED_DURING_SWITCHOVER((cluster, _) -> new LifecycleDrills(cluster).detachedDuringSwitchover()),
-    LOST_DURING_RESTART((cluster, _) -> new LifecycleDrills(cluster).lostDuringRestart());
+    LOST_DURING_RESTART((cluster, _) -> new LifecycleDrills(cluster).lostDuringRestart()),
+    /// As [#READER_LAGS], with markers for another cluster at the head of the backlog.
+    EARLIER_MARKERS_ARRIVE((cluster, chance) -> {
+        SimulatedHost primary = cluster.host(cluster.primary());
+        new Faults(cluster, List.of()).cutFromPeers(primary);
+        cluster.run(millis(chance, 3_500, 5_000));
+        cluster.services().members().forEach(service -> {
+            service.queueNeighborMarker(chance.millis(3_300, 3_600));
+            service.queueNeighborMarker(chance.millis(7_000, 7_500));
+            service.lag(chance.millis(12_000, 14_000));
+        });
+        delayKafkaResponses(cluster, primary);
+        cluster.run(millis(chance, 14_000, 16_000));
+    }),
+    SERVICE_OVERLOADED((cluster, _) -> new ControlPlaneDrills(cluster).serviceOverloaded());
 
     private final BiConsumer<SimulatedCluster, SeededRandom> scenario;
 

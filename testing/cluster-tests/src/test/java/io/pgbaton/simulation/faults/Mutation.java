@@ -5,6 +5,10 @@ package io.pgbaton.simulation.faults;
 public enum Mutation {
     /// F2: silence is trusted without a marker.
     NO_BARRIER,
+    /// F2: a marker that was sent for another cluster before the silence began proves it.
+    EARLIER_MARKER,
+    /// O7: timeouts expire while the awaited report is in the service's backlog.
+    LAG_IGNORED,
     /// F1: the service waits a third of the lease.
     WAIT_LESS,
     /// F1, L4: "server down" counts as a release.

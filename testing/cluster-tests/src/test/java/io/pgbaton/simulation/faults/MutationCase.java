@@ -19,6 +19,11 @@ public record MutationCase(Set<Mutation> without, Optional<Drill> drill, int see
                     Set.of(Mutation.LATE_ACK, Mutation.ANSWERS_OVERTAKE, Mutation.CLAIMS_UNSEEN),
                     Optional.of(Drill.ROUTES_CHANGE),
                     10),
+            new MutationCase(
+                    Set.of(Mutation.EARLIER_MARKER, Mutation.ANSWERS_OVERTAKE),
+                    Optional.of(Drill.EARLIER_MARKERS_ARRIVE),
+                    20),
+            new MutationCase(Set.of(Mutation.LAG_IGNORED), Optional.of(Drill.SERVICE_OVERLOADED), 10),
             new MutationCase(Set.of(Mutation.WAIT_LESS), Optional.of(Drill.CUT_OFF_TWICE), 5),
             new MutationCase(Set.of(Mutation.DOWN_DECIDES), Optional.of(Drill.HANGS_AND_GOES_ON), 20),
             new MutationCase(Set.of(Mutation.EARLY_ELECTION_DECIDES), Optional.of(Drill.ROUTES_CHANGE), 10),

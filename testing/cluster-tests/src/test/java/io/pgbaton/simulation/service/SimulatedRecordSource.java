@@ -58,11 +58,12 @@ final class SimulatedRecordSource implements RecordSource {
     private Optional<MonotonicTime> readSince = Optional.empty();
 
     /// A fetched heartbeat that the service has not processed yet.
-    private record Delayed(long due, Report report) {}
+    private record Delayed(long fetched, long due, Report report) {}
 
-    /// `decisionsEnd` was fetched after the takeover. `overtaken` lets freeze responses bypass the topic. `sampled`
-    /// is the age of the sampled heartbeat offset, or zero without one. `skips` omits reading from that offset.
-    record Start(int decisionsEnd, boolean overtaken, Duration sampled, boolean skips) {}
+    /// `decisionsEnd` was fetched after the takeover. `overtaken` lets freeze responses bypass the topic.
+    /// `sampled` is the age of the sampled heartbeat offset, or zero without one. `skips` omits reading from that
+    /// offset. `hidesLag` reports no lag.
+    record Start(int decisionsEnd, boolean overtaken, Duration sampled, boolean skips, boolean hidesLag) {}
 
     /// Heartbeats are read `lag` nanoseconds late.
     SimulatedRecordSource(
@@ -101,8 +102,7 @@ final class SimulatedRecordSource implements RecordSource {
         requests.poll().forEach(each -> inbound.add(new Inbound.RequestIn(PARTITION, each)));
         events.poll().forEach(each -> inbound.add(new Inbound.EventIn(each)));
         if (heartbeats != null) {
-            long due = link.program().clock().nanos() + lag.getAsLong();
-            heartbeats.poll().forEach(each -> delayed.add(new Delayed(due, each)));
+            heartbeats.poll().forEach(each -> queue(each, lag.getAsLong()));
             while (!delayed.isEmpty()
                     && delayed.getFirst().due() <= link.program().clock().nanos()) {
                 inbound.add(
@@ -113,6 +113,19 @@ final class SimulatedRecordSource implements RecordSource {
             requestHeartbeatsEnd();
         }
         return inbound;
+    }
+
+    void queue(Report report, long nanos) {
+        long now = link.program().clock().nanos();
+        delayed.add(new Delayed(now, now + nanos, report));
+    }
+
+    @Override
+    public Duration lag(int partition) {
+        return delayed.isEmpty() || start.hidesLag()
+                ? Duration.ZERO
+                : Duration.ofNanos(
+                        link.program().clock().nanos() - delayed.getFirst().fetched());
     }
 
     /// A request whose response has not been read yet would be executed again.

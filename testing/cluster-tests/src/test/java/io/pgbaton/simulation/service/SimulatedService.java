@@ -4,7 +4,6 @@ import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.report.Marker;
-import io.pgbaton.failover.decide.FailoverPolicy;
 import io.pgbaton.failover.decide.state.ClusterState;
 import io.pgbaton.failover.decide.state.DecisionTime;
 import io.pgbaton.failover.decide.state.FailoverRules;
@@ -74,6 +73,18 @@ public final class SimulatedService {
         lag = nanos;
     }
 
+    /// Puts a marker for another cluster of the partition into the backlog, to be read after `nanos`.
+    public void queueNeighborMarker(long nanos) {
+        Marker marker = new Sender(ownership).next(new ClusterId("neighbor"));
+        if (source != null) {
+            source.queue(
+                    mutations.has(Mutation.EARLIER_MARKER)
+                            ? new Marker(marker.cluster(), marker.writer(), Long.MAX_VALUE)
+                            : marker,
+                    nanos);
+        }
+    }
+
     /// Returns its state of a cluster for the checks, or empty if it does not own the partition.
     public Optional<ClusterState> stateOf(ClusterId cluster) {
         DecisionLoop run = loop;
@@ -112,14 +123,14 @@ public final class SimulatedService {
                         taken.decisionsEnd(),
                         mutations.has(Mutation.ANSWERS_OVERTAKE),
                         taken.epoch() % 2 == 0 ? Duration.ofMillis(3_600) : Duration.ZERO,
-                        mutations.has(Mutation.SAMPLE_NOT_READ)),
+                        mutations.has(Mutation.SAMPLE_NOT_READ),
+                        mutations.has(Mutation.LAG_IGNORED)),
                 () -> lag,
                 wallClock,
                 this::wake);
         source = reading;
         loop = new DecisionLoop(
-                new FailoverPolicy(rules),
-                rules.suspicionTimeout(),
+                rules,
                 new DecisionLoop.Ports(
                         reading,
                         new SimulatedJournal(link, taken.epoch(), () -> fenced(number)),
