@@ -227,7 +227,7 @@ run_fleet() {
     shift
     jars=("$repository"/testing/local-fleet/target/local-fleet-*.jar)
     # a cache for monitor and notifier takes longer to make than it saves somebody who waits for one fleet
-    exec "$JAVA_HOME/bin/java" -Xmx192m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData \
+    exec "$JAVA_HOME/bin/java" -Xmx192m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData ${fleet_java_options:-} \
         --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow \
         -Dpgbaton.cached=cli,agent,failover -Dpgbaton.repository="$repository" -cp "${jars[0]}:$repository/testing/local-fleet/target/lib/*" "$main" "$@"
 }

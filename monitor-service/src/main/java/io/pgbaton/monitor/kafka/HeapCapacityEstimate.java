@@ -6,7 +6,7 @@ import jakarta.enterprise.event.Observes;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Logs at startup how many clusters the heap can hold. `./bench fleet` can verify the estimate.
+/// Logs at startup how many clusters the heap can hold. `./bench monitor` can verify the estimate.
 @ApplicationScoped
 class HeapCapacityEstimate {
 

@@ -120,11 +120,7 @@ public final class FailoverApi {
 
     /// Returns how many records this instance has rejected for a missing or invalid signature since it started.
     public long refusedRecords() {
-        return http.text("/metrics")
-                .lines()
-                .filter(line -> line.startsWith("pgbaton_signatures_refused_total"))
-                .mapToLong(line -> Math.round(Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1))))
-                .sum();
+        return Math.round(new MetricsSnapshot(http.text("/metrics")).sum("pgbaton_signatures_refused_total"));
     }
 
     public boolean isReady() {

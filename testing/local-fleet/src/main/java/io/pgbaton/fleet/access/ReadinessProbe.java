@@ -20,6 +20,10 @@ public final class ReadinessProbe {
         return http.respondsOk("/q/health/ready");
     }
 
+    public MetricsSnapshot metrics() {
+        return new MetricsSnapshot(http.text("/metrics"));
+    }
+
     /// Whether a process is listening on `port`.
     public static boolean isListening(int port) {
         try (Socket socket = new Socket()) {

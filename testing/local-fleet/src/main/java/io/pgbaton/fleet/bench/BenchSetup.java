@@ -60,6 +60,15 @@ public final class BenchSetup {
         return on(secured ? plan : plan.insecure(), measurement);
     }
 
+    /// Returns the directory for a fleet that the benchmark starts itself.
+    FleetDirectory unusedFolder() {
+        FleetDirectory folder = choice.folder();
+        if (Fleet.isUp(folder)) {
+            throw new FleetException("This benchmark starts its own fleet. Run ./sandbox down first.");
+        }
+        return folder;
+    }
+
     public static ConsoleOutput stderr() {
         return ConsoleOutput.standard().stderr();
     }

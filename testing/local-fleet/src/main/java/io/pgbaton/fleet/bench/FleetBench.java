@@ -2,32 +2,25 @@ package io.pgbaton.fleet.bench;
 
 import io.pgbaton.contracts.Topic;
 import io.pgbaton.fleet.FleetException;
-import io.pgbaton.fleet.kafka.KafkaBroker;
-import io.pgbaton.fleet.kafka.KafkaTopics;
-import io.pgbaton.fleet.postgres.PostgresServer;
-import io.pgbaton.fleet.postgres.StopMode;
-import io.pgbaton.fleet.process.Deadline;
+import io.pgbaton.fleet.load.LoadReport;
+import io.pgbaton.fleet.load.LoadScenarios;
+import io.pgbaton.fleet.plan.FleetPlan;
+import io.pgbaton.fleet.plan.ServiceKind;
+import io.pgbaton.fleet.process.Signal;
 import io.pgbaton.fleet.process.Teardown;
 import io.pgbaton.fleet.process.TestDirectories;
+import io.pgbaton.fleet.run.Fleet;
+import io.pgbaton.fleet.run.FleetLauncher;
+import io.pgbaton.fleet.run.FleetShutdown;
 import io.pgbaton.fleet.run.Installation;
-import io.pgbaton.fleet.simulated.MonitorProcess;
-import io.pgbaton.fleet.simulated.SimulatedDay;
-import io.pgbaton.fleet.simulated.SimulatedFleet;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Path;
-import java.time.Clock;
+import io.pgbaton.fleet.run.LaunchOptions;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
-import java.util.regex.Pattern;
-import java.util.stream.IntStream;
-import org.apache.kafka.clients.consumer.Consumer;
-import org.apache.kafka.clients.consumer.ConsumerConfig;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -35,18 +28,14 @@ import picocli.CommandLine.Option;
 @Command(
         name = "fleet",
         description =
-                "Measures the monitor under the load of many simulated three-node clusters that send heartbeats every"
-                        + " second. Starts a dedicated broker and history database. Does not require a fleet.",
+                "Measures the services with thousands of simulated three-node clusters and one real cluster. Records are"
+                        + " signed, and all settings are the defaults. Starts a dedicated fleet. Kafka stores about 2.5 GB per"
+                        + " minute for 10,000 clusters.",
         mixinStandardHelpOptions = true)
 final class FleetBench implements Runnable {
 
-    private static final int CALLS = 100;
-    private static final int FRESH_SECONDS = 5;
-    private static final String BEHIND = "not caught up after";
-    private static final String FIRST_PAGE = "/api/v1/clusters?limit=100";
-    private static final Duration MAX_CALL_PERIOD = Duration.ofSeconds(20);
-    private static final Pattern HEAP =
-            Pattern.compile("(?m)^jvm_memory_used_bytes\\{[^}]*area=\"heap\"[^}]*} (\\S+)$");
+    /// The suite that a broker with default settings chooses. The sandbox's broker prefers another.
+    private static final String DEFAULT_CIPHER = " -Djdk.tls.client.cipherSuites=TLS_AES_256_GCM_SHA384 ";
 
     @Mixin
     private BenchSetup bench = new BenchSetup();
@@ -54,183 +43,104 @@ final class FleetBench implements Runnable {
     @Option(names = "--clusters", paramLabel = "N", description = "number of clusters (default: ${DEFAULT-VALUE})")
     private int clusters = 1_000;
 
-    @Option(names = "--seconds", paramLabel = "N", description = "measurement duration (default: ${DEFAULT-VALUE})")
+    @Option(
+            names = "--cases",
+            split = ",",
+            paramLabel = "CASE",
+            description =
+                    "any of steady (the default), real, crash, storm, stall, overload, takeover, restart and zone")
+    private Set<LoadScenarios.Case> cases = EnumSet.of(LoadScenarios.Case.STEADY);
+
+    @Option(
+            names = "--services",
+            split = ",",
+            paramLabel = "NAME",
+            description = "any of failover (the default), monitor and notifier")
+    private Set<ServiceKind> services = EnumSet.of(ServiceKind.FAILOVER);
+
+    @Option(
+            names = "--seconds",
+            paramLabel = "N",
+            description = "duration of the steady case (default: ${DEFAULT-VALUE})")
     private int seconds = 60;
 
     @Option(
-            names = "--settle",
+            names = "--crashes",
             paramLabel = "N",
-            description = "warm-up seconds for the monitor (default: ${DEFAULT-VALUE})")
-    private int settle = 45;
+            description = "primaries that crash at once in the storm case (default: a tenth)")
+    private Optional<Integer> crashes = Optional.empty();
+
+    @Option(
+            names = "--partitions",
+            paramLabel = "N",
+            description = "partitions of each topic (default: ${DEFAULT-VALUE})")
+    private int partitions = Topic.DEFAULT_PARTITIONS;
 
     @Option(
             names = "--heap",
             paramLabel = "SIZE",
-            description = "maximum heap of the monitor, in -Xmx syntax (default: ${DEFAULT-VALUE})")
+            description = "maximum heap of each service, in -Xmx syntax (default: ${DEFAULT-VALUE})")
     private String heap = "1g";
 
-    @Option(names = "--java-options", paramLabel = "OPTIONS", description = "additional options for the monitor's JVM")
+    @Option(names = "--java-options", paramLabel = "OPTIONS", description = "additional JVM options for the services")
     private String options = "";
 
-    @Option(
-            names = "--database-away",
-            paramLabel = "SECONDS",
-            description = "then stop the history database for this long, and measure how fast it catches up")
-    private int outageSeconds;
+    private final List<Measurement> measurements = new ArrayList<>();
 
     @Override
     public void run() {
-        Installation installation = Installation.find();
-        installation.buildAotCaches(List.of("monitor"));
+        LoadScenarios.Settings settings = new LoadScenarios.Settings(
+                clusters, Duration.ofSeconds(seconds), crashes.orElse(Math.ceilDiv(clusters, 10)));
+        if (!services.contains(ServiceKind.FAILOVER) && !cases.equals(Set.of(LoadScenarios.Case.STEADY))) {
+            throw new FleetException("Only the steady case can run without the failover service");
+        }
         try (Teardown teardown = Teardown.begin()) {
-            Path directory = teardown.register(TestDirectories.temporary("bench"), TestDirectories::delete);
-            KafkaBroker broker = teardown.register(KafkaBroker.startIn(directory.resolve("kafka")), KafkaBroker::close);
-            PostgresServer history =
-                    teardown.register(PostgresServer.in(directory.resolve("history")), PostgresServer::close);
-            KafkaTopics.createAll(broker, Topic.DEFAULT_PARTITIONS);
-            history.initdb("shared_buffers = '256MB'", "max_wal_size = '4GB'");
-            history.start();
-            teardown.register(startSimulatedFleet(broker.bootstrapServers()), Process::destroyForcibly);
-            MonitorProcess monitor = teardown.register(
-                    new MonitorProcess(
-                            installation, broker.bootstrapServers(), history, ("-Xmx" + heap + " " + options).strip()),
-                    MonitorProcess::close);
-            monitor.awaitReady();
-            List<Measurement> measurements = measure(monitor, history);
-            if (outageSeconds > 0) {
-                measurements.addAll(catchUp(monitor, history, broker));
+            Fleet fleet = teardown.register(launch(), FleetBench::remove);
+            fleet.plan().instances().stream()
+                    .filter(instance -> instance.number() > 1 || !services.contains(instance.service()))
+                    .forEach(
+                            instance -> fleet.process(instance.name()).ifPresent(process -> process.send(Signal.TERM)));
+            BenchSetup.stderr().println("issuing certificates for " + clusters + " clusters ...");
+            LoadScenarios scenarios = teardown.register(new LoadScenarios(fleet, settings), LoadScenarios::close);
+            if (cases.contains(LoadScenarios.Case.REAL)) {
+                scenarios.measureRealCluster(report("real, without load"));
             }
+            scenarios.startLoad();
+            EnumSet.copyOf(cases)
+                    .forEach(each -> scenarios.run(each, report(each.name().toLowerCase(Locale.ROOT))));
+        } finally {
             bench.print(measurements);
-            if (measurements.stream().anyMatch(measurement -> measurement.what().equals(BEHIND))) {
-                throw new FleetException("The history database did not catch up within the duration of its outage");
-            }
         }
     }
 
-    /// Runs the simulated clusters in a separate low-priority process, because real nodes use the CPUs of other
-    /// hosts.
-    private Process startSimulatedFleet(String bootstrapServers) {
-        try {
-            return new ProcessBuilder(
-                            "nice",
-                            "-n",
-                            "10",
-                            Path.of(System.getProperty("java.home"), "bin", "java")
-                                    .toString(),
-                            "-Xmx512m",
-                            "-XX:+UseSerialGC",
-                            "-cp",
-                            System.getProperty("java.class.path"),
-                            SimulatedFleet.class.getName(),
-                            bootstrapServers,
-                            Integer.toString(clusters))
-                    .redirectErrorStream(true)
-                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                    .start();
-        } catch (IOException e) {
-            throw new UncheckedIOException("Cannot start the simulated fleet", e);
+    private Fleet launch() {
+        FleetPlan plan = FleetPlan.of(FleetPlan.DEFAULT_BASE_PORT, 1, 1, 2)
+                .withFailoverServices(cases.contains(LoadScenarios.Case.TAKEOVER) ? 2 : 1);
+        LaunchOptions.Readers readers =
+                services.equals(Set.of(ServiceKind.FAILOVER)) ? LaunchOptions.Readers.NONE : LaunchOptions.Readers.ALL;
+        LaunchOptions launch = new LaunchOptions(
+                this::jvmOptions, readers, "", _ -> {}, List.of("pgbaton.topics.partitions=" + partitions));
+        return FleetLauncher.run(bench.unusedFolder(), plan, launch, BenchSetup.stderr());
+    }
+
+    /// Replaces the sandbox's JVM options, which favor a fast start over throughput.
+    private List<String> jvmOptions(String component) {
+        if (component.equals(Fleet.brokerName(1))) {
+            return List.of("env", "_JAVA_OPTIONS=-Xms1g -Xmx1g -XX:TieredStopAtLevel=4 -XX:+UseTransparentHugePages");
         }
+        boolean service = services.stream().anyMatch(kind -> component.startsWith(kind.program()));
+        return service ? List.of("env", "PGBATON_JAVA_OPTS=-Xmx" + heap + DEFAULT_CIPHER + options) : List.of();
     }
 
-    private List<Measurement> measure(MonitorProcess monitor, PostgresServer history) {
-        HistoryProgress newest = new HistoryProgress(history);
-        sleepSeconds(settle);
-        SimulatedDay.write(history);
-        double cpu = monitor.usage().cpuSeconds();
-        long heartbeats = newest.heartbeatsStored();
-        long begin = System.nanoTime();
-        double oldest = 0;
-        for (int second = 0; second < seconds; second++) {
-            oldest = Math.max(oldest, newest.ageSeconds());
-            sleepSeconds(1);
-        }
-        double elapsedSeconds = (System.nanoTime() - begin) / 1e9;
-        List<Measurement> measurements = new ArrayList<>();
-        measurements.add(new Measurement(
-                "heartbeats stored",
-                (newest.heartbeatsStored() - heartbeats) / elapsedSeconds,
-                "per second",
-                3 * clusters + ""));
-        measurements.add(new Measurement("maximum age of the newest row", oldest, "s", "5"));
-        measurements.add(new Measurement(
-                "monitor CPU usage", (monitor.usage().cpuSeconds() - cpu) / elapsedSeconds, "cores", "1"));
-        String metrics = monitor.get("/metrics");
-        double used = HEAP.matcher(metrics)
-                .results()
-                .mapToDouble(pool -> Double.parseDouble(pool.group(1)))
-                .sum();
-        measurements.add(new Measurement("heap in use", used / (1 << 20), "MiB", heap));
-        measurements.add(new Measurement("resident", monitor.usage().residentMib(), "MiB", ""));
-        measurements.add(new Measurement("/metrics", metrics.length() / 1e6, "MB", ""));
-        measurements.addAll(calls(monitor, "first page of clusters", FIRST_PAGE));
-        String day = "/api/v1/clusters/cluster-00007/series?from="
-                + Clock.systemUTC().instant().minus(Duration.ofDays(1));
-        measurements.addAll(calls(monitor, "last day of a cluster", day));
-        measurements.addAll(calls(monitor, "first page, repeated", FIRST_PAGE));
-        measurements.addAll(calls(monitor, "last day, repeated", day));
-        measurements.add(
-                new Measurement("last day, response size", monitor.get(day).length() / 1e3, "kB", ""));
-        return measurements;
+    private LoadReport report(String title) {
+        BenchSetup.stderr().println(title + " ...");
+        return (what, value, unit) -> measurements.add(new Measurement(title + ": " + what, value, unit, ""));
     }
 
-    private List<Measurement> catchUp(MonitorProcess monitor, PostgresServer history, KafkaBroker broker) {
-        HistoryProgress newest = new HistoryProgress(history);
-        long before = newest.heartbeatsStored();
-        long stopped = System.nanoTime();
-        history.stop(StopMode.FAST);
-        sleepSeconds(outageSeconds);
-        List<Measurement> measurements = new ArrayList<>(calls(monitor, "first page without the database", FIRST_PAGE));
-        history.start();
-        long restarted = System.nanoTime();
-        // Stop waiting if the catch-up rate is below twice the arrival rate.
-        Deadline deadline = Deadline.in(Duration.ofSeconds(outageSeconds).plus(MAX_CALL_PERIOD));
-        // Count over all partitions. The newest row is recent as soon as any one partition has caught up.
-        try (Consumer<byte[], byte[]> consumer = new KafkaConsumer<>(
-                Map.of(ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG, broker.bootstrapServers()),
-                new ByteArrayDeserializer(),
-                new ByteArrayDeserializer())) {
-            long fresh = 3L * clusters * FRESH_SECONDS;
-            while (heartbeatsSent(consumer) - newest.heartbeatsStored() > fresh && !deadline.isExpired()) {
-                sleepSeconds(1);
-            }
-            long end = System.nanoTime();
-            String outcome = deadline.isExpired() ? BEHIND : "caught up after";
-            double arrival = (heartbeatsSent(consumer) - before) / ((end - stopped) / 1e9);
-            double stored = (newest.heartbeatsStored() - before) / ((end - restarted) / 1e9);
-            measurements.add(
-                    new Measurement("heartbeats sent, including the outage", arrival, "per second", 3 * clusters + ""));
-            measurements.add(new Measurement(outcome, (end - restarted) / 1e9, "s", ""));
-            measurements.add(new Measurement("catch-up rate / arrival rate", stored / arrival, "times", "3"));
-        }
-        return measurements;
-    }
-
-    private static long heartbeatsSent(Consumer<byte[], byte[]> consumer) {
-        List<TopicPartition> partitions = IntStream.range(0, Topic.DEFAULT_PARTITIONS)
-                .mapToObj(number -> new TopicPartition(Topic.HEARTBEATS.topicName(), number))
-                .toList();
-        return consumer.endOffsets(partitions).values().stream()
-                .mapToLong(Long::longValue)
-                .sum();
-    }
-
-    /// Returns the median and the second-highest latency of 100 calls, or of as many calls as fit in the time
-    /// limit.
-    private static List<Measurement> calls(MonitorProcess monitor, String what, String path) {
-        List<Double> millis = new ArrayList<>();
-        Deadline deadline = Deadline.in(MAX_CALL_PERIOD);
-        while (millis.size() < CALLS && !deadline.isExpired()) {
-            long begin = System.nanoTime();
-            monitor.get(path);
-            millis.add((System.nanoTime() - begin) / 1e6);
-        }
-        millis.sort(null);
-        return List.of(
-                new Measurement(what + ", p50", millis.get(millis.size() / 2), "ms", ""),
-                new Measurement(what + ", p99", millis.get(Math.max(0, millis.size() - 2)), "ms", "50"));
-    }
-
-    private static void sleepSeconds(int seconds) {
-        Deadline.in(Duration.ofSeconds(seconds)).await(() -> false);
+    private static void remove(Fleet fleet) {
+        FleetShutdown.of(fleet.folder()).killAll();
+        TestDirectories.delete(fleet.folder().broker(1).resolve("data"));
+        fleet.copyLogs(Installation.repository().resolve("target/bench-fleet"));
+        FleetShutdown.of(fleet.folder()).purge();
     }
 }

@@ -25,6 +25,7 @@ import picocli.CommandLine.Command;
             HistoryLagBench.class,
             CopyBench.class,
             FleetBench.class,
+            MonitorBench.class,
             CloneBench.class,
             SignBench.class,
             NotifyBench.class
@@ -38,8 +39,8 @@ public final class Main {
 
     public static void main(String[] arguments) {
         ROOT.setLevel(Level.SEVERE);
-        CommandLine line =
-                io.pgbaton.fleet.sandbox.Main.withErrorHandler(new CommandLine(new Main()).setUsageHelpWidth(100));
+        CommandLine line = io.pgbaton.fleet.sandbox.Main.withErrorHandler(
+                new CommandLine(new Main()).setUsageHelpWidth(100).setCaseInsensitiveEnumValuesAllowed(true));
         System.exit(line.execute(arguments));
     }
 }

@@ -24,7 +24,7 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 
 /// Builds the records that a healthy primary, its two standbys and the failover service publish.
-record SimulatedCluster(ClusterId id) {
+public record SimulatedCluster(ClusterId id) {
 
     static final int NODES = 3;
 
@@ -65,14 +65,18 @@ record SimulatedCluster(ClusterId id) {
     }
 
     NodeDescribed description(int node, Instant clock) {
+        return new NodeDescribed(id, new NodeId(node), BOOT, profile(node), readiness(), null, null, clock);
+    }
+
+    /// The readiness report of a healthy server.
+    public static Readiness readiness() {
         ServerVitals vitals = new ServerVitals(
                 List.of(new ServerVitals.Volume("data", 1L << 38, 1L << 40)),
                 List.of(),
                 null,
                 new ServerVitals.Ages(10_000_000, 0),
                 SETTINGS);
-        Readiness readiness = new Readiness(null, 0, 0, new Readiness.Spare(8, 8, 1L << 38), null, vitals);
-        return new NodeDescribed(id, new NodeId(node), BOOT, profile(node), readiness, null, null, clock);
+        return new Readiness(null, 0, 0, new Readiness.Spare(8, 8, 1L << 38), null, vitals);
     }
 
     /// Returns the heartbeat with the given sequence number. The WAL advances by 64 kB per heartbeat.

@@ -1,0 +1,273 @@
+package io.pgbaton.fleet.load;
+
+import io.pgbaton.fleet.FleetException;
+import io.pgbaton.fleet.access.FailoverApi;
+import io.pgbaton.fleet.access.ReadinessProbe;
+import io.pgbaton.fleet.plan.ServiceInstance;
+import io.pgbaton.fleet.plan.ServiceKind;
+import io.pgbaton.fleet.process.Deadline;
+import io.pgbaton.fleet.process.ProcessId;
+import io.pgbaton.fleet.process.Signal;
+import io.pgbaton.fleet.run.Fleet;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/// Injects faults into a fleet under load, and measures how the failover service responds.
+public final class LoadScenarios implements AutoCloseable {
+
+    static final String LAG = "pgbaton_failover_lag_seconds";
+    static final String RECORDS = "pgbaton_failover_records_read_total";
+
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration WARM_UP = Duration.ofSeconds(30);
+    private static final Duration STALL = Duration.ofSeconds(60);
+    private static final Duration OVERLOAD = Duration.ofSeconds(20);
+    private static final Duration THROTTLE_PERIOD = Duration.ofMillis(400);
+    private static final int SAMPLE_CRASHES = 50;
+
+    /// The scenarios, in the order in which they run. A lost zone does not return.
+    public enum Case {
+        STEADY,
+        REAL,
+        CRASH,
+        STORM,
+        STALL,
+        OVERLOAD,
+        TAKEOVER,
+        RESTART,
+        ZONE
+    }
+
+    /// `crashes` is the number of primaries in the storm.
+    public record Settings(int clusters, Duration steady, int crashes) {
+
+        public Settings {
+            if (clusters < 1 || crashes < 1 || steady.toSeconds() < 2) {
+                throw new FleetException("--clusters and --crashes must be at least 1, and --seconds at least 2");
+            }
+        }
+    }
+
+    private final Fleet fleet;
+    private final Settings settings;
+    private final LoadFleet load;
+    /// The clusters whose primary may still be crashed. The flapping limit allows each only one failover.
+    private final Deque<LoadCluster> intact = new ArrayDeque<>();
+    private ServiceInstance service = ServiceInstance.first(ServiceKind.FAILOVER);
+    private ReadinessProbe probe;
+
+    public LoadScenarios(Fleet fleet, Settings settings) {
+        this.fleet = fleet;
+        this.settings = settings;
+        this.probe = new ReadinessProbe(service, fleet.login());
+        this.load = new LoadFleet(fleet, settings.clusters());
+        load.clusters().stream()
+                .filter(cluster -> !cluster.hasPrimaryInFailingZone())
+                .forEach(intact::add);
+    }
+
+    public void measureRealCluster(LoadReport report) {
+        new RealClusterProbe(fleet, FailoverApi.of(service, fleet.login())).measure(report);
+    }
+
+    public void startLoad() {
+        load.start();
+        await("the simulated clusters to join", load::haveAllJoined);
+        pause(WARM_UP);
+    }
+
+    /// Throws a [FleetException] if a wrong node was promoted or the fleet did not recover.
+    public void run(Case scenario, LoadReport report) {
+        long begin = System.nanoTime();
+        long sent = load.kafka().acknowledged();
+        long dropped = load.kafka().dropped();
+        long needless = count(LoadCluster::hadNeedlessElection);
+        load.takeMaxDelay();
+        switch (scenario) {
+            case STEADY -> steady(report);
+            case REAL -> measureRealCluster(report);
+            case CRASH -> crashOneAtATime(report);
+            case STORM -> reportDecisions(crash(settings.crashes()), report);
+            case STALL -> stallKafka(report);
+            case OVERLOAD -> overload(report);
+            case TAKEOVER -> takeOver(report);
+            case RESTART -> {
+                kill(service);
+                start(service);
+                reportDecisions(crash(SAMPLE_CRASHES), report);
+            }
+            case ZONE -> {
+                load.clusters().forEach(LoadCluster::loseZone);
+                reportDecisions(
+                        load.clusters().stream()
+                                .filter(LoadCluster::hasPrimaryInFailingZone)
+                                .toList(),
+                        report);
+            }
+        }
+        load.requireRunning();
+        await("all clusters to settle", () -> load.clusters().stream().allMatch(LoadCluster::isSettled));
+        if (scenario != Case.STEADY) {
+            await("the service to catch up", this::isCaughtUp);
+        }
+        double seconds = (System.nanoTime() - begin) / 1e9;
+        report.add("all clusters settled after", seconds, "s");
+        report.add(
+                "elections with a healthy primary", (double) (count(LoadCluster::hadNeedlessElection) - needless), "");
+        report.add("simulator sent", (load.kafka().acknowledged() - sent) / seconds, "per second");
+        report.add("simulator dropped", (double) (load.kafka().dropped() - dropped), "records");
+        report.add("simulator's longest delay", seconds(load.takeMaxDelay()), "s");
+        long wrong = count(LoadCluster::hadWrongPromotion);
+        if (wrong > 0) {
+            throw new FleetException("The wrong node was promoted in " + wrong + " clusters");
+        }
+    }
+
+    private void steady(LoadReport report) {
+        ResourceUsage usage = new ResourceUsage(fleet);
+        Deadline.in(settings.steady()).pollingEvery(Duration.ofSeconds(1)).await(() -> {
+            usage.sample();
+            return false;
+        });
+        usage.report(report);
+    }
+
+    private void crashOneAtATime(LoadReport report) {
+        List<LoadCluster> crashed = new ArrayList<>();
+        while (crashed.size() < SAMPLE_CRASHES) {
+            crashed.addAll(crash(1));
+            await("a failover", crashed.getLast()::isSettled);
+        }
+        reportDecisions(crashed, report);
+    }
+
+    private void stallKafka(LoadReport report) {
+        ProcessId broker = fleet.process(Fleet.brokerName(1)).orElseThrow();
+        broker.send(Signal.STOP);
+        pause(STALL);
+        long outages = load.kafka().outages();
+        broker.send(Signal.CONT);
+        long resumed = System.nanoTime();
+        await("Kafka to accept records", () -> load.kafka().outages() > outages);
+        // these failovers complete only after the claims of all primaries have been read
+        pause(LoadCluster.HEARTBEAT);
+        List<LoadCluster> crashed = crash(SAMPLE_CRASHES);
+        await("the failovers", () -> crashed.stream().allMatch(LoadCluster::isSettled));
+        await("the service to catch up", this::isCaughtUp);
+        report.add("caught up after", (System.nanoTime() - resumed) / 1e9, "s");
+    }
+
+    /// Suspends the service for part of each period, adjusting that part until it reads half of what arrives.
+    private void overload(LoadReport report) {
+        ProcessId process = fleet.process(service.name()).orElseThrow();
+        long sent = load.kafka().acknowledged();
+        double read = probe.metrics().sum(RECORDS);
+        Deadline end = Deadline.in(OVERLOAD);
+        Duration notReadyAfter = null;
+        double ratio = 0;
+        while (!end.isExpired()) {
+            if (ratio < 2) {
+                process.send(Signal.STOP);
+                pause(THROTTLE_PERIOD);
+                process.send(Signal.CONT);
+            }
+            pause(THROTTLE_PERIOD.dividedBy(10));
+            ratio = (load.kafka().acknowledged() - sent) / (probe.metrics().sum(RECORDS) - read);
+            if (notReadyAfter == null && !probe.isReady()) {
+                notReadyAfter = OVERLOAD.minus(end.remaining());
+            }
+        }
+        report.add("records sent / records read", ratio, "times");
+        if (notReadyAfter == null) {
+            throw new FleetException("The throttled failover service stayed ready. Small fleets cannot overload it.");
+        }
+        report.add("not ready after", seconds(notReadyAfter), "s");
+        report.add("recovered after", seconds(await("the service to catch up", this::isCaughtUp)), "s");
+    }
+
+    private void takeOver(LoadReport report) {
+        ServiceInstance first = service;
+        service = fleet.plan().failovers().getLast();
+        probe = new ReadinessProbe(service, fleet.login());
+        start(service);
+        FailoverApi api = FailoverApi.of(service, fleet.login());
+        await(
+                "the second service to own partitions",
+                () -> probe.isReady() && !api.deciding().isEmpty());
+        pause(WARM_UP);
+        kill(first);
+        reportDecisions(crash(SAMPLE_CRASHES), report);
+    }
+
+    private void start(ServiceInstance instance) {
+        fleet.start(instance.name(), fleet.programs().service(instance));
+    }
+
+    private void kill(ServiceInstance instance) {
+        ProcessId process = fleet.process(instance.name()).orElseThrow();
+        process.send(Signal.KILL);
+        await(instance.name() + " to exit", () -> !process.isAlive());
+    }
+
+    private boolean isCaughtUp() {
+        return probe.isReady() && probe.metrics().sum(LAG) < 1;
+    }
+
+    private List<LoadCluster> crash(int count) {
+        if (intact.size() < count) {
+            throw new FleetException("Too few clusters are left for " + count + " more crashes. Increase --clusters.");
+        }
+        List<LoadCluster> chosen =
+                Stream.generate(intact::removeFirst).limit(count).toList();
+        chosen.forEach(LoadCluster::crashPrimary);
+        return chosen;
+    }
+
+    private static void reportDecisions(List<LoadCluster> failed, LoadReport report) {
+        await(
+                failed.size() + " promote commands",
+                () -> failed.stream().allMatch(cluster -> cluster.decidedAfter().isPresent()));
+        List<Duration> times = failed.stream()
+                .flatMap(cluster -> cluster.decidedAfter().stream())
+                .sorted()
+                .toList();
+        for (int percent : List.of(50, 99, 100)) {
+            report.add(
+                    "failure to promote command, p" + percent + " of " + times.size(),
+                    seconds(times.get(Math.ceilDiv(times.size() * percent, 100) - 1)),
+                    "s");
+        }
+    }
+
+    private long count(Predicate<LoadCluster> condition) {
+        return load.clusters().stream().filter(condition).count();
+    }
+
+    private static double seconds(Duration duration) {
+        return duration.toMillis() / 1e3;
+    }
+
+    /// Returns how long it took until `condition` held.
+    static Duration await(String what, BooleanSupplier condition) {
+        Deadline deadline = Deadline.in(TIMEOUT).pollingEvery(Duration.ofMillis(50));
+        if (!deadline.await(condition)) {
+            throw new FleetException("Timed out waiting for " + what);
+        }
+        return TIMEOUT.minus(deadline.remaining());
+    }
+
+    static void pause(Duration duration) {
+        Deadline.in(duration).await(() -> false);
+    }
+
+    @Override
+    public void close() {
+        load.close();
+    }
+}

@@ -1,0 +1,75 @@
+package io.pgbaton.fleet.load;
+
+import io.pgbaton.fleet.access.FailoverApi;
+import io.pgbaton.fleet.client.WriteClient;
+import io.pgbaton.fleet.client.WriteGap;
+import io.pgbaton.fleet.plan.ClusterPlan;
+import io.pgbaton.fleet.plan.NodePlan;
+import io.pgbaton.fleet.run.FaultTarget;
+import io.pgbaton.fleet.run.Fleet;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.function.LongSupplier;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/// Measures the real cluster that runs beside the simulated ones.
+record RealClusterProbe(Fleet fleet, FailoverApi service) {
+
+    private static final int ROUNDS = 5;
+    private static final int WRITES_PER_SECOND = 100;
+
+    void measure(LoadReport report) {
+        ClusterPlan cluster = fleet.plan().clusters().getFirst();
+        report.add("write outage after a crash, median", median(() -> outageMillis(cluster)), "ms");
+        report.add("agent start, median", median(() -> agentStartMillis(cluster)), "ms");
+    }
+
+    private static double median(LongSupplier round) {
+        return (double) LongStream.generate(round).limit(ROUNDS).sorted().toArray()[ROUNDS / 2];
+    }
+
+    private long outageMillis(ClusterPlan cluster) {
+        service.rearm(cluster);
+        NodePlan primary = fleet.servers().requirePrimary(cluster);
+        try (WriteClient writer = WriteClient.start(cluster, fleet.servers(), WRITES_PER_SECOND)) {
+            LoadScenarios.await("the first writes", () -> writer.acknowledged() > WRITES_PER_SECOND);
+            long crashed = System.nanoTime();
+            fleet.host(primary).kill(FaultTarget.POSTMASTER);
+            int written = writer.acknowledged();
+            LoadScenarios.await("writes on the new primary", () -> writer.acknowledged() > written + WRITES_PER_SECOND);
+            long outage = WriteGap.longest(writer.log(), crashed, System.nanoTime())
+                    .orElseThrow()
+                    .millis();
+            LoadScenarios.await(
+                    "the old primary to rejoin", () -> fleet.servers().isFullyStreaming(cluster));
+            return outage;
+        }
+    }
+
+    /// The time from killing a standby's agent until its successor has read the decision log.
+    private long agentStartMillis(ClusterPlan cluster) {
+        NodePlan primary = fleet.servers().requirePrimary(cluster);
+        NodePlan standby = cluster.members().stream()
+                .filter(node -> !node.equals(primary))
+                .findFirst()
+                .orElseThrow();
+        long before = starts(standby);
+        fleet.host(standby).kill(FaultTarget.AGENT);
+        Duration start = LoadScenarios.await("the agent to start", () -> starts(standby) > before);
+        // the guard delays the restart of an agent that ran for less than ten seconds
+        LoadScenarios.pause(Duration.ofSeconds(11).minus(start));
+        return start.toMillis();
+    }
+
+    private long starts(NodePlan node) {
+        try (Stream<String> lines = Files.lines(fleet.folder().agentLog(node))) {
+            return lines.filter(line -> line.contains("Caught up with the decision log"))
+                    .count();
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot read the log of " + node.label(), e);
+        }
+    }
+}
