@@ -253,6 +253,22 @@ tests:
               runbook: 'docs/troubleshooting/kafka-outage.md'
       - {eval_time: 17m, alertname: PgbatonTopicsUnsafe}
 
+  - name: a lasting backlog alerts, but a short one does not
+    interval: 1m
+    input_series:
+      - {series: 'pgbaton_failover_lag_seconds{instance="f1"}', values: '0 9 0 5 20 40 0'}
+    alert_rule_test:
+      - {eval_time: 1m, alertname: PgbatonFailoverBehind}
+      - eval_time: 5m
+        alertname: PgbatonFailoverBehind
+        exp_alerts:
+          - exp_labels: {severity: critical, instance: f1}
+            exp_annotations:
+              summary: 'Failover service f1 is behind the heartbeats, which delays failovers'
+              description: 'Add CPU, heap or failover service instances.'
+              runbook: 'docs/installation/sizing.md'
+      - {eval_time: 6m, alertname: PgbatonFailoverBehind}
+
   - name: views that are not restored alert, but a prompt restore does not
     interval: 1m
     input_series:

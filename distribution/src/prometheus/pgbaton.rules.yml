@@ -108,6 +108,15 @@ groups:
           description: 'Run "pgbaton service status" to list the settings. See docs/reference/topics.md to change them.'
           runbook: 'docs/troubleshooting/kafka-outage.md'
 
+      - alert: PgbatonFailoverBehind
+        expr: max by (instance) (pgbaton_failover_lag_seconds) >= 2
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: 'Failover service {{ $labels.instance }} is behind the heartbeats, which delays failovers'
+          description: 'Add CPU, heap or failover service instances.'
+          runbook: 'docs/installation/sizing.md'
+
       - alert: PgbatonMonitorDown
         expr: absent(pgbaton_fleet_clusters)
         for: 5m
