@@ -15,7 +15,7 @@ import java.util.function.LongSupplier;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/// Measures the real cluster that runs beside the simulated ones.
+/// Measures the write outage and the agent start time of the fleet's real cluster.
 record RealClusterProbe(Fleet fleet, FailoverApi service) {
 
     private static final int ROUNDS = 5;
