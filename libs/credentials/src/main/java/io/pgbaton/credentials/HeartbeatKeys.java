@@ -16,6 +16,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.crypto.KDF;
 import javax.crypto.spec.HKDFParameterSpec;
@@ -154,8 +155,8 @@ public record HeartbeatKeys(Map<Reader, List<byte[]>> keys, String certificate) 
         Map<Reader, List<byte[]>> derived = new EnumMap<>(Reader.class);
         byte[] info =
                 ("pgbaton heartbeat " + cluster + " " + node + " " + certificate).getBytes(StandardCharsets.UTF_8);
-        keys.forEach((reader, all) ->
-                derived.put(reader, all.stream().map(key -> derive(key, info)).toList()));
+        keys.forEach((reader, all) -> derived.put(
+                reader, all.stream().map(key -> derive(key, info)).collect(Collectors.toUnmodifiableList())));
         return new HeartbeatKeys(derived, certificate);
     }
 

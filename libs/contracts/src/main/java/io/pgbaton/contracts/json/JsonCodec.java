@@ -8,6 +8,8 @@ import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.exc.InvalidTypeIdException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import io.pgbaton.contracts.report.Heartbeat;
+import io.pgbaton.contracts.report.Report;
 import io.pgbaton.contracts.text.PrintableText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -64,6 +66,9 @@ public final class JsonCodec {
             return new Malformed<>("no value");
         }
 
+        if (type == Report.class && RoutineHeartbeatParser.parse(json).orElse(null) instanceof Heartbeat heartbeat) {
+            return new Known<>(type.cast(heartbeat));
+        }
         try {
             T value = JSON.readValue(json, type);
             return value == null ? new Malformed<>("JSON null") : new Known<>(value);

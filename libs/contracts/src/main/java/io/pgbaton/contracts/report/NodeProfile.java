@@ -54,15 +54,21 @@ public record NodeProfile(
 
         private static final Pattern SETTING =
                 Pattern.compile("([a-z_]++)\\s*+=\\s*+('(?:[^'\\\\]|\\\\.)*+'|(?!')\\S*+)", Pattern.DOTALL);
+        /// The usual result of the filter, which runs for every description and view that a service reads.
+        private static final Pattern ALREADY_FILTERED =
+                Pattern.compile("host=[--z]++( port=[0-9]++)?+ user=[--z]++ dbname=[--z]++");
+
         private static final Set<String> PUBLISHED_KEYWORDS = Set.of("host", "hostaddr", "port", "user", "dbname");
 
         @JsonCreator
         public Address {
-            conninfo = SETTING.matcher(conninfo)
-                    .results()
-                    .filter(setting -> PUBLISHED_KEYWORDS.contains(setting.group(1)))
-                    .map(setting -> setting.group(1) + "=" + setting.group(2))
-                    .collect(Collectors.joining(" "));
+            conninfo = ALREADY_FILTERED.matcher(conninfo).matches()
+                    ? conninfo
+                    : SETTING.matcher(conninfo)
+                            .results()
+                            .filter(setting -> PUBLISHED_KEYWORDS.contains(setting.group(1)))
+                            .map(setting -> setting.group(1) + "=" + setting.group(2))
+                            .collect(Collectors.joining(" "));
         }
 
         /// Creates an address at which other agents also use `url`.

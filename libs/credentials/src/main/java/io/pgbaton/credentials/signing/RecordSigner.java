@@ -21,6 +21,8 @@ public final class RecordSigner {
     /// The name of the Kafka header that holds the signature.
     public static final String HEADER = "pgbaton-signature";
 
+    private static final ThreadLocal<ReportHmac> HMAC = ThreadLocal.withInitial(ReportHmac::new);
+
     private final Supplier<Credentials> credentials;
     private final KafkaClock clock;
     private final OwnSignatures own;
@@ -48,7 +50,7 @@ public final class RecordSigner {
                 && !keys.certificate().isEmpty()) {
             RecordSignature unsigned = RecordSignature.unsigned(
                     Form.KEYED_HASH, stamp, keys.certificate().getBytes(StandardCharsets.US_ASCII));
-            return unsigned.with(new ReportHmac().sign(keys, unsigned.content(topic, key, value)))
+            return unsigned.with(HMAC.get().sign(keys, unsigned.content(topic, key, value)))
                     .encoded();
         }
         return byCertificate(current.records(), stamp, topic, key, value);

@@ -8,8 +8,8 @@ import java.io.IOException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// The fields of a record that authorization needs, extracted without deserializing it, because there are tens of
-/// thousands of heartbeats per second. Values are verbatim, and empty if absent.
+/// The fields of a record that authorization needs, extracted without deserializing it. Values are verbatim,
+/// and empty if absent.
 ///
 /// Each field is read from exactly where consumers read it and may occur only once. Otherwise one value could be
 /// authorized and a different one acted on.
@@ -21,11 +21,16 @@ public record RecordSummary(String type, String cluster, String node, boolean an
     private static final JsonFactory JSON = new JsonFactory();
     private static final RecordSummary TOMBSTONE = new RecordSummary("", "", "", false);
 
-    /// Returns empty if the value is not a JSON object or has duplicate fields. Only views may have a null value.
+    /// Returns empty if the fields cannot be read or are duplicated. Only views may have a null value.
     public static Optional<RecordSummary> read(Topic topic, byte @Nullable [] json) {
         if (json == null) {
             return topic == Topic.VIEWS ? Optional.of(TOMBSTONE) : Optional.empty();
         }
+        Optional<RecordSummary> plain = topic == Topic.HEARTBEATS ? PlainReportSummary.read(json) : Optional.empty();
+        return plain.isPresent() ? plain : parse(topic, json);
+    }
+
+    static Optional<RecordSummary> parse(Topic topic, byte[] json) {
         try (JsonParser parser = JSON.createParser(json)) {
             Builder draft = new Builder(topic);
             boolean valid = parser.nextToken() == JsonToken.START_OBJECT

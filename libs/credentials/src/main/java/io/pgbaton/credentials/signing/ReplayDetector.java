@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 
 /// Detects replayed records (rule D3). A replayed claim of a failed primary must not block a failover, and a
 /// replayed view must not become a consumer's first view.
@@ -41,7 +42,7 @@ public final class ReplayDetector {
         PartitionState seen = partitions.computeIfAbsent(
                 new PartitionKey(record.topic(), record.partition()), _ -> new PartitionState());
         long appended = record.appended().toEpochMilli();
-        seen.advance(record.offset(), appended, clock.millis(record.topic(), record.partition()));
+        seen.advance(record.offset(), appended, () -> clock.millis(record.topic(), record.partition()));
         boolean stale = !isInTime(record.topic(), stamp.millis(), appended)
                 || (record.topic().equals(Topic.DECISIONS.topicName()) && seen.predatesReadStart(stamp, appended));
         if (stale) {
@@ -76,10 +77,10 @@ public final class ReplayDetector {
 
         /// Tracks the read position. No read start is kept if the consumer starts at offset 0 or at the live
         /// end.
-        void advance(long next, long appended, long now) {
+        void advance(long next, long appended, LongSupplier now) {
             if (next <= offset || offset == NEVER) {
                 senders.clear();
-                readStart = next == 0 || now - appended <= MAX_DELAY.toMillis() ? NEVER : appended;
+                readStart = next == 0 || now.getAsLong() - appended <= MAX_DELAY.toMillis() ? NEVER : appended;
             }
             offset = next;
             if (Math.abs(appended - lastCleanup) > RETENTION_MILLIS) {

@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +32,7 @@ final class SignerCache {
     private static final Duration MAX_CLOCK_SKEW = Duration.ofDays(1);
 
     private final Map<ByteBuffer, Certified> certified = new HashMap<>();
-    private final Map<NodeKey, Node> nodes = new HashMap<>();
+    private final Map<String, Node> nodes = new HashMap<>();
     private @Nullable Credentials credentials;
 
     /// A signer whose signatures are valid for append times between `from` and `to`. Using the append time keeps
@@ -42,11 +43,9 @@ final class SignerCache {
         }
     }
 
-    /// A node and the serial number of the certificate that its keys are bound to.
-    private record NodeKey(String cluster, String node, String certificate) {}
-
-    /// `name` identifies the node within the fleet. Its signatures are valid until `to`.
-    record Node(NodeKey named, String name, List<SecretKeySpec> keys, Instant to) {}
+    /// `name` identifies the node and the certificate that its keys are bound to. Its signatures are valid until
+    /// `to`.
+    record Node(String name, List<SecretKeySpec> keys, Instant to) {}
 
     @SuppressWarnings(
             "ReferenceEquality") // every reload creates a new instance, and equals() is too slow per heartbeat
@@ -95,30 +94,30 @@ final class SignerCache {
     /// Returns the node that a report names, with its keys for `reader`, or empty if the name is invalid. The node
     /// is cached only when [#remember] is called after a successful verification.
     Optional<Node> node(RecordSummary head, byte[] certificate, HeartbeatKeys.Reader reader, Credentials current) {
-        NodeKey named = new NodeKey(head.cluster(), head.node(), new String(certificate, StandardCharsets.US_ASCII));
-        Node known = nodes.get(named);
-        return known == null ? derived(named, reader, current) : Optional.of(known);
-    }
-
-    private static Optional<Node> derived(NodeKey named, HeartbeatKeys.Reader reader, Credentials current) {
+        String serial = new String(certificate, StandardCharsets.US_ASCII);
+        // unambiguous, because no part of a cached name contains a slash
+        String name = head.cluster() + "/" + head.node() + "/" + serial;
+        Node known = nodes.get(name);
+        if (known != null) {
+            return Optional.of(known);
+        }
         try {
             List<SecretKeySpec> keys = current
                     .heartbeats()
-                    .ofNode(new ClusterId(named.cluster), new NodeId(Integer.parseInt(named.node)), named.certificate)
+                    .ofNode(new ClusterId(head.cluster()), new NodeId(Integer.parseInt(head.node())), serial)
                     .of(reader)
                     .stream()
                     .map(ReportHmac::key)
-                    .toList();
-            Instant to = current.trusted()
-                    .revokedSince(new BigInteger(named.certificate, 16))
-                    .orElse(Instant.MAX);
-            return Optional.of(new Node(named, named.cluster + "/" + named.node, keys, to));
+                    .collect(Collectors.toUnmodifiableList());
+            Instant to =
+                    current.trusted().revokedSince(new BigInteger(serial, 16)).orElse(Instant.MAX);
+            return Optional.of(new Node(name, keys, to));
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }
     }
 
     void remember(Node node) {
-        nodes.putIfAbsent(node.named, node);
+        nodes.putIfAbsent(node.name, node);
     }
 }
