@@ -52,6 +52,7 @@
     <postgresql.version>42.7.14</postgresql.version>
     <netty.version>4.1.138.Final</netty.version>
     <bouncycastle.version>1.87</bouncycastle.version>
+    <corretto-crypto.version>2.5.0</corretto-crypto.version>
     <checker-qual.version>3.52.1</checker-qual.version>
     <slf4j-jdk14.version>2.0.17</slf4j-jdk14.version>
     <assertj.version>3.27.7</assertj.version>
@@ -94,6 +95,12 @@
         <version>${netty.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>software.amazon.cryptools</groupId>
+        <artifactId>AmazonCorrettoCryptoProvider</artifactId>
+        <classifier>linux-x86_64</classifier>
+        <version>${corretto-crypto.version}</version>
       </dependency>
       <!-- The JDK can verify certificates but cannot issue them. -->
       <dependency>

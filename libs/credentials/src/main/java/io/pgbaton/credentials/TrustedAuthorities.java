@@ -101,7 +101,9 @@ public record TrustedAuthorities(List<X509Certificate> authorities, List<X509CRL
             return false;
         }
         try {
-            certificate.verify(authority.getPublicKey());
+            if (!NativeSignatures.accepts(authority.getPublicKey(), certificate)) {
+                certificate.verify(authority.getPublicKey());
+            }
             return true;
         } catch (GeneralSecurityException e) {
             return false;
