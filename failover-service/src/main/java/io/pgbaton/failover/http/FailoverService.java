@@ -4,11 +4,13 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.pgbaton.contracts.conf.Units;
 import io.pgbaton.contracts.id.ClusterId;
+import io.pgbaton.credentials.NativeSignatures;
 import io.pgbaton.failover.decide.FailoverPolicy;
 import io.pgbaton.failover.decide.state.FailoverRules;
 import io.pgbaton.failover.decide.state.SynchronousRules;
 import io.pgbaton.failover.instance.FailoverThread;
 import io.pgbaton.failover.kafka.KafkaSettings;
+import io.pgbaton.failover.run.DecisionLoop;
 import io.pgbaton.failover.run.DecisionWarmUp;
 import io.pgbaton.failover.trace.TraceExporter;
 import io.pgbaton.kafka.KafkaEndpoint;
@@ -20,6 +22,7 @@ import io.quarkus.runtime.StartupEvent;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
@@ -39,6 +42,12 @@ class FailoverService implements CommandLabels {
     private static final int START_SECONDS = 3;
     /// Enough rounds for the JIT to compile the frequently used code.
     private static final int WARM_UP_ROUNDS = 5;
+
+    /// With more clusters, the warm-up is repeated. Otherwise the JIT specializes the code for healthy clusters,
+    /// and must discard it in the first failover.
+    private static final int LARGE_FLEET = 200;
+
+    private static final Duration WARM_UP_INTERVAL = Duration.ofSeconds(10);
 
     private final KafkaEndpoint bus;
     private final FailoverThread thread;
@@ -120,10 +129,17 @@ class FailoverService implements CommandLabels {
             for (int waited = 0; waited < START_SECONDS * 10 && !thread.isReady(); waited++) {
                 Thread.sleep(100);
             }
+            NativeSignatures.load();
             for (int round = 0; round < WARM_UP_ROUNDS; round++) {
                 DecisionWarmUp.simulate(rules, discardedMeters);
                 records.ifPresent(RecordSigning::warmUp);
                 Thread.sleep(50);
+            }
+            while (thread.isAlive()) {
+                Thread.sleep(WARM_UP_INTERVAL);
+                if (thread.fleet().map(DecisionLoop::size).orElse(0) > LARGE_FLEET) {
+                    DecisionWarmUp.simulate(rules, discardedMeters);
+                }
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
