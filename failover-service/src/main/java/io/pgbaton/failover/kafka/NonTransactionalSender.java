@@ -11,7 +11,10 @@ import io.pgbaton.kafka.Producers;
 import io.pgbaton.kafka.SignedSend;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
@@ -30,6 +33,10 @@ public final class NonTransactionalSender implements MarkerSender, AutoCloseable
     private volatile KafkaProducer<byte[], byte[]> producer;
     private final String writer;
     private final AtomicLong numbers = new AtomicLong();
+
+    /// A later marker proves everything that an earlier one would, so at most one per partition waits.
+    private final Map<Integer, Marker> unsentMarkers = new ConcurrentHashMap<>();
+
     /// A send may block while Kafka is unavailable, and the decision thread must not.
     private final ExecutorService threads = Executors.newSingleThreadExecutor(
             Thread.ofPlatform().daemon().name("pgbaton-markers").factory());
@@ -55,31 +62,37 @@ public final class NonTransactionalSender implements MarkerSender, AutoCloseable
 
     @Override
     public void send(int partition, Marker marker) {
-        sendLater(
-                new ProducerRecord<>(
-                        Topic.HEARTBEATS.topicName(), partition, keyOf(marker.cluster()), JsonCodec.write(marker)),
-                "a marker for " + marker.cluster());
+        if (unsentMarkers.put(partition, marker) == null) {
+            threads.execute(() -> {
+                Marker latest = Objects.requireNonNull(unsentMarkers.remove(partition));
+                sendOrLog(
+                        new ProducerRecord<>(
+                                Topic.HEARTBEATS.topicName(),
+                                partition,
+                                keyOf(latest.cluster()),
+                                JsonCodec.write(latest)),
+                        "a marker for " + latest.cluster());
+            });
+        }
     }
 
     /// Sends an introduction to the other instances. A lost one is sent again later.
     public void send(VerifiedGroupMembers.Introduction introduction) {
-        sendLater(
+        threads.execute(() -> sendOrLog(
                 new ProducerRecord<>(Topic.REQUESTS.topicName(), keyOf(ClusterId.FLEET), JsonCodec.write(introduction)),
-                "this instance's introduction to the other failover services");
+                "this instance's introduction to the other failover services"));
     }
 
-    private void sendLater(ProducerRecord<byte[], byte[]> record, String description) {
-        threads.execute(() -> {
-            try {
-                var _ = producer.send(record, (_, failure) -> {
-                    if (failure != null) {
-                        LOG.warn("Failed to send {}: {}", description, KafkaErrors.describe(failure));
-                    }
-                });
-            } catch (KafkaException | IllegalStateException e) {
-                LOG.warn("Failed to send {}: {}", description, KafkaErrors.describe(e));
-            }
-        });
+    private void sendOrLog(ProducerRecord<byte[], byte[]> record, String description) {
+        try {
+            var _ = producer.send(record, (_, failure) -> {
+                if (failure != null) {
+                    LOG.warn("Failed to send {}: {}", description, KafkaErrors.describe(failure));
+                }
+            });
+        } catch (KafkaException | IllegalStateException e) {
+            LOG.warn("Failed to send {}: {}", description, KafkaErrors.describe(e));
+        }
     }
 
     /// Completes when Kafka has acknowledged the request.
