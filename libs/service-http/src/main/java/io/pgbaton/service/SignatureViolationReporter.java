@@ -89,7 +89,12 @@ public class SignatureViolationReporter {
     }
 
     private void report(SignatureViolation record, ClusterId cluster) {
-        long count = counts.computeIfAbsent(new ThrottleKey(cluster, record.reason()), _ -> new ThrottledCount())
+        // a broker that resumes after a stall appends an outdated heartbeat for every cluster
+        boolean fleetWide = record.reason() == SignatureViolation.Reason.OUTDATED
+                && record.topic().equals(Topic.HEARTBEATS.topicName());
+        long count = counts.computeIfAbsent(
+                        new ThrottleKey(fleetWide ? ClusterId.FLEET : cluster, record.reason()),
+                        _ -> new ThrottledCount())
                 .add();
         if (count > 0) {
             String what = count == 1 ? "a record" : count + " records";
