@@ -94,7 +94,7 @@ final class OwnedPartitions {
         long position = reader.positionOf(heartbeats);
         if (position >= 0) {
             lags.computeIfAbsent(partition, _ -> new ReadLag())
-                    .update(position, position + reader.unreadOf(heartbeats).orElse(0), now);
+                    .update(position, position + reader.unreadOf(heartbeats), now);
         }
     }
 

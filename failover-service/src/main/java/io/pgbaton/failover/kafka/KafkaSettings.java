@@ -71,9 +71,10 @@ public record KafkaSettings(KafkaEndpoint bus, int partitions, OptionalInt repli
     }
 
     /// The consumer of the decision thread.
-    Map<String, Object> reader(int recordsPerPoll) {
+    Map<String, Object> reader() {
         Map<String, Object> settings = consumer();
-        settings.put(ConsumerConfig.MAX_POLL_RECORDS_CONFIG, recordsPerPoll);
+        // the client sends the next fetch request only when the previous response has been returned in full
+        settings.put(ConsumerConfig.MAX_POLL_RECORDS_CONFIG, Integer.MAX_VALUE);
         // a decision is read only after the previous fetch has been processed, so a backlog must come in small parts
         settings.put(ConsumerConfig.MAX_PARTITION_FETCH_BYTES_CONFIG, 256 * 1024);
         settings.put(ConsumerConfig.FETCH_MAX_BYTES_CONFIG, 1536 * 1024);

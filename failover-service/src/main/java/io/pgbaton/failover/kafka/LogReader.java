@@ -2,6 +2,7 @@ package io.pgbaton.failover.kafka;
 
 import io.pgbaton.contracts.Topic;
 import io.pgbaton.kafka.StartOffsets;
+import io.pgbaton.kafka.VerifyingInterceptor;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -11,11 +12,11 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -27,20 +28,16 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
-import org.jspecify.annotations.Nullable;
 
 /// Reads all topics with one consumer, so that the decision thread sees a single order. After [#open], only [#poll]
 /// blocks; offsets are looked up in the background by [#offsets].
 public final class LogReader implements AutoCloseable {
 
-    /// A poll verifies its records, which takes milliseconds for each claim or agent event.
-    private static final int RECORDS_PER_POLL = 100;
-
     /// Reading stops after this long, so that the caller keeps deciding and stays in its consumer group.
     private static final Duration READ_BUDGET = Duration.ofMillis(20);
 
-    /// A flood of events gets a quarter of the time.
-    private static final int EVENT_PAUSE_FACTOR = 3;
+    /// A flood of events must not delay decisions.
+    private static final Duration EVENT_BUDGET = Duration.ofMillis(1);
 
     private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration REQUESTS_LOOKBACK = Duration.ofHours(1);
@@ -49,6 +46,9 @@ public final class LogReader implements AutoCloseable {
     private static final List<Topic> OPTIONAL_TOPICS = List.of(Topic.REQUESTS, Topic.EVENTS);
 
     private final KafkaConsumer<byte[], byte[]> consumer;
+    private final Predicate<ConsumerRecord<byte[], byte[]>> verifier;
+    private final FetchedRecords fetched = new FetchedRecords();
+    private final FetchedRecords fetchedEvents = new FetchedRecords();
     private final OffsetLookup offsets;
     private final int partitions;
     private final TopicWatch topics;
@@ -57,10 +57,12 @@ public final class LogReader implements AutoCloseable {
     private final Map<Topic, CompletableFuture<OffsetLookup.Offsets>> lateTopics = new EnumMap<>(Topic.class);
     private Map<TopicPartition, Long> unread = Map.of();
     private Set<Integer> brokers = Set.of();
-    private @Nullable Long eventsPausedUntil;
 
     public LogReader(KafkaSettings settings, int partitions, TopicWatch topics) {
-        this.consumer = new KafkaConsumer<>(settings.reader(RECORDS_PER_POLL));
+        Map<String, Object> config = settings.reader();
+        // verifying a whole fetch of claims at once could take seconds
+        this.verifier = VerifyingInterceptor.detach(config);
+        this.consumer = new KafkaConsumer<>(config);
         try {
             this.offsets = new OffsetLookup(
                     settings, List.of(new TopicPartition(Topic.DECISIONS.topicName(), 0), heartbeatsOf(0)));
@@ -140,27 +142,30 @@ public final class LogReader implements AutoCloseable {
     /// to the other topics unless `eventsUrgent` is set. Throws [OffsetOutOfRangeException] if a partition does
     /// not contain the next offset to read.
     public void poll(Duration timeout, boolean eventsUrgent, Consumer<ConsumerRecord<byte[], byte[]>> handler) {
-        long begin = System.nanoTime();
-        if (eventsPausedUntil != null && (eventsUrgent || begin - eventsPausedUntil >= 0)) {
-            consumer.resume(consumer.paused());
-            eventsPausedUntil = null;
+        if (fetched.isEmpty()) {
+            fetch(fetchedEvents.isEmpty() ? timeout : Duration.ZERO);
         }
-        int events = 0;
-        Duration wait = timeout;
-        ConsumerRecords<byte[], byte[]> records;
-        do {
-            records = consumer.poll(wait);
-            wait = Duration.ZERO;
-            for (ConsumerRecord<byte[], byte[]> record : records) {
+        Consumer<ConsumerRecord<byte[], byte[]>> verifying = record -> {
+            if (verifier.test(record)) {
                 handler.accept(record);
-                events += record.topic().equals(Topic.EVENTS.topicName()) ? 1 : 0;
             }
-        } while (records.count() == RECORDS_PER_POLL && System.nanoTime() - begin < READ_BUDGET.toNanos());
-        if (!eventsUrgent && events >= RECORDS_PER_POLL / 4) {
-            long now = System.nanoTime();
+        };
+        fetched.drain(READ_BUDGET, verifying);
+        fetchedEvents.drain(eventsUrgent ? READ_BUDGET : EVENT_BUDGET, verifying);
+    }
+
+    private void fetch(Duration timeout) {
+        if (fetchedEvents.isEmpty()) {
+            consumer.resume(consumer.paused());
+        } else {
             consumer.pause(of(Topic.EVENTS));
-            eventsPausedUntil = now + EVENT_PAUSE_FACTOR * (now - begin);
         }
+        ConsumerRecords<byte[], byte[]> records = consumer.poll(timeout);
+        records.partitions().forEach(log -> queueOf(log).add(log, records.records(log)));
+    }
+
+    private FetchedRecords queueOf(TopicPartition log) {
+        return log.topic().equals(Topic.EVENTS.topicName()) ? fetchedEvents : fetched;
     }
 
     public boolean hasReadHistory() {
@@ -182,15 +187,15 @@ public final class LogReader implements AutoCloseable {
     /// The next offset to read, or -1 while the consumer validates or resets it, as it does after a leader change.
     public long positionOf(TopicPartition log) {
         try {
-            return consumer.position(log, Duration.ZERO);
+            return queueOf(log).nextOffset(log).orElseGet(() -> consumer.position(log, Duration.ZERO));
         } catch (TimeoutException _) {
             return -1;
         }
     }
 
-    /// The number of unread records according to the last fetch, if it is known.
-    public OptionalLong unreadOf(TopicPartition log) {
-        return consumer.currentLag(log);
+    /// The number of unread records according to the last fetch.
+    public long unreadOf(TopicPartition log) {
+        return queueOf(log).size(log) + consumer.currentLag(log).orElse(0);
     }
 
     /// Whether the set of brokers with an in-sync replica of the decision log has changed since the last call.
@@ -216,6 +221,7 @@ public final class LogReader implements AutoCloseable {
     }
 
     public void drop(TopicPartition log) {
+        queueOf(log).discard(log);
         List<TopicPartition> all = new ArrayList<>(consumer.assignment());
         if (all.remove(log)) {
             consumer.assign(all);
@@ -226,6 +232,7 @@ public final class LogReader implements AutoCloseable {
     public void readAgain(Set<TopicPartition> logs) {
         // an empty collection would mean all partitions
         if (!logs.isEmpty()) {
+            logs.forEach(log -> queueOf(log).discard(log));
             consumer.seekToBeginning(logs);
         }
     }

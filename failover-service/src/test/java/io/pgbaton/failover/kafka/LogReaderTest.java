@@ -95,6 +95,9 @@ class LogReaderTest {
 
                 readUntil(reader, read, () -> !read.isEmpty());
                 assertThat(read).hasSizeLessThanOrEqualTo(200);
+                assertThat(reader.positionOf(new TopicPartition(Topic.EVENTS.topicName(), 0)))
+                        .as("fetched records do not count as read")
+                        .isEqualTo(read.size());
 
                 producer.send(new ProducerRecord<>(Topic.HEARTBEATS.topicName(), new byte[1]))
                         .get();

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerInterceptor;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
@@ -33,6 +34,17 @@ public final class VerifyingInterceptor implements ConsumerInterceptor<byte[], b
 
     private @Nullable RecordVerifier verifier;
     private @Nullable ClusterFilter filter;
+
+    /// Removes this interceptor from a consumer's `settings`, and returns the check that the caller must apply to
+    /// each record instead, in the order of its partition.
+    public static Predicate<ConsumerRecord<byte[], byte[]>> detach(Map<String, Object> settings) {
+        if (settings.remove(ConsumerConfig.INTERCEPTOR_CLASSES_CONFIG) == null) {
+            return _ -> true;
+        }
+        VerifyingInterceptor interceptor = new VerifyingInterceptor();
+        interceptor.configure(settings);
+        return record -> interceptor.accepts(Objects.requireNonNull(interceptor.verifier), record);
+    }
 
     @Override
     public void configure(Map<String, ?> settings) {
