@@ -124,11 +124,16 @@ public final class KafkaRecordSource implements RecordSource, AutoCloseable {
     }
 
     private void updateOwnership() {
+        boolean rejoining = !group.retained().isEmpty();
         // joining earlier would take partitions from a working instance before this one can decide
         Set<Integer> revoked = log.hasReadHistory() ? group.poll() : Set.of();
-        owned.end(revoked, group.assigned());
+        Set<Integer> kept = new HashSet<>(group.assigned());
+        // an unfinished takeover must not continue, because it would fence the next owner
+        group.retained().stream().filter(journal::isOpen).forEach(kept::add);
+        owned.end(revoked, kept);
         log.checkPartitions();
-        if (log.haveBrokersChanged()) {
+        // after a rejoin, this also reveals whether another instance has fenced the writers
+        if (log.haveBrokersChanged() || (rejoining && group.retained().isEmpty())) {
             journal.reconnect();
         }
         if (group.hasJoined()) {

@@ -20,6 +20,7 @@ final class OwnerGroup implements ConsumerRebalanceListener, AutoCloseable {
     private final KafkaConsumer<byte[], byte[]> consumer;
     private final Set<Integer> assigned = new TreeSet<>();
     private final Set<Integer> revoked = new TreeSet<>();
+    private final Set<Integer> retained = new TreeSet<>();
     private final Duration lease;
     private final Metric heartbeatResponses;
     private boolean joined;
@@ -63,6 +64,13 @@ final class OwnerGroup implements ConsumerRebalanceListener, AutoCloseable {
         return Set.copyOf(assigned);
     }
 
+    /// The partitions of an expired session, until this instance has rejoined. A Kafka stall expires every session,
+    /// and a new takeover would add its work to the backlog. If another instance takes them, it fences this one
+    /// (rule O1).
+    Set<Integer> retained() {
+        return Set.copyOf(retained);
+    }
+
     /// This instance's member ID; empty before it has joined.
     String member() {
         return consumer.groupMetadata().memberId();
@@ -78,6 +86,7 @@ final class OwnerGroup implements ConsumerRebalanceListener, AutoCloseable {
         // another consumer reads these records, together with the decisions
         consumer.pause(partitions);
         partitions.forEach(partition -> assigned.add(partition.partition()));
+        retained.clear();
         joined = true;
         lastResponse = System.nanoTime();
     }
@@ -87,6 +96,14 @@ final class OwnerGroup implements ConsumerRebalanceListener, AutoCloseable {
         for (TopicPartition partition : partitions) {
             assigned.remove(partition.partition());
             revoked.add(partition.partition());
+        }
+    }
+
+    @Override
+    public void onPartitionsLost(Collection<TopicPartition> partitions) {
+        for (TopicPartition partition : partitions) {
+            assigned.remove(partition.partition());
+            retained.add(partition.partition());
         }
     }
 
