@@ -125,6 +125,7 @@ final class Agent implements AutoCloseable {
         this.heartbeats = new HeartbeatPublisher(
                 config,
                 new HeartbeatPublisher.Sources(observer::last, durable, decisions, boot, new HeartbeatDetails()),
+                leases::heartbeatInterval,
                 kafka.reports());
         this.cluster = new ClusterContext(decisions, leases, heartbeats, kafka.reports(), kafka.events(), peers);
         this.fencing = new Fencing(server, cluster);
@@ -169,7 +170,8 @@ final class Agent implements AutoCloseable {
         };
         threads.startWorker("moves", new MoveLoop(server, cluster, fencing, wakeUp, fatalErrorHandler).after(restart));
         if (renews) {
-            awaitRenewal();
+            Duration timeout = config.timing().lease().dividedBy(6);
+            Pause.until(() -> kafka.statistics().acknowledged() > 0, timeout, 5);
         }
         kafka.startOthers();
         probes.start(threads, wakeUp);
@@ -201,11 +203,6 @@ final class Agent implements AutoCloseable {
         JsonCodec.write(heartbeats.described());
         http.start();
         http.close();
-    }
-
-    private void awaitRenewal() {
-        Duration timeout = config.timing().lease().dividedBy(6);
-        Pause.until(() -> kafka.statistics().acknowledged() > 0, timeout, 5);
     }
 
     /// Warms up the code that only an election uses, after startup has finished.

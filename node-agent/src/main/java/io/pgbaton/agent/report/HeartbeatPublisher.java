@@ -6,6 +6,7 @@ import io.pgbaton.agent.health.Observation;
 import io.pgbaton.agent.health.Observer;
 import io.pgbaton.agent.health.ServerStatus;
 import io.pgbaton.agent.health.UpstreamNode;
+import io.pgbaton.agent.lease.HeartbeatPace;
 import io.pgbaton.agent.lease.NodeState;
 import io.pgbaton.agent.state.DecisionLogState;
 import io.pgbaton.agent.state.DurableNodeState;
@@ -17,9 +18,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/// Publishes a heartbeat after every observation, immediately on a change, and on a timer when an observation is
+/// Publishes a heartbeat after an observation, immediately on a change, and on a timer when an observation is
 /// slow.
 public final class HeartbeatPublisher implements Runnable {
 
@@ -32,10 +34,13 @@ public final class HeartbeatPublisher implements Runnable {
     private final Sources sources;
     private final Reports reports;
     private final NodeDescription description;
+    private final HeartbeatPace pace;
+    private final ToLongFunction<Heartbeat.Server> intervals;
     private long sequence;
     private long lastBeat;
     private long lastDescribed;
     private volatile Heartbeat last;
+    private @Nullable Heartbeat sent;
 
     /// The data sources of heartbeats and node descriptions.
     public record Sources(
@@ -78,10 +83,18 @@ public final class HeartbeatPublisher implements Runnable {
     private Heartbeat.@Nullable Wal lastWal;
 
     public HeartbeatPublisher(AgentConfig config, Sources sources, Reports reports) {
+        this(config, sources, _ -> config.timing().heartbeat().toMillis(), reports);
+    }
+
+    /// `intervals` returns the maximum time until the next heartbeat, in milliseconds.
+    public HeartbeatPublisher(
+            AgentConfig config, Sources sources, ToLongFunction<Heartbeat.Server> intervals, Reports reports) {
+        this.intervals = intervals;
         this.config = config;
         this.sources = sources;
         this.reports = reports;
         this.description = new NodeDescription(config, sources.boot(), sources.details());
+        this.pace = new HeartbeatPace(config.timing().leaseRules());
         this.last = compose();
         this.lastDescribed = System.nanoTime() - DESCRIBE_INTERVAL.toNanos();
         this.lastBeat = System.nanoTime();
@@ -96,7 +109,21 @@ public final class HeartbeatPublisher implements Runnable {
     }
 
     public synchronized void publish() {
-        Heartbeat heartbeat = compose();
+        send(compose());
+    }
+
+    /// Publishes the result of a periodic observation, unless a healthy standby may skip it. [#last] is updated in
+    /// either case.
+    synchronized void publishIfDue() {
+        last = compose();
+        if (sent == null || !pace.maySkip(sent, last, sinceLastBeat() / 1_000_000)) {
+            send(last);
+        }
+    }
+
+    private void send(Heartbeat heartbeat) {
+        sequence++;
+        sent = heartbeat;
         last = heartbeat;
         lastBeat = System.nanoTime();
         reports.report(heartbeat);
@@ -115,10 +142,12 @@ public final class HeartbeatPublisher implements Runnable {
     /// Publishes heartbeats while observations are blocked, so that a hung server does not silence its agent.
     @Override
     public void run() {
-        long maxGap = config.timing().heartbeat().toNanos() * 3 / 2;
+        long margin = config.timing().heartbeat().toMillis() / 2;
         while (!Thread.currentThread().isInterrupted()) {
-            Pause.millis(config.timing().heartbeat().toMillis() / 2);
-            if (sinceLastBeat() >= maxGap) {
+            long remaining = last.beat().intervalMillis() + margin - sinceLastBeat() / 1_000_000;
+            if (remaining > 0) {
+                Pause.millis(Math.min(remaining, 3 * margin));
+            } else {
                 publish();
             }
         }
@@ -130,13 +159,13 @@ public final class HeartbeatPublisher implements Runnable {
 
     private Heartbeat compose() {
         NodeState state = sources.durable().current();
+        Heartbeat.Server server = server();
         return new Heartbeat(
                 config.node().cluster(),
                 config.node().id(),
-                new Heartbeat.Beat(
-                        sources.boot(), ++sequence, config.timing().heartbeat().toMillis()),
+                new Heartbeat.Beat(sources.boot(), sequence + 1, intervals.applyAsLong(server)),
                 new Heartbeat.Standing(state.term(), state.promised(), state.fenced(), state.view()),
-                server(),
+                server,
                 sources.details().sight());
     }
 

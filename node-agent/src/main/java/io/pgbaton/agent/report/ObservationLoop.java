@@ -45,7 +45,7 @@ public final class ObservationLoop implements Runnable {
         try {
             Observation before = observer.last();
             Observation observation = observer.observe();
-            heartbeats.publish();
+            heartbeats.publishIfDue();
             if (observation.differsFrom(before)) {
                 onChange.run();
             }

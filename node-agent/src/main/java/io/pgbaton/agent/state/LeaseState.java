@@ -3,6 +3,7 @@ package io.pgbaton.agent.state;
 import io.pgbaton.agent.concurrent.WakeUp;
 import io.pgbaton.agent.lease.FreezeReply;
 import io.pgbaton.agent.lease.Grants;
+import io.pgbaton.agent.lease.HeartbeatPace;
 import io.pgbaton.agent.lease.HostClock;
 import io.pgbaton.agent.lease.LeaseAfterRestart;
 import io.pgbaton.agent.lease.LeaseClock;
@@ -11,6 +12,7 @@ import io.pgbaton.agent.lease.LeaseRules;
 import io.pgbaton.agent.lease.LeaseStore;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.id.Term;
+import io.pgbaton.contracts.report.Heartbeat;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
@@ -118,6 +120,11 @@ public final class LeaseState {
             long from = sendTime();
             change((clock, now) -> clock.extendedAlone(from, now));
         }
+    }
+
+    /// Returns the maximum time until the next heartbeat, in milliseconds (rule L10).
+    public long heartbeatInterval(Heartbeat.Server server) {
+        return new HeartbeatPace(rules).interval(server, grants, now());
     }
 
     /// Whether a grant that this node gave is still active.

@@ -22,6 +22,13 @@ public record Heartbeat(
         Server server,
         @Nullable Sight sight) implements Report {
 
+    /// The longest interval of a standby that skips heartbeats (rule L10). The failover service treats a gap of 1.6
+    /// s in a cluster's heartbeats as a Kafka stall.
+    public static final long MAX_DOUBLED_INTERVAL_MILLIS = 1_000;
+
+    private static final int MAX_MISSED = 6;
+    private static final long MIN_TIMEOUT_MILLIS = 3_000;
+
     @JsonCreator
     public Heartbeat {}
 
@@ -125,6 +132,15 @@ public record Heartbeat(
                 List<String> attached) {
             this(upstream, receiver, lagBytes, lagMillis, attached, null);
         }
+    }
+
+    /// Returns the silence after which this agent is presumed gone: six missed heartbeats, but at least the default
+    /// lease, because a shorter gap is more likely a Kafka delay. Skipping heartbeats does not extend it.
+    public long timeoutMillis() {
+        long interval = Math.clamp(beat.intervalMillis(), 0, Integer.MAX_VALUE);
+        return servesAs(Role.STANDBY) && interval <= MAX_DOUBLED_INTERVAL_MILLIS
+                ? MIN_TIMEOUT_MILLIS
+                : Math.max(MIN_TIMEOUT_MILLIS, interval * MAX_MISSED);
     }
 
     public boolean releases(Term term) {
