@@ -62,7 +62,7 @@ choose_collector() {
             -Xmx*[gG] | -Xmx[1-9][0-9][0-9][0-9]*[mM])
                 collector="-XX:+UseG1GC -XX:MaxGCPauseMillis=100 -XX:G1HeapRegionSize=4m"
                 collector="$collector -XX:MaxTenuringThreshold=1 -XX:-G1UseAdaptiveIHOP"
-                # The failover service replaces every node's state twice a second. A pause costs the same for any
+                # The failover service keeps every node's latest reports. A pause costs the same for any
                 # young generation size, so a large one is cheapest.
                 [ "$part" != failover ] || collector="$collector -XX:NewRatio=1 -XX:+UseTransparentHugePages"
                 # the JVM refuses a least share above the most

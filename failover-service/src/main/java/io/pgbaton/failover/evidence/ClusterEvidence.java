@@ -94,6 +94,13 @@ public record ClusterEvidence(
         return withSecondAgent ? next.read(now) : next.reported(node, now);
     }
 
+    /// Applies the last of a node's unchanged heartbeats, which arrived without a stall. The final `onTime` of them
+    /// were punctual.
+    public ClusterEvidence withRepeated(Heartbeat heartbeat, long onTime, MonotonicTime at) {
+        return changed(heartbeat.node(), node -> node.withRepeated(heartbeat, onTime, at))
+                .reported(heartbeat.node(), MonotonicTime.later(traffic.last(), at));
+    }
+
     /// Records a report from an agent that is not registered for its node. It only shows that Kafka is working.
     public ClusterEvidence withSecondAgent(Report report, MonotonicTime now) {
         ClusterEvidence known = afterStall(now);
@@ -129,6 +136,13 @@ public record ClusterEvidence(
         ClusterEvidence silent = changed(node, known -> known.silentSince(last));
         return new ClusterEvidence(
                 silent.nodes, new Barrier.Passed(node), last, traffic, earlierPositions, storedViews);
+    }
+
+    /// Prepares for a heartbeat or marker that is read `lag` late, so that the delay does not count as a stall.
+    public ClusterEvidence excusing(Duration lag, MonotonicTime now) {
+        return traffic.wasStalled(now)
+                ? new ClusterEvidence(nodes, barrier, renewed, traffic.excusing(lag), earlierPositions, storedViews)
+                : this;
     }
 
     private ClusterEvidence afterStall(MonotonicTime now) {
@@ -195,6 +209,11 @@ public record ClusterEvidence(
     /// Whether `node` has been silent for `atLeast` while heartbeats of other nodes kept arriving.
     public boolean isOnlySilent(NodeId node, Duration atLeast, MonotonicTime now) {
         return silence(node, now).compareTo(atLeast) >= 0 && !traffic.wasStalled(now) && !traffic.ownMarker();
+    }
+
+    /// The time after which the absence of further records counts as a stall.
+    public MonotonicTime trafficUntil() {
+        return traffic.stalledFrom();
     }
 
     public boolean isSilenceProven(NodeId node) {

@@ -34,12 +34,17 @@ public record LastHeartbeat(
 
         Heartbeat.Wal reported = next.server().wal();
         return new LastHeartbeat(
-                ReportInterner.intern(heartbeat, next),
+                next,
                 now,
                 NodeCondition.of(next),
                 hasConditionOf(next) ? since : now,
                 reported == null ? wal : reported,
                 writes.then(heartbeat, next, now));
+    }
+
+    LastHeartbeat repeated(Heartbeat next, long onTime, MonotonicTime now) {
+        return new LastHeartbeat(
+                next, now, condition, since, next.server().wal(), writes.repeated(heartbeat, next, onTime, now));
     }
 
     /// Whether `next` reports the same condition and upstream.

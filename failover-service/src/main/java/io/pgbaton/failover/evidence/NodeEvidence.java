@@ -5,6 +5,7 @@ import io.pgbaton.contracts.id.Boot;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.SystemId;
 import io.pgbaton.contracts.id.Term;
+import io.pgbaton.contracts.report.DescriptionInterner;
 import io.pgbaton.contracts.report.FreezeAnswer;
 import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.NodeDescribed;
@@ -25,8 +26,7 @@ public record NodeEvidence(
         @Nullable MonotonicTime lastClaim,
         @Nullable SecondAgent secondAgent) {
 
-    /// A rebooted host is silent for longer than this. A host that was cloned from a running host is not.
-    private static final Duration REPLACED_AFTER = Duration.ofSeconds(3);
+    private static final long MAX_TIMEOUT_MILLIS = 60_000;
 
     static NodeEvidence none(NodeId node) {
         return new NodeEvidence(node, null, null, null, BootHistory.NONE, null, null);
@@ -48,12 +48,17 @@ public record NodeEvidence(
                 node, next, description, lastAnswer, boots.with(heartbeat.beat().boot(), now), lastClaim, secondAgent);
     }
 
+    NodeEvidence withRepeated(Heartbeat heartbeat, long onTime, MonotonicTime at) {
+        LastHeartbeat next = lastHeartbeat().orElseThrow().repeated(heartbeat, onTime, at);
+        return new NodeEvidence(node, next, description, lastAnswer, boots, lastClaim, secondAgent);
+    }
+
     /// Whether `boot` belongs to another host or installation while the current agent may still be running. Such an
     /// agent is not a successor.
     private static boolean isFromOtherHost(String boot, LastHeartbeat lastHeartbeat, MonotonicTime now) {
         Heartbeat.Beat last = lastHeartbeat.heartbeat().beat();
-        Duration sixIntervals = Duration.ofMillis(6L * Math.clamp(last.intervalMillis(), 0, 10_000));
-        Duration timeout = sixIntervals.compareTo(REPLACED_AFTER) > 0 ? sixIntervals : REPLACED_AFTER;
+        // a rebooted host is silent for longer than this, but a host that was cloned from a running host is not
+        Duration timeout = Duration.ofMillis(Math.min(lastHeartbeat.heartbeat().timeoutMillis(), MAX_TIMEOUT_MILLIS));
         return !last.boot().equals(boot)
                 && !Boot.mayFollow(last.boot(), boot)
                 && now.since(lastHeartbeat.at()).compareTo(timeout) < 0;
@@ -65,7 +70,7 @@ public record NodeEvidence(
         if (latest != null && isFromOtherHost(boot, latest, now)) {
             return withSecondAgent(described, now);
         }
-        NodeDescribed kept = description == null ? described : ReportInterner.intern(description, described);
+        NodeDescribed kept = description == null ? described : DescriptionInterner.intern(described, description);
         return new NodeEvidence(node, latest, kept, lastAnswer, boots, lastClaim, secondAgent);
     }
 

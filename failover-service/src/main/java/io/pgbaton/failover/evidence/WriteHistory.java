@@ -34,6 +34,16 @@ public record WriteHistory(
         return new WriteHistory(now, null, 0, null, null);
     }
 
+    /// Whether a heartbeat directly follows the previous one, and was read about one interval after it.
+    public static boolean isOnTime(long beats, long gapMillis, long intervalMillis) {
+        return beats == 1 && Math.abs(gapMillis - intervalMillis) <= intervalMillis / 4;
+    }
+
+    /// Applies the last of several heartbeats, of which the final `onTime` were punctual.
+    WriteHistory repeated(Heartbeat previous, Heartbeat next, long onTime, MonotonicTime now) {
+        return onTime >= RESET_AFTER ? sentAt(now, next, now, RESET_AFTER) : then(previous, next, now);
+    }
+
     WriteHistory then(Heartbeat previous, Heartbeat next, MonotonicTime now) {
         if (!previous.beat().boot().equals(next.beat().boot())) {
             return new WriteHistory(now, null, 0, last, earlier);
@@ -41,8 +51,7 @@ public record WriteHistory(
         long beats = Math.clamp(next.beat().sequence() - previous.beat().sequence(), 0, MAX_SKIPPED);
         long interval = Math.clamp(previous.beat().intervalMillis(), 0, MAX_MILLIS);
         long gap = now.since(read).toMillis();
-        boolean onTime = beats == 1 && Math.abs(gap - interval) <= interval / 4;
-        int streak = onTime ? Math.min(punctual + 1, RESET_AFTER) : 0;
+        int streak = isOnTime(beats, gap, interval) ? Math.min(punctual + 1, RESET_AFTER) : 0;
         if (sent == null) {
             // a backlog is read in one burst
             boolean live = beats == 1 && gap >= interval / 10 && gap <= 2 * interval;

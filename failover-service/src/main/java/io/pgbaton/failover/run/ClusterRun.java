@@ -2,16 +2,17 @@ package io.pgbaton.failover.run;
 
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Decision;
+import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.Marker;
+import io.pgbaton.contracts.report.NodeDescribed;
 import io.pgbaton.contracts.report.Report;
 import io.pgbaton.contracts.report.ViewOffer;
 import io.pgbaton.failover.decide.state.ClusterState;
 import io.pgbaton.failover.decide.state.DecisionResult;
-import io.pgbaton.failover.decide.state.DecisionTime;
 import io.pgbaton.failover.decide.state.FailoverEvent;
-import io.pgbaton.failover.decide.state.FailoverRules;
 import io.pgbaton.failover.decide.state.ServiceMemory;
 import io.pgbaton.failover.evidence.ClusterEvidence;
 import io.pgbaton.failover.evidence.MonotonicTime;
@@ -35,22 +36,28 @@ final class ClusterRun {
 
     private final int partition;
     private final DecisionSchedule schedule;
+    private final ClusterTimer timer;
+    private final RecordSource source;
+    private final RepeatedHeartbeats repeated = new RepeatedHeartbeats();
+
+    /// Lacks the heartbeats in [#repeated]. Decisions must use [#state()].
     private volatile ClusterState state;
-    private MonotonicTime lastChange;
-    private MonotonicTime lastDecision;
+
+    private boolean steady;
+
     private @Nullable DecisionResult awaited;
-    private @Nullable MonotonicTime changedAt;
+
     private @Nullable MonotonicTime lastErrorLogged;
     private Decision.@Nullable ViewChanged lastView;
     private Instant lastWritten = Instant.EPOCH;
     private boolean rewriteNeeded;
     private @Nullable MonotonicTime releasedAt;
 
-    ClusterRun(int partition, ClusterState state, DecisionSchedule schedule) {
+    ClusterRun(int partition, ClusterState state, DecisionSchedule schedule, RecordSource source) {
+        this.source = source;
         this.partition = partition;
         this.schedule = schedule;
-        this.lastChange = state.memory().phaseSince();
-        this.lastDecision = lastChange;
+        this.timer = new ClusterTimer(this, schedule, state.memory().phaseSince());
         this.state = state;
     }
 
@@ -62,62 +69,66 @@ final class ClusterRun {
         return state.view().cluster();
     }
 
-    ClusterState state() {
+    ClusterView view() {
+        return state.view();
+    }
+
+    /// Returns the state with every heartbeat that has been read (rule O8). For the decision thread only.
+    synchronized ClusterState state() {
+        state = repeated.drainInto(state);
         return state;
     }
 
-    void read(FailoverEvent event, MonotonicTime now) {
-        boolean isChange = !(event instanceof FailoverEvent.ReportRead(Report report))
-                || DecisionTriggers.isChange(state, report, now);
-        state = state.after(event, now);
+    /// As [#state()], for other threads.
+    synchronized ClusterState snapshot() {
+        return repeated.applyTo(state);
+    }
+
+    synchronized void read(FailoverEvent event, MonotonicTime now) {
+        Report report = event instanceof FailoverEvent.ReportRead(Report read) ? read : null;
+        boolean relaxed = steady || schedule.isBusy();
+        if (relaxed && report instanceof Heartbeat heartbeat && repeated.absorb(heartbeat, now)) {
+            return;
+        }
+        if (relaxed && report instanceof NodeDescribed && !DecisionTriggers.isChange(state, report, now)) {
+            state = state.after(event, now);
+            return;
+        }
+        ClusterState before = state();
+        if (report instanceof Heartbeat || report instanceof Marker) {
+            before = before.with(before.evidence().excusing(source.lag(partition), now));
+        }
+        boolean isChange = !relaxed || report == null || DecisionTriggers.isChange(before, report, now);
+        state = before.after(event, now);
+        if (report instanceof Heartbeat heartbeat
+                && state.view().admits(heartbeat.node(), heartbeat.beat().boot())) {
+            repeated.track(state.evidence().of(heartbeat.node()), heartbeat, now);
+        } else {
+            repeated.clear();
+        }
         // an agent offers its view only if it found none in the decision log
         rewriteNeeded |= event instanceof FailoverEvent.ReportRead(ViewOffer _);
         if (isChange) {
-            changed(now);
+            timer.changed(now);
         }
     }
 
-    private void changed(MonotonicTime now) {
-        lastChange = now;
-        changedAt = changedSince(now);
-        schedule.changed(this);
+    ClusterTimer timer() {
+        return timer;
     }
 
-    /// Most timers only find that the primary has sent another heartbeat, which needs no decision.
-    boolean isDue(FailoverRules rules, DecisionTime now) {
-        return awaited == null
-                && (changedAt != null
-                        || DecisionTriggers.isPrimarySuspected(state, rules, now.moment())
-                        || now.readUntil().since(lastDecision).compareTo(interval(rules, now)) >= 0);
+    boolean awaitsReadBack() {
+        return awaited != null;
     }
 
-    /// Sets the timer for the next check without new input.
-    void scheduleNext(FailoverRules rules, DecisionTime now) {
-        Duration interval = interval(rules, now);
-        Duration remaining = interval.minus(now.readUntil().since(lastDecision));
-        Duration delay = DecisionTriggers.shorter(
-                remaining.isPositive() ? remaining : interval,
-                DecisionTriggers.untilSilenceCheck(state, rules, now.moment()));
-        schedule.at(now.moment().plus(delay), this);
-    }
-
-    private Duration interval(FailoverRules rules, DecisionTime now) {
-        return DecisionTriggers.interval(state, rules, lastDecision.since(lastChange), now.readUntil());
-    }
-
-    /// When the input of the current decision was read.
-    MonotonicTime changedSince(MonotonicTime now) {
-        return changedAt != null ? changedAt : now;
-    }
-
-    void decided(MonotonicTime now) {
-        lastDecision = now;
-        changedAt = null;
+    /// Returns when the most overdue member last reported, if all are on schedule and nothing needs to be written.
+    Optional<MonotonicTime> quietSince(MonotonicTime now) {
+        return steady && !rewriteNeeded ? repeated.oldestIfAllReport(view().members(), now) : Optional.empty();
     }
 
     /// Logs, with rate limiting, that the decision logic failed for this cluster.
     void failed(RuntimeException cause, MonotonicTime now) {
-        decided(now);
+        timer.decided(now);
         if (lastErrorLogged == null || now.since(lastErrorLogged).compareTo(LOG_INTERVAL) >= 0) {
             lastErrorLogged = now;
             LOG.error(
@@ -138,7 +149,7 @@ final class ClusterRun {
         if (awaited != null) {
             state = state.stored(awaited.memoryUpdate());
             awaited = null;
-            if (changedAt != null) {
+            if (timer.hasNewInput()) {
                 schedule.changed(this);
             }
         }
@@ -148,15 +159,16 @@ final class ClusterRun {
     /// decided again.
     void discardAwaited(MonotonicTime now) {
         awaited = null;
-        changed(now);
+        timer.changed(now);
     }
 
     /// Called when another instance takes over. Discards the pending decision and the nodes' reports, which would
     /// become stale.
-    void released(MonotonicTime now) {
+    synchronized void released(MonotonicTime now) {
+        repeated.clear();
         releasedAt = now;
         awaited = null;
-        changedAt = null;
+        timer.reset();
         ServiceMemory requestsOnly =
                 new ServiceMemory(now, Map.of(), Map.of(), state.memory().pendingRequests(), null);
         StoredViews own =
@@ -168,8 +180,8 @@ final class ClusterRun {
     /// Called when this instance takes over. Request timeouts restart, and every lease is treated as renewed at
     /// `since`, from when all heartbeats were read (rule O1). Claims from before an earlier ownership ended are
     /// discarded.
-    void takenOver(MonotonicTime since, MonotonicTime now) {
-        ClusterState renewed = state.after(new FailoverEvent.CaughtUp(), now);
+    synchronized void takenOver(MonotonicTime since, MonotonicTime now) {
+        ClusterState renewed = state().after(new FailoverEvent.CaughtUp(), now);
         ServiceMemory memory = renewed.memory();
         List<ServiceMemory.PendingRequest> waiting = memory.pendingRequests().stream()
                 .map(pending -> new ServiceMemory.PendingRequest(pending.request(), now))
@@ -179,13 +191,14 @@ final class ClusterRun {
                 renewed.leaseHistory(),
                 renewed.evidence().readSince(releasedAt == null ? since : MonotonicTime.later(since, releasedAt)),
                 new ServiceMemory(memory.phaseSince(), memory.marks(), memory.facts(), waiting, memory.explained()));
-        changedAt = now;
-        changed(now);
+        timer.reset();
+        timer.changed(now);
     }
 
     /// Applies a view from the decision log and returns whether it is the current one. `at` is its Kafka timestamp.
     boolean read(Decision.ViewChanged change, Instant at, MonotonicTime now) {
         read(new FailoverEvent.DecisionRead(change), now);
+        steady = view().phase() instanceof Phase.Steady;
         boolean isCurrent = change.view().equals(state.view());
         if (isCurrent) {
             lastView = change;
@@ -231,6 +244,6 @@ final class ClusterRun {
     }
 
     void barrierSent(NodeId silent, Marker marker, MonotonicTime now) {
-        state = state.barrierSent(silent, marker, now);
+        state = state().barrierSent(silent, marker, now);
     }
 }

@@ -74,7 +74,7 @@ public final class DecisionLoop {
     }
 
     public Optional<ClusterState> stateOf(ClusterId cluster) {
-        return Optional.ofNullable(clusters.get(cluster)).map(ClusterRun::state);
+        return Optional.ofNullable(clusters.get(cluster)).map(ClusterRun::snapshot);
     }
 
     /// The last known view of every cluster, for [#remember] of the next run.
@@ -108,7 +108,7 @@ public final class DecisionLoop {
     /// The number of clusters, without the removed ones.
     public int size() {
         return (int) clusters.values().stream()
-                .filter(cluster -> !cluster.state().view().wasRemoved())
+                .filter(cluster -> !cluster.view().wasRemoved())
                 .count();
     }
 
@@ -157,8 +157,8 @@ public final class DecisionLoop {
         return clusters.computeIfAbsent(cluster, name -> {
             ClusterState unknown = ClusterState.unknown(name, now);
             ClusterView earlier = recalled.remove(name);
-            ClusterRun created =
-                    new ClusterRun(partition, earlier == null ? unknown : unknown.recalling(earlier), schedule);
+            ClusterRun created = new ClusterRun(
+                    partition, earlier == null ? unknown : unknown.recalling(earlier), schedule, ports.bus());
             of(partition).add(created);
             return created;
         });
@@ -176,13 +176,14 @@ public final class DecisionLoop {
             clusters.values().forEach(ClusterRun::requestRewrite);
         }
         for (ClusterRun cluster : schedule.takeDue(now.moment(), DECISIONS_PER_TURN)) {
-            if (isOwned(cluster)) {
-                DecisionTime time = now.withLag(ports.bus().lag(cluster.partition()));
-                if (cluster.isDue(rules, time)) {
+            DecisionTime lagging = now.withLag(ports.bus().lag(cluster.partition()));
+            if (isOwned(cluster) && !cluster.timer().postpone(rules, lagging)) {
+                DecisionTime time = now.withLag(lagging.lag().plus(schedule.congestion()));
+                if (cluster.timer().isDue(rules, time)) {
                     decideSafely(cluster, time);
                 }
                 rewriteView(cluster, time);
-                cluster.scheduleNext(rules, time);
+                cluster.timer().scheduleNext(rules, time);
             }
         }
         barriers.values().forEach(barrier -> barrier.flush(now.moment()));
@@ -256,8 +257,8 @@ public final class DecisionLoop {
 
     private void decide(ClusterRun cluster, DecisionTime now) {
         DecisionResult result = policy.decide(cluster.state(), now);
-        MonotonicTime since = cluster.changedSince(now.moment());
-        cluster.decided(now.moment());
+        MonotonicTime since = cluster.timer().changedSince(now.moment());
+        cluster.timer().decided(now.moment());
         result.barrier().ifPresent(silent -> barrier(cluster.partition()).join(cluster, silent, now.moment()));
         if (result.isEmpty()) {
             cluster.applyMemoryUpdate(result);

@@ -9,6 +9,7 @@ import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.Marker;
 import io.pgbaton.contracts.report.NodeDescribed;
 import io.pgbaton.contracts.report.Report;
+import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ViewOffer;
 import io.pgbaton.failover.decide.state.ClusterState;
 import io.pgbaton.failover.decide.state.FailoverRules;
@@ -28,6 +29,7 @@ final class DecisionTriggers {
     private static final Duration CHANGE_INTERVAL = Duration.ofMillis(50);
     private static final Duration MIN_INTERVAL = Duration.ofMillis(250);
     private static final Duration MAX_INTERVAL = Duration.ofSeconds(10);
+    private static final Duration STUCK_AFTER = Duration.ofSeconds(30);
 
     /// A heartbeat after this long may end an outage that was reported.
     private static final Duration LONG_SILENCE = Duration.ofSeconds(5);
@@ -41,17 +43,12 @@ final class DecisionTriggers {
 
     private DecisionTriggers() {}
 
-    /// Whether `report` needs an immediate decision. In a steady cluster, new WAL positions and statistics do
-    /// not.
+    /// Whether `report` has more than new WAL positions and statistics.
     static boolean isChange(ClusterState state, Report report, MonotonicTime now) {
-        if (!(state.view().phase() instanceof Phase.Steady)) {
-            return true;
-        }
         return switch (report) {
             case Heartbeat next ->
                 !isEquivalent(state.evidence().of(next.node()).latest(), next, now);
-            case NodeDescribed next ->
-                !isEquivalent(state.evidence().of(next.node()).description(), next);
+            case NodeDescribed next -> !isEquivalent(state.evidence().of(next.node()), next);
             case FreezeAnswer _, Marker _, ViewOffer _ -> true;
         };
     }
@@ -65,8 +62,12 @@ final class DecisionTriggers {
                 && last.heartbeat().server().state() == next.server().state();
     }
 
-    private static boolean isEquivalent(@Nullable NodeDescribed last, NodeDescribed next) {
+    private static boolean isEquivalent(NodeEvidence node, NodeDescribed next) {
+        NodeDescribed last = node.description();
         return last != null
+                && node.heartbeat()
+                        .filter(heartbeat -> heartbeat.beat().boot().equals(next.boot()))
+                        .isPresent()
                 && last.boot().equals(next.boot())
                 && last.profile().equals(next.profile())
                 && Objects.equals(last.pooler(), next.pooler());
@@ -84,6 +85,54 @@ final class DecisionTriggers {
         return hasPendingOrder(state) ? shorter(interval, MIN_INTERVAL) : interval;
     }
 
+    /// Whether the cluster has recently lost its primary, and no other has been chosen yet.
+    static boolean isElecting(ClusterState state, FailoverRules rules, MonotonicTime now) {
+        return state.view().phase() instanceof Phase.Freezing
+                ? now.since(state.memory().phaseSince()).compareTo(STUCK_AFTER) < 0
+                : state.view().phase() instanceof Phase.Steady
+                        && isPrimarySuspected(state, rules, now)
+                        && !state.evidence()
+                                .isSilenceProven(state.view().primary().orElseThrow());
+    }
+
+    /// Whether no node reports, so that none would respond to an election. After a Kafka outage, thousands of
+    /// agents need several seconds to reconnect.
+    static boolean isUnreachable(ClusterState state, FailoverRules rules, MonotonicTime now) {
+        return state.view().phase() instanceof Phase.Steady
+                && !hasPendingOrder(state)
+                && isPrimarySuspected(state, rules, now)
+                && state.evidence().nodes().stream()
+                        .flatMap(node -> node.lastHeartbeat().stream())
+                        .allMatch(last ->
+                                now.since(last.at()).compareTo(rules.lease().dividedBy(2)) >= 0);
+    }
+
+    /// Whether no client or operator is waiting for a decision: the primary accepts writes, and its commits do not
+    /// depend on standbys.
+    static boolean canWait(ClusterState state, FailoverRules rules, MonotonicTime now) {
+        ClusterView view = state.view();
+        boolean automatic = view.phase() instanceof Phase.Steady
+                || (view.phase() instanceof Phase.Promoting promoting
+                        && promoting.switchover() == null
+                        && !hasPooler(state));
+        return automatic
+                && view.primary()
+                        .flatMap(primary -> state.evidence().of(primary).heartbeat())
+                        .filter(last -> last.servesAs(Role.PRIMARY) && !last.releases(view.term()))
+                        .isPresent()
+                && !isPrimarySuspected(state, rules, now)
+                && view.policy()
+                        .commitsWaitFor()
+                        .filter(set -> set.required() > 0)
+                        .isEmpty()
+                && !hasPendingOrder(state);
+    }
+
+    /// PgBouncer is routed to a new primary only when the promotion has been completed.
+    private static boolean hasPooler(ClusterState state) {
+        return state.evidence().nodes().stream().anyMatch(node -> node.pooler().isPresent());
+    }
+
     static boolean isPrimarySuspected(ClusterState state, FailoverRules rules, MonotonicTime now) {
         return primarySilence(state, now).compareTo(rules.suspicionTimeout()) >= 0;
     }
@@ -94,14 +143,16 @@ final class DecisionTriggers {
     }
 
     /// Returns the time until the primary's silence must be checked. It is exact, because clients wait for it.
-    static Duration untilSilenceCheck(ClusterState state, FailoverRules rules, MonotonicTime now) {
+    static Duration untilSilenceCheck(ClusterState state, FailoverRules rules, MonotonicTime now, Duration congestion) {
         Duration silence = primarySilence(state, now);
         Duration suspected = rules.suspicionTimeout().minus(silence);
         if (suspected.isPositive()) {
             return suspected;
         }
         Duration expired = rules.silenceTimeout().minus(silence);
-        return expired.isPositive() ? shorter(expired, CHANGE_INTERVAL) : MIN_INTERVAL;
+        return expired.isPositive()
+                ? shorter(expired, CHANGE_INTERVAL.plus(congestion))
+                : MIN_INTERVAL.plus(congestion);
     }
 
     private static Duration steadyInterval(

@@ -36,6 +36,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Queue;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class DecisionLoopTest {
@@ -57,7 +58,14 @@ class DecisionLoopTest {
         final List<Decision> decisions = new ArrayList<>();
         final Queue<Inbound> inbound = new ArrayDeque<>();
         private final Queue<Outcome> outcomes = new ArrayDeque<>();
+        private final List<ClusterEvent> events = new ArrayList<>();
+        private Duration lag = Duration.ZERO;
         private long markers;
+
+        @Override
+        public Duration lag(int partition) {
+            return lag;
+        }
 
         @Override
         public List<Inbound> poll(Duration timeout) {
@@ -85,6 +93,7 @@ class DecisionLoopTest {
         public void write(int partition, List<Entry> batch) {
             for (Entry entry : batch) {
                 decisions.addAll(entry.decisions());
+                events.addAll(entry.events());
                 entry.decisions()
                         .forEach(decision -> inbound.add(new Inbound.DecisionIn(partition, decision, Instant.EPOCH)));
             }
@@ -211,8 +220,8 @@ class DecisionLoopTest {
         assertThat(ledger.status(request.id()).orElseThrow().state()).isEqualTo(RequestStatus.State.RUNNING);
     }
 
-    @Test
-    void oneMarkerProvesTheSilenceOfManyClusters() {
+    /// Returns the standbys of 600 clusters whose primaries never report.
+    private List<ScriptedAgent> registerMany() {
         List<ScriptedAgent> standbys = new ArrayList<>();
         for (int number = 0; number < 600; number++) {
             ClusterId cluster = new ClusterId("c" + number);
@@ -224,7 +233,12 @@ class DecisionLoopTest {
                     new ScriptedAgent(cluster, 1),
                     standby));
         }
-        run(Duration.ofSeconds(4), standbys.toArray(ScriptedAgent[]::new));
+        return standbys;
+    }
+
+    @Test
+    void oneMarkerProvesTheSilenceOfManyClusters() {
+        run(Duration.ofSeconds(4), registerMany().toArray(ScriptedAgent[]::new));
 
         assertThat(run.views())
                 .hasSize(600)
@@ -256,13 +270,87 @@ class DecisionLoopTest {
         run(Duration.ofMinutes(2), first, second);
         run(Duration.ofMillis(6_500), first);
 
-        assertThat(run.stateOf(ORDERS)
-                        .orElseThrow()
-                        .view()
-                        .member(second.node)
-                        .orElseThrow()
-                        .electable())
-                .isFalse();
+        assertThat(isSecondElectable()).isFalse();
+    }
+
+    private boolean isSecondElectable() {
+        return run.stateOf(ORDERS)
+                .orElseThrow()
+                .view()
+                .member(second.node)
+                .orElseThrow()
+                .electable();
+    }
+
+    @Test
+    void maintenanceYieldsToManyElectionsForALimitedTime() {
+        registerBoth();
+        ScriptedAgent[] reporting =
+                Stream.concat(Stream.of(first), registerMany().stream()).toArray(ScriptedAgent[]::new);
+
+        run(Duration.ofSeconds(15), reporting);
+        assertThat(isSecondElectable()).isTrue();
+
+        run(Duration.ofSeconds(25), reporting);
+        assertThat(isSecondElectable()).isFalse();
+    }
+
+    @Test
+    void crashIsDecidedAtOnceDuringManyElections() {
+        registerBoth();
+        run(
+                Duration.ofSeconds(10),
+                Stream.concat(Stream.of(first, second), registerMany().stream()).toArray(ScriptedAgent[]::new));
+
+        first.crash();
+        read(first.beat());
+        run(Duration.ofMillis(100), second);
+        read(promiseOfSecond());
+        run(Duration.ofMillis(100), second);
+
+        assertThat(promotions()).isEqualTo(1);
+    }
+
+    @Test
+    void fleetWhoseAgentsHaveNotReconnectedGetsNoElectionsAtFirst() {
+        registerMany();
+
+        run(Duration.ofSeconds(25));
+        assertThat(log.decisions).noneMatch(Decision.Freeze.class::isInstance);
+
+        run(Duration.ofMinutes(2));
+        assertThat(run.views()).allMatch(view -> view.phase() instanceof Phase.Freezing);
+    }
+
+    @Test
+    void claimAfterKafkaStallDoesNotReportTheStandbyAsDown() {
+        registerBoth();
+        run(Duration.ofSeconds(10), first, second);
+        for (int step = 0; step < 400; step++) {
+            turn(Duration.ofMillis(50));
+            log.inbound.clear();
+        }
+
+        long version = run.stateOf(ORDERS).orElseThrow().view().version();
+        log.inbound.add(new Inbound.DecisionIn(
+                0, new Decision.Claim(ORDERS, version, new Term(1), first.node, "nonce", null), Instant.EPOCH));
+        run(Duration.ofMillis(500));
+        run(Duration.ofSeconds(10), first, second);
+
+        assertThat(log.events).noneMatch(event -> event.subject().kind().equals(EventKind.STANDBY_FAILURE.wireName()));
+    }
+
+    @Test
+    void gapThatTheBacklogExplainsDoesNotRestartTheSilence() {
+        registerBoth();
+        run(Duration.ofSeconds(10), first, second);
+
+        log.lag = Duration.ofSeconds(1);
+        run(Duration.ofMillis(1_500));
+        run(Duration.ofMillis(1_500), second);
+
+        assertThat(run.stateOf(ORDERS).orElseThrow().evidence().isSilenceProven(first.node))
+                .isTrue();
     }
 
     private static ClusterEvent explanationEvent(int number) {

@@ -30,7 +30,7 @@ final class HeartbeatCounters {
 
     HeartbeatCounters(Heartbeat base, Instant receivedAt) {
         this.base = base;
-        this.timeoutMillis = MonitoredNode.timeoutMillis(base);
+        this.timeoutMillis = base.timeoutMillis();
         store(base, receivedAt);
     }
 

@@ -4,6 +4,7 @@ import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.SystemId;
 import io.pgbaton.contracts.report.Copying;
+import io.pgbaton.contracts.report.DescriptionInterner;
 import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.NodeDescribed;
 import io.pgbaton.contracts.report.NodeProfile;
@@ -24,12 +25,6 @@ public record MonitoredNode(
         @Nullable Heartbeat last,
         @Nullable Instant heard,
         Trends described) {
-
-    /// A node is unreachable after six missed heartbeats, but no sooner than the default lease duration. A shorter
-    /// gap is more likely a Kafka delay.
-    private static final int MAX_MISSED_HEARTBEATS = 6;
-
-    private static final long MIN_TIMEOUT_MILLIS = 3_000;
 
     /// Values derived from successive descriptions: the offset of the host's clock from the monitor's (null if
     /// unknown), and the disk usage history.
@@ -121,11 +116,7 @@ public record MonitoredNode(
     }
 
     public boolean isReporting(Instant asOf) {
-        return last != null && ageMillis(asOf) <= timeoutMillis(last);
-    }
-
-    static long timeoutMillis(Heartbeat heartbeat) {
-        return Math.max(MIN_TIMEOUT_MILLIS, heartbeat.beat().intervalMillis() * MAX_MISSED_HEARTBEATS);
+        return last != null && ageMillis(asOf) <= last.timeoutMillis();
     }
 
     public boolean serves(Role role) {

@@ -251,4 +251,20 @@ class MonitoredClusterTest {
 
         assertThat(withEvents.recent()).extracting(ClusterEvent::id).containsExactly("back", "up", "lost");
     }
+
+    @Test
+    void standbyThatSkipsHeartbeatsBecomesUnreachableAsSoonAsThePrimary() {
+        Heartbeat full = N2.standby(1, 1, 4_500, 4_000);
+        MonitoredCluster paced = steady.with(
+                new Heartbeat(
+                        full.cluster(),
+                        full.node(),
+                        new Heartbeat.Beat(full.beat().boot(), 1, 1_000),
+                        full.standing(),
+                        full.server()),
+                NOW);
+
+        assertThat(paced.at(NOW.plusMillis(3_000)).isReporting(N2.id())).isTrue();
+        assertThat(paced.at(NOW.plusMillis(3_001)).isReporting(N2.id())).isFalse();
+    }
 }

@@ -6,7 +6,9 @@ import io.pgbaton.contracts.id.Term;
 import io.pgbaton.failover.decide.state.DecisionBuilder;
 import io.pgbaton.failover.decide.state.Milestone;
 import io.pgbaton.failover.decide.state.Situation;
+import io.pgbaton.failover.evidence.LastHeartbeat;
 import io.pgbaton.failover.evidence.MonotonicTime;
+import io.pgbaton.failover.evidence.NodeCondition;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -22,9 +24,19 @@ record PhaseTimes(Situation situation) {
         draft.clear(Milestone.of(Milestone.Kind.OUTAGE_START_UNKNOWN));
     }
 
-    /// From the start of the outage to now.
+    /// From the start of the outage until the new primary reported that it accepts writes, or else to now.
     Optional<Duration> total() {
-        return outageStart().map(since -> situation.moment().since(since));
+        MonotonicTime end = situation
+                .of(situation.primary())
+                .lastHeartbeat()
+                .filter(last -> last.condition() == NodeCondition.WRITABLE)
+                .map(LastHeartbeat::since)
+                .filter(since -> situation.view().phase() instanceof Phase.Promoting
+                        && when(Milestone.Kind.DECIDED)
+                                .filter(decided -> since.compareTo(decided) > 0)
+                                .isPresent())
+                .orElse(situation.moment());
+        return outageStart().map(end::since);
     }
 
     Map<String, Long> soFar() {

@@ -11,6 +11,7 @@ import io.pgbaton.failover.decide.state.Situation;
 import io.pgbaton.failover.evidence.LastHeartbeat;
 import io.pgbaton.failover.evidence.NodeCondition;
 import java.time.Duration;
+import java.util.stream.Stream;
 
 /// Emits one event when a standby goes down and one when it recovers.
 public final class StandbyHealthEvents {
@@ -64,12 +65,15 @@ public final class StandbyHealthEvents {
         return runs && situation.isReporting(node);
     }
 
+    /// Only the time in which other heartbeats arrived is counted. After a Kafka stall, the primary's claim can
+    /// arrive before any of them.
     private boolean isSilent(NodeId node) {
-        return situation
-                        .evidence()
-                        .silence(node, situation.now().readUntil())
-                        .compareTo(situation.rules().standbySilenceTimeout())
-                >= 0;
+        return Stream.of(situation.now().readUntil(), situation.evidence().trafficUntil())
+                .allMatch(until -> situation
+                                .evidence()
+                                .silence(node, until)
+                                .compareTo(situation.rules().standbySilenceTimeout())
+                        >= 0);
     }
 
     private boolean hasBeenIn(NodeId node, NodeCondition condition, Duration atLeast) {

@@ -76,6 +76,10 @@ public record ClusterState(
         return new ClusterState(view, leaseHistory.claimed(claim, view), known, memory);
     }
 
+    public ClusterState with(ClusterEvidence next) {
+        return new ClusterState(view, leaseHistory, next, memory);
+    }
+
     private ClusterState withMemory(ServiceMemory next) {
         return new ClusterState(view, leaseHistory, evidence, next);
     }

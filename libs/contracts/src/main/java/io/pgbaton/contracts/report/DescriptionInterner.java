@@ -1,19 +1,17 @@
-package io.pgbaton.monitor.fleet;
+package io.pgbaton.contracts.report;
 
-import io.pgbaton.contracts.report.NodeDescribed;
-import io.pgbaton.contracts.report.Readiness;
 import io.pgbaton.contracts.vitals.ServerVitals;
 import org.jspecify.annotations.Nullable;
 
 /// Reuses the unchanged parts of a node's previous description. Descriptions rarely change, so this reduces the
 /// number of new long-lived objects and shortens GC pauses in a large fleet.
-final class DescriptionInterner {
+public final class DescriptionInterner {
 
     private DescriptionInterner() {}
 
     /// Returns a description equal to `next`. The server settings and the profile, which make up most of it, are
     /// shared with `last` if unchanged.
-    static NodeDescribed intern(NodeDescribed next, NodeDescribed last) {
+    public static NodeDescribed intern(NodeDescribed next, NodeDescribed last) {
         return new NodeDescribed(
                 last.cluster(),
                 last.node(),
