@@ -2,6 +2,7 @@ package io.pgbaton.simulation.faults;
 
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.Decision;
+import io.pgbaton.contracts.id.Term;
 import io.pgbaton.simulation.SimulatedCluster;
 import io.pgbaton.simulation.SimulatedHost;
 import io.pgbaton.simulation.SimulationSettings;
@@ -53,6 +54,22 @@ final class ControlPlaneDrills {
                         && changed.reason() == Reason.PROMOTION_TIMED_OUT)) {
             throw new Violation("O7: a promotion timed out because the service was behind");
         }
+        primary.boot();
+    }
+
+    /// The primary's host is lost while the standbys skip heartbeats. The election must open within about a lease.
+    void quietHostLost() {
+        Term term = cluster.view().term();
+        cluster.run(Duration.ofNanos(chance.millis(12_000, 15_000)));
+        if (!cluster.view().term().equals(term)) {
+            throw new Violation("O8: an election opened although the primary kept reporting");
+        }
+        long version = cluster.view().version();
+        primary.powerOff();
+        if (!cluster.reaches(_ -> cluster.view().version() > version, Duration.ofSeconds(4))) {
+            throw new Violation("L10: the gap between the standbys' heartbeats was taken for a Kafka stall");
+        }
+        cluster.run(Duration.ofSeconds(5));
         primary.boot();
     }
 

@@ -321,7 +321,9 @@ public enum Drill {
         delayKafkaResponses(cluster, primary);
         cluster.run(millis(chance, 14_000, 16_000));
     }),
-    SERVICE_OVERLOADED((cluster, _) -> new ControlPlaneDrills(cluster).serviceOverloaded());
+    SERVICE_OVERLOADED((cluster, _) -> new ControlPlaneDrills(cluster).serviceOverloaded()),
+
+    QUIET_HOST_LOST((cluster, _) -> new ControlPlaneDrills(cluster).quietHostLost());
 
     private final BiConsumer<SimulatedCluster, SeededRandom> scenario;
 

@@ -9,6 +9,10 @@ public enum Mutation {
     EARLIER_MARKER,
     /// O7: timeouts expire while the awaited report is in the service's backlog.
     LAG_IGNORED,
+    /// O8: a heartbeat that repeats the previous one does not restart the node's silence.
+    REPEATS_IGNORED,
+    /// L10: standbys report every two seconds, even without grant requests.
+    SLOW_STANDBYS,
     /// F1: the service waits a third of the lease.
     WAIT_LESS,
     /// F1, L4: "server down" counts as a release.

@@ -24,6 +24,8 @@ public record MutationCase(Set<Mutation> without, Optional<Drill> drill, int see
                     Optional.of(Drill.EARLIER_MARKERS_ARRIVE),
                     20),
             new MutationCase(Set.of(Mutation.LAG_IGNORED), Optional.of(Drill.SERVICE_OVERLOADED), 10),
+            new MutationCase(Set.of(Mutation.REPEATS_IGNORED), Optional.of(Drill.QUIET_HOST_LOST), 10),
+            new MutationCase(Set.of(Mutation.SLOW_STANDBYS), Optional.of(Drill.QUIET_HOST_LOST), 10),
             new MutationCase(Set.of(Mutation.WAIT_LESS), Optional.of(Drill.CUT_OFF_TWICE), 5),
             new MutationCase(Set.of(Mutation.DOWN_DECIDES), Optional.of(Drill.HANGS_AND_GOES_ON), 20),
             new MutationCase(Set.of(Mutation.EARLY_ELECTION_DECIDES), Optional.of(Drill.ROUTES_CHANGE), 10),

@@ -21,11 +21,14 @@ import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /// The rules that are disabled in this run, usually none.
 public final class Mutations {
 
     private final Set<Mutation> all = EnumSet.noneOf(Mutation.class);
+
+    private Heartbeat.@Nullable Standing lastOfPrimary;
 
     public Mutations(Set<Mutation> mutations) {
         all.addAll(mutations);
@@ -45,7 +48,7 @@ public final class Mutations {
         return all.isEmpty()
                 ? inbound
                 : inbound.stream()
-                        .filter(each -> isSeen(each, view))
+                        .filter(each -> isSeen(each, view) && !isIgnoredRepetition(each, view))
                         .map(each -> seenAs(each, view))
                         .toList();
     }
@@ -95,6 +98,18 @@ public final class Mutations {
                 view.cluster(), view.version(), view.reign(), view.phase(), view.members(), policy, view.traceparent());
         return asRead(
                 new Decision.ViewChanged(read, changed.basedOn(), changed.reason(), changed.explanation()), known);
+    }
+
+    private boolean isIgnoredRepetition(Inbound inbound, ClusterView view) {
+        if (!has(Mutation.REPEATS_IGNORED)
+                || !(inbound instanceof Inbound.ReportIn(int _, Heartbeat heartbeat))
+                || !heartbeat.servesAs(Role.PRIMARY)
+                || !view.members().stream().allMatch(ClusterView.Member::electable)) {
+            return false;
+        }
+        boolean repeats = heartbeat.standing().equals(lastOfPrimary);
+        lastOfPrimary = heartbeat.standing();
+        return repeats;
     }
 
     private boolean isSeen(Inbound inbound, ClusterView view) {

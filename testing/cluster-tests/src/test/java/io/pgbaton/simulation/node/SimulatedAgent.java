@@ -2,6 +2,7 @@ package io.pgbaton.simulation.node;
 
 import io.pgbaton.agent.decide.DecisionLog;
 import io.pgbaton.agent.lease.Grants;
+import io.pgbaton.agent.lease.HeartbeatPace;
 import io.pgbaton.agent.lease.LeaseClock;
 import io.pgbaton.agent.lease.NodeState;
 import io.pgbaton.contracts.decision.ClusterView;
@@ -14,6 +15,7 @@ import io.pgbaton.contracts.report.NodeDescribed;
 import io.pgbaton.contracts.report.PrimaryPosition;
 import io.pgbaton.contracts.report.Report;
 import io.pgbaton.contracts.report.Role;
+import io.pgbaton.simulation.faults.Mutation;
 import io.pgbaton.simulation.kafka.KafkaLink;
 import io.pgbaton.simulation.kafka.TopicReader;
 import io.pgbaton.simulation.runtime.Program;
@@ -57,6 +59,11 @@ public final class SimulatedAgent implements AgentEnvironment.Grantor {
         long interruptions;
         ObservedServer observed;
         long sequence;
+
+        @Nullable
+        Heartbeat sent;
+
+        long sentAt;
         long hangsSince;
         long described = Long.MIN_VALUE / 2;
         Heartbeat.@Nullable Wal wal;
@@ -279,33 +286,47 @@ public final class SimulatedAgent implements AgentEnvironment.Grantor {
     }
 
     private void beatPeriodically(Run current) {
-        Heartbeat sent = beat();
         long millis = current.lease.now();
+        Heartbeat next = compose(current);
+        boolean skips = current.sent != null
+                && new HeartbeatPace(env.self().rules()).maySkip(current.sent, next, millis - current.sentAt);
+        Heartbeat sent = skips ? next : beat();
         current.memory
                 .upkeep(current.log, sent, current.lease.clock().isValid(millis), millis)
                 .ifPresent(offer -> report(offer, () -> {}));
         program.after(env.self().rules().heartbeat() * MILLION, () -> beatPeriodically(current));
     }
 
+    private Heartbeat compose(Run current) {
+        NodeState standing = standing();
+        Term fenced = current.executor.releasedEarly(standing);
+        Heartbeat.Server server =
+                current.observed.toHeartbeat(env.host().server().files(), current.wal);
+        long interval = env.world().mutations().has(Mutation.SLOW_STANDBYS) && server.role() == Role.STANDBY
+                ? 2_000
+                : new HeartbeatPace(env.self().rules()).interval(server, current.lease.grants(), current.lease.now());
+        return new Heartbeat(
+                env.self().cluster(),
+                env.self().node(),
+                new Heartbeat.Beat(current.boot, current.sequence + 1, interval),
+                new Heartbeat.Standing(standing.term(), standing.promised(), fenced, standing.view()),
+                server);
+    }
+
     /// Sends a heartbeat immediately.
     Heartbeat beat() {
         Run current = currentRun();
-        NodeState standing = standing();
-        Term fenced = current.executor.releasedEarly(standing);
-        Heartbeat heartbeat = new Heartbeat(
-                env.self().cluster(),
-                env.self().node(),
-                new Heartbeat.Beat(
-                        current.boot, ++current.sequence, env.self().rules().heartbeat()),
-                new Heartbeat.Standing(standing.term(), standing.promised(), fenced, standing.view()),
-                current.observed.toHeartbeat(env.host().server().files(), current.wal));
+        Heartbeat heartbeat = compose(current);
+        current.sequence++;
+        current.sent = heartbeat;
+        current.sentAt = current.lease.now();
         current.wal = env.host().server().files().isRebuildIncomplete
                 ? null
                 : heartbeat.server().wal();
         if (current.lease.clock().begun()) {
             current.memory.note(PrimaryPosition.of(heartbeat).orElse(null));
         }
-        LeaseClock.SentHeartbeat sent = current.lease.beat(standing.term());
+        LeaseClock.SentHeartbeat sent = current.lease.beat(heartbeat.standing().term());
         report(heartbeat, () -> {
             reportPosition(heartbeat);
             current.lease.acknowledged(sent);
