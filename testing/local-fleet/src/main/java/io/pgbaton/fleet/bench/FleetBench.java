@@ -29,7 +29,7 @@ import picocli.CommandLine.Option;
         name = "fleet",
         description =
                 "Measures the services with thousands of simulated three-node clusters and one real cluster. Records are"
-                        + " signed, and all settings are the defaults. Starts a dedicated fleet. Kafka stores about 2.5 GB per"
+                        + " signed, and all settings are the defaults. Starts a dedicated fleet. Kafka stores about 2 GB per"
                         + " minute for 10,000 clusters.",
         mixinStandardHelpOptions = true)
 final class FleetBench implements Runnable {
@@ -79,7 +79,7 @@ final class FleetBench implements Runnable {
     @Option(
             names = "--heap",
             paramLabel = "SIZE",
-            description = "maximum heap of each service, in -Xmx syntax (default: ${DEFAULT-VALUE})")
+            description = "heap size of each service, in -Xmx syntax (default: ${DEFAULT-VALUE})")
     private String heap = "1g";
 
     @Option(names = "--java-options", paramLabel = "OPTIONS", description = "additional JVM options for the services")
@@ -90,14 +90,18 @@ final class FleetBench implements Runnable {
     @Override
     public void run() {
         LoadScenarios.Settings settings = new LoadScenarios.Settings(
-                clusters, Duration.ofSeconds(seconds), crashes.orElse(Math.ceilDiv(clusters, 10)));
+                clusters,
+                Duration.ofSeconds(seconds),
+                crashes.orElse(Math.ceilDiv(clusters, 10)),
+                services.contains(ServiceKind.MONITOR));
         if (!services.contains(ServiceKind.FAILOVER) && !cases.equals(Set.of(LoadScenarios.Case.STEADY))) {
             throw new FleetException("Only the steady case can run without the failover service");
         }
         try (Teardown teardown = Teardown.begin()) {
             Fleet fleet = teardown.register(launch(), FleetBench::remove);
             fleet.plan().instances().stream()
-                    .filter(instance -> instance.number() > 1 || !services.contains(instance.service()))
+                    .filter(instance -> (instance.number() > 1 && !cases.equals(Set.of(LoadScenarios.Case.TAKEOVER)))
+                            || !services.contains(instance.service()))
                     .forEach(
                             instance -> fleet.process(instance.name()).ifPresent(process -> process.send(Signal.TERM)));
             BenchSetup.stderr().println("issuing certificates for " + clusters + " clusters ...");
@@ -129,7 +133,11 @@ final class FleetBench implements Runnable {
             return List.of("env", "_JAVA_OPTIONS=-Xms1g -Xmx1g -XX:TieredStopAtLevel=4 -XX:+UseTransparentHugePages");
         }
         boolean service = services.stream().anyMatch(kind -> component.startsWith(kind.program()));
-        return service ? List.of("env", "PGBATON_JAVA_OPTS=-Xmx" + heap + DEFAULT_CIPHER + options) : List.of();
+        return service
+                ? List.of(
+                        "env",
+                        "PGBATON_JAVA_OPTS=-XX:+AlwaysPreTouch -Xms" + heap + " -Xmx" + heap + DEFAULT_CIPHER + options)
+                : List.of();
     }
 
     private LoadReport report(String title) {

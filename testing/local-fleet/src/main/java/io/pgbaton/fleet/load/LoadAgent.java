@@ -12,6 +12,7 @@ import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.SystemId;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.id.Timeline;
+import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.contracts.report.FreezeAnswer;
 import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.NodeDescribed;
@@ -22,6 +23,7 @@ import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ServerState;
 import io.pgbaton.credentials.signing.RecordSigner;
 import io.pgbaton.fleet.simulated.SimulatedCluster;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +45,10 @@ final class LoadAgent {
     private final NodeId node;
     private final NodeProfile profile;
     private final String boot;
+
+    /// The serialized description up to its last value, the time.
+    private final String descriptionStart;
+
     private final RecordSigner signer;
     private final LoadProducer kafka;
     private ServerState state = ServerState.RUNNING;
@@ -55,6 +61,8 @@ final class LoadAgent {
     private Lsn end = new Lsn(0);
     private long view;
     private long sequence;
+    private @Nullable HeartbeatTemplate template;
+    private boolean skips;
 
     /// `upstream` is null for the primary.
     LoadAgent(ClusterId cluster, NodeId node, @Nullable NodeId upstream, RecordSigner signer, LoadProducer kafka) {
@@ -73,6 +81,10 @@ final class LoadAgent {
                 new NodeProfile.Election(100, "default", true),
                 new NodeProfile.Address("host=" + host + " port=5432 user=repmgr dbname=repmgr", "https://" + host),
                 new NodeProfile.Software("0.1.0", 170_004, installation));
+        String description = new String(
+                JsonCodec.write(new NodeDescribed(cluster, node, boot, profile, READINESS, null, null, Instant.EPOCH)),
+                StandardCharsets.UTF_8);
+        this.descriptionStart = description.substring(0, description.lastIndexOf(Instant.EPOCH + "\"}"));
     }
 
     NodeId node() {
@@ -96,9 +108,29 @@ final class LoadAgent {
 
     void adopt(long version) {
         view = version;
+        template = null;
     }
 
-    void heartbeat() {
+    /// Called once per heartbeat interval. A standby whose primary is healthy skips every second heartbeat (rule
+    /// L10).
+    void tick(long number, boolean primaryHealthy) {
+        boolean maySkip = primaryHealthy && upstream != null;
+        if (maySkip != skips) {
+            skips = maySkip;
+            heartbeat();
+        } else if (template == null || !skips || (number + node.value()) % 2 == 0) {
+            template = template == null ? new HeartbeatTemplate(compose(), end) : template;
+            kafka.report(signer, cluster, template.with(++sequence, end));
+        }
+    }
+
+    private void heartbeat() {
+        template = null;
+        sequence++;
+        kafka.report(signer, compose());
+    }
+
+    private Heartbeat compose() {
         boolean running = state == ServerState.RUNNING;
         Heartbeat.Wal wal = role == Role.PRIMARY
                 ? new Heartbeat.Wal(timeline, end, end, null, null)
@@ -106,18 +138,17 @@ final class LoadAgent {
         Heartbeat.Replication replication = role == Role.PRIMARY
                 ? new Heartbeat.Replication(null, null, null, null, ATTACHED)
                 : new Heartbeat.Replication(upstream, upstream == null ? null : "streaming", 0L, 0L, List.of());
-        kafka.report(
-                signer,
-                new Heartbeat(
-                        cluster,
-                        node,
-                        new Heartbeat.Beat(boot, ++sequence, LoadCluster.HEARTBEAT.toMillis()),
-                        new Heartbeat.Standing(term, promised, fenced, view),
-                        new Heartbeat.Server(state, running ? role : null, SYSTEM, wal, running ? replication : null)));
+        return new Heartbeat(
+                cluster,
+                node,
+                new Heartbeat.Beat(
+                        boot, sequence, LoadCluster.HEARTBEAT.toMillis() * (skips && upstream != null ? 2 : 1)),
+                new Heartbeat.Standing(term, promised, fenced, view),
+                new Heartbeat.Server(state, running ? role : null, SYSTEM, wal, running ? replication : null));
     }
 
     void describe() {
-        kafka.report(signer, new NodeDescribed(cluster, node, boot, profile, READINESS, null, null, Instant.now()));
+        kafka.report(signer, cluster, (descriptionStart + Instant.now() + "\"}").getBytes(StandardCharsets.UTF_8));
     }
 
     /// The server crashes, and the agent releases the lease (rule L4).
@@ -139,6 +170,7 @@ final class LoadAgent {
     void promise(Term next) {
         promised = Term.highest(promised, next);
         upstream = null;
+        template = null;
         if (state == ServerState.RUNNING) {
             kafka.report(
                     signer, FreezeAnswer.promised(cluster, node, next, new FreezeAnswer.Position(timeline, end, end)));

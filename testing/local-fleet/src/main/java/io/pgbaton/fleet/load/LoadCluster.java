@@ -10,6 +10,7 @@ import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.id.Timeline;
+import io.pgbaton.contracts.report.PrimaryPosition;
 import io.pgbaton.credentials.signing.RecordSigner;
 import io.pgbaton.fleet.FleetException;
 import java.time.Duration;
@@ -28,6 +29,7 @@ final class LoadCluster {
     private static final int NODES = 3;
     private static final int BEATS_PER_DESCRIPTION = 20;
     private static final long WAL_PER_BEAT = 8192;
+    private static final long BEATS_PER_POSITION_CLAIM = PrimaryPosition.PRECISION_BYTES / WAL_PER_BEAT;
     private static final NodeId FIRST_PRIMARY = new NodeId(1);
 
     private final LoadProducer kafka;
@@ -38,7 +40,7 @@ final class LoadCluster {
     private long beats;
     private long written = 0x1000_0000L;
     private long outages;
-    private boolean claimNeeded;
+    private long nextPositionClaim = Long.MAX_VALUE;
     private @Nullable Long failedAt;
     private @Nullable Term deferredElection;
     private @Nullable Duration decidedAfter;
@@ -86,12 +88,12 @@ final class LoadCluster {
         written += failedAt == null ? WAL_PER_BEAT : 0;
         for (LoadAgent agent : agents) {
             agent.advanceTo(agent.isWritable() || agent.node().equals(best) ? written : written - WAL_PER_BEAT);
-            agent.heartbeat();
+            agent.tick(beats, failedAt == null || decidedAfter != null);
             if (beats % BEATS_PER_DESCRIPTION == 0) {
                 agent.describe();
             }
-            if (agent.isWritable() && (claimNeeded || outages != kafka.outages())) {
-                claimNeeded = false;
+            if (agent.isWritable() && (isPositionDue() || outages != kafka.outages())) {
+                nextPositionClaim = Math.max(nextPositionClaim, beats + BEATS_PER_POSITION_CLAIM);
                 outages = kafka.outages();
                 agent.claim(view.term());
             }
@@ -99,6 +101,14 @@ final class LoadCluster {
         if (deferredElection != null && haveGrantsExpired()) {
             promise(deferredElection);
         }
+    }
+
+    /// A primary publishes its position in claims for as long as a lost standby is electable (rule F5b).
+    private boolean isPositionDue() {
+        return beats >= nextPositionClaim
+                && view.member(inFailingZone)
+                        .filter(ClusterView.Member::electable)
+                        .isPresent();
     }
 
     synchronized void read(Decision decision) {
@@ -170,13 +180,13 @@ final class LoadCluster {
         agents.getFirst().crash();
     }
 
-    /// Silences one node. A primary that loses a standby publishes its position in a claim (rule F5b).
+    /// Silences one node.
     synchronized void loseZone() {
         agents.removeIf(agent -> agent.node().equals(inFailingZone));
         if (hasPrimaryInFailingZone()) {
             failedAt = System.nanoTime();
         } else {
-            claimNeeded = true;
+            nextPositionClaim = beats + 2;
         }
     }
 
@@ -200,5 +210,12 @@ final class LoadCluster {
 
     synchronized boolean hadNeedlessElection() {
         return needlessElection;
+    }
+
+    @Override
+    public synchronized String toString() {
+        return id() + " in " + view.phase() + " of term " + view.term() + ", primary "
+                + view.reign().primary() + ", electable "
+                + view.members().stream().map(ClusterView.Member::electable).toList();
     }
 }

@@ -4,6 +4,7 @@ import io.pgbaton.contracts.Topic;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.json.JsonCodec;
+import io.pgbaton.credentials.NativeSignatures;
 import io.pgbaton.credentials.signing.RecordSigner;
 import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.run.Fleet;
@@ -21,6 +22,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -44,11 +46,16 @@ final class LoadFleet implements AutoCloseable {
     private volatile int joined;
     private volatile boolean closed;
 
-    LoadFleet(Fleet fleet, int size) {
-        LoadSigners signers = new LoadSigners(fleet.folder());
+    LoadFleet(Fleet fleet, int size, boolean monitored) {
+        NativeSignatures.load();
+        LoadSigners signers = new LoadSigners(fleet.folder(), monitored);
         this.login = fleet.login().kafka();
         // the suite that a broker with default settings chooses
         login.put("ssl.cipher.suites", "TLS_AES_256_GCM_SHA384");
+        // the reconnection timings of an agent
+        login.put(CommonClientConfigs.SOCKET_CONNECTION_SETUP_TIMEOUT_MS_CONFIG, 1_000);
+        login.put(CommonClientConfigs.SOCKET_CONNECTION_SETUP_TIMEOUT_MAX_MS_CONFIG, 2_000);
+        login.put(CommonClientConfigs.RECONNECT_BACKOFF_MAX_MS_CONFIG, 500);
         this.kafka = new LoadProducer(login);
         this.service = signers.failoverService();
         this.clusters = IntStream.range(0, size)
@@ -78,7 +85,8 @@ final class LoadFleet implements AutoCloseable {
             int active = Math.min(clusters.size(), joined + JOINS_PER_SLICE);
             clusters.subList(joined, active).forEach(cluster -> cluster.writeView(service));
             joined = active;
-            for (int number = slice; number < active; number += SLICES) {
+            int sliceEnd = Math.min(active, (slice + 1) * clusters.size() / SLICES);
+            for (int number = slice * clusters.size() / SLICES; number < sliceEnd; number++) {
                 clusters.get(number).beat();
             }
         }

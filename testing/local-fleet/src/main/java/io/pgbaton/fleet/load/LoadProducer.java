@@ -21,7 +21,8 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 /// unavailable.
 final class LoadProducer implements AutoCloseable {
 
-    private static final long MAX_UNACKNOWLEDGED = 100_000;
+    /// What the agents of 10,000 clusters send within their delivery timeout of 1.5 s.
+    private static final long MAX_UNACKNOWLEDGED = 65_000;
 
     private final KafkaProducer<byte[], byte[]> producer;
     /// Certificate signatures are slow, and on real hosts they do not delay other agents' heartbeats.
@@ -41,24 +42,29 @@ final class LoadProducer implements AutoCloseable {
         settings.put(ProducerConfig.BUFFER_MEMORY_CONFIG, 160L << 20);
         settings.put(ProducerConfig.REQUEST_TIMEOUT_MS_CONFIG, 3_000);
         settings.put(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, 5_000);
+        settings.put(ProducerConfig.RETRY_BACKOFF_MAX_MS_CONFIG, 500);
         producer = new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer());
     }
 
     void report(RecordSigner signer, Report report) {
+        report(signer, report.cluster(), JsonCodec.write(report));
+    }
+
+    void report(RecordSigner signer, ClusterId cluster, byte[] report) {
         if (unacknowledged.get() < MAX_UNACKNOWLEDGED) {
-            send(signer, Topic.HEARTBEATS, report.cluster(), report);
+            send(signer, Topic.HEARTBEATS, cluster, report);
         } else {
             dropped.incrementAndGet();
         }
     }
 
     void sendLater(RecordSigner signer, Topic topic, ClusterId cluster, Object value) {
-        signing.execute(() -> send(signer, topic, cluster, value));
+        signing.execute(() -> send(signer, topic, cluster, JsonCodec.write(value)));
     }
 
-    private void send(RecordSigner signer, Topic topic, ClusterId cluster, Object value) {
-        ProducerRecord<byte[], byte[]> record = new ProducerRecord<>(
-                topic.topicName(), cluster.name().getBytes(StandardCharsets.UTF_8), JsonCodec.write(value));
+    private void send(RecordSigner signer, Topic topic, ClusterId cluster, byte[] value) {
+        ProducerRecord<byte[], byte[]> record =
+                new ProducerRecord<>(topic.topicName(), cluster.name().getBytes(StandardCharsets.UTF_8), value);
         record.headers().add(RecordSigner.HEADER, signer.sign(record.topic(), null, record.key(), record.value()));
         unacknowledged.incrementAndGet();
         var _ = producer.send(record, (_, failure) -> completed(failure == null));

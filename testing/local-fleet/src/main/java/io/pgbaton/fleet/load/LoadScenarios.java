@@ -1,5 +1,8 @@
 package io.pgbaton.fleet.load;
 
+import static io.pgbaton.fleet.load.LoadWaits.await;
+import static io.pgbaton.fleet.load.LoadWaits.pause;
+
 import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.access.FailoverApi;
 import io.pgbaton.fleet.access.ReadinessProbe;
@@ -14,7 +17,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -24,8 +26,7 @@ public final class LoadScenarios implements AutoCloseable {
     static final String LAG = "pgbaton_failover_lag_seconds";
     static final String RECORDS = "pgbaton_failover_records_read_total";
 
-    private static final Duration TIMEOUT = Duration.ofMinutes(2);
-    private static final Duration WARM_UP = Duration.ofSeconds(30);
+    private static final Duration WARM_UP = Duration.ofSeconds(60);
     private static final Duration STALL = Duration.ofSeconds(60);
     private static final Duration OVERLOAD = Duration.ofSeconds(20);
     private static final Duration THROTTLE_PERIOD = Duration.ofMillis(400);
@@ -45,7 +46,7 @@ public final class LoadScenarios implements AutoCloseable {
     }
 
     /// `crashes` is the number of primaries in the storm.
-    public record Settings(int clusters, Duration steady, int crashes) {
+    public record Settings(int clusters, Duration steady, int crashes, boolean monitored) {
 
         public Settings {
             if (clusters < 1 || crashes < 1 || steady.toSeconds() < 2) {
@@ -66,7 +67,7 @@ public final class LoadScenarios implements AutoCloseable {
         this.fleet = fleet;
         this.settings = settings;
         this.probe = new ReadinessProbe(service, fleet.login());
-        this.load = new LoadFleet(fleet, settings.clusters());
+        this.load = new LoadFleet(fleet, settings.clusters(), settings.monitored());
         load.clusters().stream()
                 .filter(cluster -> !cluster.hasPrimaryInFailingZone())
                 .forEach(intact::add);
@@ -111,10 +112,10 @@ public final class LoadScenarios implements AutoCloseable {
                         report);
             }
         }
-        load.requireRunning();
-        await("all clusters to settle", () -> load.clusters().stream().allMatch(LoadCluster::isSettled));
+
+        awaitSettled(load.clusters());
         if (scenario != Case.STEADY) {
-            await("the service to catch up", this::isCaughtUp);
+            awaitCaughtUp();
         }
         double seconds = (System.nanoTime() - begin) / 1e9;
         report.add("all clusters settled after", seconds, "s");
@@ -142,7 +143,7 @@ public final class LoadScenarios implements AutoCloseable {
         List<LoadCluster> crashed = new ArrayList<>();
         while (crashed.size() < SAMPLE_CRASHES) {
             crashed.addAll(crash(1));
-            await("a failover", crashed.getLast()::isSettled);
+            awaitSettled(crashed);
         }
         reportDecisions(crashed, report);
     }
@@ -154,12 +155,15 @@ public final class LoadScenarios implements AutoCloseable {
         long outages = load.kafka().outages();
         broker.send(Signal.CONT);
         long resumed = System.nanoTime();
-        await("Kafka to accept records", () -> load.kafka().outages() > outages);
+        report.add(
+                "simulator reconnected after",
+                seconds(await("Kafka to accept records", () -> load.kafka().outages() > outages)),
+                "s");
         // these failovers complete only after the claims of all primaries have been read
         pause(LoadCluster.HEARTBEAT);
         List<LoadCluster> crashed = crash(SAMPLE_CRASHES);
-        await("the failovers", () -> crashed.stream().allMatch(LoadCluster::isSettled));
-        await("the service to catch up", this::isCaughtUp);
+        awaitSettled(crashed);
+        awaitCaughtUp();
         report.add("caught up after", (System.nanoTime() - resumed) / 1e9, "s");
     }
 
@@ -188,19 +192,21 @@ public final class LoadScenarios implements AutoCloseable {
             throw new FleetException("The throttled failover service stayed ready. Small fleets cannot overload it.");
         }
         report.add("not ready after", seconds(notReadyAfter), "s");
-        report.add("recovered after", seconds(await("the service to catch up", this::isCaughtUp)), "s");
+        report.add("recovered after", seconds(awaitCaughtUp()), "s");
     }
 
     private void takeOver(LoadReport report) {
         ServiceInstance first = service;
         service = fleet.plan().failovers().getLast();
         probe = new ReadinessProbe(service, fleet.login());
-        start(service);
+        if (fleet.process(service.name()).isEmpty()) {
+            start(service);
+        }
         FailoverApi api = FailoverApi.of(service, fleet.login());
         await(
                 "the second service to own partitions",
+                Duration.ofSeconds(1),
                 () -> probe.isReady() && !api.deciding().isEmpty());
-        pause(WARM_UP);
         kill(first);
         reportDecisions(crash(SAMPLE_CRASHES), report);
     }
@@ -215,8 +221,28 @@ public final class LoadScenarios implements AutoCloseable {
         await(instance.name() + " to exit", () -> !process.isAlive());
     }
 
-    private boolean isCaughtUp() {
-        return probe.isReady() && probe.metrics().sum(LAG) < 1;
+    private void awaitSettled(List<LoadCluster> clusters) {
+        boolean settled = Deadline.in(LoadWaits.TIMEOUT)
+                .pollingEvery(Duration.ofMillis(50))
+                .await(() -> {
+                    load.requireRunning();
+                    return clusters.stream().allMatch(LoadCluster::isSettled);
+                });
+        if (!settled) {
+            throw new FleetException("Timed out waiting for clusters to settle, such as "
+                    + clusters.stream()
+                            .filter(cluster -> !cluster.isSettled())
+                            .limit(1)
+                            .toList());
+        }
+    }
+
+    /// Polls slowly, because each request takes CPU time from the service.
+    private Duration awaitCaughtUp() {
+        return await(
+                "the service to catch up",
+                Duration.ofMillis(500),
+                () -> probe.isReady() && probe.metrics().sum(LAG) < 1);
     }
 
     private List<LoadCluster> crash(int count) {
@@ -251,19 +277,6 @@ public final class LoadScenarios implements AutoCloseable {
 
     private static double seconds(Duration duration) {
         return duration.toMillis() / 1e3;
-    }
-
-    /// Returns how long it took until `condition` held.
-    static Duration await(String what, BooleanSupplier condition) {
-        Deadline deadline = Deadline.in(TIMEOUT).pollingEvery(Duration.ofMillis(50));
-        if (!deadline.await(condition)) {
-            throw new FleetException("Timed out waiting for " + what);
-        }
-        return TIMEOUT.minus(deadline.remaining());
-    }
-
-    static void pause(Duration duration) {
-        Deadline.in(duration).await(() -> false);
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.credentials.Credentials;
 import io.pgbaton.credentials.CredentialsDirectory;
+import io.pgbaton.credentials.HeartbeatKeys;
 import io.pgbaton.credentials.Identity;
 import io.pgbaton.credentials.renewal.KeyPairs;
 import io.pgbaton.credentials.signing.KafkaClock;
@@ -19,6 +20,7 @@ import java.security.KeyPair;
 import java.security.cert.X509Certificate;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 
 /// Issues credentials from the fleet's CA to simulated agents. Each has its own certificate and heartbeat
 /// keys, so the services verify as much as they would for real agents. The certificates share one key pair.
@@ -29,8 +31,11 @@ final class LoadSigners {
     private final KeyPair pair = KeyPairs.forTls();
     private final CertificateAuthority authority;
     private final Credentials service;
+    private final boolean monitored;
 
-    LoadSigners(FleetDirectory folder) {
+    /// Without a monitor, its half of each report's signature is left as zeros.
+    LoadSigners(FleetDirectory folder, boolean monitored) {
+        this.monitored = monitored;
         this.authority = CertificateAuthority.open(new CaDirectory(folder.caDirectory()), InstantSource.system());
         this.service = Credentials.read(
                 new CredentialsDirectory(folder.credentials(ServiceInstance.first(ServiceKind.FAILOVER))));
@@ -45,12 +50,14 @@ final class LoadSigners {
         X509Certificate certificate =
                 authority.issue(identity, pair.getPublic(), List.of("localhost"), CredentialsWriter.DEFAULT_VALIDITY);
         Credentials.CertifiedKey key = new Credentials.CertifiedKey(List.of(certificate), pair.getPrivate());
+        HeartbeatKeys keys = CredentialsWriter.heartbeatKeys(authority.directory(), identity, certificate);
+        HeartbeatKeys.Reader failover = HeartbeatKeys.Reader.FAILOVER;
         Credentials credentials = new Credentials(
                 identity,
                 key,
                 key,
                 service.trusted(),
-                CredentialsWriter.heartbeatKeys(authority.directory(), identity, certificate));
+                monitored ? keys : new HeartbeatKeys(Map.of(failover, keys.of(failover)), keys.certificate()));
         return new RecordSigner(() -> credentials, clock, unread);
     }
 }

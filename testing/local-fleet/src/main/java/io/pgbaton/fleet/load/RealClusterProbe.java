@@ -35,16 +35,15 @@ record RealClusterProbe(Fleet fleet, FailoverApi service) {
         service.rearm(cluster);
         NodePlan primary = fleet.servers().requirePrimary(cluster);
         try (WriteClient writer = WriteClient.start(cluster, fleet.servers(), WRITES_PER_SECOND)) {
-            LoadScenarios.await("the first writes", () -> writer.acknowledged() > WRITES_PER_SECOND);
+            LoadWaits.await("the first writes", () -> writer.acknowledged() > WRITES_PER_SECOND);
             long crashed = System.nanoTime();
             fleet.host(primary).kill(FaultTarget.POSTMASTER);
             int written = writer.acknowledged();
-            LoadScenarios.await("writes on the new primary", () -> writer.acknowledged() > written + WRITES_PER_SECOND);
+            LoadWaits.await("writes on the new primary", () -> writer.acknowledged() > written + WRITES_PER_SECOND);
             long outage = WriteGap.longest(writer.log(), crashed, System.nanoTime())
                     .orElseThrow()
                     .millis();
-            LoadScenarios.await(
-                    "the old primary to rejoin", () -> fleet.servers().isFullyStreaming(cluster));
+            LoadWaits.await("the old primary to rejoin", () -> fleet.servers().isFullyStreaming(cluster));
             return outage;
         }
     }
@@ -58,9 +57,9 @@ record RealClusterProbe(Fleet fleet, FailoverApi service) {
                 .orElseThrow();
         long before = starts(standby);
         fleet.host(standby).kill(FaultTarget.AGENT);
-        Duration start = LoadScenarios.await("the agent to start", () -> starts(standby) > before);
+        Duration start = LoadWaits.await("the agent to start", () -> starts(standby) > before);
         // the guard delays the restart of an agent that ran for less than ten seconds
-        LoadScenarios.pause(Duration.ofSeconds(11).minus(start));
+        LoadWaits.pause(Duration.ofSeconds(11).minus(start));
         return start.toMillis();
     }
 

@@ -1,0 +1,4 @@
+@NullMarked
+package io.pgbaton.fleet.load;
+
+import org.jspecify.annotations.NullMarked;
