@@ -5,12 +5,14 @@ import io.pgbaton.fleet.client.WriteClient;
 import io.pgbaton.fleet.client.WriteGap;
 import io.pgbaton.fleet.plan.ClusterPlan;
 import io.pgbaton.fleet.plan.NodePlan;
+import io.pgbaton.fleet.process.ProcessUsage;
 import io.pgbaton.fleet.run.FaultTarget;
 import io.pgbaton.fleet.run.Fleet;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.util.DoubleSummaryStatistics;
 import java.util.function.LongSupplier;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -24,7 +26,9 @@ record RealClusterProbe(Fleet fleet, FailoverApi service) {
     void measure(LoadReport report) {
         ClusterPlan cluster = fleet.plan().clusters().getFirst();
         report.add("write outage after a crash, median", median(() -> outageMillis(cluster)), "ms");
-        report.add("agent start, median", median(() -> agentStartMillis(cluster)), "ms");
+        DoubleSummaryStatistics cpu = new DoubleSummaryStatistics();
+        report.add("agent start, median", median(() -> agentStartMillis(cluster, cpu)), "ms");
+        report.add("agent start, mean CPU time", 1_000 * cpu.getAverage(), "ms");
     }
 
     private static double median(LongSupplier round) {
@@ -49,7 +53,7 @@ record RealClusterProbe(Fleet fleet, FailoverApi service) {
     }
 
     /// The time from killing a standby's agent until its successor has read the decision log.
-    private long agentStartMillis(ClusterPlan cluster) {
+    private long agentStartMillis(ClusterPlan cluster, DoubleSummaryStatistics cpuSeconds) {
         NodePlan primary = fleet.servers().requirePrimary(cluster);
         NodePlan standby = cluster.members().stream()
                 .filter(node -> !node.equals(primary))
@@ -58,6 +62,8 @@ record RealClusterProbe(Fleet fleet, FailoverApi service) {
         long before = starts(standby);
         fleet.host(standby).kill(FaultTarget.AGENT);
         Duration start = LoadWaits.await("the agent to start", () -> starts(standby) > before);
+        cpuSeconds.accept(
+                ProcessUsage.of(fleet.host(standby).agent().orElseThrow()).cpuSeconds());
         // the guard delays the restart of an agent that ran for less than ten seconds
         LoadWaits.pause(Duration.ofSeconds(11).minus(start));
         return start.toMillis();
