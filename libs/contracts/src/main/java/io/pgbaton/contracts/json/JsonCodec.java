@@ -13,6 +13,7 @@ import io.pgbaton.contracts.report.Report;
 import io.pgbaton.contracts.text.PrintableText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /// Serializes and deserializes records as JSON. Unknown fields are ignored. Unknown record types and malformed
@@ -66,8 +67,9 @@ public final class JsonCodec {
             return new Malformed<>("no value");
         }
 
-        if (type == Report.class && RoutineHeartbeatParser.parse(json).orElse(null) instanceof Heartbeat heartbeat) {
-            return new Known<>(type.cast(heartbeat));
+        Optional<Heartbeat> routine = type == Report.class ? RoutineHeartbeatParser.parse(json) : Optional.empty();
+        if (routine.isPresent()) {
+            return new Known<>(type.cast(routine.get()));
         }
         try {
             T value = JSON.readValue(json, type);
