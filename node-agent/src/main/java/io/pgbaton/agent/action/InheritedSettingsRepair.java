@@ -76,8 +76,9 @@ public final class InheritedSettingsRepair {
                 checkAfterReload(session);
                 return;
             }
-            List<SettingOverride> found = inherited.whileRunning(session.borrow());
+            // Both calls read the file. In this order, a value that is set between them is also reported.
             Map<String, String> settings = inherited.missingSettings();
+            List<SettingOverride> found = inherited.whileRunning(session.borrow());
             found.forEach(setting -> settings.put(setting.name(), setting.set()));
             if (!settings.isEmpty()) {
                 server.postgres().configure(settings);
