@@ -8,6 +8,7 @@ import io.pgbaton.failover.decide.state.ClusterState;
 import io.pgbaton.failover.evidence.ClusterEvidence;
 import io.pgbaton.failover.evidence.LastHeartbeat;
 import io.pgbaton.failover.evidence.MonotonicTime;
+import io.pgbaton.failover.evidence.NodeCondition;
 import io.pgbaton.failover.evidence.NodeEvidence;
 import io.pgbaton.failover.evidence.WriteHistory;
 import java.time.Duration;
@@ -81,7 +82,10 @@ final class RepeatedHeartbeats {
     /// Starts to absorb the repetitions of a heartbeat that has just been applied to `node`.
     void track(NodeEvidence node, Heartbeat heartbeat, MonotonicTime now) {
         LastHeartbeat last = node.latest();
-        if (last == null || !last.heartbeat().beat().equals(heartbeat.beat()) || node.isDuplicate(now)) {
+        if (last == null
+                || !last.heartbeat().beat().equals(heartbeat.beat())
+                || needsSendTime(last)
+                || node.isDuplicate(now)) {
             clear();
             return;
         }
@@ -93,6 +97,12 @@ final class RepeatedHeartbeats {
         rows[row + READ_AT] = last.at().nanos();
         rows[row + SEQUENCE] = last.heartbeat().beat().sequence();
         rows[row + PUNCTUAL] = last.writes().punctual();
+    }
+
+    /// The first estimate of a primary's send time needs two consecutive heartbeats. Without it, a failover reports
+    /// no outage duration.
+    private static boolean needsSendTime(LastHeartbeat last) {
+        return last.condition() == NodeCondition.WRITABLE && last.writes().sent() == null;
     }
 
     /// Discards the stored heartbeats, and makes the next one of every node take full effect.

@@ -197,11 +197,7 @@ class DecisionLoopTest {
         read(view(BROKEN, new ClusterView.Reign(new Term(1), null, null, null)));
         registerBoth();
         run(Duration.ofSeconds(1), first, second);
-        first.crash();
-        read(first.beat());
-        run(Duration.ofMillis(100), second);
-        read(promiseOfSecond());
-        run(Duration.ofMillis(100), second);
+        crashFirst();
         assertThat(promotions()).isEqualTo(1);
         assertThat(log.decisions).extracting(Decision::cluster).containsOnly(ORDERS);
     }
@@ -273,6 +269,55 @@ class DecisionLoopTest {
         assertThat(isSecondElectable()).isFalse();
     }
 
+    private void crashFirst() {
+        first.crash();
+        read(first.beat());
+        run(Duration.ofMillis(100), second);
+        read(promiseOfSecond());
+        run(Duration.ofMillis(100), second);
+    }
+
+    @Test
+    void irregularHeartbeatsShowWhenThePrimaryLastAcceptedWrites() {
+        registerBoth();
+        for (int beat = 0; beat < 3; beat++) {
+            read(first.beat());
+            moment = moment.plus(Duration.ofMillis(300));
+        }
+
+        assertThat(run.stateOf(ORDERS)
+                        .orElseThrow()
+                        .evidence()
+                        .of(first.node)
+                        .lastHeartbeat()
+                        .orElseThrow()
+                        .writes()
+                        .lastWritableBefore(new Term(2)))
+                .isPresent();
+    }
+
+    @Test
+    void deferredFailoverReportsTheOutageWithoutTheDeferral() {
+        registerBoth();
+        ScriptedAgent[] reporting =
+                Stream.concat(Stream.of(first, second), registerMany().stream()).toArray(ScriptedAgent[]::new);
+        run(Duration.ofSeconds(10), reporting);
+        crashFirst();
+        second.promotedBefore();
+        second.term = new Term(2);
+
+        run(Duration.ofSeconds(5), reporting);
+        assertThat(run.stateOf(ORDERS).orElseThrow().view().phase()).isInstanceOf(Phase.Promoting.class);
+        run(Duration.ofSeconds(35), reporting);
+
+        assertThat(log.events)
+                .filteredOn(event -> event.subject().kind().equals(EventKind.FAILOVER_PROMOTE.wireName()))
+                .singleElement()
+                .satisfies(event -> assertThat(event.outcome().data().get("promoted_ms"))
+                        .asLong()
+                        .isLessThan(2_000));
+    }
+
     private boolean isSecondElectable() {
         return run.stateOf(ORDERS)
                 .orElseThrow()
@@ -302,11 +347,7 @@ class DecisionLoopTest {
                 Duration.ofSeconds(10),
                 Stream.concat(Stream.of(first, second), registerMany().stream()).toArray(ScriptedAgent[]::new));
 
-        first.crash();
-        read(first.beat());
-        run(Duration.ofMillis(100), second);
-        read(promiseOfSecond());
-        run(Duration.ofMillis(100), second);
+        crashFirst();
 
         assertThat(promotions()).isEqualTo(1);
     }
