@@ -20,7 +20,7 @@ import java.time.InstantSource;
 import java.util.List;
 
 /// A component's configuration for signing and verifying records. [ClientSettings] installs it in every Kafka
-/// client as an interceptor, so application code never handles signatures.
+/// client as an interceptor, unless a consumer uses [VerifyingInterceptor#detach].
 public final class RecordSigning {
 
     private static final int WARM_UP_ROUNDS = 25;

@@ -11,8 +11,7 @@ import io.pgbaton.contracts.id.Timeline;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A node's state, sent by its agent every heartbeat interval and immediately after a change. It is under 600
-/// bytes.
+/// A node's state, sent by its agent periodically and immediately after a change. It is under 600 bytes.
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record Heartbeat(
         ClusterId cluster,
