@@ -11,7 +11,7 @@ import java.time.Duration;
 final class CommandOutput {
 
     private static final int MAX_BYTES = 200;
-    private static final Duration DRAIN_TIMEOUT = Duration.ofMillis(200);
+    private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(1);
 
     private final ByteArrayOutputStream captured = new ByteArrayOutputStream();
     private final Thread reader;

@@ -74,7 +74,8 @@ record LocalCommand(String name, String command) implements NotificationReceiver
             }
         } finally {
             process.descendants().forEach(ProcessHandle::destroyForcibly);
-            process.destroyForcibly();
+            // Process.destroyForcibly would also close the output, which may still be unread.
+            process.toHandle().destroyForcibly();
         }
         String reply = "exit code " + process.exitValue() + output.asSuffix();
         return process.exitValue() == 0 ? new AttemptOutcome.Delivered(reply) : AttemptOutcome.Failed.because(reply);
