@@ -59,6 +59,7 @@ public final class KafkaRecordSource implements RecordSource, AutoCloseable {
     private final RecordDecoder decoder;
     private final Map<String, Topic> topics;
     private final Placement placement;
+    private final EarlierPositions earlier = new EarlierPositions();
     private volatile OwnershipStatus ownership = OwnershipStatus.NONE;
 
     /// `session` is the consumer group's session timeout.
@@ -110,6 +111,7 @@ public final class KafkaRecordSource implements RecordSource, AutoCloseable {
             LOG.warn("Failed to read from Kafka, retrying: {}", KafkaErrors.describe(e));
         }
         ownership = new OwnershipStatus(owned.live(), owned.all(), group.hasJoined(), log.hasReadHistory());
+        inbound.addAll(earlier.take(ownership.deciding(), owned.all()));
         return inbound;
     }
 
@@ -173,9 +175,10 @@ public final class KafkaRecordSource implements RecordSource, AutoCloseable {
                 || record.offset() >= here.get().liveFrom()) {
             return here.map(_ -> read);
         }
-        return report instanceof Heartbeat heartbeat
-                ? Optional.of(new Inbound.PositionIn(partition, heartbeat))
-                : Optional.empty();
+        if (report instanceof Heartbeat heartbeat) {
+            earlier.add(partition, heartbeat);
+        }
+        return Optional.empty();
     }
 
     @Override
