@@ -275,6 +275,12 @@ find_alertmanager() {
     refuse "Alertmanager not found in PATH: install the package prometheus-alertmanager"
 }
 
+find_tinyproxy() {
+    command -v tinyproxy >/dev/null 2>&1 && return
+    can_install && install_packages tinyproxy-bin && return
+    refuse "Tinyproxy, which the notifier's tests use, not found in PATH: install the package tinyproxy-bin"
+}
+
 # Kafka's client for Python, for the programs of docs/monitoring/consuming-events.md.
 find_python_kafka() {
     local python

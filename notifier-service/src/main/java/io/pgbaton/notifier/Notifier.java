@@ -64,7 +64,7 @@ public final class Notifier {
     private final HttpSender http;
     private final NotifierOperations operations;
     private final KafkaRecordWriter writer;
-    private final SilenceSynchronizer mirror;
+    
 
     /// External resources: the Kafka address, the history database with its migration, and the metrics registry.
     public record Resources(
@@ -112,7 +112,7 @@ public final class Notifier {
                 new GroupedAlertStore(database, deliveryLog),
                 () -> subscriptions.current().routing(),
                 clock);
-        mirror = new SilenceSynchronizer(() -> subscriptions.current().directory(), silenceTable, settings.timeout());
+        SilenceSynchronizer mirror = new SilenceSynchronizer(() -> subscriptions.current().directory(), silenceTable, http, subscriptions.current().masker());
         DigestScheduler digests = new DigestScheduler(database, deliveryLog, subscriptions::current);
         AlertResender reminders = new AlertResender(incidents, silences, subscriptions::current, transport);
         dispatcher = new Dispatcher(queue, sender, recorder, schedule(settings.retry()), clock);
@@ -214,7 +214,7 @@ public final class Notifier {
         outcomes.stop();
         housekeeping.stop();
         deliveryLog.releaseAll();
-        mirror.close();
+        
         writer.close();
         http.close();
     }

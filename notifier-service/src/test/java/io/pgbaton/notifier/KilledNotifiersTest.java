@@ -77,10 +77,11 @@ class KilledNotifiersTest {
             return ReceivingHook.Reply.of(204);
         }
         String event = mark.group(1) + "-" + mark.group(2);
-        ids.computeIfAbsent(event, _ -> ConcurrentHashMap.newKeySet()).add(received.id());
+
         if (mark.group(3).equals("refused")) {
             return ReceivingHook.Reply.of(400);
         }
+        ids.computeIfAbsent(event, _ -> ConcurrentHashMap.newKeySet()).add(received.id());
         if (Math.floorMod(received.id().hashCode() + accepted.size(), 50) == 0) {
             return ReceivingHook.Reply.of(503);
         }
@@ -94,8 +95,12 @@ class KilledNotifiersTest {
         Files.writeString(instanceDirectory.resolve("subscriptions.yaml"), """
                 subscriptions:
                   - name: program
-                    match: {clusters: "%s-*"}
+                    match: {clusters: "%s-*", events: "failover_*"}
                     to: {webhook: "%s", name: "%s", secret: "${env:HOOK_SECRET}", allow-private: true}
+                  # Unlike a webhook, this receiver does not retry a 400.
+                  - name: rejecting
+                    match: {clusters: "%1$s-*", events: server_up}
+                    to: {alertmanager: "%2$s", silences: false, allow-private: true}
                 """.formatted(fleet, hook.url(), fleet));
         return new NotifierProcess(broker.bootstrapServers(), postgres.jdbcUrl(), fleet, instanceDirectory);
     }

@@ -243,8 +243,8 @@ class NotifierTest {
     }
 
     @Test
-    void deadLettersRefusedDeliveryAndNotifiesOtherReceivers() {
-        hook.respondWith(_ -> ReceivingHook.Reply.of(403));
+    void deadLettersRejectedDeliveryAndNotifiesOtherReceivers() {
+        hook.respondWith(_ -> ReceivingHook.Reply.of(422));
         notifier.publish(Events.failover(cluster));
 
         // One email for the failover and one for the failed webhook.
@@ -254,14 +254,14 @@ class NotifierTest {
         assertThat(notifier.read(Topic.DEAD_LETTERS, cluster))
                 .singleElement()
                 .asString()
-                .contains("HTTP 403", "webhook:hook-" + cluster, "failover_promote");
-        assertThat(hook.received()).hasSize(1);
+                .contains("HTTP 422", "webhook:hook-" + cluster, "failover_promote");
+        assertThat(hook.received()).hasSizeGreaterThan(1);
         await().atMost(TIMEOUT).untilAsserted(() -> assertThat(logged("dead")).isEqualTo(1));
     }
 
     @Test
     void failingReceiversReportEachOtherOnlyOnce() {
-        hook.respondWith(_ -> ReceivingHook.Reply.of(400));
+        hook.respondWith(_ -> ReceivingHook.Reply.of(410));
         mailbox.rejectNext(1000, 550);
         notifier.publish(Events.failover(cluster));
 

@@ -1,5 +1,6 @@
 package io.pgbaton.notifier.config;
 
+import io.pgbaton.notifier.httpclient.HttpUrls;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.pgbaton.notifier.config.section.ConfigNode;
 import io.pgbaton.notifier.config.section.InvalidSubscriptionsException;
@@ -144,11 +145,10 @@ public final class SubscriptionsFile {
     }
 
     private static Optional<URI> page(ConfigNode page) throws InvalidSubscriptionsException {
-        Optional<String> address = page.optionalText();
-        if (address.isPresent() && !address.get().matches("https?://[^\\s/?#]+[^\\s?#]*")) {
-            throw page.invalid(
-                    "\"" + address.get() + "\" is not a valid web UI URL, such as" + " https://pgbaton.example.com");
-        }
-        return address.map(URI::create);
-    }
+Optional<URI> url = page.optionalText().flatMap(HttpUrls::parse).filter(each -> HttpUrls.isHttp(each) && each.getRawQuery() == null && each.getRawFragment() == null);
+if (page.isPresent() && url.isEmpty()) {
+throw page.invalid("\"" + page.text() + "\" is not a valid web UI URL, such as https://pgbaton.example.com");
+}
+return url;
+}
 }

@@ -14,8 +14,14 @@ public sealed interface AttemptOutcome {
     /// Any outcome in which the message was not delivered.
     sealed interface Undelivered extends AttemptOutcome {}
 
-    /// A temporary failure. `pause` is the delay that the receiver requested, or zero.
-    record Failed(String reply, Duration pause) implements Undelivered {
+    /// A temporary failure. `pause` is the delay that the receiver requested, or zero. `messageRejected` means that
+    /// the receiver works, so other messages need not wait.
+    record Failed(String reply, Duration pause, boolean messageRejected) implements Undelivered {
+
+        public Failed(String reply, Duration pause) {
+            this(reply, pause, false);
+        }
+
         public static Failed because(String reply) {
             return new Failed(reply, Duration.ZERO);
         }

@@ -5,9 +5,16 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import java.util.Map;
+import java.util.Optional;
 
 /// The URL and connection settings of a receiver. `toString` shows only the host, because the rest may be a secret.
-public record HttpAddress(URI url, AddressPolicy addressPolicy, HttpTls tls) {
+public record HttpAddress(
+        URI url, AddressPolicy addressPolicy, HttpTls tls, Optional<ForwardProxy> proxy, Map<String, String> headers) {
+
+    public HttpAddress(URI url, AddressPolicy addressPolicy, HttpTls tls) {
+        this(url, addressPolicy, tls, Optional.empty(), Map.of());
+    }
 
     /// The IP addresses that the host may resolve to.
     public enum AddressPolicy {
@@ -15,9 +22,19 @@ public record HttpAddress(URI url, AddressPolicy addressPolicy, HttpTls tls) {
         PRIVATE_TOO
     }
 
-    /// Returns the address of another path, with an optional query, on the same server.
+    /// Appends an API path such as `/v2/alerts`, with an optional query, to the URL's own path. The URL may already
+    /// end with an API path, as it does in the vendors' examples.
     public HttpAddress at(String path) {
-        return new HttpAddress(url.resolve(path), addressPolicy, tls);
+        String base = url.getRawPath().replaceFirst("(/v2(/alerts|/enqueue|/change/enqueue)?)?/*$", "");
+        boolean repeatsApi = path.startsWith("/api/") && url.getRawPath().startsWith(base + "/v2");
+        String query = url.getRawQuery() == null ? "" : (path.contains("?") ? "&" : "?") + url.getRawQuery();
+        URI resource = URI.create(url.getScheme() + "://" + url.getRawAuthority()
+                + (repeatsApi ? base.replaceFirst("/api$", "") : base) + path + query);
+        return new HttpAddress(resource, addressPolicy, tls, proxy, headers);
+    }
+
+    public String host() {
+        return url.getHost() == null ? HttpUrls.host(url) : url.getHost();
     }
 
     boolean isSecure() {
@@ -25,7 +42,7 @@ public record HttpAddress(URI url, AddressPolicy addressPolicy, HttpTls tls) {
     }
 
     int port() {
-        return url.getPort() >= 0 ? url.getPort() : isSecure() ? 443 : 80;
+        return url.getPort() >= 0 ? url.getPort() : HttpUrls.port(url, isSecure() ? 443 : 80);
     }
 
     /// Returns the path including the query.
@@ -47,6 +64,6 @@ public record HttpAddress(URI url, AddressPolicy addressPolicy, HttpTls tls) {
 
     @Override
     public String toString() {
-        return url.getScheme() + "://" + url.getHost() + "/…";
+        return url.getScheme() + "://" + host() + "/…";
     }
 }

@@ -9,10 +9,12 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.file.FileSystemOptions;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientOptions;
+import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.core.http.PoolOptions;
 import io.vertx.core.net.PemKeyCertOptions;
 import io.vertx.core.net.PemTrustOptions;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Clock;
@@ -36,6 +38,9 @@ public final class HttpSender implements AutoCloseable {
     /// Shorter than the idle timeout of common servers, so that requests do not race with a closing connection.
     private static final int IDLE_SECONDS = 4;
     private static final int MAX_CONNECTIONS = 64;
+    private static final int MAX_API_RESPONSE_BYTES = 16 << 20;
+    private static final String PRIVATE_ADDRESS =
+            "the host resolves to a private address; set allow-private: true in the subscription to allow it";
     /// Half of the cores. The rest are needed to build and record deliveries.
     private static final int LOOPS = Math.clamp(Runtime.getRuntime().availableProcessors() / 2, 1, 4);
     /// A request outlives its timeout only if the event loop has stopped.
@@ -68,7 +73,7 @@ public final class HttpSender implements AutoCloseable {
     public AttemptOutcome send(PostRequest post) throws InterruptedException {
         CompletableFuture<AttemptOutcome> outcome;
         try {
-            outcome = sendAsync(post, hosts.lookUp(post.to().url().getHost()));
+            outcome = sendAsync(post, resolve(post.to()));
         } catch (UnknownHostException e) {
             return AttemptOutcome.Failed.because("cannot resolve the host name");
         }
@@ -84,25 +89,64 @@ public final class HttpSender implements AutoCloseable {
     /// Sends without blocking; the stage completes on an event loop. If the host's addresses are not cached, it
     /// returns empty without building the request, and the caller must use [#send].
     public Optional<CompletionStage<AttemptOutcome>> sendAsync(HttpAddress to, Supplier<PostRequest> post) {
-        return hosts.cached(to.url().getHost()).map(addresses -> sendAsync(post.get(), addresses));
+        return hosts.cached(to.host()).map(addresses -> sendAsync(post.get(), addresses));
     }
 
     private CompletableFuture<AttemptOutcome> sendAsync(PostRequest post, List<InetAddress> addresses) {
-        if (post.to().addressPolicy() == HttpAddress.AddressPolicy.PUBLIC_ONLY
-                && addresses.stream().anyMatch(AddressGuard::isPrivate)) {
-            return CompletableFuture.completedFuture(new AttemptOutcome.Refused(
-                    "the host resolves to a private address; set allow-private: true in the subscription to allow it"));
+        if (isForbidden(post.to(), addresses)) {
+            return CompletableFuture.completedFuture(new AttemptOutcome.Refused(PRIVATE_ADDRESS));
         }
+        return start(new InFlightRequest(post, vertx), post.to(), addresses)
+                .handle((response, error) ->
+                        error == null ? response.outcome(post.convention(), clock.instant()) : failed(error, post));
+    }
+
+    /// Calls a receiver's API and returns the body of its successful response.
+    public String call(String method, PostRequest request) throws IOException, InterruptedException {
+        List<InetAddress> addresses = resolve(request.to());
+        if (isForbidden(request.to(), addresses)) {
+            throw new IOException(PRIVATE_ADDRESS);
+        }
+        InFlightRequest inFlight =
+                new InFlightRequest(HttpMethod.valueOf(method), request, MAX_API_RESPONSE_BYTES, vertx);
+        try {
+            ReceiverResponse response = start(inFlight, request.to(), addresses)
+                    .get(timeout.plus(TIMEOUT_MARGIN).toMillis(), TimeUnit.MILLISECONDS);
+            if (!response.isSuccess()) {
+                throw new IOException(response.describe());
+            }
+            return response.body();
+        } catch (TimeoutException | ExecutionException e) {
+            throw new IOException(
+                    failed(e.getCause() == null ? e : e.getCause(), request).reply(), e);
+        }
+    }
+
+    /// In many networks, only the proxy can resolve external names.
+    private List<InetAddress> resolve(HttpAddress to) throws UnknownHostException {
+        try {
+            return hosts.lookUp(to.host());
+        } catch (UnknownHostException e) {
+            if (to.proxy().isEmpty()) {
+                throw e;
+            }
+            return List.of();
+        }
+    }
+
+    private static boolean isForbidden(HttpAddress to, List<InetAddress> addresses) {
+        return to.addressPolicy() == HttpAddress.AddressPolicy.PUBLIC_ONLY
+                && addresses.stream().anyMatch(AddressGuard::isPrivate);
+    }
+
+    private CompletableFuture<ReceiverResponse> start(
+            InFlightRequest inFlight, HttpAddress to, List<InetAddress> addresses) {
         int loop = Math.floorMod(sent.getAndIncrement(), LOOPS);
-        var shared =
-                clients.acquire(new ClientKey(post.to().isSecure(), post.to().tls(), loop));
-        InFlightRequest inFlight = new InFlightRequest(post, vertx);
+        var shared = clients.acquire(new ClientKey(to.isSecure(), to.tls(), loop));
         // Start on the event loop. Otherwise the response could arrive before its handler is set.
         loops.get(loop).runOnContext(_ -> inFlight.start(shared.client(), addresses, timeout));
-        return inFlight.responseFuture().handle((response, error) -> {
-            shared.close();
-            return error == null ? response.outcome(clock.instant()) : failed(error, post);
-        });
+        var _ = inFlight.responseFuture().whenComplete((_, _) -> shared.close());
+        return inFlight.responseFuture();
     }
 
     private AttemptOutcome failed(Throwable error, PostRequest post) {

@@ -24,17 +24,24 @@ import org.jspecify.annotations.Nullable;
 /// loop.
 final class InFlightRequest {
 
-    private static final int MAX_TEXT_LENGTH = 200;
     private static final int MAX_BODY_BYTES = 4096;
 
     private final PostRequest post;
     private final Vertx vertx;
+    private final HttpMethod method;
+    private final int maxBodyBytes;
     private final ByteArrayOutputStream body = new ByteArrayOutputStream();
     private final CompletableFuture<ReceiverResponse> responseFuture = new CompletableFuture<>();
     private @Nullable HttpClientRequest request;
     private @Nullable HttpClientResponse head;
 
     InFlightRequest(PostRequest post, Vertx vertx) {
+        this(HttpMethod.POST, post, MAX_BODY_BYTES, vertx);
+    }
+
+    InFlightRequest(HttpMethod method, PostRequest post, int maxBodyBytes, Vertx vertx) {
+        this.method = method;
+        this.maxBodyBytes = maxBodyBytes;
         this.post = post;
         this.vertx = vertx;
     }
@@ -47,30 +54,38 @@ final class InFlightRequest {
 
     void start(HttpClient client, List<InetAddress> addresses, Duration timeout) {
         long timer = vertx.setTimer(Math.max(1, timeout.toMillis()), _ -> abort());
-        Future<HttpClientRequest> connected = connect(client, addresses.getFirst());
-        for (InetAddress next : addresses.subList(1, addresses.size())) {
-            connected = connected.recover(
-                    failure -> responseFuture.isDone() ? Future.failedFuture(failure) : connect(client, next));
-        }
-        connected.compose(this::send).onComplete(result -> {
-            vertx.cancelTimer(timer);
-            if (!complete()) {
-                responseFuture.completeExceptionally(result.cause());
-            }
-        });
+        post.to()
+                .proxy()
+                .map(proxy -> connect(client, new RequestOptions().setProxyOptions(proxy.options())))
+                .orElseGet(() -> connect(client, addresses))
+                .compose(this::send)
+                .onComplete(result -> {
+                    vertx.cancelTimer(timer);
+                    if (!complete()) {
+                        responseFuture.completeExceptionally(result.cause());
+                    }
+                });
     }
 
     /// Connects to the validated address without resolving the name again. TLS still verifies the host name.
-    private Future<HttpClientRequest> connect(HttpClient client, InetAddress address) {
+    private Future<HttpClientRequest> connect(HttpClient client, List<InetAddress> addresses) {
+        SocketAddress first = SocketAddress.inetSocketAddress(
+                post.to().port(), addresses.getFirst().getHostAddress());
+        return connect(client, new RequestOptions().setServer(first))
+                .recover(failure -> responseFuture.isDone() || addresses.size() == 1
+                        ? Future.failedFuture(failure)
+                        : connect(client, addresses.subList(1, addresses.size())));
+    }
+
+    private Future<HttpClientRequest> connect(HttpClient client, RequestOptions options) {
         try {
-            RequestOptions options = new RequestOptions()
-                    .setMethod(HttpMethod.POST)
-                    .setServer(SocketAddress.inetSocketAddress(post.to().port(), address.getHostAddress()))
-                    .setHost(post.to().url().getHost())
+            options.setMethod(method)
+                    .setHost(post.to().host())
                     .setPort(post.to().port())
                     .setSsl(post.to().isSecure())
                     .setURI(post.to().path())
                     .putHeader("user-agent", "pgbaton-notifier");
+            post.to().headers().forEach(options::putHeader);
             post.headers().forEach(options::putHeader);
             return client.request(options);
         } catch (RuntimeException e) {
@@ -92,18 +107,10 @@ final class InFlightRequest {
     }
 
     private void append(Buffer chunk) {
-        body.write(chunk.getBytes(), 0, Math.min(chunk.length(), MAX_BODY_BYTES - body.size()));
-        if (body.size() >= MAX_BODY_BYTES) {
+        body.write(chunk.getBytes(), 0, Math.min(chunk.length(), maxBodyBytes - body.size()));
+        if (body.size() >= maxBodyBytes) {
             abort();
         }
-    }
-
-    /// Returns the start of the body as a single line.
-    private String text() {
-        String text = body.toString(StandardCharsets.UTF_8);
-        return text.substring(0, Math.min(text.length(), MAX_TEXT_LENGTH))
-                .replaceAll("[\\p{Cntrl}\\s]+", " ")
-                .strip();
     }
 
     /// Aborts the request and completes with whatever has been received.
@@ -121,8 +128,10 @@ final class InFlightRequest {
         HttpClientResponse response = head;
         if (response != null) {
             String retryAfter = response.getHeader(HttpHeaders.RETRY_AFTER);
-            responseFuture.complete(
-                    new ReceiverResponse(response.statusCode(), text(), retryAfter == null ? "" : retryAfter));
+            responseFuture.complete(new ReceiverResponse(
+                    response.statusCode(),
+                    body.toString(StandardCharsets.UTF_8),
+                    retryAfter == null ? "" : retryAfter));
         }
         return response != null;
     }

@@ -6,9 +6,18 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /// An HTTP POST request to a receiver.
-public record PostRequest(HttpAddress to, Map<String, String> headers, String body) {
+public record PostRequest(
+        HttpAddress to, Map<String, String> headers, String body, ReceiverResponse.Convention convention) {
 
     private static final String CONTENT_TYPE = "content-type";
+
+    public PostRequest(HttpAddress to, Map<String, String> headers, String body) {
+        this(to, headers, body, ReceiverResponse.Convention.DEFAULT);
+    }
+
+    public PostRequest expecting(ReceiverResponse.Convention responses) {
+        return new PostRequest(to, headers, body, responses);
+    }
 
     public static PostRequest json(HttpAddress to, Object body) {
         return new PostRequest(
@@ -28,7 +37,7 @@ public record PostRequest(HttpAddress to, Map<String, String> headers, String bo
     public PostRequest with(Map<String, String> additional) {
         Map<String, String> all = new LinkedHashMap<>(headers);
         all.putAll(additional);
-        return new PostRequest(to, all, body);
+        return new PostRequest(to, all, body, convention);
     }
 
     /// Omits the headers, which may contain secrets.

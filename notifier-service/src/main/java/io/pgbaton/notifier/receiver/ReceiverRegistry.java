@@ -43,8 +43,7 @@ public record ReceiverRegistry(
         Stream<String> posted = endpoints.values().stream()
                 .filter(HttpReceiver.class::isInstance)
                 .map(receiver -> ((HttpReceiver) receiver).address())
-                .filter(address -> "http".equalsIgnoreCase(address.url().getScheme())
-                        && !isLoopback(address.url().getHost()))
+                .filter(address -> "http".equalsIgnoreCase(address.url().getScheme()) && !isLoopback(address.host()))
                 .map(HttpAddress::toString);
         Stream<String> mailed = smtp
                 .map(SmtpConfig::server)

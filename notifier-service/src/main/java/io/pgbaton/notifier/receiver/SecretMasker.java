@@ -1,6 +1,7 @@
 package io.pgbaton.notifier.receiver;
 
 import io.pgbaton.notifier.delivery.AttemptOutcome;
+import io.pgbaton.notifier.httpclient.HttpUrls;
 import java.net.URI;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -26,7 +27,8 @@ public final class SecretMasker {
             return;
         }
         if (secret.matches("https?://\\S+")) {
-            String path = URI.create(secret).getRawPath();
+            String path =
+                    HttpUrls.parse(secret).orElseGet(() -> URI.create(secret)).getRawPath();
             Arrays.stream((path == null ? "" : path).split("/", -1))
                     .filter(segment -> segment.length() >= MIN_SEGMENT_LENGTH)
                     .forEach(secrets::add);
@@ -81,7 +83,8 @@ public final class SecretMasker {
         }
         return switch (outcome) {
             case AttemptOutcome.Delivered _ -> new AttemptOutcome.Delivered(reply);
-            case AttemptOutcome.Failed failed -> new AttemptOutcome.Failed(reply, failed.pause());
+            case AttemptOutcome.Failed failed ->
+                new AttemptOutcome.Failed(reply, failed.pause(), failed.messageRejected());
             case AttemptOutcome.Refused _ -> new AttemptOutcome.Refused(reply);
             case AttemptOutcome.Gone _ -> new AttemptOutcome.Gone(reply);
             case AttemptOutcome.Postponed _, AttemptOutcome.Withheld _ -> outcome;

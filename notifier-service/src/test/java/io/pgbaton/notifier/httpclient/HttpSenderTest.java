@@ -50,7 +50,7 @@ class HttpSenderTest {
         "202, delivered",
         "302, failed",
         "400, refused",
-        "404, refused",
+        "404, failed",
         "408, failed",
         "410, gone",
         "429, failed",

@@ -33,6 +33,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.SSLParameters;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -137,5 +138,23 @@ class PrivateTlsTest {
 
         assertThat(versions).containsExactly(HttpVersion.HTTP_2);
         assertThat(connections).hasValue(1);
+    }
+
+    @Test
+    @Tag("integration")
+    void tunnelsThroughProxy() throws Exception {
+        try (RunningProxy proxy = new RunningProxy(directory)) {
+            String host = "localhost:" + server.getAddress().getPort();
+            HttpAddress address = new HttpAddress(
+                    URI.create("https://" + host),
+                    HttpAddress.AddressPolicy.PRIVATE_TOO,
+                    mutualTls,
+                    ForwardProxy.parse(proxy.url()),
+                    Map.of());
+
+            assertThat(http.send(PostRequest.json(address, Map.of())))
+                    .isEqualTo(new AttemptOutcome.Delivered("HTTP 204"));
+            assertThat(proxy.log()).contains("CONNECT " + host);
+        }
     }
 }

@@ -1,15 +1,16 @@
 package io.pgbaton.notifier.config.section;
 
+import io.pgbaton.notifier.httpclient.ForwardProxy;
 import io.pgbaton.notifier.httpclient.HttpAddress;
 import io.pgbaton.notifier.httpclient.HttpTls;
+import io.pgbaton.notifier.httpclient.HttpUrls;
 import io.pgbaton.notifier.receiver.PemTrustStore;
 import java.net.URI;
-import java.net.URISyntaxException;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Parses the URL, TLS settings and name of an HTTP receiver.
 public final class HttpAddressReader {
@@ -22,6 +23,8 @@ public final class HttpAddressReader {
                     "allow-private",
                     KeyDefinition.ValueType.YES_NO,
                     "whether private and loopback addresses are allowed (default false)"),
+            KeyDefinition.text(
+                    "proxy", "URL of a forward proxy, or none (default: from https_proxy, http_proxy and no_proxy)"),
             KeyDefinition.text("trust-file", "CA certificates (PEM) to trust instead of the JVM's trust store"),
             KeyDefinition.text("certificate-file", "client certificate (PEM); requires key-file"),
             KeyDefinition.text("key-file", "private key of the client certificate (unencrypted PKCS #8, PEM)"));
@@ -36,6 +39,9 @@ public final class HttpAddressReader {
     public static List<KeyDefinition> keysWith(KeyDefinition... typeKeys) {
         List<KeyDefinition> all = new ArrayList<>(List.of(typeKeys));
         all.addAll(KEYS);
+        HttpHeadersReader.KEYS.stream()
+                .filter(key -> Stream.of(typeKeys).map(KeyDefinition::name).noneMatch(key.name()::equals))
+                .forEach(all::add);
         return List.copyOf(all);
     }
 
@@ -53,7 +59,23 @@ public final class HttpAddressReader {
         HttpAddress.AddressPolicy reach = to.at("allow-private").asBoolean()
                 ? HttpAddress.AddressPolicy.PRIVATE_TOO
                 : HttpAddress.AddressPolicy.PUBLIC_ONLY;
-        return new HttpAddress(url, reach, tls(to));
+        HttpHeadersReader headers = new HttpHeadersReader(secrets);
+        Optional<ForwardProxy> proxy = to.at("proxy").isPresent()
+                ? proxy(to.at("proxy"))
+                : secrets.proxies().proxyFor(url);
+        // A proxy's error page may echo the credentials.
+        proxy.ifPresent(server -> headers.basic(server.user(), server.password()));
+        return new HttpAddress(url, reach, tls(to), proxy, headers.read(to));
+    }
+
+    private Optional<ForwardProxy> proxy(ConfigNode key) throws InvalidSubscriptionsException {
+        if (key.text().matches("(?i)none|false|off")) {
+            return Optional.empty();
+        }
+        String url = key.text().contains("@") ? secrets.referenced(key) : secrets.resolved(key);
+        return Optional.of(ForwardProxy.parse(url)
+                .orElseThrow(() ->
+                        key.invalid("expected none, or an http or socks5 URL such as http://proxy.example.com:3128")));
     }
 
     /// Returns the configured name, or else the host, port and path of a URL that is not a secret.
@@ -66,24 +88,22 @@ public final class HttpAddressReader {
             throw to.invalid("name is required when the URL is a reference");
         }
         URI url = address.url();
-        String port = url.getPort() < 0 ? "" : ":" + url.getPort();
+        String port = HttpUrls.port(url, -1) < 0 ? "" : ":" + HttpUrls.port(url, -1);
         // Omit the query, which often contains credentials.
-        return url.getHost() + port + (url.getPath() == null ? "" : url.getPath());
+        return address.host() + port + (url.getPath() == null ? "" : url.getPath());
     }
 
     private static URI url(ConfigNode key, String text) throws InvalidSubscriptionsException {
-        String shown = SecretReader.isReference(key.text()) ? "the URL" : "\"" + text + "\"";
-        try {
-            URI url = new URI(text);
-            String scheme = url.getScheme() == null ? "" : url.getScheme().toLowerCase(Locale.ROOT);
-            boolean http = scheme.equals("http") || scheme.equals("https");
-            if (!http || url.getHost() == null || url.getUserInfo() != null) {
-                throw key.invalid(shown + " must be an http or https URL with a host and without credentials");
-            }
-            return url;
-        } catch (URISyntaxException e) {
-            throw key.invalid(shown + " is not a valid URL, such as https://example.com/hook");
+        String shown = SecretReader.isReference(key.text()) || text.contains("@") ? "the URL" : "\"" + text + "\"";
+        URI url = HttpUrls.parse(text)
+                .orElseThrow(() -> key.invalid(shown + " is not a valid URL, such as https://example.com/hook"));
+        if (!HttpUrls.isHttp(url) || !HttpUrls.credentials(url).isEmpty()) {
+            throw key.invalid(shown + " must be an http or https URL with a host and without credentials");
         }
+        if (url.getScheme().equalsIgnoreCase("https") && HttpUrls.host(url).contains("_")) {
+            throw key.invalid(shown + " has an underscore in its host name, which the TLS client cannot verify");
+        }
+        return url;
     }
 
     private HttpTls tls(ConfigNode to) throws InvalidSubscriptionsException {

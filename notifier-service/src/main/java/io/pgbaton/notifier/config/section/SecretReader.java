@@ -1,6 +1,7 @@
 package io.pgbaton.notifier.config.section;
 
 import io.pgbaton.contracts.text.ByteOrderMark;
+import io.pgbaton.notifier.httpclient.ProxyEnvironment;
 import io.pgbaton.notifier.receiver.Secret;
 import io.pgbaton.notifier.receiver.SecretMasker;
 import io.pgbaton.notifier.route.Glob;
@@ -33,9 +34,16 @@ public final class SecretReader {
     /// The files that the subscriptions file has referenced.
     private final Set<String> ownFiles;
     private final boolean validateOnly;
+    private final ProxyEnvironment proxies;
 
     public SecretReader(UnaryOperator<@Nullable String> environment) {
-        this(environment, _ -> true, new SecretMasker(), ConcurrentHashMap.newKeySet(), false);
+        this(
+                environment,
+                _ -> true,
+                new SecretMasker(),
+                ConcurrentHashMap.newKeySet(),
+                false,
+                ProxyEnvironment.of(environment));
     }
 
     private SecretReader(
@@ -43,7 +51,9 @@ public final class SecretReader {
             Predicate<String> allowed,
             SecretMasker known,
             Set<String> ownFiles,
-            boolean validateOnly) {
+            boolean validateOnly,
+            ProxyEnvironment proxies) {
+        this.proxies = proxies;
         this.environment = environment;
         this.allowed = allowed;
         this.known = known;
@@ -59,14 +69,15 @@ public final class SecretReader {
                 name -> isInDirectory(name) && names.stream().anyMatch(glob -> glob.matches(name)),
                 known,
                 ownFiles,
-                validateOnly);
+                validateOnly,
+                proxies);
     }
 
     /// Returns a reader for validating submitted text. It opens files outside the directory only if the notifier
     /// already uses them, never interpolates a secret (which could be compared with a guess), and does not change
     /// this reader's state.
     public SecretReader forValidation() {
-        return new SecretReader(environment, allowed, new SecretMasker(), Set.copyOf(ownFiles), true);
+        return new SecretReader(environment, allowed, new SecretMasker(), Set.copyOf(ownFiles), true, proxies);
     }
 
     private static boolean isInDirectory(String name) {
@@ -78,6 +89,10 @@ public final class SecretReader {
             throw section.invalid("API-managed subscriptions may not reference " + name
                     + "; add it to shared-secrets in the subscriptions file");
         }
+    }
+
+    ProxyEnvironment proxies() {
+        return proxies;
     }
 
     /// Returns all secrets read so far.

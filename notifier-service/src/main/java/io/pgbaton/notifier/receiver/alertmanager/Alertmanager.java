@@ -71,10 +71,7 @@ public record Alertmanager(String name, HttpAddress address, Map<String, String>
     }
 
     /// Returns the address of an API v2 resource.
-    HttpAddress api(String path) {
-        String base = address.url().getRawPath() == null ? "" : address.url().getRawPath();
-        return address.at((base.endsWith("/") ? base : base + "/") + "api/v2/" + path);
-    }
+    HttpAddress api(String path) { return address.at("/api/v2/" + path); }
 
     private Map<String, Object> alert(Notice notice, Instant now, Optional<URI> link) {
         Map<String, Object> alert = new LinkedHashMap<>();

@@ -1,10 +1,15 @@
 package io.pgbaton.notifier.receiver.alertmanager;
 
+import io.pgbaton.notifier.receiver.SecretMasker;
+import io.pgbaton.notifier.httpclient.PostRequest;
+import java.io.IOException;
+import io.pgbaton.notifier.httpclient.HttpSender;
+import java.util.Map;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.notifier.deliverylog.DeliveryLogException;
-import io.pgbaton.notifier.httpclient.ReceiverApiClient;
+
 import io.pgbaton.notifier.incidentlog.SilenceTable;
 import io.pgbaton.notifier.receiver.NotificationReceiver;
 import io.pgbaton.notifier.receiver.ReceiverRegistry;
@@ -24,20 +29,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Periodically synchronizes silences with each Alertmanager. Every instance runs it; the changes are idempotent.
-public final class SilenceSynchronizer implements AutoCloseable {
+public final class SilenceSynchronizer  {
 
     private static final Logger LOG = LoggerFactory.getLogger(SilenceSynchronizer.class);
     private static final Duration EXPIRED_RETENTION = Duration.ofDays(1);
 
     private final Supplier<ReceiverRegistry> directory;
     private final SilenceTable silences;
-    private final ReceiverApiClient http;
+    private final HttpSender http;
+private final SecretMasker masker;
     private final AtomicBoolean running = new AtomicBoolean();
 
-    public SilenceSynchronizer(Supplier<ReceiverRegistry> directory, SilenceTable silences, Duration timeout) {
+    public SilenceSynchronizer(Supplier<ReceiverRegistry> directory, SilenceTable silences, HttpSender http, SecretMasker masker) {
+this.masker = masker;
         this.directory = directory;
         this.silences = silences;
-        this.http = new ReceiverApiClient(timeout);
+        this.http = http;
     }
 
     /// Starts a synchronization in the background unless one is already running.
@@ -78,13 +85,11 @@ public final class SilenceSynchronizer implements AutoCloseable {
             switch (change) {
                 case SilenceDiff.Create(Silence silence) -> {
                     if (created.add(silence.id())) {
-                        String body = new String(
-                                JsonCodec.write(AlertmanagerSilence.toRequest(silence)), StandardCharsets.UTF_8);
-                        logIfFailed(replica, http.request("POST", replica.api("silences"), body));
+                        update(replica, "POST", PostRequest.json(replica.api("silences"), AlertmanagerSilence.toRequest(silence)));
                     }
                 }
                 case SilenceDiff.Expire(String id) ->
-                    logIfFailed(replica, http.request("DELETE", replica.api("silence/" + id), ""));
+                    update(replica, "DELETE", new PostRequest(replica.api("silence/" + id), Map.of(), ""));
                 case SilenceDiff.Import(Silence silence) -> silences.save(List.of(silence));
                 case SilenceDiff.End(String id) -> silences.expire(id, now);
             }
@@ -93,30 +98,23 @@ public final class SilenceSynchronizer implements AutoCloseable {
 
     /// Returns empty if the request fails. An outage is already reported through failed deliveries.
     private Optional<List<AlertmanagerSilence>> list(Alertmanager replica) throws InterruptedException {
-        ReceiverApiClient.Reply reply = http.request("GET", replica.api("silences"), "");
-        if (!reply.isSuccess()) {
-            return Optional.empty();
-        }
         try {
+String body = http.call("GET", new PostRequest(replica.api("silences"), Map.of(), ""));
             List<AlertmanagerSilence> silences = new ArrayList<>();
-            for (JsonNode each : JsonCodec.mapper().readTree(reply.text())) {
+            for (JsonNode each : JsonCodec.mapper().readTree(body)) {
                 silences.add(AlertmanagerSilence.read(each));
             }
             return Optional.of(silences);
         } catch (JsonProcessingException | DateTimeException e) {
             LOG.warn("Failed to parse the list of silences from {}", replica.target());
             return Optional.empty();
-        }
+        } catch (IOException _) { return Optional.empty(); }
     }
 
-    private static void logIfFailed(Alertmanager replica, ReceiverApiClient.Reply reply) {
-        if (!reply.isSuccess()) {
-            LOG.warn("Failed to update a silence in {}: {} {}", replica.target(), reply.status(), reply.text());
-        }
-    }
+    private void update(Alertmanager replica, String method, PostRequest request) throws InterruptedException {
+try { http.call(method, request); } catch (IOException e) {
+LOG.warn("Failed to update a silence in {}: {}", replica.target(), masker.masked(String.valueOf(e.getMessage())));
+}}
 
-    @Override
-    public void close() {
-        http.close();
-    }
+
 }

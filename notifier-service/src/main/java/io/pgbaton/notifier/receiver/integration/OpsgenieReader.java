@@ -24,7 +24,9 @@ public final class OpsgenieReader implements ReceiverReader {
     public List<KeyDefinition> keys() {
         return HttpAddressReader.keysWith(
                 KeyDefinition.text(KEY, "reference to the API key of the integration"),
-                KeyDefinition.text("url", "API URL for another region, such as https://api.eu.opsgenie.com"));
+                KeyDefinition.text(
+                        "url",
+                        "API URL, such as https://api.eu.opsgenie.com, or https://api.atlassian.com/jsm/ops/integration for Jira Service Management"));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.pgbaton.notifier.receiver.integration;
 
+import io.pgbaton.notifier.httpclient.ReceiverResponse;
 import io.pgbaton.contracts.Severity;
 import io.pgbaton.contracts.text.PrintableText;
 import io.pgbaton.notifier.delivery.ReceiverId;
@@ -31,7 +32,7 @@ public record Teams(String name, HttpAddress address) implements HttpReceiver {
         Map<String, Object> attachment = new LinkedHashMap<>();
         attachment.put("contentType", CARD);
         attachment.put("content", card(context));
-        return PostRequest.json(address, Map.of("type", "message", "attachments", List.of(attachment)));
+        return PostRequest.json(address, Map.of("type", "message", "attachments", List.of(attachment))).expecting(ReceiverResponse.Convention.TEAMS);
     }
 
     private static Map<String, Object> card(MessageContext context) {

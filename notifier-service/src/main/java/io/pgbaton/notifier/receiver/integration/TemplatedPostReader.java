@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.pgbaton.notifier.config.section.ConfigNode;
 import io.pgbaton.notifier.config.section.HttpAddressReader;
+import io.pgbaton.notifier.config.section.HttpHeadersReader;
 import io.pgbaton.notifier.config.section.InvalidSubscriptionsException;
 import io.pgbaton.notifier.config.section.KeyDefinition;
 import io.pgbaton.notifier.config.section.ReceiverReader;
@@ -16,16 +17,9 @@ import io.pgbaton.notifier.receiver.NotificationReceiver;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 
 /// Parses a `post` entry under `to`.
 public final class TemplatedPostReader implements ReceiverReader {
-
-    private static final String HEADER = "[A-Za-z0-9-]+";
-
-    /// Matches headers that carry credentials.
-    private static final Pattern SECRET =
-            Pattern.compile(".*(authorization|token|key|secret|password|cookie).*", Pattern.CASE_INSENSITIVE);
 
     private final TemplateReader templates;
     private final HttpAddressReader addresses;
@@ -54,11 +48,9 @@ public final class TemplatedPostReader implements ReceiverReader {
         ConfigNode key = to.at("post");
         HttpAddress address = addresses.read(to, key);
         Map<String, Template> headers = new LinkedHashMap<>();
-        for (Map.Entry<String, String> header : to.at("headers").texts(HEADER).entrySet()) {
+        for (Map.Entry<String, String> header : HttpHeadersReader.unresolved(to).entrySet()) {
             ConfigNode value = to.at("headers").at(header.getKey());
-            if (SECRET.matcher(header.getKey()).matches() && !header.getValue().contains("${")) {
-                throw value.invalid("inline secrets are not allowed; use ${env:NAME} or ${file:PATH}");
-            }
+
             headers.put(header.getKey(), templates.read(value, header.getValue()));
         }
         return List.of(new TemplatedPost(HttpAddressReader.name(to, key, address), address, headers, body(to)));

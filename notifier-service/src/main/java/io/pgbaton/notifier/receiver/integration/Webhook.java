@@ -5,6 +5,7 @@ import io.pgbaton.notifier.delivery.Delivery;
 import io.pgbaton.notifier.delivery.ReceiverId;
 import io.pgbaton.notifier.httpclient.HttpAddress;
 import io.pgbaton.notifier.httpclient.PostRequest;
+import io.pgbaton.notifier.httpclient.ReceiverResponse;
 import io.pgbaton.notifier.incident.StableId;
 import io.pgbaton.notifier.receiver.BatchReceiver;
 import io.pgbaton.notifier.receiver.DeliveryTransport;
@@ -62,9 +63,10 @@ public record Webhook(String name, HttpAddress address, WebhookFormat payload, L
 
     private PostRequest signed(PostRequest post, String id, Instant at) {
         long timestamp = at.getEpochSecond();
-        return post.with(Map.of(
-                "webhook-id", id,
-                "webhook-timestamp", Long.toString(timestamp),
-                "webhook-signature", SigningKey.signature(keys, id, timestamp, post.body())));
+        return post.expecting(ReceiverResponse.Convention.STANDARD_WEBHOOKS)
+                .with(Map.of(
+                        "webhook-id", id,
+                        "webhook-timestamp", Long.toString(timestamp),
+                        "webhook-signature", SigningKey.signature(keys, id, timestamp, post.body())));
     }
 }
