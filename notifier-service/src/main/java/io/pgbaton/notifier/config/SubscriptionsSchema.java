@@ -26,7 +26,7 @@ public final class SubscriptionsSchema {
                 SubscriptionsFile.KEYS,
                 Map.of(
                         "clusters", object(form(KeyDefinition.ValueType.MAP)),
-                        "smtp", object(SmtpReader.KEYS, Map.of(), "host", "from"),
+                        "smtp", object(SmtpReader.KEYS, Map.of("oauth2", object(SmtpReader.OAUTH_KEYS, Map.of(), "token-url", "client-id", "client-secret")), "host", "from"),
                         "subscriptions", list(subscription()))));
         try {
             return JsonCodec.mapper().writerWithDefaultPrettyPrinter().writeValueAsString(schema) + "\n";

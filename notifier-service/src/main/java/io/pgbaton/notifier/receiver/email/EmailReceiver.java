@@ -48,13 +48,13 @@ public record EmailReceiver(String address, Optional<Template> subject, Optional
     }
 
     @Override
-    public AttemptOutcome deliver(Delivery delivery, DeliveryTransport transport) {
+    public AttemptOutcome deliver(Delivery delivery, DeliveryTransport transport) throws InterruptedException {
         Optional<URI> link = transport.link(delivery.event().cluster());
         EmailText email = render(
                 new HttpReceiver.MessageContext(delivery, transport.clock().instant(), link));
-        return transport
-                .smtp()
-                .map(smtp -> new SmtpSender(transport.timeout()).deliver(delivery, email, smtp))
-                .orElse(new AttemptOutcome.Refused("the subscriptions file has no smtp section"));
+        return transport.smtp().isEmpty()
+                ? new AttemptOutcome.Refused("the subscriptions file has no smtp section")
+                : new SmtpSender(transport.timeout())
+                        .deliver(delivery, email, transport.smtp().get(), transport);
     }
 }

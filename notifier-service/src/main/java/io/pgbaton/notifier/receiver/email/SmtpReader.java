@@ -1,6 +1,7 @@
 package io.pgbaton.notifier.receiver.email;
 
 import io.pgbaton.notifier.config.section.ConfigNode;
+import io.pgbaton.notifier.config.section.HttpAddressReader;
 import io.pgbaton.notifier.config.section.InvalidSubscriptionsException;
 import io.pgbaton.notifier.config.section.KeyDefinition;
 import io.pgbaton.notifier.config.section.SecretReader;
@@ -27,8 +28,18 @@ public final class SmtpReader {
             KeyDefinition.text("user", "user name; omit user and password if the server needs no authentication"),
             KeyDefinition.text("password", "reference to the password, such as ${env:PGBATON_SMTP_PASSWORD}"),
             KeyDefinition.text("password-file", "file that contains the password; an alternative to password"),
+            new KeyDefinition(
+                    "oauth2", KeyDefinition.ValueType.TREE, "OAuth 2.0 client credentials; an alternative to password"),
             KeyDefinition.text("from", "sender address"),
             KeyDefinition.text("trust-file", "CA certificates (PEM) to trust instead of the JVM's trust store"));
+
+    private static final String MICROSOFT_SCOPE = "https://outlook.office365.com/.default";
+
+    public static final List<KeyDefinition> OAUTH_KEYS = HttpAddressReader.keysWith(
+            KeyDefinition.text("token-url", "URL of the token endpoint"),
+            KeyDefinition.text("client-id", "ID of the application"),
+            KeyDefinition.text("client-secret", "reference to the secret of the application"),
+            KeyDefinition.text("scope", "scope of the token (default " + MICROSOFT_SCOPE + ")"));
 
     private final SecretReader secrets;
 
@@ -71,6 +82,12 @@ public final class SmtpReader {
         }
         Optional<String> user = smtp.at("user").optionalText();
         boolean hasPassword = inline.isPresent() || file.isPresent();
+        if (smtp.at("oauth2").isPresent()) {
+            if (hasPassword) {
+                throw smtp.invalid("oauth2 and password are mutually exclusive");
+            }
+            return Optional.of(oauthLogin(smtp.at("user").text(), smtp.at("oauth2")));
+        }
         if (user.isPresent() != hasPassword) {
             throw smtp.invalid("user and password (or password-file) must be set together");
         }
@@ -81,6 +98,15 @@ public final class SmtpReader {
                 ? secrets.referenced(inline)
                 : secrets.lines(file).getFirst();
         return Optional.of(new SmtpConfig.Login(user.get(), new Secret(password.getBytes(StandardCharsets.UTF_8))));
+    }
+
+    private SmtpConfig.Login oauthLogin(String user, ConfigNode oauth) throws InvalidSubscriptionsException {
+        oauth.allowOnly(OAUTH_KEYS);
+        SmtpConfig.OAuthClient client = new SmtpConfig.OAuthClient(
+                new HttpAddressReader(secrets).read(oauth, oauth.at("token-url")),
+                secrets.resolved(oauth.at("client-id")),
+                oauth.at("scope").optionalText().orElse(MICROSOFT_SCOPE));
+        return new SmtpConfig.Login(user, secrets.secret(oauth.at("client-secret")), Optional.of(client));
     }
 
     private String trusted(ConfigNode file) throws InvalidSubscriptionsException {

@@ -2,6 +2,7 @@ package io.pgbaton.notifier.receiver.email;
 
 import io.pgbaton.notifier.delivery.AttemptOutcome;
 import io.pgbaton.notifier.delivery.Delivery;
+import io.pgbaton.notifier.receiver.DeliveryTransport;
 import io.pgbaton.notifier.receiver.PemTrustStore;
 import io.pgbaton.notifier.receiver.SmtpConfig;
 import jakarta.mail.Address;
@@ -9,9 +10,11 @@ import jakarta.mail.AuthenticationFailedException;
 import jakarta.mail.MessagingException;
 import jakarta.mail.Session;
 import jakarta.mail.internet.MimeMessage;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Properties;
 import org.eclipse.angus.mail.smtp.SMTPAddressFailedException;
 import org.eclipse.angus.mail.smtp.SMTPSendFailedException;
@@ -28,15 +31,38 @@ final class SmtpSender {
     private static final Logger LOG = LoggerFactory.getLogger(SmtpSender.class);
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
 
+    private static final OAuthTokens TOKENS = new OAuthTokens();
+
     private final Duration timeout;
 
     SmtpSender(Duration timeout) {
         this.timeout = timeout;
     }
 
+    /// Obtains an access token first if the server requires one.
+    AttemptOutcome deliver(Delivery delivery, EmailText text, SmtpConfig smtp, DeliveryTransport transport)
+            throws InterruptedException {
+        SmtpConfig.Login login = smtp.login().orElse(null);
+        if (login == null || login.oauth().isEmpty()) {
+            return deliver(delivery, text, smtp);
+        }
+        try {
+            SmtpConfig.Login withToken = new SmtpConfig.Login(
+                    login.user(), TOKENS.get(login, login.oauth().get(), transport), login.oauth());
+            AttemptOutcome outcome =
+                    deliver(delivery, text, new SmtpConfig(smtp.server(), Optional.of(withToken), smtp.from()));
+            if (outcome instanceof AttemptOutcome.Failed) {
+                TOKENS.discard();
+            }
+            return outcome;
+        } catch (IOException e) {
+            return AttemptOutcome.Failed.because("cannot obtain an OAuth2 token: " + oneLine(e.getMessage()));
+        }
+    }
+
     AttemptOutcome deliver(Delivery delivery, EmailText text, SmtpConfig smtp) {
         try {
-            Session session = Session.getInstance(properties(smtp.server()));
+            Session session = Session.getInstance(properties(smtp));
             MimeMessage message = EmailMessage.write(
                     session,
                     delivery,
@@ -79,13 +105,17 @@ final class SmtpSender {
         }
     }
 
-    private Properties properties(SmtpConfig.Server server) throws GeneralSecurityException {
+    private Properties properties(SmtpConfig smtp) throws GeneralSecurityException {
+        SmtpConfig.Server server = smtp.server();
         Properties properties = new Properties();
         for (String prefix : new String[] {"mail.smtp.", "mail.smtps."}) {
             properties.put(prefix + "connectiontimeout", millis(CONNECT_TIMEOUT));
             properties.put(prefix + "timeout", millis(timeout));
             properties.put(prefix + "writetimeout", millis(timeout));
             properties.put(prefix + "ssl.checkserveridentity", "true");
+            if (smtp.login().flatMap(SmtpConfig.Login::oauth).isPresent()) {
+                properties.put(prefix + "auth.mechanisms", "XOAUTH2");
+            }
             if (!server.trusted().isEmpty()) {
                 properties.put(prefix + "ssl.socketFactory", PemTrustStore.socketFactory(server.trusted()));
             }
