@@ -135,7 +135,8 @@ class ReplacedTopicTest {
     private RunningNotifier start(String instance) {
         String subscriptions = """
                 subscriptions:
-                  - name: everything
+                  - name: orders
+                    match: {clusters: orders}
                     to:
                       - webhook: %s
                         name: hook
@@ -186,8 +187,8 @@ class ReplacedTopicTest {
 
     /// Reverts the database to schema version 17 and removes the topic ID from the committed offsets.
     private void removeTopicIds() throws Exception {
-        postgres.execute(
-                "DROP TABLE notifier.event_logs; DELETE FROM notifier.flyway_schema_history WHERE version = '18'");
+        postgres.execute("DROP TABLE notifier.event_logs; ALTER TABLE notifier.silences DROP COLUMN ended_early");
+        postgres.execute("DELETE FROM notifier.flyway_schema_history WHERE version IN ('18', '19')");
         try (Admin admin = admin()) {
             Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>(admin.listConsumerGroupOffsets(group)
                     .partitionsToOffsetAndMetadata()
@@ -207,7 +208,7 @@ class ReplacedTopicTest {
     }
 
     private void awaitIncident(String status) {
-        awaitQuery("SELECT string_agg(status, ',') FROM notifier.incidents", status);
+        awaitQuery("SELECT string_agg(status, ',') FROM notifier.incidents WHERE cluster = 'orders'", status);
     }
 
     private void awaitQuery(String sql, String expected) {

@@ -15,6 +15,8 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /// The `silences` table.
 public final class SilenceTable {
@@ -33,6 +35,13 @@ public final class SilenceTable {
     /// Returns the user-created silences that end after `since`.
     public List<Silence> listUserCreated(Instant since) throws DeliveryLogException {
         return list("SELECT * FROM notifier.silences WHERE ends > ? AND NOT side_effects ORDER BY ends", since);
+    }
+
+    /// Returns the IDs of the silences that were ended before their scheduled end, and after `since`.
+    public Set<String> endedEarly(Instant since) throws DeliveryLogException {
+        return list("SELECT * FROM notifier.silences WHERE ends > ? AND ended_early", since).stream()
+                .map(Silence::id)
+                .collect(Collectors.toSet());
     }
 
     private List<Silence> list(String query, Instant after) throws DeliveryLogException {
@@ -72,7 +81,7 @@ public final class SilenceTable {
             try (PreparedStatement upsert = connection.prepareStatement("""
                     INSERT INTO notifier.silences (id, clusters, what, side_effects, begins, ends, created_by, reason,
                         labels)
-                    VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT (id) DO UPDATE SET ends = excluded.ends
+                    VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT (id) DO UPDATE SET ends = excluded.ends WHERE NOT silences.ended_early
                     """)) {
                 for (Silence silence : silences) {
                     upsert.setString(1, silence.id());
@@ -95,8 +104,8 @@ public final class SilenceTable {
     /// Expires a silence. Returns false if it does not exist or has already expired.
     public boolean expire(String id, Instant now) throws DeliveryLogException {
         return database.inTransaction(connection -> {
-            try (PreparedStatement update =
-                    connection.prepareStatement("UPDATE notifier.silences SET ends = ? WHERE id = ? AND ends > ?")) {
+            try (PreparedStatement update = connection.prepareStatement(
+                    "UPDATE notifier.silences SET ends = ?, ended_early = true WHERE id = ? AND ends > ?")) {
                 update.setObject(1, now.atOffset(ZoneOffset.UTC));
                 update.setString(2, id);
                 update.setObject(3, now.atOffset(ZoneOffset.UTC));

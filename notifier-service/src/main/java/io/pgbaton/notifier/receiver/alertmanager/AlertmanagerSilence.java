@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -18,7 +19,7 @@ import java.util.regex.Pattern;
 /// comment.
 ///
 /// @param isExpired whether it timed out or was expired manually in Alertmanager
-record AlertmanagerSilence(String id, boolean isExpired, Silence silence, String originId) {
+record AlertmanagerSilence(String id, boolean isExpired, Silence silence, String originId, Instant updated) {
 
     /// Prefix of the local IDs of silences imported from Alertmanager.
     private static final String PREFIX = "alertmanager_";
@@ -50,13 +51,22 @@ record AlertmanagerSilence(String id, boolean isExpired, Silence silence, String
                         new Silence.Origin(
                                 PrintableText.shortened(json.path("createdBy").asText(), MAX_NAME_LENGTH),
                                 PrintableText.shortened(json.path("comment").asText(), MAX_REASON_LENGTH))),
-                isOurs ? marked.group(2) : "");
+                isOurs ? marked.group(2) : "",
+                Instant.parse(json.path("updatedAt").asText(Instant.EPOCH.toString())));
     }
 
-    /// Builds the request body for `POST /api/v2/silences`.
-    static Map<String, Object> toRequest(Silence silence) {
+    /// Builds the request body for `POST /api/v2/silences`. Matching on the receiver's `labels` keeps the silence
+    /// from affecting another fleet.
+    static Map<String, Object> toRequest(Silence silence, Map<String, String> labels) {
+        List<LabelMatcher> matchers = new ArrayList<>(SilenceMatchers.of(silence.scope()));
+        new TreeMap<>(labels).forEach((name, value) -> {
+            if (!AlertLabels.NAMES.contains(name)) {
+                // The alerts of the Prometheus rules may lack the label.
+                matchers.add(LabelMatcher.regex(name, Pattern.quote(value) + "|"));
+            }
+        });
         Map<String, Object> json = new LinkedHashMap<>();
-        json.put("matchers", SilenceMatchers.of(silence.scope()));
+        json.put("matchers", matchers);
         json.put("startsAt", silence.from().toString());
         json.put("endsAt", silence.until().toString());
         json.put("createdBy", silence.origin().by());

@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -15,12 +16,17 @@ import java.util.stream.Collectors;
 /// or expired on one side is created or expired on the other.
 ///
 /// @param local the local silences, including recently expired ones
+/// @param endedEarly the IDs of the local silences that did not simply time out
 /// @param remote Alertmanager's silences; read before `local`, so that the origin of every exported copy is known
 /// @param labels the labels that every pgbaton alert has in this Alertmanager
-record SilenceDiff(List<Silence> local, List<AlertmanagerSilence> remote, Map<String, String> labels) {
+record SilenceDiff(
+        List<Silence> local, Set<String> endedEarly, List<AlertmanagerSilence> remote, Map<String, String> labels) {
 
     /// End times that differ by no more than this are considered equal.
     private static final Duration END_TIME_TOLERANCE = Duration.ofSeconds(1);
+
+    /// Allows for clock skew, and for an export that was in progress when the silence was ended.
+    private static final Duration EDIT_TOLERANCE = Duration.ofMinutes(1);
 
     sealed interface Change {}
 
@@ -45,7 +51,8 @@ record SilenceDiff(List<Silence> local, List<AlertmanagerSilence> remote, Map<St
                                     Optional.ofNullable(
                                             known.get(theirs.silence().id())),
                                     now)
-                            : copy(theirs, Optional.ofNullable(known.get(theirs.originId())), now))
+                            : Optional.ofNullable(known.get(theirs.originId()))
+                                    .flatMap(original -> copy(theirs, original)))
                     .ifPresent(changes::add);
         }
         local.stream()
@@ -64,27 +71,39 @@ record SilenceDiff(List<Silence> local, List<AlertmanagerSilence> remote, Map<St
                     ? Optional.of(new Import(theirs.toLocalSilence(labels)))
                     : Optional.empty();
         }
-        Instant until = theirs.silence().until();
-        if (known.get().isExpired(now)) {
-            return Optional.of(new Expire(theirs.id()));
-        }
-        boolean isSame = Duration.between(known.get().until(), until).abs().compareTo(END_TIME_TOLERANCE) <= 0;
-        return isSame ? Optional.empty() : Optional.of(new Import(theirs.toLocalSilence(labels)));
+        return reconcile(theirs, known.get());
     }
 
-    /// Expires an exported copy if its original has expired or if it is a duplicate.
-    private Optional<Change> copy(AlertmanagerSilence copy, Optional<Silence> original, Instant now) {
+    /// Ends a silence that was ended locally, unless it was edited in Alertmanager afterwards. Otherwise adopts
+    /// Alertmanager's end time.
+    private Optional<Change> reconcile(AlertmanagerSilence active, Silence known) {
+        if (endedEarly.contains(known.id())) {
+            return active.updated().isAfter(known.until().plus(EDIT_TOLERANCE))
+                    ? Optional.empty()
+                    : Optional.of(new Expire(active.id()));
+        }
+        Instant until = active.silence().until();
+        boolean isSame = Duration.between(known.until(), until).abs().compareTo(END_TIME_TOLERANCE) <= 0;
+        return isSame
+                ? Optional.empty()
+                : Optional.of(new Import(new Silence(known.id(), known.scope(), known.from(), until, known.origin())));
+    }
+
+    /// Keeps the longest copy of a local silence and expires duplicates. A copy without a local original belongs to
+    /// another fleet, and is never changed.
+    private Optional<Change> copy(AlertmanagerSilence copy, Silence original) {
         if (copy.isExpired()) {
             return Optional.empty();
         }
-        boolean isFirst = copiesOf(copy.originId()).stream()
+        boolean isKept = copiesOf(copy.originId()).stream()
                 .filter(other -> !other.isExpired())
-                .min(Comparator.comparing(AlertmanagerSilence::id))
+                .min(Comparator.comparing(
+                                (AlertmanagerSilence other) -> other.silence().until())
+                        .reversed()
+                        .thenComparing(AlertmanagerSilence::id))
                 .filter(copy::equals)
                 .isPresent();
-        return original.filter(silence -> !silence.isExpired(now)).isPresent() && isFirst
-                ? Optional.empty()
-                : Optional.of(new Expire(copy.id()));
+        return isKept ? reconcile(copy, original) : Optional.of(new Expire(copy.id()));
     }
 
     private Optional<Change> ours(Silence silence) {

@@ -12,7 +12,11 @@ import io.pgbaton.notifier.route.Silence;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SilenceDiffTest {
 
@@ -31,7 +35,7 @@ class SilenceDiffTest {
 
     /// Returns the silence as Alertmanager lists it after the export.
     private static AlertmanagerSilence copy(String id, String state, Silence silence) {
-        ObjectNode json = JsonCodec.mapper().valueToTree(AlertmanagerSilence.toRequest(silence));
+        ObjectNode json = JsonCodec.mapper().valueToTree(AlertmanagerSilence.toRequest(silence, RECEIVER_LABELS));
         json.put("id", id).putObject("status").put("state", state);
         return AlertmanagerSilence.read(json);
     }
@@ -50,7 +54,11 @@ class SilenceDiffTest {
     }
 
     private static List<SilenceDiff.Change> changes(List<Silence> local, AlertmanagerSilence... remote) {
-        return new SilenceDiff(local, List.of(remote), RECEIVER_LABELS).changes(NOW);
+        Set<String> endedEarly = local.stream()
+                .filter(each -> each.until().equals(NOW))
+                .map(Silence::id)
+                .collect(Collectors.toSet());
+        return new SilenceDiff(local, endedEarly, List.of(remote), RECEIVER_LABELS).changes(NOW);
     }
 
     @Test
@@ -147,5 +155,30 @@ class SilenceDiffTest {
         assertThat(slow.matches(Map.of("cluster", "a".repeat(60)))).isFalse();
         assertThat(LabelMatcher.regex("cluster", "(").matches(Map.of("cluster", "(")))
                 .isFalse();
+    }
+
+    @Test
+    void neverChangesSilenceOfAnotherFleet() {
+        AlertmanagerSilence foreign = copy("a", "active", silence("unknown", LATER));
+
+        assertThat(changes(List.of(), foreign)).isEmpty();
+        assertThat(foreign.silence().scope().labels())
+                .last()
+                .matches(team -> team.matches(RECEIVER_LABELS)
+                        && team.matches(Map.of())
+                        && !team.matches(Map.of("team", "other")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {-5, 60})
+    void adoptsExtensionEvenAfterLocalTimeout(int remainingSeconds) {
+        Instant end = NOW.plusSeconds(remainingSeconds);
+        Silence extended = silence("s1", LATER);
+        AlertmanagerSilence imported = remoteSilence("active", LATER);
+
+        assertThat(changes(List.of(silence("s1", end)), copy("a", "active", extended)))
+                .containsExactly(new SilenceDiff.Import(extended));
+        assertThat(changes(List.of(remoteSilence("active", end).toLocalSilence(RECEIVER_LABELS)), imported))
+                .containsExactly(new SilenceDiff.Import(imported.toLocalSilence(RECEIVER_LABELS)));
     }
 }
