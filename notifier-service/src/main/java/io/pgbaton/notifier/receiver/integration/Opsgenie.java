@@ -1,5 +1,9 @@
 package io.pgbaton.notifier.receiver.integration;
 
+import io.pgbaton.notifier.delivery.Delivery;
+import io.pgbaton.notifier.delivery.AttemptOutcome;
+import io.pgbaton.notifier.receiver.DeliveryTransport;
+import io.pgbaton.notifier.incident.IncidentTransition;
 import io.pgbaton.contracts.Severity;
 import io.pgbaton.contracts.text.PrintableText;
 import io.pgbaton.notifier.delivery.ReceiverId;
@@ -41,7 +45,16 @@ public record Opsgenie(String name, HttpAddress address, Secret apiKey) implemen
         return post.with("authorization", "GenieKey " + apiKey.text());
     }
 
-    private PostRequest alertAction(MessageContext context, String action) {
+    /// Closes the alert of a one-off event immediately, because no later event would.
+@Override
+public AttemptOutcome deliver(Delivery delivery, DeliveryTransport transport) throws InterruptedException {
+AttemptOutcome outcome = HttpReceiver.super.deliver(delivery, transport);
+if (delivery.notice().transition() != IncidentTransition.PASSES || !(outcome instanceof AttemptOutcome.Delivered)) { return outcome; }
+Notice closing = delivery.notice().withTransition(IncidentTransition.RESOLVES, "");
+return HttpReceiver.super.deliver(Delivery.of(closing, delivery.subscription(), target()), transport);
+}
+
+private PostRequest alertAction(MessageContext context, String action) {
         String alias = URLEncoder.encode(context.notice().key().text(), StandardCharsets.UTF_8)
                 .replace("+", "%20");
         return PostRequest.json(

@@ -1,5 +1,7 @@
 package io.pgbaton.notifier.receiver.integration;
 
+import java.util.regex.Pattern;
+import java.util.regex.Matcher;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.pgbaton.contracts.Severity;
@@ -22,8 +24,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// A PagerDuty service, accessed through Events API v2. The incident key is the deduplication key, so a resolution
-/// finds its alert. One-off events below warning severity are sent as change events, which do not page.
+/// A PagerDuty service, accessed through Events API v2. The incident key is the deduplication key, so a
+/// resolution finds its alert. One-off events are sent as change events, because nothing would resolve their
+/// alert.
 ///
 /// @param webhookKeys the secrets that sign PagerDuty's webhooks; empty if webhooks are not configured
 public record PagerDuty(String name, HttpAddress address, Secret routingKey, List<Secret> webhookKeys)
@@ -37,7 +40,9 @@ public record PagerDuty(String name, HttpAddress address, Secret routingKey, Lis
     /// PagerDuty retries for hours. Anything older is treated as a replay.
     private static final Duration MAX_CALLBACK_AGE = Duration.ofDays(1);
 
-    public PagerDuty {
+    private static final Pattern KEY_IN_TITLE = Pattern.compile(".*\\[pgbaton (.+?)]", Pattern.DOTALL);
+
+public PagerDuty {
         webhookKeys = List.copyOf(webhookKeys);
     }
 
@@ -49,8 +54,8 @@ public record PagerDuty(String name, HttpAddress address, Secret routingKey, Lis
     @Override
     public PostRequest post(MessageContext context) {
         Notice notice = context.notice();
-        boolean isProblem = notice.severity().compareTo(Severity.WARNING) >= 0;
-        return notice.transition() == IncidentTransition.PASSES && !isProblem
+        
+        return notice.transition() == IncidentTransition.PASSES 
                 ? PostRequest.json(address.at("/v2/change/enqueue"), change(context))
                 : PostRequest.json(address.at("/v2/enqueue"), alert(context));
     }
@@ -69,7 +74,7 @@ public record PagerDuty(String name, HttpAddress address, Secret routingKey, Lis
             if (Duration.between(at, now).abs().compareTo(MAX_CALLBACK_AGE) > 0) {
                 return new InvalidSignature();
             }
-            String incident = event.path("data").path("incident_key").asText();
+            String incident = incidentKey(event.path("data"));
             if (!event.path("event_type").asText().equals("incident.acknowledged") || incident.isEmpty()) {
                 return new Ignored();
             }
@@ -81,7 +86,15 @@ public record PagerDuty(String name, HttpAddress address, Secret routingKey, Lis
         }
     }
 
-    private Map<String, Object> alert(MessageContext context) {
+/// An incident that PagerDuty created from an alert has no key. Its title is the alert's summary, which ends
+/// with the key.
+private static String incidentKey(JsonNode incident) {
+String key = incident.path("incident_key").asText("");
+Matcher title = KEY_IN_TITLE.matcher(incident.path("title").asText(""));
+return !key.contains("/") && title.lookingAt() ? title.group(1) : key;
+}
+
+private Map<String, Object> alert(MessageContext context) {
         Notice notice = context.notice();
         Map<String, Object> alert = new LinkedHashMap<>();
         alert.put("routing_key", routingKey.text());
@@ -91,7 +104,8 @@ public record PagerDuty(String name, HttpAddress address, Secret routingKey, Lis
             alert.put("client", "pgbaton");
             context.link().ifPresent(page -> alert.put("client_url", page.toString()));
             Map<String, Object> payload = payload(context);
-            payload.put("severity", EventMessage.level(notice.severity()));
+            payload.put("summary", payload.get("summary") + " [pgbaton " + notice.key().text() + "]");
+payload.put("severity", EventMessage.level(notice.severity()));
             payload.put("component", "postgresql");
             payload.put("group", notice.event().cluster().name());
             payload.put("class", notice.key().what());

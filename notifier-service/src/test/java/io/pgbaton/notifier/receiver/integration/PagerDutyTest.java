@@ -18,6 +18,8 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /// Tests against PagerDuty's documented Events API v2 and change events.
 class PagerDutyTest {
@@ -165,5 +167,28 @@ class PagerDutyTest {
                 .extracting(AttemptOutcome::reply)
                 .asString()
                 .contains("routing_key");
+    }
+
+    @Test
+    void findsIncidentByTitleIfKeyIsNull() throws Exception {
+        String title = deliver(Events.of(EventKind.SERVER_DOWN, "orders", "[pgbaton billing/primary_lost]"))
+                .at("/payload/summary")
+                .asText();
+        String body = webhook("incident.acknowledged", ContractServer.NOW)
+                .replace("\"orders/primary_lost\"", "null")
+                .replace("primary n1 is lost", title);
+
+        assertThat(callback(body, "v1=" + CallbackFixtures.hmac(WEBHOOK_KEY, body)))
+                .isInstanceOfSatisfying(
+                        AcknowledgementWebhook.Acknowledged.class,
+                        result -> assertThat(result.incident()).isEqualTo("orders/node_down/2"));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"DELIVERY_EXHAUSTED", "REQUEST_FAILED", "AGENT_REFUSED"})
+    void opensNoAlertThatNothingResolves(EventKind kind) throws Exception {
+        deliver(Events.of(kind, "orders", "failed"));
+
+        assertThat(server.last().path()).isEqualTo("/v2/change/enqueue");
     }
 }
