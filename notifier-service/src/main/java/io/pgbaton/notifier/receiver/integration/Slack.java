@@ -59,14 +59,13 @@ public record Slack(String name, HttpAddress address, List<Secret> signingKeys)
                 "header",
                 "text",
                 Map.of("type", "plain_text", "text", PrintableText.shortened(content.title(), MAX_HEADER_LENGTH))));
-        blocks.add(Map.of("type", "section", "text", markdown(escaped(content.sentence(), MAX_SECTION_LENGTH))));
+        blocks.add(Map.of("type", "section", "text", plain(content.sentence(), MAX_SECTION_LENGTH)));
         blocks.add(Map.of(
                 "type",
                 "section",
                 "fields",
                 content.shortened(MAX_FIELDS, MAX_FIELD_LENGTH).entrySet().stream()
-                        .map(fact -> markdown("*" + escaped(fact.getKey(), MAX_FIELD_LENGTH) + "*\n"
-                                + escaped(fact.getValue(), MAX_FIELD_LENGTH)))
+                        .map(fact -> plain(fact.getKey() + ": " + fact.getValue(), 2 * MAX_FIELD_LENGTH))
                         .toList()));
         if (!signingKeys.isEmpty() && canBeAcknowledged(context.notice())) {
             blocks.add(Map.of("type", "actions", "elements", List.of(button(context.notice()))));
@@ -77,7 +76,8 @@ public record Slack(String name, HttpAddress address, List<Secret> signingKeys)
         Map<String, Object> message = new LinkedHashMap<>();
         // Fallback for push notifications and clients that cannot render blocks.
         message.put("text", escaped(content.title(), MAX_SECTION_LENGTH));
-        message.put("blocks", blocks);
+        message.put("mrkdwn", false);
+message.put("blocks", blocks);
         return PostRequest.json(address, message);
     }
 
@@ -138,7 +138,10 @@ public record Slack(String name, HttpAddress address, List<Secret> signingKeys)
         }
     }
 
-    private static Map<String, String> markdown(String text) {
+    /// Slack turns `@channel` and URLs in `mrkdwn` into mentions and links, even after escaping.
+private static Map<String, Object> plain(String text, int maxLength) { return Map.of("type", "plain_text", "text", escaped(text, maxLength), "emoji", false); }
+
+private static Map<String, String> markdown(String text) {
         return Map.of("type", "mrkdwn", "text", text);
     }
 

@@ -1,5 +1,6 @@
 package io.pgbaton.notifier.receiver.integration;
 
+import java.util.ArrayList;
 import io.pgbaton.notifier.httpclient.ReceiverResponse;
 import io.pgbaton.contracts.Severity;
 import io.pgbaton.contracts.text.PrintableText;
@@ -41,34 +42,11 @@ public record Teams(String name, HttpAddress address) implements HttpReceiver {
         card.put("$schema", "http://adaptivecards.io/schemas/adaptive-card.json");
         card.put("type", "AdaptiveCard");
         card.put("version", "1.4");
-        card.put(
-                "body",
-                List.of(
-                        Map.of(
-                                "type",
-                                "TextBlock",
-                                "text",
-                                text.title(),
-                                "weight",
-                                "Bolder",
-                                "color",
-                                color(context),
-                                "wrap",
-                                true),
-                        Map.of(
-                                "type",
-                                "TextBlock",
-                                "text",
-                                PrintableText.shortened(text.sentence(), MAX_SENTENCE_LENGTH),
-                                "wrap",
-                                true),
-                        Map.of(
-                                "type",
-                                "FactSet",
-                                "facts",
-                                text.shortened(MAX_FACTS, MAX_FACT_LENGTH).entrySet().stream()
-                                        .map(fact -> Map.of("title", fact.getKey(), "value", fact.getValue()))
-                                        .toList())));
+        List<Object> body = new ArrayList<>();
+body.add(paragraph("Default", List.of(run(text.title(), "Bolder", color(context)))));
+body.add(paragraph("Default", List.of(run(PrintableText.shortened(text.sentence(), MAX_SENTENCE_LENGTH), "Default", "Default"))));
+text.shortened(MAX_FACTS, MAX_FACT_LENGTH).forEach((name, value) -> body.add(paragraph("Small", List.of(run(name + ": ", "Bolder", "Default"), run(value, "Default", "Default")))));
+card.put("body", body);
         context.link()
                 .ifPresent(page -> card.put(
                         "actions",
@@ -76,7 +54,12 @@ public record Teams(String name, HttpAddress address) implements HttpReceiver {
         return card;
     }
 
-    private static String color(MessageContext context) {
+    /// Teams renders Markdown in a `TextBlock` and a `FactSet`, but not in a `RichTextBlock`.
+private static Map<String, Object> paragraph(String spacing, List<Map<String, String>> runs) { return Map.of("type", "RichTextBlock", "spacing", spacing, "inlines", runs); }
+
+private static Map<String, String> run(String text, String weight, String color) { return Map.of("type", "TextRun", "text", text, "weight", weight, "color", color); }
+
+private static String color(MessageContext context) {
         Severity severity = context.notice().event().outcome().severity();
         if (context.notice().transition() == IncidentTransition.RESOLVES) {
             return "Good";

@@ -33,14 +33,24 @@ class SlackTest {
                             .with("type", JsonShape.oneOf("plain_text"))
                             .with("text", JsonShape.text(75)));
     private static final JsonShape BLOCKS = JsonShape.list(50, SlackTest::block);
-    private static final JsonShape MESSAGE =
-            JsonShape.fields().with("text", JsonShape.text(40_000)).optional("blocks", BLOCKS);
+    private static final JsonShape MESSAGE = JsonShape.fields()
+            .with("text", JsonShape.text(40_000))
+            .optional("blocks", BLOCKS)
+            .with("mrkdwn", JsonShape.bool());
 
     private final ContractServer server = new ContractServer(SlackTest::validate);
     private final Slack endpoint = new Slack("dba", server.address(PATH), List.of(SIGNING_KEY));
 
     private static JsonShape markdown(int maxLength) {
         return JsonShape.fields().with("type", JsonShape.oneOf("mrkdwn")).with("text", JsonShape.text(maxLength));
+    }
+
+    /// Sections hold event text, so they must not be markup.
+    private static JsonShape plain(int maxLength) {
+        return JsonShape.fields()
+                .with("type", JsonShape.oneOf("plain_text"))
+                .with("text", JsonShape.text(maxLength))
+                .with("emoji", JsonShape.bool());
     }
 
     private static List<String> block(String at, JsonNode block) {
@@ -55,9 +65,8 @@ class SlackTest {
                                 .with("text", JsonShape.text(150)));
             case "section" ->
                 block.has("fields")
-                        ? typed.with("fields", JsonShape.list(10, markdown(2_000)))
-                                .optional("text", markdown(3_000))
-                        : typed.with("text", markdown(3_000));
+                        ? typed.with("fields", JsonShape.list(10, plain(2_000)))
+                        : typed.with("text", plain(3_000));
             case "actions" -> typed.with("elements", JsonShape.list(25, BUTTON));
             default -> typed.with("elements", JsonShape.list(10, markdown(3_000)));
         };
@@ -130,11 +139,11 @@ class SlackTest {
     }
 
     @Test
-    void unknownWebhookIsPermanentFailureAndUrlIsHidden() throws Exception {
+    void unknownWebhookIsRetriedAndUrlIsHidden() throws Exception {
         AttemptOutcome outcome = ContractServer.deliver(
                 new Slack("dba", server.address("/services/gone"), List.of()), Events.failover("orders"));
 
-        assertThat(outcome).isEqualTo(new AttemptOutcome.Refused("HTTP 404: no_service"));
+        assertThat(outcome).isEqualTo(AttemptOutcome.Failed.because("HTTP 404: no_service"));
         assertThat(endpoint.toString()).doesNotContain("XXXX");
     }
 }

@@ -13,6 +13,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Tests against Microsoft's documentation of Teams workflows and adaptive cards.
 class TeamsTest {
@@ -45,23 +47,18 @@ class TeamsTest {
     private final ContractServer server = new ContractServer(TeamsTest::validate);
     private final Teams endpoint = new Teams("dba", server.address("/workflows/1/triggers?sig=secret"));
 
+    /// Allows only the element that does not render Markdown.
     private static List<String> element(String at, JsonNode element) {
-        JsonShape.Fields typed = JsonShape.fields().with("type", JsonShape.oneOf("TextBlock", "FactSet"));
-        JsonShape shape = element.path("type").asText().equals("TextBlock")
-                ? typed.with("text", JsonShape.text(MAX_BODY_SIZE))
-                        .optional("weight", JsonShape.oneOf("Lighter", "Default", "Bolder"))
-                        .optional(
-                                "color",
-                                JsonShape.oneOf("Default", "Dark", "Light", "Accent", "Good", "Warning", "Attention"))
-                        .optional("wrap", JsonShape.bool())
-                : typed.with(
-                        "facts",
-                        JsonShape.list(
-                                100,
-                                JsonShape.fields()
-                                        .with("title", JsonShape.text(MAX_BODY_SIZE))
-                                        .with("value", JsonShape.text(MAX_BODY_SIZE))));
-        return shape.problems(at, element);
+        JsonShape run = JsonShape.fields()
+                .with("type", JsonShape.oneOf("TextRun"))
+                .with("text", JsonShape.text(MAX_BODY_SIZE))
+                .optional("weight", JsonShape.oneOf("Lighter", "Default", "Bolder"))
+                .optional("color", JsonShape.oneOf("Default", "Good", "Warning", "Attention"));
+        return JsonShape.fields()
+                .with("type", JsonShape.oneOf("RichTextBlock"))
+                .optional("spacing", JsonShape.oneOf("Default", "Small"))
+                .with("inlines", JsonShape.list(100, run))
+                .problems(at, element);
     }
 
     private static Reply validate(Request request) {
@@ -88,7 +85,17 @@ class TeamsTest {
         ContractServer.deliver(endpoint, Events.failover("orders"));
 
         JsonNode card = server.last().json().at("/attachments/0/content");
-        assertThat(card.at("/body/0/text").asText()).startsWith("[orders] FAILOVER: n2 is primary");
+        assertThat(card.at("/body/0/inlines/0/text").asText()).startsWith("[orders] FAILOVER: n2 is primary");
         assertThat(card.at("/actions/0/url").asText()).isEqualTo("https://pgbaton.example.com/clusters/orders");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, delivered", "'', delivered", "Microsoft Teams endpoint returned HTTP error 429, failed"})
+    void readsConnectorResultFromBody(String body, String result) throws Exception {
+        try (ContractServer connector = new ContractServer(_ -> new Reply(200, body))) {
+            assertThat(ContractServer.deliver(new Teams("dba", connector.address("/")), Events.failover("orders"))
+                            .label())
+                    .isEqualTo(result);
+        }
     }
 }
