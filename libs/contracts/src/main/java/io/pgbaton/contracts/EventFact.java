@@ -48,6 +48,7 @@ import java.util.stream.Stream;
 public enum EventFact {
     REASON("the reason code (see docs/reference/reasons.md), or why a signature was rejected"),
     TRACEPARENT("the trace of the failover or switchover that the event belongs to (W3C Trace Context)"),
+    NODE_NAME("the name of the node that the event is about"),
     ADVICE("the recommended action", FAILOVER_HALTED, FAILOVER_REFUSED, FINDING_OPENED),
     ALIVE("the nodes that are still in contact with the primary", PRIMARY_AGENT_UNREACHABLE),
     CANDIDATES("each standby, and why it was or was not selected", PromotionKinds.and(FAILOVER_HALTED)),

@@ -22,7 +22,7 @@ final class FindingEvents {
     private FindingEvents() {}
 
     static ClusterEvent opened(ClusterSnapshot now, ClusterFinding found, OpenFinding open) {
-        Map<String, String> data = data(open, found.measurement());
+        Map<String, String> data = data(now, open, found.measurement());
         data.put("advice", found.kind().advice());
         return event(
                 now,
@@ -35,7 +35,7 @@ final class FindingEvents {
     static ClusterEvent resolved(
             ClusterSnapshot now, OpenFinding finding, ClusterFinding.@Nullable Measurement figure) {
         long seconds = Duration.between(finding.opened(), now.asOf()).toSeconds();
-        Map<String, String> data = data(finding, figure);
+        Map<String, String> data = data(now, finding, figure);
         data.put("seconds", Long.toString(seconds));
         Severity severity = EventKind.FINDING_RESOLVED.severity();
         return event(
@@ -45,9 +45,13 @@ final class FindingEvents {
                 new ClusterEvent.Outcome(true, severity, "Resolved: " + finding.sentence(), data));
     }
 
-    private static Map<String, String> data(OpenFinding open, ClusterFinding.@Nullable Measurement figure) {
+    private static Map<String, String> data(
+            ClusterSnapshot now, OpenFinding open, ClusterFinding.@Nullable Measurement figure) {
         FindingKey key = open.key();
         Map<String, String> data = new TreeMap<>(Map.of("finding", key.finding(), "finding_id", open.id()));
+        if (key.node() != null) {
+            data.put("node_name", now.name(key.node()));
+        }
         if (!key.thing().isEmpty()) {
             data.put("thing", key.thing());
         }

@@ -94,4 +94,15 @@ public class PagesResource {
     public TemplateInstance notifications() {
         return Templates.notifications(assets, visitor());
     }
+
+    @GET
+    @Path("docs/{section}/{page}")
+    @Operation(hidden = true)
+    public RestResponse<TemplateInstance> manual(@PathParam("section") String section, @PathParam("page") String page) {
+        return ManualPages.html(section + "/" + page)
+                .map(html -> RestResponse.ok(Templates.manual(html, assets, visitor())))
+                .orElseGet(() -> RestResponse.status(
+                        RestResponse.Status.NOT_FOUND,
+                        Templates.missing("The manual has no such page.", assets, visitor())));
+    }
 }

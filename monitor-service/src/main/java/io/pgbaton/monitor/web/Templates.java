@@ -30,4 +30,6 @@ final class Templates {
     static native TemplateInstance missing(String line, Assets assets, PageUser visitor);
 
     static native TemplateInstance login(boolean provider);
+
+    static native TemplateInstance manual(String html, Assets assets, PageUser visitor);
 }

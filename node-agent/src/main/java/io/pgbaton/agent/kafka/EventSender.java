@@ -85,17 +85,15 @@ final class EventSender implements Events, Runnable {
 
     private synchronized void announce(UUID id, EventKind kind, Content content) {
         ClusterView currentView = view.get();
+        Map<String, String> data = new HashMap<>(dataWithTrace(kind, content, currentView));
+        data.put("node_name", node.name());
         ClusterEvent event = new ClusterEvent(
                         id.toString(),
                         clock.instant(),
                         node.cluster(),
                         new ClusterEvent.Subject(
                                 kind.wireName(), node.id(), durable.current().term(), null),
-                        new ClusterEvent.Outcome(
-                                content.successful(),
-                                content.severity(kind),
-                                content.details(),
-                                dataWithTrace(kind, content, currentView)))
+                        new ClusterEvent.Outcome(content.successful(), content.severity(kind), content.details(), data))
                 .labelled(Labels.merged(List.of(node.labels(), currentView.labels())));
         if (backlog.offerLast(event)) {
             unacknowledged++;

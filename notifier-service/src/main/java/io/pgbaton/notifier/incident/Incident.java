@@ -1,5 +1,6 @@
 package io.pgbaton.notifier.incident;
 
+import java.util.Optional;
 import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.id.Term;
@@ -46,6 +47,7 @@ public record Incident(String id, IncidentKey key, Status status, Timeline timel
     public ClusterEvent event(EventKind kind, String eventId, Instant at, String details, Map<String, String> facts) {
         Map<String, String> data = new HashMap<>(facts);
         data.putAll(key.toEventData());
+Optional.ofNullable(latest.outcome().data().get("node_name")).ifPresent(name -> data.put("node_name", name));
         return new ClusterEvent(
                         eventId,
                         at,

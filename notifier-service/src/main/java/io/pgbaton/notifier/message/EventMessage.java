@@ -23,7 +23,8 @@ public record EventMessage(String title, String sentence, Map<String, String> fa
     public static EventMessage of(ClusterEvent event) {
         return new EventMessage(
                 SubjectLine.of(event).text(),
-                sentence(event),
+                sentence(event)
+                        + PromotionImpact.of(event).map(impact -> " " + impact).orElse(""),
                 facts(event),
                 new TreeMap<>(event.outcome().data()));
     }

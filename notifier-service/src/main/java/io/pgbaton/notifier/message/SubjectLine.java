@@ -1,22 +1,47 @@
 package io.pgbaton.notifier.message;
 
 import io.pgbaton.contracts.ClusterEvent;
+import io.pgbaton.contracts.EventFact;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Severity;
 import io.pgbaton.contracts.id.Term;
+import io.pgbaton.contracts.text.PrintableText;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// A one-line summary that fits a phone's lock screen: the cluster, a label and the event's details.
 public record SubjectLine(String text) {
 
-    private static final int MAX_LENGTH = 110;
+    /// The limit of Opsgenie, which is the lowest of all receivers.
+    private static final int MAX_LENGTH = 130;
+    private static final Pattern CLAUSE_END = Pattern.compile("[.;:] |, (?=after|because|so) ?| \\(");
 
     public static SubjectLine of(ClusterEvent event) {
-        String cluster = "[" + event.cluster().name() + "] ";
-        Term term = event.subject().term();
-        String termSuffix = term.isAbove(Term.NONE) ? " (term " + term + ")" : "";
-        int maxLength = MAX_LENGTH - cluster.length() - termSuffix.length();
-        return new SubjectLine(cluster + shortened(label(event) + ": " + description(event), maxLength) + termSuffix);
+        String start = "[" + event.cluster().name() + "] " + PrintableText.of(label(event));
+        return new SubjectLine(descriptions(event)
+                .map(text -> start + ": " + text + suffix(event, text))
+                .filter(line -> line.length() <= MAX_LENGTH)
+                .findFirst()
+                .orElseGet(() -> start + suffix(event, "")));
+    }
+
+    /// Names the term, and the node unless the description does.
+    private static String suffix(ClusterEvent event, String description) {
+        List<String> parts = new ArrayList<>();
+        Optional.ofNullable(event.outcome().data().get(EventFact.NODE_NAME.wireName()))
+                .or(() -> Optional.ofNullable(event.subject().node()).map(node -> "node " + node))
+                .filter(name -> !Pattern.compile("(?<![\\w-])" + Pattern.quote(name) + "(?![\\w-])")
+                        .matcher(description)
+                        .find())
+                .ifPresent(name -> parts.add(PrintableText.shortened(PrintableText.of(name), MAX_LENGTH / 2)));
+        if (event.subject().term().isAbove(Term.NONE)) {
+            parts.add("term " + event.subject().term());
+        }
+        return parts.isEmpty() ? "" : " (" + String.join(", ", parts) + ")";
     }
 
     /// Returns a short label for the event type, in upper case for errors and critical events.
@@ -46,24 +71,24 @@ public record SubjectLine(String text) {
         };
     }
 
-    /// Returns the event's details, or its type's description if it has none. Line breaks are removed because they
-    /// would end an email header.
-    private static String description(ClusterEvent event) {
+    /// Returns ever shorter descriptions: the details, their leading clauses, the finding, and the event type's
+    /// meaning. Line breaks are removed because they would end an email header.
+    private static Stream<String> descriptions(ClusterEvent event) {
         String details =
                 event.outcome().details().replaceAll("\\p{Cntrl}+", " ").strip();
-        if (!details.isEmpty()) {
-            return details;
-        }
-        return event.knownKind().map(EventKind::meaning).orElse("no details");
-    }
-
-    private static String shortened(String text, int maxLength) {
-        if (text.length() <= maxLength) {
-            return text;
-        }
-        int space = text.lastIndexOf(' ', maxLength - 1);
-        int end = space > maxLength / 2 ? space : maxLength - 1;
-        // Do not split a surrogate pair.
-        return text.substring(0, Character.isHighSurrogate(text.charAt(end - 1)) ? end - 1 : end) + "…";
+        List<String> all = new ArrayList<>();
+        event.knownKind().map(EventKind::meaning).ifPresent(all::add);
+        Optional.ofNullable(event.outcome().data().get("finding"))
+                .map(PrintableText::of)
+                .ifPresent(all::add);
+        CLAUSE_END
+                .matcher(details)
+                .results()
+                .takeWhile(end -> end.start() < MAX_LENGTH)
+                .map(end -> details.substring(0, end.start()))
+                .filter(text -> text.contains(" ") && text.lastIndexOf('(') <= text.lastIndexOf(')'))
+                .forEach(all::add);
+        all.add(details);
+        return all.reversed().stream().filter(text -> !text.isEmpty());
     }
 }

@@ -5,6 +5,7 @@ import io.pgbaton.notifier.delivery.Delivery;
 import io.pgbaton.notifier.httpclient.HttpAddress;
 import io.pgbaton.notifier.httpclient.PostRequest;
 import io.pgbaton.notifier.incident.Notice;
+import io.pgbaton.notifier.message.RunbookLink;
 import java.net.URI;
 import java.time.Instant;
 import java.util.Map;
@@ -24,6 +25,10 @@ public interface HttpReceiver extends NotificationReceiver {
 
         public Notice notice() {
             return delivery.notice();
+        }
+
+        public RunbookLink runbook() {
+            return RunbookLink.of(delivery.event(), link);
         }
     }
 

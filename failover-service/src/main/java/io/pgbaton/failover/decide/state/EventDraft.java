@@ -97,7 +97,9 @@ public record EventDraft(
                         situation.view().cluster(),
                         new ClusterEvent.Subject(
                                 kind.wireName(), node, situation.view().term(), request),
-                        outcome)
+                        node == null
+                                ? outcome
+                                : with("node_name", situation.name(node)).outcome())
                 .labelled(situation.view().labels());
     }
 }

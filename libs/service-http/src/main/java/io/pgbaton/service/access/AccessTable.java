@@ -58,6 +58,7 @@ public final class AccessTable {
             rule(Scope.SOME, VIEWER, "GET", "/"),
             rule(Scope.SOME, VIEWER, "GET", "/(events|findings|live/fleet|live/events)"),
             rule(Scope.ALL, VIEWER, "GET", "/notifications"),
+            rule(Scope.SOME, VIEWER, "GET", "/docs/[\\w-]+/[\\w.-]+"),
             rule(Scope.NAMED, VIEWER, "GET", "(/live)?/clusters/{cluster}"),
             // monitor
             rule(Scope.SOME, VIEWER, "GET", "/api/v1/(clusters|fleet|events|history|findings|stream)"),

@@ -5,6 +5,7 @@ import io.pgbaton.notifier.httpclient.HttpAddress;
 import io.pgbaton.notifier.httpclient.PostRequest;
 import io.pgbaton.notifier.incident.Notice;
 import io.pgbaton.notifier.message.EventMessage;
+import io.pgbaton.notifier.message.RunbookLink;
 import io.pgbaton.notifier.receiver.DeliveryTransport;
 import io.pgbaton.notifier.receiver.ExpiringAlertReceiver;
 import io.pgbaton.notifier.receiver.HttpReceiver;
@@ -71,12 +72,14 @@ public record Alertmanager(String name, HttpAddress address, Map<String, String>
     }
 
     /// Returns the address of an API v2 resource.
-    HttpAddress api(String path) { return address.at("/api/v2/" + path); }
+    HttpAddress api(String path) {
+        return address.at("/api/v2/" + path);
+    }
 
     private Map<String, Object> alert(Notice notice, Instant now, Optional<URI> link) {
         Map<String, Object> alert = new LinkedHashMap<>();
         alert.put("labels", labelsOf(notice));
-        alert.put("annotations", annotations(notice));
+        alert.put("annotations", annotations(notice, link));
         Instant at = notice.event().at().isAfter(now) ? now : notice.event().at();
         switch (notice.transition()) {
             case RESOLVES -> alert.put("endsAt", at.toString());
@@ -104,11 +107,14 @@ public record Alertmanager(String name, HttpAddress address, Map<String, String>
         return all;
     }
 
-    private static Map<String, String> annotations(Notice notice) {
+    private static Map<String, String> annotations(Notice notice, Optional<URI> link) {
         EventMessage text = EventMessage.of(notice.event());
         Map<String, String> annotations = new LinkedHashMap<>();
         annotations.put("summary", text.title());
         annotations.put("description", text.sentence());
+        RunbookLink runbook = RunbookLink.of(notice.event(), link);
+        annotations.put("runbook", runbook.page());
+        runbook.url().ifPresent(url -> annotations.put("runbook_url", url.toString()));
         text.shortened(MAX_ANNOTATIONS, MAX_ANNOTATION_LENGTH)
                 .forEach((name, value) -> annotations.putIfAbsent(annotation(name), value));
         return annotations;

@@ -3,6 +3,7 @@ package io.pgbaton.notifier.receiver.email;
 import io.pgbaton.contracts.text.PrintableText;
 import io.pgbaton.notifier.delivery.Delivery;
 import io.pgbaton.notifier.message.EventMessage;
+import io.pgbaton.notifier.message.RunbookLink;
 import java.net.URI;
 import java.util.Optional;
 
@@ -22,6 +23,7 @@ public record EmailText(String subject, String plain, String html) {
     /// Renders the default email. `link` points to the cluster in the web UI.
     public static EmailText of(Delivery delivery, Optional<URI> link) {
         EventMessage message = EventMessage.of(delivery.event());
+        RunbookLink runbook = RunbookLink.of(delivery.event(), link);
         String footer = "You received this email because of the subscription \"" + delivery.subscription() + "\".";
         return new EmailText(
                 message.title(),
@@ -29,7 +31,9 @@ public record EmailText(String subject, String plain, String html) {
                         message.sentence(),
                         message.facts(),
                         message.data(),
-                        link.map(page -> "View in pgbaton: " + page + "\n\n").orElse("") + footer),
+                        "Runbook: " + runbook.text() + "\n"
+                                + link.map(page -> "View in pgbaton: " + page + "\n\n")
+                                        .orElse("") + footer),
                 HtmlEmailRenderer.render(
                         new HtmlEmailRenderer.Content(
                                 delivery.event().outcome().severity(),
@@ -37,6 +41,7 @@ public record EmailText(String subject, String plain, String html) {
                                 message.facts(),
                                 message.data(),
                                 footer),
-                        link));
+                        link,
+                        runbook));
     }
 }

@@ -1,6 +1,7 @@
 package io.pgbaton.notifier.receiver.email;
 
 import io.pgbaton.contracts.Severity;
+import io.pgbaton.notifier.message.RunbookLink;
 import java.net.URI;
 import java.util.Map;
 import java.util.Optional;
@@ -14,7 +15,7 @@ final class HtmlEmailRenderer {
     record Content(
             Severity severity, String summary, Map<String, String> facts, Map<String, String> data, String footer) {}
 
-    static String render(Content content, Optional<URI> link) {
+    static String render(Content content, Optional<URI> link, RunbookLink runbook) {
         return """
                 <!doctype html>
                 <html lang="en">
@@ -38,8 +39,9 @@ final class HtmlEmailRenderer {
                         table(content.facts),
                         content.data.isEmpty() ? "" : heading() + table(content.data),
                         link.map(url -> "<p style=\"margin:16px 0 0\"><a href=\"" + escaped(url.toString())
-                                        + "\">View in pgbaton</a></p>\n")
-                                .orElse(""),
+                                        + "\">View in pgbaton</a> · <a href=\"" + escaped(runbook.text())
+                                        + "\">Runbook</a></p>\n")
+                                .orElse("<p style=\"margin:16px 0 0\">Runbook: " + escaped(runbook.page()) + "</p>\n"),
                         escaped(content.footer));
     }
 

@@ -1,16 +1,16 @@
 package io.pgbaton.notifier.receiver.integration;
 
-import io.pgbaton.notifier.delivery.Delivery;
-import io.pgbaton.notifier.delivery.AttemptOutcome;
-import io.pgbaton.notifier.receiver.DeliveryTransport;
-import io.pgbaton.notifier.incident.IncidentTransition;
 import io.pgbaton.contracts.Severity;
 import io.pgbaton.contracts.text.PrintableText;
+import io.pgbaton.notifier.delivery.AttemptOutcome;
+import io.pgbaton.notifier.delivery.Delivery;
 import io.pgbaton.notifier.delivery.ReceiverId;
 import io.pgbaton.notifier.httpclient.HttpAddress;
 import io.pgbaton.notifier.httpclient.PostRequest;
+import io.pgbaton.notifier.incident.IncidentTransition;
 import io.pgbaton.notifier.incident.Notice;
 import io.pgbaton.notifier.message.EventMessage;
+import io.pgbaton.notifier.receiver.DeliveryTransport;
 import io.pgbaton.notifier.receiver.HttpReceiver;
 import io.pgbaton.notifier.receiver.Secret;
 import java.net.URLEncoder;
@@ -46,15 +46,18 @@ public record Opsgenie(String name, HttpAddress address, Secret apiKey) implemen
     }
 
     /// Closes the alert of a one-off event immediately, because no later event would.
-@Override
-public AttemptOutcome deliver(Delivery delivery, DeliveryTransport transport) throws InterruptedException {
-AttemptOutcome outcome = HttpReceiver.super.deliver(delivery, transport);
-if (delivery.notice().transition() != IncidentTransition.PASSES || !(outcome instanceof AttemptOutcome.Delivered)) { return outcome; }
-Notice closing = delivery.notice().withTransition(IncidentTransition.RESOLVES, "");
-return HttpReceiver.super.deliver(Delivery.of(closing, delivery.subscription(), target()), transport);
-}
+    @Override
+    public AttemptOutcome deliver(Delivery delivery, DeliveryTransport transport) throws InterruptedException {
+        AttemptOutcome outcome = HttpReceiver.super.deliver(delivery, transport);
+        if (delivery.notice().transition() != IncidentTransition.PASSES
+                || !(outcome instanceof AttemptOutcome.Delivered)) {
+            return outcome;
+        }
+        Notice closing = delivery.notice().withTransition(IncidentTransition.RESOLVES, "");
+        return HttpReceiver.super.deliver(Delivery.of(closing, delivery.subscription(), target()), transport);
+    }
 
-private PostRequest alertAction(MessageContext context, String action) {
+    private PostRequest alertAction(MessageContext context, String action) {
         String alias = URLEncoder.encode(context.notice().key().text(), StandardCharsets.UTF_8)
                 .replace("+", "%20");
         return PostRequest.json(
@@ -75,7 +78,7 @@ private PostRequest alertAction(MessageContext context, String action) {
         alert.put(
                 "description",
                 PrintableText.shortened(
-                        text.sentence()
+                        text.sentence() + "\nRunbook: " + context.runbook().text()
                                 + context.link().map(page -> "\n" + page).orElse(""),
                         MAX_DESCRIPTION_LENGTH));
         alert.put(

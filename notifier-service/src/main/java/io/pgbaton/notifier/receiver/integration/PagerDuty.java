@@ -1,10 +1,7 @@
 package io.pgbaton.notifier.receiver.integration;
 
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.pgbaton.contracts.Severity;
 import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.contracts.text.PrintableText;
 import io.pgbaton.notifier.delivery.ReceiverId;
@@ -23,6 +20,8 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /// A PagerDuty service, accessed through Events API v2. The incident key is the deduplication key, so a
 /// resolution finds its alert. One-off events are sent as change events, because nothing would resolve their
@@ -42,7 +41,7 @@ public record PagerDuty(String name, HttpAddress address, Secret routingKey, Lis
 
     private static final Pattern KEY_IN_TITLE = Pattern.compile(".*\\[pgbaton (.+?)]", Pattern.DOTALL);
 
-public PagerDuty {
+    public PagerDuty {
         webhookKeys = List.copyOf(webhookKeys);
     }
 
@@ -54,8 +53,8 @@ public PagerDuty {
     @Override
     public PostRequest post(MessageContext context) {
         Notice notice = context.notice();
-        
-        return notice.transition() == IncidentTransition.PASSES 
+
+        return notice.transition() == IncidentTransition.PASSES
                 ? PostRequest.json(address.at("/v2/change/enqueue"), change(context))
                 : PostRequest.json(address.at("/v2/enqueue"), alert(context));
     }
@@ -86,15 +85,15 @@ public PagerDuty {
         }
     }
 
-/// An incident that PagerDuty created from an alert has no key. Its title is the alert's summary, which ends
-/// with the key.
-private static String incidentKey(JsonNode incident) {
-String key = incident.path("incident_key").asText("");
-Matcher title = KEY_IN_TITLE.matcher(incident.path("title").asText(""));
-return !key.contains("/") && title.lookingAt() ? title.group(1) : key;
-}
+    /// An incident that PagerDuty created from an alert has no key. Its title is the alert's summary, which ends
+    /// with the key.
+    private static String incidentKey(JsonNode incident) {
+        String key = incident.path("incident_key").asText("");
+        Matcher title = KEY_IN_TITLE.matcher(incident.path("title").asText(""));
+        return !key.contains("/") && title.lookingAt() ? title.group(1) : key;
+    }
 
-private Map<String, Object> alert(MessageContext context) {
+    private Map<String, Object> alert(MessageContext context) {
         Notice notice = context.notice();
         Map<String, Object> alert = new LinkedHashMap<>();
         alert.put("routing_key", routingKey.text());
@@ -102,10 +101,15 @@ private Map<String, Object> alert(MessageContext context) {
         alert.put("dedup_key", notice.key().text());
         if (action(notice.transition()).equals("trigger")) {
             alert.put("client", "pgbaton");
+            context.runbook()
+                    .url()
+                    .ifPresent(url -> alert.put("links", List.of(Map.of("href", url.toString(), "text", "Runbook"))));
             context.link().ifPresent(page -> alert.put("client_url", page.toString()));
             Map<String, Object> payload = payload(context);
-            payload.put("summary", payload.get("summary") + " [pgbaton " + notice.key().text() + "]");
-payload.put("severity", EventMessage.level(notice.severity()));
+            payload.put(
+                    "summary",
+                    payload.get("summary") + " [pgbaton " + notice.key().text() + "]");
+            payload.put("severity", EventMessage.level(notice.severity()));
             payload.put("component", "postgresql");
             payload.put("group", notice.event().cluster().name());
             payload.put("class", notice.key().what());
@@ -140,6 +144,7 @@ payload.put("severity", EventMessage.level(notice.severity()));
         payload.put("timestamp", notice.event().at().toString());
         Map<String, String> details = text.shortened(MAX_DETAILS, MAX_DETAIL_LENGTH);
         details.put("What happened", text.sentence());
+        details.put("Runbook", context.runbook().text());
         payload.put("custom_details", details);
         return payload;
     }

@@ -35,8 +35,11 @@ enum Placeholder {
             "incident key, which is the same for all messages about one problem",
             context -> context.notice().key().text()),
     STATE(
-            "alerting, or ok when resolved",
-            context -> context.notice().transition() == IncidentTransition.RESOLVES ? "ok" : "alerting"),
+            "alerting, or ok for a resolved incident and for an event that is not an incident",
+            context -> context.notice().transition() == IncidentTransition.RESOLVES
+                            || context.notice().transition() == IncidentTransition.PASSES
+                    ? "ok"
+                    : "alerting"),
     SEVERITY(
             "critical, error, warning or info",
             context -> EventMessage.level(context.notice().severity())),
@@ -47,6 +50,9 @@ enum Placeholder {
     LINK(
             "link to the web UI, or empty",
             context -> context.link().map(URI::toString).orElse("")),
+    RUNBOOK(
+            "link to the runbook, or its path without page",
+            context -> context.runbook().text()),
     SUBSCRIPTION("subscription name", context -> context.delivery().subscription());
 
     private final String description;

@@ -70,14 +70,16 @@ public record Slack(String name, HttpAddress address, List<Secret> signingKeys)
         if (!signingKeys.isEmpty() && canBeAcknowledged(context.notice())) {
             blocks.add(Map.of("type", "actions", "elements", List.of(button(context.notice()))));
         }
-        context.link()
-                .ifPresent(page -> blocks.add(
-                        Map.of("type", "context", "elements", List.of(markdown("<" + page + "|View in pgbaton>")))));
+        String links = context.link()
+                .map(page ->
+                        "<" + page + "|View in pgbaton> · <" + context.runbook().text() + "|Runbook>")
+                .orElse("Runbook: `" + context.runbook().page() + "`");
+        blocks.add(Map.of("type", "context", "elements", List.of(markdown(links))));
         Map<String, Object> message = new LinkedHashMap<>();
         // Fallback for push notifications and clients that cannot render blocks.
         message.put("text", escaped(content.title(), MAX_SECTION_LENGTH));
         message.put("mrkdwn", false);
-message.put("blocks", blocks);
+        message.put("blocks", blocks);
         return PostRequest.json(address, message);
     }
 
@@ -139,9 +141,11 @@ message.put("blocks", blocks);
     }
 
     /// Slack turns `@channel` and URLs in `mrkdwn` into mentions and links, even after escaping.
-private static Map<String, Object> plain(String text, int maxLength) { return Map.of("type", "plain_text", "text", escaped(text, maxLength), "emoji", false); }
+    private static Map<String, Object> plain(String text, int maxLength) {
+        return Map.of("type", "plain_text", "text", escaped(text, maxLength), "emoji", false);
+    }
 
-private static Map<String, String> markdown(String text) {
+    private static Map<String, String> markdown(String text) {
         return Map.of("type", "mrkdwn", "text", text);
     }
 

@@ -25,18 +25,19 @@ class EmailTextTest {
     void subjectHasClusterEventAndTerm() {
         assertThat(mail(Events.of(EventKind.FAILOVER_PROMOTE, "orders", "n2 is primary"))
                         .subject())
-                .isEqualTo("[orders] FAILOVER: n2 is primary (term 5)");
+                .isEqualTo("[orders] FAILOVER: n2 is primary (node 2, term 5)");
         assertThat(mail(Events.of(EventKind.STANDBY_FOLLOW, "orders", "n3 streams from n2"))
                         .subject())
-                .isEqualTo("[orders] standby follow: n3 streams from n2 (term 5)");
+                .isEqualTo("[orders] standby follow: n3 streams from n2 (node 2, term 5)");
     }
 
     @Test
-    void truncatesLongSubjectAtWordBoundary() {
+    void replacesDetailsThatDoNotFit() {
         String subject = mail(Events.of(EventKind.FAILOVER_PROMOTE, "orders", "n2 is primary ".repeat(30)))
                 .subject();
 
-        assertThat(subject).hasSizeLessThan(112).contains("…").endsWith("(term 5)");
+        assertThat(subject)
+                .isEqualTo("[orders] FAILOVER: a failover completed and a new primary was promoted (node 2, term 5)");
     }
 
     @Test
@@ -66,7 +67,7 @@ class EmailTextTest {
     void rendersEveryEventTypeWithoutDetails(EventKind kind) {
         EmailText mail = mail(Events.of(kind, "orders", ""));
 
-        assertThat(mail.subject()).startsWith("[orders] ").endsWith("(term 5)");
+        assertThat(mail.subject()).startsWith("[orders] ").endsWith("(node 2, term 5)");
         assertThat(mail.plain()).isNotBlank();
     }
 
