@@ -131,7 +131,9 @@ public final class Notifier {
         Gauge.builder("notifier.reader.holding", reader, it -> it.isBackpressured() ? 1 : 0)
                 .description("1 while the in-memory delivery queue is full and event consumption is paused")
                 .register(resources.meters());
-        DeliveryLogReader logReader = new DeliveryLogReader(resources.database());
+        Gauge.builder("notifier.alertmanager.active", () -> subscriptions.current().routing().alertmanagersOfAllWarnings().anyMatch(gauges::isWorking) ? 1 : 0)
+.description("1 while a working Alertmanager receiver is subscribed to all warnings of all clusters").register(resources.meters());
+DeliveryLogReader logReader = new DeliveryLogReader(resources.database());
         housekeeping = new DeliveryHousekeeping(
                 deliveryLog,
                 outbox,

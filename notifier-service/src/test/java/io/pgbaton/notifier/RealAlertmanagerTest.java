@@ -139,4 +139,15 @@ class RealAlertmanagerTest {
                 .untilAsserted(() -> assertThat(local.list(Instant.now()))
                         .noneMatch(each -> each.id().endsWith(remoteId)));
     }
+
+    @Test
+    void completedFailoverKeepsFiring() {
+        notifier.publish(Events.of(EventKind.FAILOVER_STARTED, cluster, "n1 is down"), Events.failover(cluster));
+
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(first.firing(cluster)).containsExactly("PgbatonFailoverPromote"));
+        assertThat(notifier.metric("notifier.alertmanager.active"))
+                .as("only one cluster is subscribed")
+                .isZero();
+    }
 }

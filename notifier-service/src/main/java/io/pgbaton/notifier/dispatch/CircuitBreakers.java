@@ -6,6 +6,7 @@ import io.pgbaton.notifier.delivery.ReceiverId;
 import io.pgbaton.notifier.delivery.TokenBucket;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -18,6 +19,8 @@ final class CircuitBreakers {
     private final int maxInFlight;
     private final Map<ReceiverId, ReceiverState> breakers = new HashMap<>();
     private final Map<ReceiverId, TokenBucket> buckets = new HashMap<>();
+
+    private final Set<ReceiverId> lastFailed = new HashSet<>();
 
     CircuitBreakers(CircuitBreaker.Rules rules, int maxInFlight) {
         this.rules = rules;
@@ -61,7 +64,16 @@ final class CircuitBreakers {
         breakers.put(target, new ReceiverState(state.breaker, state.inFlight - 1));
     }
 
+    boolean hasLastFailed(ReceiverId target) {
+        return lastFailed.contains(target);
+    }
+
     void recordOutcome(ReceiverId target, AttemptOutcome outcome, Instant now) {
+        switch (outcome) {
+            case AttemptOutcome.Delivered _ -> lastFailed.remove(target);
+            case AttemptOutcome.Failed _, AttemptOutcome.Refused _, AttemptOutcome.Gone _ -> lastFailed.add(target);
+            case AttemptOutcome.Postponed _, AttemptOutcome.Withheld _ -> {}
+        }
         ReceiverState state = of(target);
         breakers.put(target, new ReceiverState(nextState(state.breaker, outcome, now), state.inFlight));
     }
@@ -71,7 +83,8 @@ final class CircuitBreakers {
         return switch (outcome) {
             case AttemptOutcome.Delivered _, AttemptOutcome.Refused _, AttemptOutcome.Gone _ -> breaker.succeeded();
             case AttemptOutcome.Failed failed when failed.pause().isPositive() -> breaker.openFor(failed.pause(), now);
-            case AttemptOutcome.Failed _ -> breaker.failed(rules, now);
+            case AttemptOutcome.Failed failed ->
+                failed.messageRejected() ? breaker.succeeded() : breaker.failed(rules, now);
             case AttemptOutcome.Postponed _, AttemptOutcome.Withheld _ -> breaker;
         };
     }

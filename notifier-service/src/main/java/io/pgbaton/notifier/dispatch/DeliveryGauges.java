@@ -43,6 +43,11 @@ public final class DeliveryGauges {
                 .register(registry);
     }
 
+    /// False if the last attempt to deliver to the receiver failed.
+    public boolean isWorking(ReceiverId target) {
+        return !queue.hasLastFailed(target);
+    }
+
     private static void backlog(MeterRegistry registry, String place, Supplier<Number> size) {
         Gauge.builder("notifier.backlog", size)
                 .description("Pending deliveries, in memory or in the delivery log")

@@ -191,6 +191,10 @@ public final class DeliveryQueue {
                 .collect(Collectors.toSet());
     }
 
+    synchronized boolean hasLastFailed(ReceiverId target) {
+        return breakers.hasLastFailed(target);
+    }
+
     synchronized int inFlightCount() {
         return inFlight.size();
     }

@@ -55,15 +55,16 @@ public final class AlertResender {
         }
     }
 
-    /// A resend does not start firing an inhibited incident, but keeps one firing that was already sent.
+    /// A resend does not start firing a new or inhibited incident, but keeps one firing that was already sent.
     private List<Notice> open(ReceiverId target) {
         Instant now = transport.clock().instant();
         return incidents.open(target).stream()
                 .flatMap(context -> context
                         .incident()
                         .filter(incident -> context.notified()
-                                || InhibitionRules.findInhibitor(incident, context.others(), now)
-                                        .isEmpty())
+                                || (!incidents.isInGracePeriod(incident, now)
+                                        && InhibitionRules.findInhibitor(incident, context.others(), now)
+                                                .isEmpty()))
                         .stream())
                 .map(AlertResender::notice)
                 .filter(notice -> silences.active().stream().noneMatch(silence -> silence.covers(notice, now)))

@@ -51,6 +51,10 @@ public record IncidentDeliveryPlanner(
 
     private Duration delay(Delivery delivery) {
         Duration escalation = routing.get().delay(delivery);
-        return delivery.target().isHumanFacing() ? escalation.plus(rules.delay(delivery.notice())) : escalation;
+        // During the grace period, the cause of an incident can arrive and inhibit it.
+        boolean waits = delivery.target().isHumanFacing()
+                || (delivery.target().needsPeriodicResend()
+                        && !delivery.notice().transition().isAcknowledgedOrResolved());
+        return waits ? escalation.plus(rules.delay(delivery.notice())) : escalation;
     }
 }

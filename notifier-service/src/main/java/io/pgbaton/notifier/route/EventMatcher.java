@@ -34,7 +34,11 @@ public record EventMatcher(List<Glob> events, List<Glob> clusters, Severity mini
                 && matchesEvent(event.subject().kind(), event.outcome().severity());
     }
 
-    /// Whether this matches any event that can open the notice's incident.
+    boolean acceptsAllWarnings() {
+return events.contains(Glob.ANY) && clusters.contains(Glob.ANY) && labels.wanted.isEmpty() && minimum.compareTo(Severity.WARNING) <= 0;
+}
+
+/// Whether this matches any event that can open the notice's incident.
     public boolean matchesIncident(Notice notice) {
         return matchesCluster(notice.event())
                 && IncidentKind.named(notice.key().what()).stream()
