@@ -11,6 +11,7 @@ import io.pgbaton.failover.instance.FailoverThread;
 import io.pgbaton.failover.run.DecisionLoop;
 import io.pgbaton.failover.run.Meters;
 import io.pgbaton.failover.trace.ChangePhase;
+import io.pgbaton.service.HealthGauges;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -82,6 +83,7 @@ final class RegistryMeters implements Meters {
     }
 
     void watch(FailoverThread thread) {
+        HealthGauges.register(registry, "pgbaton.failover", thread::isReady, thread.kafka());
         Gauge.builder(
                         "pgbaton.failover.clusters",
                         thread,

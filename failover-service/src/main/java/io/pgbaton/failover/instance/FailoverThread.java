@@ -1,5 +1,6 @@
 package io.pgbaton.failover.instance;
 
+import io.pgbaton.contracts.Topic;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.failover.decide.state.DecisionTime;
 import io.pgbaton.failover.decide.state.FailoverRules;
@@ -19,6 +20,7 @@ import io.pgbaton.failover.run.ExplanationStore;
 import io.pgbaton.failover.run.Inbound;
 import io.pgbaton.failover.run.Meters;
 import io.pgbaton.failover.run.RequestLedger;
+import io.pgbaton.kafka.KafkaAvailability;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -55,10 +57,12 @@ public final class FailoverThread implements AutoCloseable {
     private final InstantSource clock;
     private final Overload overload = new Overload();
     private final Thread thread;
+    private final KafkaAvailability kafka;
     private volatile @Nullable DecisionLoop fleet;
     private volatile @Nullable KafkaRecordSource bus;
     private volatile @Nullable TransactionalJournal activeJournal;
     private volatile boolean caughtUp;
+    private volatile long lastTurnNanos;
 
     public FailoverThread(KafkaSettings settings, FailoverRules rules, Meters meters, Origin origin) {
         this.settings = settings;
@@ -67,6 +71,7 @@ public final class FailoverThread implements AutoCloseable {
         this.clock = origin.clock();
         this.sender = new NonTransactionalSender(settings, origin.writer());
         this.topics = new TopicWatch(settings, rules.lease());
+        this.kafka = new KafkaAvailability(settings.bus(), Topic.DECISIONS.topicName());
         this.backlog = new DeferredRecords(settings, topics);
         this.thread = Thread.ofPlatform().name("pgbaton-failover").unstarted(this::run);
     }
@@ -76,6 +81,7 @@ public final class FailoverThread implements AutoCloseable {
 
     public void start() {
         topics.start();
+        kafka.start();
         thread.start();
     }
 
@@ -159,6 +165,7 @@ public final class FailoverThread implements AutoCloseable {
                 return;
             }
             last = now.moment();
+            lastTurnNanos = last.nanos();
             bus.introduction().ifPresent(sender::send);
             inbound.forEach(each -> run.read(each, now.moment()));
             run.turn(now);
@@ -223,7 +230,12 @@ public final class FailoverThread implements AutoCloseable {
     /// Everything that prevents or delays failovers, one line each.
     public List<String> problems() {
         List<String> problems = new ArrayList<>(kafkaStatus().problems());
+        kafka.problem().ifPresent(problems::addFirst);
         overload.problem().ifPresent(problems::add);
+        if (isStalled()) {
+            problems.add(
+                    "The decision loop is stalled, so its clusters cannot fail over. Restart the failover service.");
+        }
         int awaiting = awaitingRestore();
         if (awaiting > 0) {
             problems.add((awaiting == 1 ? "1 cluster has" : awaiting + " clusters have")
@@ -250,7 +262,19 @@ public final class FailoverThread implements AutoCloseable {
         return isCaughtUp()
                 && ownership().isSettled()
                 && !kafkaStatus().stopsDecisions()
-                && overload.problem().isEmpty();
+                && overload.problem().isEmpty()
+                && kafka.problem().isEmpty()
+                && !isStalled();
+    }
+
+    private boolean isStalled() {
+        return caughtUp
+                && System.nanoTime() - lastTurnNanos
+                        > rules.lease().multipliedBy(3).toNanos();
+    }
+
+    public KafkaAvailability kafka() {
+        return kafka;
     }
 
     @Override
@@ -267,5 +291,6 @@ public final class FailoverThread implements AutoCloseable {
         sender.close();
         backlog.close();
         topics.close();
+        kafka.close();
     }
 }

@@ -65,6 +65,9 @@ public record ClusterReadiness(
 
     /// Computes readiness from findings that the caller has already evaluated.
     public static ClusterReadiness of(ClusterSnapshot now, List<ClusterFinding> findings, FailoverParameters settings) {
+        if (now.isStale()) {
+            return new ClusterReadiness(0, deductions(findings), null, null);
+        }
         Optional<Successor> successor = Successor.of(now);
         List<Reason> blockers = blockers(now, successor, settings);
         List<Reason> reasons = new ArrayList<>(blockers);

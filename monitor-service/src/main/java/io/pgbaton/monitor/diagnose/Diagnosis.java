@@ -1,5 +1,6 @@
 package io.pgbaton.monitor.diagnose;
 
+import io.pgbaton.contracts.Severity;
 import io.pgbaton.contracts.fleet.ClusterStatus.Health;
 import io.pgbaton.monitor.diagnose.check.AgentReportsProblem;
 import io.pgbaton.monitor.diagnose.check.AgentVersionsDiffer;
@@ -105,11 +106,20 @@ public record Diagnosis(List<ClusterFinding> findings) {
     private static final Set<String> HEALTH_CHECK_NAMES =
             HEALTH_CHECKS.stream().map(check -> check.kind().name()).collect(Collectors.toUnmodifiableSet());
 
+    /// Replaces all checks for a stale snapshot. It is never opened as a finding.
+    private static final FindingKind UNKNOWN = FindingKind.of(
+                    "state_unknown",
+                    Severity.CRITICAL,
+                    "The state is unknown: the monitor has no current data from Kafka.",
+                    "See `docs/troubleshooting/kafka-outage.md`.")
+            .withHealth(Health.DEGRADED);
+
     /// Selects the current problems from the result of [#allFindings].
     public static Diagnosis fromFindings(List<ClusterFinding> allFindings) {
         return new Diagnosis(allFindings.stream()
                 .filter(found -> found.isFound()
-                        && HEALTH_CHECK_NAMES.contains(found.kind().name()))
+                        && (HEALTH_CHECK_NAMES.contains(found.kind().name())
+                                || found.kind().equals(UNKNOWN)))
                 .toList());
     }
 
@@ -125,6 +135,9 @@ public record Diagnosis(List<ClusterFinding> findings) {
     }
 
     private static Stream<ClusterFinding> runChecks(List<ClusterCheck> checks, ClusterSnapshot now) {
+        if (now.isStale()) {
+            return Stream.of(UNKNOWN.found(UNKNOWN.meaning()));
+        }
         return checks.stream()
                 .flatMap(check -> check.evaluate(now))
                 .filter(found -> found.kind().isEnabled(now, found.node()));

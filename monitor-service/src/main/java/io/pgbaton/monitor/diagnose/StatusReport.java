@@ -27,7 +27,9 @@ public final class StatusReport {
         ClusterStatus.Standing standing = new ClusterStatus.Standing(
                 now.view().term(),
                 now.view().version(),
-                now.isViewMissing() ? "unknown" : phaseName(now.view().phase()),
+                now.isViewMissing() || now.isStale()
+                        ? "unknown"
+                        : phaseName(now.view().phase()),
                 now.asOf(),
                 diagnosis.messages());
         return new ClusterStatus(

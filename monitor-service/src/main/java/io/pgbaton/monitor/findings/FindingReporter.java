@@ -45,6 +45,7 @@ final class FindingReporter {
         Map<ClusterId, List<OpenFinding>> byCluster =
                 open.stream().collect(Collectors.groupingBy(OpenFinding::cluster));
         List<FindingChange> changes = fleet.get().stream()
+                .filter(now -> !now.isStale())
                 .flatMap(now ->
                         debouncer
                                 .evaluate(

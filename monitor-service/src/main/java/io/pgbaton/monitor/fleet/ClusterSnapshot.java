@@ -9,6 +9,7 @@ import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.NodeProfile;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.vitals.ServerVitals;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -20,15 +21,20 @@ import org.jspecify.annotations.Nullable;
 /// caches the node lists that about thirty checks need.
 public final class ClusterSnapshot {
 
+    public static final Duration STALE_AFTER = Duration.ofSeconds(10);
+
     private final MonitoredCluster state;
     private final Instant asOf;
     private final FindingThresholds limits;
     private final boolean viewLost;
+    private final Instant readUntil;
     // Lazily computed immutable lists. A race only computes the same list twice.
     private @Nullable List<NodeId> nodes;
     private @Nullable List<NodeId> servers;
 
-    ClusterSnapshot(MonitoredCluster state, Instant asOf, FindingThresholds limits, boolean viewLost) {
+    ClusterSnapshot(
+            MonitoredCluster state, Instant asOf, FindingThresholds limits, boolean viewLost, Instant readUntil) {
+        this.readUntil = readUntil;
         this.state = state;
         this.asOf = asOf;
         this.limits = limits;
@@ -45,6 +51,15 @@ public final class ClusterSnapshot {
 
     public ClusterView view() {
         return state.view();
+    }
+
+    /// Whether the nodes' state is unknown: the monitor is not current with Kafka, or all nodes went silent after
+    /// it last was.
+    public boolean isStale() {
+        return readUntil.isBefore(asOf.minus(STALE_AFTER))
+                || (readUntil.isBefore(asOf)
+                        && nodes().stream().noneMatch(this::isReporting)
+                        && nodes().stream().anyMatch(node -> node(node).isReporting(readUntil)));
     }
 
     /// Whether the cluster was registered but Kafka has no view of it. [#view] is then the last view that this

@@ -17,6 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /// The state of every cluster, by name. Readers always see a consistent state of each cluster.
 public final class FleetPicture {
@@ -25,8 +26,15 @@ public final class FleetPicture {
     /// A sorted index, kept separately because applying a heartbeat needs only the hash map.
     private final ConcurrentMap<ClusterId, LiveCluster> byName = new ConcurrentSkipListMap<>();
     private final FindingThresholds limits;
+    private final Supplier<Instant> readUntil;
 
     public FleetPicture(FindingThresholds limits) {
+        this(limits, () -> Instant.MAX);
+    }
+
+    /// `readUntil` supplies the time up to which all heartbeats have been applied.
+    public FleetPicture(FindingThresholds limits, Supplier<Instant> readUntil) {
+        this.readUntil = readUntil;
         this.limits = limits;
     }
 
@@ -114,7 +122,7 @@ public final class FleetPicture {
             return;
         }
         clusters.compute(cluster, (name, existing) -> {
-            LiveCluster live = existing == null ? new LiveCluster(name, limits) : existing;
+            LiveCluster live = existing == null ? new LiveCluster(name, limits, readUntil) : existing;
             apply.accept(live);
             byName.put(name, live);
             return live;

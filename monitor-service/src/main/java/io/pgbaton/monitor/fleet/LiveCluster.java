@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Supplier;
 
 /// The mutable holder of one cluster's [MonitoredCluster].
 ///
@@ -21,6 +22,7 @@ public final class LiveCluster {
 
     private final ClusterId cluster;
     private final FindingThresholds limits;
+    private final Supplier<Instant> readUntil;
     /// The state without the updates held in `counters`.
     private MonitoredCluster base;
     /// One entry for each node that has a heartbeat in `base`.
@@ -35,7 +37,8 @@ public final class LiveCluster {
     private long viewOffset;
     private boolean viewLost;
 
-    LiveCluster(ClusterId cluster, FindingThresholds limits) {
+    LiveCluster(ClusterId cluster, FindingThresholds limits, Supplier<Instant> readUntil) {
+        this.readUntil = readUntil;
         this.cluster = cluster;
         this.limits = limits;
         this.base = MonitoredCluster.unknown(cluster);
@@ -67,7 +70,7 @@ public final class LiveCluster {
     }
 
     public synchronized ClusterSnapshot at(Instant asOf) {
-        return new ClusterSnapshot(state(), asOf, limits, viewLost);
+        return new ClusterSnapshot(state(), asOf, limits, viewLost, readUntil.get());
     }
 
     synchronized ClusterView view() {

@@ -107,7 +107,7 @@ public record MonitoredCluster(
     }
 
     ClusterSnapshot at(Instant asOf, FindingThresholds limits) {
-        return new ClusterSnapshot(this, asOf, limits, false);
+        return new ClusterSnapshot(this, asOf, limits, false, asOf);
     }
 
     private MonitoredCluster withNode(NodeId node, String boot, UnaryOperator<MonitoredNode> change) {

@@ -3,13 +3,18 @@ package io.pgbaton.monitor.kafka;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.pgbaton.contracts.Topic;
+import io.pgbaton.kafka.KafkaAvailability;
 import io.pgbaton.kafka.KafkaEndpoint;
 import io.pgbaton.kafka.KafkaErrors;
 import io.pgbaton.messaging.ChannelListener;
 import io.pgbaton.messaging.TopicReplacedException;
 import io.pgbaton.monitor.live.LiveFleet;
+import io.pgbaton.service.HealthGauges;
 import io.pgbaton.service.ServiceCredentials;
+import io.quarkus.runtime.ShutdownEvent;
+import io.quarkus.runtime.StartupEvent;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.event.Observes;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
@@ -39,6 +44,7 @@ public class ReaderStatus implements ChannelListener {
 
     private final KafkaEndpoint bus;
     private final LiveFleet fleet;
+    private final KafkaAvailability kafka;
     private final Set<String> reading = new ConcurrentSkipListSet<>();
     private final Map<String, Long> caughtUpNanos = new ConcurrentHashMap<>();
     /// By channel: the ID of the topic that its consumer was opened on.
@@ -55,11 +61,21 @@ public class ReaderStatus implements ChannelListener {
             MeterRegistry metrics) {
         this.bus = credentials.kafkaEndpoint(servers);
         this.fleet = fleet;
+        this.kafka = new KafkaAvailability(bus, Topic.HEARTBEATS.topicName());
         Gauge.builder("pgbaton.history.behind", this, ReaderStatus::secondsBehindOrNone)
                 .baseUnit("seconds")
                 .description("Time since the history database was last caught up with Kafka")
                 .register(metrics);
         bus.warning(KAFKA + ".").ifPresent(LOG::warn);
+    }
+
+    void start(@Observes StartupEvent started, MeterRegistry metrics) {
+        HealthGauges.register(metrics, "pgbaton.monitor", this::isReady, kafka);
+        kafka.start();
+    }
+
+    void stop(@Observes ShutdownEvent stopping) {
+        kafka.close();
     }
 
     @Override
@@ -110,7 +126,8 @@ public class ReaderStatus implements ChannelListener {
     public void onCaughtUp(String channel, Duration ago) {
         caughtUpNanos.put(channel, System.nanoTime() - ago.toNanos());
         Topic topic = LIVE.get(channel);
-        if (topic != null) {
+        // Reaching the end of a topic that rejects writes proves nothing about the agents.
+        if (topic != null && kafka.problem().isEmpty()) {
             fleet.readUntil(topic, fleet.instant().minus(ago));
         }
     }

@@ -17,7 +17,6 @@ import io.pgbaton.service.SteadyClock;
 import io.pgbaton.service.access.CommandLabels;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumSet;
 import java.util.List;
@@ -36,8 +35,6 @@ public class LiveFleet implements CommandLabels {
     /// Missing heartbeats indicate a node failure only while these topics are being consumed.
     private static final Set<Topic> ESSENTIAL = EnumSet.of(Topic.VIEWS, Topic.HEARTBEATS);
 
-    private static final Duration STALE_AFTER = Duration.ofSeconds(10);
-
     private final Clock clock = new SteadyClock();
     private final FleetPicture state;
     private final BrokerClock brokerClock = new BrokerClock();
@@ -47,7 +44,7 @@ public class LiveFleet implements CommandLabels {
     private final Set<ClusterId> changed = ConcurrentHashMap.newKeySet();
 
     LiveFleet(FindingThresholds limits) {
-        this.state = new FleetPicture(limits);
+        this.state = new FleetPicture(limits, () -> readUntil.getOrDefault(Topic.HEARTBEATS, Instant.MAX));
     }
 
     /// Applies a report. Only the heartbeat consumer thread may call this.
@@ -94,7 +91,7 @@ public class LiveFleet implements CommandLabels {
 
     /// Whether the state is current. It is stale while Kafka is unavailable or the monitor is lagging.
     public boolean isCurrent() {
-        Instant since = clock.instant().minus(STALE_AFTER);
+        Instant since = clock.instant().minus(ClusterSnapshot.STALE_AFTER);
         return ESSENTIAL.stream()
                 .allMatch(topic -> readUntil.getOrDefault(topic, Instant.EPOCH).isAfter(since));
     }

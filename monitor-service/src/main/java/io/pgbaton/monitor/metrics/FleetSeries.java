@@ -58,22 +58,15 @@ final class FleetSeries {
     List<MetricFamilySamples> of(List<ClusterSnapshot> fleet) {
         Totals totals = new Totals();
         for (ClusterSnapshot cluster : fleet) {
-            int writerCount = cluster.writers().size();
             totals.clusters++;
-            // A removed cluster whose agents are still running must not raise the alert for a missing primary.
-            boolean countsWriters = writerCount > 0 || !cluster.view().wasRemoved();
-            totals.withoutPrimary += countsWriters && writerCount == 0 ? 1 : 0;
-            if (detail.clusters() && countsWriters) {
-                addSeries(cluster, writerCount);
+            totals.nodes += cluster.nodes().size();
+            if (detail.clusters() && !cluster.view().wasRemoved()) {
+                addSeries(cluster);
             }
-            for (NodeId node : cluster.nodes()) {
-                OptionalLong lagBytes = cluster.lagBytes(node);
-                totals.nodes++;
-                totals.silent += cluster.isReporting(node) ? 0 : 1;
-                totals.maxLagBytes = Math.max(totals.maxLagBytes, lagBytes.orElse(0));
-                if (detail.nodes()) {
-                    addSeries(cluster, cluster.node(node), lagBytes);
-                }
+            if (cluster.isStale()) {
+                totals.stale++;
+            } else {
+                addState(cluster, totals);
             }
         }
         List<MetricFamilySamples> all = new ArrayList<>(totals.families());
@@ -87,9 +80,32 @@ final class FleetSeries {
         return all;
     }
 
-    private void addSeries(ClusterSnapshot cluster, int writerCount) {
+    private void addState(ClusterSnapshot cluster, Totals totals) {
+        int writerCount = cluster.writers().size();
+        // Neither a removed cluster nor a running primary with a silent agent is a missing primary.
+        boolean agentSilent = cluster.view()
+                .primary()
+                .filter(primary -> !cluster.isReporting(primary) && cluster.hasStreamingStandby(primary))
+                .isPresent();
+        if (writerCount > 0 || !(cluster.view().wasRemoved() || agentSilent)) {
+            totals.withoutPrimary += writerCount == 0 ? 1 : 0;
+            if (detail.clusters()) {
+                writers.addMetric(List.of(cluster.state().cluster().name()), writerCount);
+            }
+        }
+        for (NodeId node : cluster.nodes()) {
+            OptionalLong lagBytes = cluster.lagBytes(node);
+            totals.silent += cluster.isReporting(node) ? 0 : 1;
+            totals.maxLagBytes = Math.max(totals.maxLagBytes, lagBytes.orElse(0));
+            if (detail.nodes()) {
+                addSeries(cluster, cluster.node(node), lagBytes);
+            }
+        }
+    }
+
+    private void addSeries(ClusterSnapshot cluster) {
         ClusterId id = cluster.state().cluster();
-        writers.addMetric(List.of(id.name()), writerCount);
+
         failovers.addMetric(List.of(id.name()), failoverCounts.getOrDefault(id, 0L));
         cluster.view().labels().forEach((label, value) -> labels.addMetric(List.of(id.name(), label, value), 1));
     }
@@ -128,10 +144,15 @@ final class FleetSeries {
     private static final class Totals {
 
         private long clusters;
+        private long stale;
         private long withoutPrimary;
         private long nodes;
         private long silent;
         private long maxLagBytes;
+
+        private double ifKnown(long total) {
+            return stale > 0 && stale == clusters ? Double.NaN : (double) total;
+        }
 
         private List<MetricFamilySamples> families() {
             return List.of(
@@ -139,12 +160,14 @@ final class FleetSeries {
                     new GaugeMetricFamily(
                             "pgbaton_fleet_clusters_without_primary",
                             "Clusters in which no node reports accepting writes",
-                            withoutPrimary),
+                            ifKnown(withoutPrimary)),
                     new GaugeMetricFamily("pgbaton_fleet_nodes", "Nodes known to the monitor", nodes),
                     new GaugeMetricFamily(
-                            "pgbaton_fleet_nodes_silent", "Nodes that are not sending heartbeats", silent),
+                            "pgbaton_fleet_nodes_silent", "Nodes that are not sending heartbeats", ifKnown(silent)),
                     new GaugeMetricFamily(
-                            "pgbaton_fleet_lag_max_bytes", "Highest replication lag of any standby", maxLagBytes));
+                            "pgbaton_fleet_lag_max_bytes",
+                            "Highest replication lag of any standby",
+                            ifKnown(maxLagBytes)));
         }
     }
 }

@@ -2,8 +2,10 @@ package io.pgbaton.monitor.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pgbaton.contracts.fleet.ClusterStatus;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.metric.MetricDialect;
+import io.pgbaton.monitor.diagnose.StatusReport;
 import io.pgbaton.monitor.fixture.Node;
 import io.pgbaton.monitor.fixture.Views;
 import io.pgbaton.monitor.fleet.ClusterSnapshot;
@@ -17,6 +19,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class FleetSeriesTest {
 
@@ -130,5 +134,21 @@ class FleetSeriesTest {
                 .hasSize(5);
         assertThat(series(new FleetSeries.Detail(true, false, Set.of()), fleet(50)))
                 .hasSize(5 + 3 * 50);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {8, 600})
+    void clusterIsNeitherDownNorHealthyWithoutKafka(int seconds) {
+        FleetPicture picture = new FleetPicture(FindingThresholds.DEFAULTS, () -> RECEIVED_AT);
+        picture.apply(Views.steady("orders", 1, 2));
+        picture.apply(Node.of("orders", 1).primary(1, 9_000), RECEIVED_AT);
+        List<ClusterSnapshot> fleet = picture.at(RECEIVED_AT.plusSeconds(seconds));
+
+        assertThat(series(ALL, fleet))
+                .containsEntry("pgbaton_fleet_clusters_without_primary", Double.NaN)
+                .doesNotContainKeys("pgbaton_cluster_writersorders", "pgbaton_heartbeat_age_secondsorders,1");
+        ClusterStatus status = StatusReport.of(fleet.getFirst());
+        assertThat(status.health()).isEqualTo(ClusterStatus.Health.DEGRADED);
+        assertThat(status.standing().issues()).singleElement().asString().startsWith("The state is unknown");
     }
 }
