@@ -63,6 +63,8 @@ export const EVENT_TITLES = {
   setting_overruled: "Setting overridden",
   archive_gap: "Gap in the WAL archive",
   unlogged_tables_reset: "Unlogged tables emptied",
+  kafka_unreachable: "Kafka unreachable",
+  kafka_restored: "Kafka restored",
   standby_failure: "Standby down",
   standby_recovery: "Standby recovered",
   child_node_disconnect: "Standby disconnected",

@@ -3,7 +3,6 @@ package io.pgbaton.notifier;
 import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Reason;
-import io.pgbaton.contracts.Topic;
 import io.pgbaton.contracts.id.RequestId;
 import io.pgbaton.contracts.request.Request;
 import io.pgbaton.notifier.delivery.AttemptOutcome;
@@ -130,7 +129,7 @@ public record IncidentAcknowledger(NotifierOperations operations) {
                 by + " acknowledged this incident: "
                         + incident.latest().outcome().details(),
                 Map.of("by", by));
-        return operations.transport().clients().records().write(Topic.EVENTS.topicName(), event);
+        return operations.publish(incident, event);
     }
 
     /// Whether the cluster opted in, and a failover either completed or is blocked by the minimum failover

@@ -2,6 +2,8 @@ package io.pgbaton.notifier;
 
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.pgbaton.contracts.Topic;
+import io.pgbaton.kafka.KafkaAvailability;
 import io.pgbaton.kafka.KafkaEndpoint;
 import io.pgbaton.notifier.config.NotifierConfig;
 import io.pgbaton.notifier.config.SubscriptionStore;
@@ -42,6 +44,7 @@ import io.pgbaton.notifier.kafka.KafkaConnection;
 import io.pgbaton.notifier.kafka.KafkaRecordWriter;
 import io.pgbaton.notifier.receiver.DeliveryTransport;
 import io.pgbaton.notifier.receiver.alertmanager.SilenceSynchronizer;
+import io.pgbaton.service.HealthGauges;
 import io.pgbaton.service.SteadyClock;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -64,7 +67,7 @@ public final class Notifier {
     private final HttpSender http;
     private final NotifierOperations operations;
     private final KafkaRecordWriter writer;
-    
+    private final KafkaAvailability probe;
 
     /// External resources: the Kafka address, the history database with its migration, and the metrics registry.
     public record Resources(
@@ -103,8 +106,7 @@ public final class Notifier {
         SilenceTracker silences = new SilenceTracker(silenceTable, deliveryLog);
         SubscriptionStore shared =
                 new SubscriptionStore(database, deliveryLog, subscriptions, stateDirectory(settings));
-        operations =
-                new NotifierOperations(shared, subscriptions::current, transport, log, incidentTable, silenceTable);
+
         DeliverySender sender = new AlertGrouper(
                 new BatchingSender(subscriptions::current, transport),
                 incidents,
@@ -112,7 +114,11 @@ public final class Notifier {
                 new GroupedAlertStore(database, deliveryLog),
                 () -> subscriptions.current().routing(),
                 clock);
-        SilenceSynchronizer mirror = new SilenceSynchronizer(() -> subscriptions.current().directory(), silenceTable, http, subscriptions.current().masker());
+        SilenceSynchronizer mirror = new SilenceSynchronizer(
+                () -> subscriptions.current().directory(),
+                silenceTable,
+                http,
+                subscriptions.current().masker());
         DigestScheduler digests = new DigestScheduler(database, deliveryLog, subscriptions::current);
         AlertResender reminders = new AlertResender(incidents, silences, subscriptions::current, transport);
         dispatcher = new Dispatcher(queue, sender, recorder, schedule(settings.retry()), clock);
@@ -126,14 +132,28 @@ public final class Notifier {
                 queue,
                 offsetTracker,
                 new Outbox.Limits(settings.memoryLimit(), clock));
+        operations = new NotifierOperations(
+                shared, subscriptions::current, transport, log, incidentTable, silenceTable, outbox);
+        probe = new KafkaAvailability(resources.bus(), Topic.EVENTS.topicName());
+        KafkaOutageReporter outages = new KafkaOutageReporter(probe, incidents, deliveryLog, outbox);
+        DeadMansSwitch heartbeat = new DeadMansSwitch(subscriptions::current, http, this::isReady);
         reader = new EventsReader(bus, outbox, offsetTracker, new EventLogTable(database, deliveryLog), counters);
         DeliveryGauges gauges = new DeliveryGauges(resources.meters(), queue, deliveryLog, clock);
         Gauge.builder("notifier.reader.holding", reader, it -> it.isBackpressured() ? 1 : 0)
                 .description("1 while the in-memory delivery queue is full and event consumption is paused")
                 .register(resources.meters());
-        Gauge.builder("notifier.alertmanager.active", () -> subscriptions.current().routing().alertmanagersOfAllWarnings().anyMatch(gauges::isWorking) ? 1 : 0)
-.description("1 while a working Alertmanager receiver is subscribed to all warnings of all clusters").register(resources.meters());
-DeliveryLogReader logReader = new DeliveryLogReader(resources.database());
+        Gauge.builder(
+                        "notifier.alertmanager.active",
+                        () -> subscriptions
+                                        .current()
+                                        .routing()
+                                        .alertmanagersOfAllWarnings()
+                                        .anyMatch(gauges::isWorking)
+                                ? 1
+                                : 0)
+                .description("1 while a working Alertmanager receiver is subscribed to all warnings of all clusters")
+                .register(resources.meters());
+        DeliveryLogReader logReader = new DeliveryLogReader(resources.database());
         housekeeping = new DeliveryHousekeeping(
                 deliveryLog,
                 outbox,
@@ -153,6 +173,8 @@ DeliveryLogReader logReader = new DeliveryLogReader(resources.database());
                                         subscriptions.current().directory().perSecond(), clock.instant())),
                         new DeliveryHousekeeping.PeriodicTask(1, reader::commitOffsets),
                         new DeliveryHousekeeping.PeriodicTask(1, incidents::save),
+                        new DeliveryHousekeeping.PeriodicTask(1, outages::check),
+                        new DeliveryHousekeeping.PeriodicTask(1, () -> heartbeat.sendIfDue(clock.instant())),
                         new DeliveryHousekeeping.PeriodicTask(2, () -> silences.synchronize(clock.instant())),
                         new DeliveryHousekeeping.PeriodicTask(
                                 rounds(settings.alerts().repeat()), reminders::resendAsync),
@@ -165,6 +187,7 @@ DeliveryLogReader logReader = new DeliveryLogReader(resources.database());
                             deliveryLog.prune(settings.keep(), PRUNE_BATCH_SIZE);
                             incidents.prune(settings.keep(), PRUNE_BATCH_SIZE);
                         })));
+        HealthGauges.register(resources.meters(), "notifier", this::isReady, probe);
     }
 
     private static Path stateDirectory(NotifierConfig settings) {
@@ -193,6 +216,7 @@ DeliveryLogReader logReader = new DeliveryLogReader(resources.database());
         outcomes.start();
         dispatcher.start();
         reader.start(events);
+        probe.start();
     }
 
     /// Returns the operations that back the REST API.
@@ -207,16 +231,17 @@ DeliveryLogReader logReader = new DeliveryLogReader(resources.database());
 
     /// Whether events are being consumed and the history database keeps up with them.
     public boolean isReady() {
-        return reader.isReady() && !deliveryLog.isBehind();
+        return isAlive() && probe.problem().isEmpty() && reader.isReady() && !deliveryLog.isBehind();
     }
 
     public void stop() throws InterruptedException {
+        probe.close();
         reader.stop();
         dispatcher.stop();
         outcomes.stop();
         housekeeping.stop();
         deliveryLog.releaseAll();
-        
+
         writer.close();
         http.close();
     }

@@ -13,7 +13,9 @@ import io.pgbaton.notifier.delivery.AttemptOutcome;
 import io.pgbaton.notifier.delivery.Delivery;
 import io.pgbaton.notifier.delivery.ReceiverId;
 import io.pgbaton.notifier.deliverylog.DeliveryLog;
+import io.pgbaton.notifier.dispatch.Outbox;
 import io.pgbaton.notifier.incident.Incident;
+import io.pgbaton.notifier.incident.IncidentKey;
 import io.pgbaton.notifier.incident.Notice;
 import io.pgbaton.notifier.incidentlog.IncidentTable;
 import io.pgbaton.notifier.incidentlog.SilenceTable;
@@ -33,7 +35,8 @@ public record NotifierOperations(
         DeliveryTransport transport,
         DeliveryLog deliveryLog,
         IncidentTable incidents,
-        SilenceTable silences) {
+        SilenceTable silences,
+        Outbox outbox) {
 
     private static final String TEST = "notifier_test";
 
@@ -88,6 +91,15 @@ public record NotifierOperations(
                 Instant.now(),
                 by + " resolved this incident: " + incident.latest().outcome().details(),
                 Map.of("by", by));
+        return publish(incident, event);
+    }
+
+    /// Publishes an event about an incident. The incident for a Kafka outage is updated directly.
+    AttemptOutcome publish(Incident incident, ClusterEvent event) {
+        if (incident.key().equals(IncidentKey.KAFKA)) {
+            outbox.acceptLocal(event);
+            return new AttemptOutcome.Delivered("applied by this notifier");
+        }
         return transport.clients().records().write(Topic.EVENTS.topicName(), event);
     }
 

@@ -23,7 +23,8 @@ class MessagePreviewsTest {
                     new ReceiverRegistry(Map.of(), Optional.empty(), Optional.empty()),
                     List.of(),
                     new SecretMasker(),
-                    ManagedSubscriptions.NONE),
+                    ManagedSubscriptions.NONE,
+                    Optional.empty()),
             Events.AT);
 
     @Test

@@ -86,7 +86,9 @@ public enum EventKind {
     NODE_ENROLLED(Severity.NOTICE, "", "a node was enrolled and received its certificates and keys"),
     CREDENTIALS_REVOKED(Severity.WARNING, "", "a certificate or token was revoked"),
     KEY_ROTATED(Severity.NOTICE, "", "a key or password was rotated"),
-    CONFIG_INSECURE(Severity.WARNING, "", "a component is reachable over the network without TLS or authentication");
+    CONFIG_INSECURE(Severity.WARNING, "", "a component is reachable over the network without TLS or authentication"),
+    KAFKA_UNREACHABLE(Severity.CRITICAL, "", "a notifier cannot reach Kafka; sent only to its receivers"),
+    KAFKA_RESTORED(Severity.NOTICE, "", "a notifier can reach Kafka again; sent only to its receivers");
 
     private static final Set<EventKind> AUDITED = EnumSet.range(ACCESS_GRANTED, CONFIG_INSECURE);
 

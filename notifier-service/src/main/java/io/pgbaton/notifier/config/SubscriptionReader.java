@@ -101,7 +101,7 @@ record SubscriptionReader(ReceiverListReader targets, ClusterLabels labels) {
         return Optional.of(new Escalation(duration(section.at("after")), to));
     }
 
-    private static Duration duration(ConfigNode section) throws InvalidSubscriptionsException {
+    static Duration duration(ConfigNode section) throws InvalidSubscriptionsException {
         String text = section.text();
         return Units.duration(text)
                 .filter(delay -> delay.toSeconds() > 0 && delay.compareTo(MAX_DELAY) <= 0)

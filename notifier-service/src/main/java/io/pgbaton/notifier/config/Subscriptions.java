@@ -22,7 +22,8 @@ public record Subscriptions(
         ReceiverRegistry directory,
         List<Glob> acknowledgedFailovers,
         SecretMasker masker,
-        ManagedSubscriptions shared) {
+        ManagedSubscriptions shared,
+        Optional<HeartbeatConfig> heartbeat) {
 
     public Subscriptions {
         acknowledgedFailovers = List.copyOf(acknowledgedFailovers);

@@ -41,6 +41,7 @@ public final class SubscriptionsFile {
             KeyDefinition.text("page", "base URL of the web UI, used for links in messages"),
             new KeyDefinition("clusters", KeyDefinition.ValueType.TREE, "cluster labels, by cluster name pattern"),
             new KeyDefinition("smtp", KeyDefinition.ValueType.TREE, "SMTP server settings"),
+new KeyDefinition("heartbeat", KeyDefinition.ValueType.TREE, "dead man's switch: a service that alerts if the notifier stops calling it"),
             KeyDefinition.texts(
                     ACKNOWLEDGE,
                     "clusters in which acknowledging a lost-primary incident also acknowledges the failover, so that the"
@@ -125,7 +126,7 @@ public final class SubscriptionsFile {
                 new ReceiverRegistry(endpoints, server, page(root.at("page"))),
                 root.at(ACKNOWLEDGE).isPresent() ? MatchReader.globs(root.at(ACKNOWLEDGE)) : List.of(),
                 secrets.known(),
-                shared);
+                shared, HeartbeatConfig.read(root.at("heartbeat"), secrets));
     }
 
     private static void add(Subscription subscription, ConfigNode section, Map<String, Subscription> all)

@@ -27,7 +27,8 @@ public final class SubscriptionsSchema {
                 Map.of(
                         "clusters", object(form(KeyDefinition.ValueType.MAP)),
                         "smtp", object(SmtpReader.KEYS, Map.of("oauth2", object(SmtpReader.OAUTH_KEYS, Map.of(), "token-url", "client-id", "client-secret")), "host", "from"),
-                        "subscriptions", list(subscription()))));
+                        "heartbeat", object(HeartbeatConfig.KEYS, Map.of(), "url"),
+"subscriptions", list(subscription()))));
         try {
             return JsonCodec.mapper().writerWithDefaultPrettyPrinter().writeValueAsString(schema) + "\n";
         } catch (JsonProcessingException e) {

@@ -1,9 +1,11 @@
 package io.pgbaton.notifier.dispatch;
 
+import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.notifier.delivery.QueuedDelivery;
 import io.pgbaton.notifier.delivery.ReceivedRecord;
 import io.pgbaton.notifier.delivery.ReceiverId;
 import io.pgbaton.notifier.deliverylog.BufferedDeliveryLog;
+import io.pgbaton.notifier.incident.EventPosition;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -104,6 +106,16 @@ public final class Outbox {
         lastTaken = taken > 0 ? now : lastTaken;
         fullSince = taken == records.size() ? Optional.empty() : fullSince.or(() -> Optional.of(now));
         return taken;
+    }
+
+    /// Accepts an event that is not in Kafka, even if the queue is full. Such events have their own partition
+    /// number, and are ordered by time.
+    public synchronized void acceptLocal(ClusterEvent event) {
+        Instant now = limits.clock.instant();
+        ReceivedRecord local = new ReceivedRecord(new EventPosition(-1, now.toEpochMilli()), Optional.of(event));
+        List<QueuedDelivery> planned = plan.of(List.of(local), now).getFirst();
+        deliveryLog.open(planned, List.of());
+        planned.forEach(queue::add);
     }
 
     /// Whether events have waited in Kafka too long because of a slow receiver or a lack of progress, not merely

@@ -1,6 +1,5 @@
 package io.pgbaton.notifier.incident;
 
-import java.util.Optional;
 import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.id.Term;
@@ -8,6 +7,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// A problem in a cluster, tracked from its start to its resolution. `latest` is the most recent event about it.
@@ -47,7 +47,7 @@ public record Incident(String id, IncidentKey key, Status status, Timeline timel
     public ClusterEvent event(EventKind kind, String eventId, Instant at, String details, Map<String, String> facts) {
         Map<String, String> data = new HashMap<>(facts);
         data.putAll(key.toEventData());
-Optional.ofNullable(latest.outcome().data().get("node_name")).ifPresent(name -> data.put("node_name", name));
+        Optional.ofNullable(latest.outcome().data().get("node_name")).ifPresent(name -> data.put("node_name", name));
         return new ClusterEvent(
                         eventId,
                         at,
@@ -62,7 +62,7 @@ Optional.ofNullable(latest.outcome().data().get("node_name")).ifPresent(name -> 
     String node() {
         return IncidentKind.named(key.what())
                 .map(kind -> switch (kind) {
-                    case PRIMARY_LOST, NO_SYNCHRONOUS_STANDBY -> "";
+                    case PRIMARY_LOST, NO_SYNCHRONOUS_STANDBY, KAFKA_UNREACHABLE -> "";
                     case NODE_DOWN, SERVER_DEGRADED -> key.segment(0);
                     case FINDING -> key.segment(1);
                     case STANDBY_DETACHED -> IncidentKey.dataField(latest, STANDBY);

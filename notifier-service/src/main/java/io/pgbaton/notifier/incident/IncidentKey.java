@@ -15,6 +15,9 @@ public record IncidentKey(ClusterId cluster, String what, String about) {
     /// The key of a grouped alert that covers many incidents.
     public static final IncidentKey MANY = new IncidentKey(ClusterId.FLEET, "many_incidents", "");
 
+    public static final IncidentKey KAFKA =
+            new IncidentKey(ClusterId.FLEET, IncidentKind.KAFKA_UNREACHABLE.wireName(), "");
+
     private static final String WHAT = "incident_what";
     private static final String ABOUT = "incident_about";
     private static final int MAX_ABOUT_LENGTH = 120;
@@ -28,7 +31,7 @@ public record IncidentKey(ClusterId cluster, String what, String about) {
 
     static IncidentKey of(IncidentKind kind, ClusterEvent event) {
         String about = switch (kind) {
-            case PRIMARY_LOST, NO_SYNCHRONOUS_STANDBY -> "";
+            case PRIMARY_LOST, NO_SYNCHRONOUS_STANDBY, KAFKA_UNREACHABLE -> "";
             case NODE_DOWN -> node(event);
             case STANDBY_DETACHED -> standby(event);
             case SERVER_DEGRADED ->

@@ -50,6 +50,10 @@ public enum IncidentKind {
             Severity.WARNING,
             "no synchronous standby is available, so commits are asynchronous or blocked",
             new Triggers(EnumSet.of(EventKind.SYNCHRONOUS_DEGRADED), EnumSet.of(EventKind.SYNCHRONOUS_CHANGED))),
+    KAFKA_UNREACHABLE(
+            Severity.CRITICAL,
+            "Kafka is unreachable, and automatic failover is unavailable",
+            new Triggers(EnumSet.of(EventKind.KAFKA_UNREACHABLE), EnumSet.of(EventKind.KAFKA_RESTORED))),
     /// Any finding of the monitor. It has the severity of the event that opened it.
     FINDING(
             Severity.WARNING,

@@ -59,7 +59,7 @@ public final class InhibitionRules {
         boolean down = source.is(IncidentKind.NODE_DOWN);
         return IncidentKind.named(target.key().what())
                 .map(kind -> switch (kind) {
-                    case PRIMARY_LOST -> false;
+                    case PRIMARY_LOST, KAFKA_UNREACHABLE -> false;
                     case NODE_DOWN, SERVER_DEGRADED -> lost;
                     case STANDBY_DETACHED -> lost || (down && isStandbyOrUpstream(source.node(), target));
                     // No synchronous standby is left, so any node that is down contributes to it.
@@ -79,7 +79,7 @@ public final class InhibitionRules {
                     case SERVER_DEGRADED ->
                         sameNode && (finding.equals("server_degraded") || finding.equals("slot_unused"));
                     case NO_SYNCHRONOUS_STANDBY -> finding.equals("synchronous_degraded");
-                    case FINDING -> false;
+                    case FINDING, KAFKA_UNREACHABLE -> false;
                 })
                 .orElse(false);
     }

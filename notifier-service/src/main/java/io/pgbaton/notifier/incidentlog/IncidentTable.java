@@ -7,8 +7,11 @@ import io.pgbaton.notifier.deliverylog.DeliveryLogException;
 import io.pgbaton.notifier.deliverylog.ListPage;
 import io.pgbaton.notifier.deliverylog.PageQuery;
 import io.pgbaton.notifier.incident.Incident;
+import io.pgbaton.notifier.incident.IncidentKey;
+import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -174,9 +177,27 @@ public final class IncidentTable {
                     IncidentRows.bind(upsert, incident);
                     upsert.addBatch();
                 }
-                return upsert.executeBatch().length;
+                int saved = upsert.executeBatch().length;
+                for (Incident incident : incidents) {
+                    if (incident.key().equals(IncidentKey.KAFKA) && incident.isResolved()) {
+                        resolveDuplicates(connection, incident);
+                    }
+                }
+                return saved;
             }
         });
+    }
+
+    /// Instances that detect a Kafka outage at the same time, or without the database, each open an incident.
+    private static void resolveDuplicates(Connection connection, Incident resolved) throws SQLException {
+        try (PreparedStatement update = connection.prepareStatement("""
+        UPDATE notifier.incidents i SET status = 'resolved', over = r.over, changed = now()
+        FROM notifier.incidents r
+        WHERE r.id = ? AND i.cluster = r.cluster AND i.what = r.what AND i.status <> 'resolved' AND i.since <= r.over
+        """)) {
+            update.setString(1, resolved.id());
+            update.executeUpdate();
+        }
     }
 
     /// Deletes a batch of incidents resolved more than `retention` ago, and orphaned grouped-alert rows.

@@ -183,13 +183,20 @@ public final class IncidentTracker {
         return Optional.empty();
     }
 
-    /// Whether the incident is too recent to be notified.
-public boolean isInGracePeriod(Incident incident, Instant now) {
-Duration grace = rules.delay(Notice.of(incident.latest()));
-return grace.isPositive() && now.isBefore(incident.timeline().since().plus(grace));
-}
+    /// Whether any instance has an unresolved incident with this key.
+    public synchronized boolean isOpen(IncidentKey key) {
+        refresh(Set.of(key.cluster()));
+        Incident known = cache.get(key);
+        return known != null && !known.isResolved();
+    }
 
-/// Whether the incident is resolved, according to the events that this instance has read.
+    /// Whether the incident is too recent to be notified.
+    public boolean isInGracePeriod(Incident incident, Instant now) {
+        Duration grace = rules.delay(Notice.of(incident.latest()));
+        return grace.isPositive() && now.isBefore(incident.timeline().since().plus(grace));
+    }
+
+    /// Whether the incident is resolved, according to the events that this instance has read.
     public synchronized boolean isResolved(Notice notice) {
         Incident known = cache.get(notice.key());
         return known != null && known.id().equals(notice.incident()) && known.isResolved();

@@ -52,6 +52,7 @@ public final class EventsReader {
     private volatile boolean running = true;
     private volatile boolean joined;
     private volatile boolean accessDenied;
+    private volatile boolean coordinatorLost;
     private volatile boolean backpressured;
     private volatile long lastActivity = System.nanoTime();
 
@@ -107,7 +108,7 @@ public final class EventsReader {
 
     /// Whether the consumer has joined its group and is authorized to read the topic.
     public boolean isReady() {
-        return joined && !accessDenied;
+        return joined && !accessDenied && !coordinatorLost;
     }
 
     /// Whether consumption is paused because the outbox is full.
@@ -258,6 +259,7 @@ public final class EventsReader {
                     refusal.get());
         }
         accessDenied = refusal.isPresent();
+        coordinatorLost = committer.isCoordinatorLost();
     }
 
     /// Stops accepting events. The channel commits once more when it closes.

@@ -36,6 +36,8 @@ final class OffsetCommitter {
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(3);
     private static final Duration ACCESS_CHECK_INTERVAL = Duration.ofSeconds(10);
 
+    private static final int MAX_UNANSWERED_CHECKS = 3;
+
     private final OffsetTracker offsetTracker;
     private final EventLogTracker logs;
     private final Supplier<Instant> earliestEventTime;
@@ -43,6 +45,7 @@ final class OffsetCommitter {
     private final Set<TopicPartition> positioned = new HashSet<>();
     /// The number of partitions when consumption started.
     private int partitions;
+    private int unansweredChecks;
     private long lastAccessCheck = System.nanoTime();
     private Optional<String> accessError = Optional.empty();
 
@@ -183,11 +186,18 @@ final class OffsetCommitter {
         return accessError;
     }
 
-    private static Optional<String> checkAccess(Consumer<?, ?> consumer) {
+    /// Whether the group coordinator has not responded to several probes. No partition can then be assigned.
+    boolean isCoordinatorLost() {
+        return unansweredChecks >= MAX_UNANSWERED_CHECKS;
+    }
+
+    private Optional<String> checkAccess(Consumer<?, ?> consumer) {
         try {
             consumer.committed(consumer.assignment(), REQUEST_TIMEOUT);
+            unansweredChecks = 0;
             return Optional.empty();
         } catch (RetriableException e) {
+            unansweredChecks++;
             return Optional.empty();
         } catch (WakeupException e) {
             throw e;

@@ -2,6 +2,7 @@ package io.pgbaton.notifier.route;
 
 import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.Severity;
+import io.pgbaton.notifier.incident.IncidentKey;
 import io.pgbaton.notifier.incident.IncidentKind;
 import io.pgbaton.notifier.incident.Notice;
 import java.util.List;
@@ -35,12 +36,16 @@ public record EventMatcher(List<Glob> events, List<Glob> clusters, Severity mini
     }
 
     boolean acceptsAllWarnings() {
-return events.contains(Glob.ANY) && clusters.contains(Glob.ANY) && labels.wanted.isEmpty() && minimum.compareTo(Severity.WARNING) <= 0;
-}
+        return events.contains(Glob.ANY)
+                && clusters.contains(Glob.ANY)
+                && labels.wanted.isEmpty()
+                && minimum.compareTo(Severity.WARNING) <= 0;
+    }
 
-/// Whether this matches any event that can open the notice's incident.
+    /// Whether this matches any event that can open the notice's incident.
     public boolean matchesIncident(Notice notice) {
-        return matchesCluster(notice.event())
+        // A Kafka outage affects every cluster.
+        return (matchesCluster(notice.event()) || notice.key().equals(IncidentKey.KAFKA))
                 && IncidentKind.named(notice.key().what()).stream()
                         .flatMap(kind -> kind.openingEvents().stream())
                         .anyMatch(opening -> matchesEvent(

@@ -1,12 +1,13 @@
 package io.pgbaton.notifier.route;
 
-import io.pgbaton.notifier.incident.StableId;
 import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.notifier.delivery.Delivery;
 import io.pgbaton.notifier.delivery.ReceiverId;
+import io.pgbaton.notifier.incident.IncidentKey;
 import io.pgbaton.notifier.incident.IncidentTransition;
 import io.pgbaton.notifier.incident.Notice;
+import io.pgbaton.notifier.incident.StableId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -36,7 +37,8 @@ public record Routing(List<Subscription> subscriptions, ClusterLabels labels) {
     public List<Delivery> deliveries(Notice notice) {
         return subscriptions.stream()
                 .flatMap(subscription -> Stream.of(
-                                direct(subscription, notice), failoverReports(subscription, notice),
+                                direct(subscription, notice),
+                                failoverReports(subscription, notice),
                                 escalations(subscription, notice),
                                 fallbackResolutions(subscription, notice))
                         .flatMap(each -> each))
@@ -50,20 +52,26 @@ public record Routing(List<Subscription> subscriptions, ClusterLabels labels) {
                 .map(target -> Delivery.of(notice, subscription.name(), target));
     }
 
-/// Alertmanager drops an alert that resolves within `group_wait`, as most failovers do. It therefore also gets
-/// the completed failover as a one-off alert.
-private static Stream<Delivery> failoverReports(Subscription subscription, Notice notice) {
-if (notice.transition() != IncidentTransition.RESOLVES || !notice.event().knownKind().equals(Optional.of(EventKind.FAILOVER_PROMOTE))) { return Stream.empty(); }
-Notice report = notice.withTransition(IncidentTransition.PASSES, "");
-return direct(subscription, notice).filter(resolution -> resolution.target().needsPeriodicResend())
-.map(resolution -> new Delivery(StableId.of("dlv_", resolution.id()), report, subscription.name(), resolution.target()));
-}
+    /// Alertmanager drops an alert that resolves within `group_wait`, as most failovers do. It therefore also gets
+    /// the completed failover as a one-off alert.
+    private static Stream<Delivery> failoverReports(Subscription subscription, Notice notice) {
+        if (notice.transition() != IncidentTransition.RESOLVES
+                || !notice.event().knownKind().equals(Optional.of(EventKind.FAILOVER_PROMOTE))) {
+            return Stream.empty();
+        }
+        Notice report = notice.withTransition(IncidentTransition.PASSES, "");
+        return direct(subscription, notice)
+                .filter(resolution -> resolution.target().needsPeriodicResend())
+                .map(resolution -> new Delivery(
+                        StableId.of("dlv_", resolution.id()), report, subscription.name(), resolution.target()));
+    }
 
-/// A receiver that is notified of an incident also gets its resolution, even if that event type does not match.
+    /// A receiver that is notified of an incident also gets its resolution, even if that event type does not match.
     private static boolean isWanted(EventMatcher match, Notice notice, ReceiverId target) {
         return match.accepts(notice.event())
                 || (target.followsIncidents()
-                        && notice.transition().isAcknowledgedOrResolved()
+                        && (notice.transition().isAcknowledgedOrResolved()
+                                || notice.key().equals(IncidentKey.KAFKA))
                         && match.matchesIncident(notice));
     }
 
@@ -176,11 +184,14 @@ return direct(subscription, notice).filter(resolution -> resolution.target().nee
     }
 
     /// Returns the Alertmanager receivers that get every warning of every cluster.
-public Stream<ReceiverId> alertmanagersOfAllWarnings() {
-return subscriptions.stream().filter(subscription -> subscription.match().acceptsAllWarnings()).flatMap(subscription -> subscription.to().stream()).filter(ReceiverId::needsPeriodicResend);
-}
+    public Stream<ReceiverId> alertmanagersOfAllWarnings() {
+        return subscriptions.stream()
+                .filter(subscription -> subscription.match().acceptsAllWarnings())
+                .flatMap(subscription -> subscription.to().stream())
+                .filter(ReceiverId::needsPeriodicResend);
+    }
 
-/// Whether any subscription routes the notice's incident to the receiver.
+    /// Whether any subscription routes the notice's incident to the receiver.
     public boolean routesIncident(Notice notice, ReceiverId target) {
         return subscriptions.stream()
                 .anyMatch(subscription -> subscription.to().contains(target)

@@ -112,7 +112,8 @@ class AlertResenderTest {
                         Optional.empty()),
                 List.of(),
                 new SecretMasker(),
-                ManagedSubscriptions.NONE);
+                ManagedSubscriptions.NONE,
+                Optional.empty());
         try (HttpSender http = new HttpSender(TIMEOUT, Clock.systemUTC())) {
             DeliveryTransport.Clients clients =
                     new DeliveryTransport.Clients(http, (_, _) -> new AttemptOutcome.Refused("nothing is sent"));

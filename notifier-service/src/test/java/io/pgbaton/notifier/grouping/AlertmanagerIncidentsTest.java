@@ -83,7 +83,8 @@ class AlertmanagerIncidentsTest extends ClusterFixtureTestBase {
                 new ReceiverRegistry(Map.of(target, replica), Optional.empty(), Optional.empty()),
                 List.of(),
                 new SecretMasker(),
-                ManagedSubscriptions.NONE);
+                ManagedSubscriptions.NONE,
+                Optional.empty());
         Duration timeout = Duration.ofMinutes(1);
         try (HttpSender http = new HttpSender(timeout, Clock.systemUTC())) {
             DeliveryTransport.Clients clients =

@@ -42,7 +42,8 @@ class SilencedDigestTest extends ClusterFixtureTestBase {
                 new ReceiverRegistry(Map.of(), Optional.empty(), Optional.empty()),
                 List.of(),
                 new SecretMasker(),
-                ManagedSubscriptions.NONE);
+                ManagedSubscriptions.NONE,
+                Optional.empty());
         return new DigestScheduler(cluster.database, cluster.log, () -> subscriptions);
     }
 
