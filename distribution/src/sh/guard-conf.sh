@@ -1,9 +1,15 @@
 # The few settings of agent.conf that the guard needs, read without a Java: a guard that comes back must watch at once.
 # The agent reads the same file with its own parser and refuses a guard that has understood it differently.
 
+no_break_space=`printf '\302\240'`
+
 strip() {
     stripped=${1#"${1%%[![:space:]]*}"}
     stripped=${stripped%"${stripped##*[![:space:]]}"}
+    case $stripped in
+        "$no_break_space"*) strip "${stripped#"$no_break_space"}" ;;
+        *"$no_break_space") strip "${stripped%"$no_break_space"}" ;;
+    esac
 }
 
 # The quoted text at the beginning of $1 into `value`; a quote inside is written twice.
@@ -22,6 +28,14 @@ unquote() {
     done
 }
 
+# Sets `value` to the text in double quotes if only a comment follows, and otherwise to the text as written.
+double_quoted() {
+    rest=${1#\"}
+    value=${rest%%\"*} rest=${rest#*\"}
+    strip "${rest%%#*}"
+    [ -z "$stripped" ] || { strip "${1%%#*}" && value=$stripped; }
+}
+
 # read_conf FILE DEPTH: false when the file is not what it should be. What exactly is wrong, the agent says.
 read_conf() {
     [ -f "$1" ] && [ -r "$1" ] && [ "$2" -le 10 ] || return 1
@@ -35,6 +49,7 @@ read_conf() {
         strip "${stripped#=}"
         case $stripped in
             \'*) unquote "$stripped" || return 1 ;;
+            \"*\"*) double_quoted "$stripped" ;;
             *) strip "${stripped%%#*}" && value=$stripped ;;
         esac
         case $name in

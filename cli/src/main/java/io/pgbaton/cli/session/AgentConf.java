@@ -179,7 +179,9 @@ public record AgentConf(Path file, Optional<ClusterId> cluster, Optional<NodeId>
     private static List<String> linesOf(Path file) {
         try {
             // Names and comments may use any encoding. The settings read here are ASCII.
-            return Files.readAllLines(file, StandardCharsets.ISO_8859_1);
+            return new String(Files.readAllBytes(file), StandardCharsets.UTF_8)
+                    .lines()
+                    .toList();
         } catch (IOException e) {
             String reason = Files.exists(file) ? "cannot be read" : "does not exist";
             throw CommandFailed.badConfig("configuration file " + file + " " + reason + ": specify another with -f");

@@ -1,6 +1,5 @@
 package io.pgbaton.notifier.config;
 
-import io.pgbaton.notifier.httpclient.HttpUrls;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.pgbaton.notifier.config.section.ConfigNode;
 import io.pgbaton.notifier.config.section.InvalidSubscriptionsException;
@@ -9,6 +8,7 @@ import io.pgbaton.notifier.config.section.ReceiverReader;
 import io.pgbaton.notifier.config.section.SecretReader;
 import io.pgbaton.notifier.config.section.YamlText;
 import io.pgbaton.notifier.delivery.ReceiverId;
+import io.pgbaton.notifier.httpclient.HttpUrls;
 import io.pgbaton.notifier.receiver.NotificationReceiver;
 import io.pgbaton.notifier.receiver.ReceiverRegistry;
 import io.pgbaton.notifier.receiver.SmtpConfig;
@@ -19,6 +19,7 @@ import io.pgbaton.notifier.route.Routing;
 import io.pgbaton.notifier.route.Subscription;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -41,7 +42,10 @@ public final class SubscriptionsFile {
             KeyDefinition.text("page", "base URL of the web UI, used for links in messages"),
             new KeyDefinition("clusters", KeyDefinition.ValueType.TREE, "cluster labels, by cluster name pattern"),
             new KeyDefinition("smtp", KeyDefinition.ValueType.TREE, "SMTP server settings"),
-new KeyDefinition("heartbeat", KeyDefinition.ValueType.TREE, "dead man's switch: a service that alerts if the notifier stops calling it"),
+            new KeyDefinition(
+                    "heartbeat",
+                    KeyDefinition.ValueType.TREE,
+                    "dead man's switch: a service that alerts if the notifier stops calling it"),
             KeyDefinition.texts(
                     ACKNOWLEDGE,
                     "clusters in which acknowledging a lost-primary incident also acknowledges the failover, so that the"
@@ -80,6 +84,9 @@ new KeyDefinition("heartbeat", KeyDefinition.ValueType.TREE, "dead man's switch:
     public Subscriptions read(ManagedSubscriptions shared) throws InvalidSubscriptionsException {
         try {
             return read(Files.readString(file), shared);
+        } catch (CharacterCodingException e) {
+            throw new InvalidSubscriptionsException(
+                    file.toString(), 0, "", "the file is not valid UTF-8; save it in that encoding");
         } catch (IOException e) {
             throw new InvalidSubscriptionsException(
                     file.toString(), 0, "", "cannot read the file; check pgbaton.notifier.subscriptions");
@@ -126,7 +133,8 @@ new KeyDefinition("heartbeat", KeyDefinition.ValueType.TREE, "dead man's switch:
                 new ReceiverRegistry(endpoints, server, page(root.at("page"))),
                 root.at(ACKNOWLEDGE).isPresent() ? MatchReader.globs(root.at(ACKNOWLEDGE)) : List.of(),
                 secrets.known(),
-                shared, HeartbeatConfig.read(root.at("heartbeat"), secrets));
+                shared,
+                HeartbeatConfig.read(root.at("heartbeat"), secrets));
     }
 
     private static void add(Subscription subscription, ConfigNode section, Map<String, Subscription> all)
@@ -146,10 +154,13 @@ new KeyDefinition("heartbeat", KeyDefinition.ValueType.TREE, "dead man's switch:
     }
 
     private static Optional<URI> page(ConfigNode page) throws InvalidSubscriptionsException {
-Optional<URI> url = page.optionalText().flatMap(HttpUrls::parse).filter(each -> HttpUrls.isHttp(each) && each.getRawQuery() == null && each.getRawFragment() == null);
-if (page.isPresent() && url.isEmpty()) {
-throw page.invalid("\"" + page.text() + "\" is not a valid web UI URL, such as https://pgbaton.example.com");
-}
-return url;
-}
+        Optional<URI> url = page.optionalText()
+                .flatMap(HttpUrls::parse)
+                .filter(each -> HttpUrls.isHttp(each) && each.getRawQuery() == null && each.getRawFragment() == null);
+        if (page.isPresent() && url.isEmpty()) {
+            throw page.invalid(
+                    "\"" + page.text() + "\" is not a valid web UI URL, such as https://pgbaton.example.com");
+        }
+        return url;
+    }
 }

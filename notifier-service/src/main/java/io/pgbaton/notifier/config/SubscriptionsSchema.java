@@ -25,10 +25,26 @@ public final class SubscriptionsSchema {
         schema.putAll(object(
                 SubscriptionsFile.KEYS,
                 Map.of(
-                        "clusters", object(form(KeyDefinition.ValueType.MAP)),
-                        "smtp", object(SmtpReader.KEYS, Map.of("oauth2", object(SmtpReader.OAUTH_KEYS, Map.of(), "token-url", "client-id", "client-secret")), "host", "from"),
-                        "heartbeat", object(HeartbeatConfig.KEYS, Map.of(), "url"),
-"subscriptions", list(subscription()))));
+                        "clusters",
+                        object(form(KeyDefinition.ValueType.MAP)),
+                        "smtp",
+                        object(
+                                SmtpReader.KEYS,
+                                Map.of(
+                                        "oauth2",
+                                        object(
+                                                SmtpReader.OAUTH_KEYS,
+                                                Map.of(),
+                                                "token-url",
+                                                "client-id",
+                                                "client-secret")),
+                                "host",
+                                "from"),
+                        "heartbeat",
+                        object(HeartbeatConfig.KEYS, Map.of(), "url"),
+                        "subscriptions",
+                        list(subscription()))));
+        schema.put("patternProperties", Map.of("^x-", Map.of()));
         try {
             return JsonCodec.mapper().writerWithDefaultPrettyPrinter().writeValueAsString(schema) + "\n";
         } catch (JsonProcessingException e) {

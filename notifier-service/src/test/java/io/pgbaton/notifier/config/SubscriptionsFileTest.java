@@ -249,8 +249,14 @@ class SubscriptionsFileTest {
     @Test
     void reportsInvisibleWhitespace() {
         assertThatThrownBy(() -> read("subscriptions:\n\t- name: one\n")).hasMessageContaining("Do not use \\t(TAB)");
-        assertThatThrownBy(() -> read("subscriptions:\n  - name:\u00A0one\n    match: {}\n"))
-                .hasMessageContaining("line 2 contains a non-breaking space (U+00A0)");
+    }
+
+    @Test
+    void readsOrdinaryVariants() throws Exception {
+        Subscriptions edited = read(
+                "x-to: &to {topic: t}\nPage: http://127.0.0.1/a|b\nsubscriptions:\n  - name:\u00A0one\n    TO: *to\n");
+
+        assertThat(edited).isEqualTo(read("page: http://127.0.0.1/a%7Cb\nsubscriptions: {name: one, to: {topic: t}}"));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.pgbaton.contracts.conf;
 
+import io.pgbaton.contracts.text.Blanks;
 import io.pgbaton.contracts.text.ByteOrderMark;
 import java.util.Locale;
 
@@ -19,7 +20,7 @@ public sealed interface ConfLine {
     record Wrong(String why) implements ConfLine {}
 
     static ConfLine parse(String line) {
-        String text = ByteOrderMark.without(line).strip();
+        String text = Blanks.strip(ByteOrderMark.without(line));
         if (text.isEmpty() || text.startsWith("#")) {
             return new Blank();
         }
@@ -31,9 +32,18 @@ public sealed interface ConfLine {
             return new Wrong("invalid syntax: expected name = 'value'");
         }
         String name = text.substring(0, end).toLowerCase(Locale.ROOT);
-        String rest = text.substring(end).strip();
-        String value = rest.startsWith("=") ? rest.substring(1).strip() : rest;
-        return value.startsWith("'") ? quoted(name, value) : new Setting(name, beforeComment(value));
+        String rest = Blanks.strip(text.substring(end));
+        String value = rest.startsWith("=") ? Blanks.strip(rest.substring(1)) : rest;
+        return value.startsWith("'") ? quoted(name, value) : new Setting(name, unquoted(name, value));
+    }
+
+    /// Removes double quotes around a whole value. They are part of a shell command or a password.
+    private static String unquoted(String name, String text) {
+        int end = text.indexOf('"', 1);
+        boolean enclosed = text.startsWith("\"")
+                && end > 0
+                && beforeComment(text.substring(end + 1)).isEmpty();
+        return enclosed && !name.matches(".*(command|password|secret)") ? text.substring(1, end) : beforeComment(text);
     }
 
     /// Dots are allowed because Kafka's setting names contain them.
@@ -43,7 +53,7 @@ public sealed interface ConfLine {
 
     private static String beforeComment(String text) {
         int comment = text.indexOf('#');
-        return (comment < 0 ? text : text.substring(0, comment)).strip();
+        return Blanks.strip(comment < 0 ? text : text.substring(0, comment));
     }
 
     private static ConfLine quoted(String name, String text) {
@@ -52,7 +62,7 @@ public sealed interface ConfLine {
             boolean quote = text.charAt(i) == '\'';
             boolean escapedQuote = quote && i + 1 < text.length() && text.charAt(i + 1) == '\'';
             if (quote && !escapedQuote) {
-                String trailing = text.substring(i + 1).strip();
+                String trailing = Blanks.strip(text.substring(i + 1));
                 return trailing.isEmpty() || trailing.startsWith("#")
                         ? new Setting(name, value.toString())
                         : new Wrong(

@@ -1,5 +1,8 @@
 package io.pgbaton.notifier.config.section;
 
+import java.util.HashSet;
+import java.util.Locale;
+import io.pgbaton.contracts.text.Blanks;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import java.nio.file.Path;
@@ -20,7 +23,7 @@ public record ConfigNode(Path file, String path, JsonNode node) {
     }
 
     public ConfigNode at(String key) {
-        JsonNode child = node.get(key);
+        JsonNode child = node.has(key) ? node.get(key) : node.propertyStream().filter(each -> each.getKey().equalsIgnoreCase(key)).map(Map.Entry::getValue).findFirst().orElse(null);
         return new ConfigNode(
                 file, path.isEmpty() ? key : path + "." + key, child == null ? MissingNode.getInstance() : child);
     }
@@ -34,8 +37,12 @@ public record ConfigNode(Path file, String path, JsonNode node) {
         if (!node.isObject()) {
             throw invalid("expected a mapping with the keys " + String.join(", ", new TreeSet<>(keys)));
         }
-        for (String name : (Iterable<String>) node::fieldNames) {
-            if (!keys.contains(name)) {
+        Set<String> seen = new HashSet<>();
+for (String name : (Iterable<String>) node::fieldNames) {
+String key = name.toLowerCase(Locale.ROOT);
+if (!seen.add(key)) { throw invalid("the key \"" + key + "\" is set twice"); }
+// Top-level keys that start with x- hold anchors.
+if (!keys.contains(key) && !(path.isEmpty() && key.startsWith("x-"))) {
                 throw invalid("unknown key \"" + name + "\"; allowed keys are " + String.join(", ", new TreeSet<>(keys))
                         + SpellingSuggester.suggest(name, keys));
             }
@@ -53,7 +60,7 @@ public record ConfigNode(Path file, String path, JsonNode node) {
         if (!node.isValueNode() || node.asText().isBlank()) {
             throw invalid("expected a single value");
         }
-        return node.asText().strip();
+        return Blanks.strip(node.asText());
     }
 
     public Optional<String> optionalText() throws InvalidSubscriptionsException {
@@ -64,20 +71,21 @@ public record ConfigNode(Path file, String path, JsonNode node) {
         if (!isPresent()) {
             return false;
         }
-        if (!node.isBoolean()) {
+        if (!text().matches("(?i)true|yes|on|false|no|off")) {
             throw invalid("\"" + node.asText() + "\" must be true or false");
         }
-        return node.asBoolean();
+        return text().matches("(?i)true|yes|on");
     }
 
     public int number(int defaultValue, int min, int max) throws InvalidSubscriptionsException {
         if (!isPresent()) {
             return defaultValue;
         }
-        if (!node.isInt() || node.asInt() < min || node.asInt() > max) {
+        int value = text().matches("\\+?\\d{1,9}") ? Integer.parseInt(text()) : Integer.MIN_VALUE;
+if (value < min || value > max) {
             throw invalid("\"" + node.asText() + "\" is not a number from " + min + " to " + max);
         }
-        return node.asInt();
+        return value;
     }
 
     /// Returns a mapping of strings whose keys must match `pattern`.

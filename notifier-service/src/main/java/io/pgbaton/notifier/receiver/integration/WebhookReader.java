@@ -63,7 +63,7 @@ public final class WebhookReader implements ReceiverReader {
             return WebhookFormat.STRUCTURED;
         }
         return Arrays.stream(WebhookFormat.values())
-                .filter(payload -> payload.configValue().equals(word.get()))
+                .filter(payload -> payload.configValue().equalsIgnoreCase(word.get()))
                 .findFirst()
                 .orElseThrow(() -> format.invalid("\"" + word.get() + "\" is not one of " + FORMATS));
     }

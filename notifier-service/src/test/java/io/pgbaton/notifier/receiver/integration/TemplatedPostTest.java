@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.notifier.Events;
 import io.pgbaton.notifier.config.section.ConfigNode;
 import io.pgbaton.notifier.config.section.SecretReader;
+import io.pgbaton.notifier.config.section.YamlText;
 import io.pgbaton.notifier.contract.ContractServer;
 import io.pgbaton.notifier.contract.ContractServer.Reply;
 import io.pgbaton.notifier.contract.ContractServer.Request;
@@ -56,8 +56,8 @@ class TemplatedPostTest {
     }
 
     private NotificationReceiver read(String path, String rest) throws Exception {
-        JsonNode to = new YAMLMapper()
-                .readTree("post: " + server.address(path).url() + "\nname: x\nallow-private: true\n" + rest);
+        JsonNode to =
+                YamlText.tree("", "post: " + server.address(path).url() + "\nname: x\nallow-private: true\n" + rest);
         SecretReader secrets = new SecretReader(name -> "NTFY_TOKEN".equals(name) ? "tk_secret" : null);
         return new TemplatedPostReader(secrets)
                 .read(new ConfigNode(Path.of("s.yaml"), "to", to))
