@@ -2,31 +2,30 @@
 
 usage() {
     cat <<END
-Usage: $program [-f FILE]
+Usage: $program [-f FILE] [--check-config]
 Runs the pgbaton $part service until it receives SIGTERM.
 
-  -f FILE    configuration file (default: /etc/pgbaton/$part.properties, else $home/conf/$part.properties)
-  --help     show this help
+  -f FILE          configuration file (default: /etc/pgbaton/$part.properties, else $home/conf/$part.properties)
+  --check-config   validate the configuration, then exit with status 0 or 1
+  --help           show this help
 
 Set PGBATON_JAVA_OPTS to add JVM options. They override the built-in options.
 END
 }
 
-# The configuration as a URI, which is what Quarkus takes; a comma would end one location and begin another.
-configuration_uri() {
-    case $1 in
-        *,*) refuse "configuration file $1 has a comma in its path: rename it" ;;
+# Quarkus only warns about its own unknown settings, so the check also looks for that warning.
+check_configuration() {
+    status=0
+    report=$(run_service -XX:TieredStopAtLevel=1 -Dservice.config.check=true -Dquarkus.log.level=WARN \
+        -Dquarkus.log.console.enabled=true -Dquarkus.log.console.level=WARN -Dquarkus.log.console.format=%s%n \
+        '-Dquarkus.log.category."io.micrometer".level=ERROR' \
+        -Dquarkus.log.console.async.enabled=false -Dquarkus.log.file.enabled=false 2>&1) || status=1
+    [ -z "$report" ] || printf '%s\n' "$report" >&2
+    case $report in
+        *'Unrecognized configuration key'*) status=1 ;;
     esac
-    echo "file:$(readlink -f "$1" | sed 's/%/%25/g; s/ /%20/g')"
-}
-
-# A mark that some editors put before the first letter would be part of the first setting's name, and nobody see why that
-# one does not count.
-refuse_byte_order_mark() {
-    IFS= read -r first_line <"$1" || :
-    case $first_line in
-        "$(printf '\357\273\277')"*) refuse "$1 begins with a byte order mark: save it as UTF-8 without one (BOM)" ;;
-    esac
+    [ "$status" -ne 0 ] || echo "$file is valid"
+    exit "$status"
 }
 
 # Quarkus' own class loader is out of reach of an AOT cache: the same jars on a plain class path are not, what was
@@ -46,6 +45,7 @@ start_service() {
     part=$1
     shift
     file=
+    action=run_service
     while [ $# -gt 0 ]; do
         case $1 in
             -f | --config-file)
@@ -55,6 +55,10 @@ start_service() {
                 ;;
             --config-file=*)
                 file=${1#*=}
+                shift
+                ;;
+            --check-config)
+                action=check_configuration
                 shift
                 ;;
             -h | -\? | --help)
@@ -70,14 +74,18 @@ start_service() {
     fi
     [ -e "$file" ] || refuse "configuration file $file does not exist"
     [ -f "$file" ] && [ -r "$file" ] || refuse "configuration file $file cannot be read by $(id -un)"
-    refuse_byte_order_mark "$file"
     [ -r "$home/lib/$part/quarkus-run.jar" ] || refuse "$home/lib/$part is empty: this installation is incomplete"
     find_java
-    uri=$(configuration_uri "$file") || exit 1
     service_path "$part"
+    "$action"
+}
+
+# The service reports unknown settings itself, with the closest valid name.
+run_service() {
     # shellcheck disable=SC2086 # PGBATON_JAVA_OPTS is a list of options
     run_java "$part" -Xms32m -Xmx256m -XX:+UseCompactObjectHeaders -XX:+ExitOnOutOfMemoryError \
         -XX:-UsePerfData --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow \
         --add-opens=java.base/java.lang=ALL-UNNAMED -Djava.util.logging.manager=org.jboss.logmanager.LogManager \
-        ${PGBATON_JAVA_OPTS:-} -Dquarkus.config.locations="$uri" -cp "$class_path" io.quarkus.runner.GeneratedMain
+        ${PGBATON_JAVA_OPTS:-} "$@" -Dsmallrye.config.mapping.validate-unknown=false -Dservice.config.file="$file" \
+        -cp "$class_path" io.quarkus.runner.GeneratedMain
 }

@@ -206,18 +206,9 @@ class LauncherTest {
 
         assertThat(result.out().lines())
                 .contains(
-                        "-Dquarkus.config.locations=file:"
-                                + file.toRealPath().toString().replace(" ", "%20"),
+                        "-Dservice.config.file=" + file,
                         home + "/lib/failover/app/f.jar:" + home + "/lib/failover/lib/main/k.jar",
                         "io.quarkus.runner.GeneratedMain");
-    }
-
-    @Test
-    void rejectsConfigurationWithByteOrderMark() throws Exception {
-        Path file = Files.writeString(home.resolve("marked.properties"), "\uFEFFpgbaton.bus=10.0.0.1:9092\n");
-        assertThat(run(Map.of("JAVA_HOME", java("25")), "pgbaton-failover", "-f", file.toString())
-                        .err())
-                .contains("marked.properties begins with a byte order mark: save it as UTF-8 without one (BOM)");
     }
 
     @Test

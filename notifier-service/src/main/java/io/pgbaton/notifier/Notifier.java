@@ -206,7 +206,7 @@ public final class Notifier {
         return (int) Math.max(1, interval.toSeconds());
     }
 
-    private static RetrySchedule schedule(NotifierConfig.Retry retry) {
+    static RetrySchedule schedule(NotifierConfig.Retry retry) {
         return new RetrySchedule(retry.waits(), retry.jitter());
     }
 

@@ -7,14 +7,18 @@ import io.pgbaton.notifier.config.SubscriptionsFile;
 import io.pgbaton.notifier.config.SubscriptionsReloader;
 import io.pgbaton.notifier.config.section.InvalidSubscriptionsException;
 import io.pgbaton.service.ServiceCredentials;
+import io.pgbaton.service.settings.KnownSettings;
+import io.pgbaton.service.settings.SettingsCheck;
 import io.quarkus.runtime.Quarkus;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.inject.Produces;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
@@ -49,6 +53,16 @@ public class NotifierService {
         this.migration = migration;
         this.meters = meters;
         this.bus = credentials.kafkaEndpoint(config.bus());
+    }
+
+    @Produces
+    static KnownSettings knownSettings() {
+        return new KnownSettings(List.of(NotifierConfig.class), List.of());
+    }
+
+    void validate(@Observes SettingsCheck.Requested check) throws InvalidSubscriptionsException {
+        Notifier.schedule(config.retry());
+        new SubscriptionsFile(Path.of(config.subscriptions()), System::getenv).read();
     }
 
     void start(@Observes StartupEvent event, NotifierChannel events) {

@@ -17,11 +17,14 @@ import io.pgbaton.kafka.KafkaEndpoint;
 import io.pgbaton.kafka.RecordSigning;
 import io.pgbaton.service.ServiceCredentials;
 import io.pgbaton.service.access.CommandLabels;
+import io.pgbaton.service.settings.KnownSettings;
+import io.pgbaton.service.settings.SettingsCheck;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.inject.Produces;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
@@ -113,6 +116,16 @@ class FailoverService implements CommandLabels {
                                 settings.synchronousStandbys().orElse(config.synchronousStandbys()))));
         return new SynchronousRules(
                 new SynchronousRules.Rule(config.synchronousMode(), config.synchronousStandbys()), overrides);
+    }
+
+    @Produces
+    static KnownSettings knownSettings() {
+        return new KnownSettings(List.of(FailoverConfig.class), List.of());
+    }
+
+    /// The constructor has validated the settings.
+    void validate(@Observes SettingsCheck.Requested check) {
+        warnings().forEach(LOG::warn);
     }
 
     void start(@Observes StartupEvent event) {

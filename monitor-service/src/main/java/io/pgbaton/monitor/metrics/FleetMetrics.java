@@ -9,6 +9,7 @@ import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.metric.MetricDialect;
 import io.pgbaton.monitor.live.LiveFleet;
 import io.pgbaton.monitor.live.UpdateTicker;
+import io.pgbaton.service.settings.SettingsCheck;
 import io.prometheus.client.Collector;
 import io.quarkus.runtime.StartupEvent;
 import io.quarkus.runtime.configuration.ConfigurationException;
@@ -33,6 +34,10 @@ class FleetMetrics {
         this.fleet = fleet;
         this.started = fleet.instant();
         this.detail = detail(config);
+    }
+
+    static void validate(@Observes SettingsCheck.Requested check, MetricsConfig config) {
+        detail(config);
     }
 
     private static FleetSeries.Detail detail(MetricsConfig config) {

@@ -8,7 +8,7 @@ import java.util.Optional;
 /// The settings under `pgbaton.metrics`. If both cluster and node series are disabled, the size of `/metrics` is
 /// independent of the fleet size.
 @ConfigMapping(prefix = "pgbaton.metrics")
-interface MetricsConfig {
+public interface MetricsConfig {
 
     /// Whether to export per-cluster series: writable nodes, failovers and labels.
     @WithDefault("true")

@@ -2,10 +2,10 @@ package io.pgbaton.notifier.config;
 
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Severity;
+import io.pgbaton.contracts.text.SpellingSuggester;
 import io.pgbaton.notifier.config.section.ConfigNode;
 import io.pgbaton.notifier.config.section.InvalidSubscriptionsException;
 import io.pgbaton.notifier.config.section.KeyDefinition;
-import io.pgbaton.notifier.config.section.SpellingSuggester;
 import io.pgbaton.notifier.route.ClusterLabels;
 import io.pgbaton.notifier.route.EventMatcher;
 import io.pgbaton.notifier.route.Glob;

@@ -85,4 +85,10 @@ class ServiceStartTest {
                         "-f",
                         file.toString()));
     }
+
+    @Test
+    void warnsAboutUnknownSettingAndContinues() throws IOException {
+        assertThat(logUnknownKey("pgbaton.buss=x").output())
+                .containsSubsequence("WARN", "did you mean \"pgbaton.bus\"?", "odd");
+    }
 }

@@ -5,6 +5,7 @@ import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.service.AuditTrail;
 import io.pgbaton.service.SecurityConfig;
 import io.pgbaton.service.login.CallerAuthenticator;
+import io.pgbaton.service.settings.SettingsCheck;
 import io.quarkus.runtime.StartupEvent;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import jakarta.annotation.Priority;
@@ -52,12 +53,20 @@ public class ExposureCheck {
         return new ExposureCheck();
     }
 
-    /// Runs before all other startup observers. The port opens after them.
+    void validate(@Observes SettingsCheck.Requested check) {
+        requireAllowed();
+    }
+
+    private void requireAllowed() {
+        if (problem.isPresent() && !insecureAllowed) {
+            throw new ConfigurationException(problem.get() + ". To start anyway, set pgbaton.security.insecure=true");
+        }
+    }
+
+    /// Runs before the observers that start any work. The port opens after them.
     void check(@Observes @Priority(Interceptor.Priority.PLATFORM_BEFORE) StartupEvent event, AuditTrail audit) {
+        requireAllowed();
         problem.ifPresent(line -> {
-            if (!insecureAllowed) {
-                throw new ConfigurationException(line + ". To start anyway, set pgbaton.security.insecure=true");
-            }
             LOG.warn(line);
             audit.publish(EventKind.CONFIG_INSECURE, ClusterId.FLEET, line, Map.of());
         });

@@ -1,14 +1,15 @@
 package io.pgbaton.notifier.config.section;
 
-import java.util.HashSet;
-import java.util.Locale;
-import io.pgbaton.contracts.text.Blanks;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.pgbaton.contracts.text.Blanks;
+import io.pgbaton.contracts.text.SpellingSuggester;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -23,7 +24,13 @@ public record ConfigNode(Path file, String path, JsonNode node) {
     }
 
     public ConfigNode at(String key) {
-        JsonNode child = node.has(key) ? node.get(key) : node.propertyStream().filter(each -> each.getKey().equalsIgnoreCase(key)).map(Map.Entry::getValue).findFirst().orElse(null);
+        JsonNode child = node.has(key)
+                ? node.get(key)
+                : node.propertyStream()
+                        .filter(each -> each.getKey().equalsIgnoreCase(key))
+                        .map(Map.Entry::getValue)
+                        .findFirst()
+                        .orElse(null);
         return new ConfigNode(
                 file, path.isEmpty() ? key : path + "." + key, child == null ? MissingNode.getInstance() : child);
     }
@@ -38,11 +45,13 @@ public record ConfigNode(Path file, String path, JsonNode node) {
             throw invalid("expected a mapping with the keys " + String.join(", ", new TreeSet<>(keys)));
         }
         Set<String> seen = new HashSet<>();
-for (String name : (Iterable<String>) node::fieldNames) {
-String key = name.toLowerCase(Locale.ROOT);
-if (!seen.add(key)) { throw invalid("the key \"" + key + "\" is set twice"); }
-// Top-level keys that start with x- hold anchors.
-if (!keys.contains(key) && !(path.isEmpty() && key.startsWith("x-"))) {
+        for (String name : (Iterable<String>) node::fieldNames) {
+            String key = name.toLowerCase(Locale.ROOT);
+            if (!seen.add(key)) {
+                throw invalid("the key \"" + key + "\" is set twice");
+            }
+            // Top-level keys that start with x- hold anchors.
+            if (!keys.contains(key) && !(path.isEmpty() && key.startsWith("x-"))) {
                 throw invalid("unknown key \"" + name + "\"; allowed keys are " + String.join(", ", new TreeSet<>(keys))
                         + SpellingSuggester.suggest(name, keys));
             }
@@ -82,7 +91,7 @@ if (!keys.contains(key) && !(path.isEmpty() && key.startsWith("x-"))) {
             return defaultValue;
         }
         int value = text().matches("\\+?\\d{1,9}") ? Integer.parseInt(text()) : Integer.MIN_VALUE;
-if (value < min || value > max) {
+        if (value < min || value > max) {
             throw invalid("\"" + node.asText() + "\" is not a number from " + min + " to " + max);
         }
         return value;

@@ -1,4 +1,4 @@
-package io.pgbaton.notifier.config.section;
+package io.pgbaton.contracts.text;
 
 import java.util.Collection;
 import java.util.Comparator;
