@@ -64,6 +64,8 @@ final class Keycloak implements QuarkusTestResourceLifecycleManager {
         return Map.of(
                 "quarkus.oidc.auth-server-url",
                 realm,
+                "quarkus.oidc.authentication.scopes",
+                "microprofile-jwt",
                 "quarkus.oidc.client-id",
                 "pgbaton",
                 "quarkus.oidc.credentials.secret",
@@ -74,12 +76,10 @@ final class Keycloak implements QuarkusTestResourceLifecycleManager {
 
     private static String realm() {
         return """
-            {"realm":"company","enabled":true,"sslRequired":"none","groups":[{"name":"dba"}],
-             "clients":[{"clientId":"pgbaton","secret":"%s","redirectUris":["*"],"standardFlowEnabled":true,
-               "directAccessGrantsEnabled":true,"attributes":{"pkce.code.challenge.method":"S256"},
-               "protocolMappers":[{"name":"groups","protocol":"openid-connect",
-                 "protocolMapper":"oidc-group-membership-mapper","config":{"claim.name":"groups","full.path":"false",
-                   "id.token.claim":"true","access.token.claim":"true"}}]}],
+            {"realm":"company","enabled":true,"sslRequired":"none","roles":{"realm":[{"name":"dba"}]},
+                 "groups":[{"name":"dba","realmRoles":["dba"]}],
+                 "clients":[{"clientId":"pgbaton","secret":"%s","redirectUris":["*"],"standardFlowEnabled":true,
+               "directAccessGrantsEnabled":true,"attributes":{"pkce.code.challenge.method":"S256"}}],
              "users":[%s,%s]}
             """.formatted(SECRET, user("alice", "\"/dba\""), user("bob", ""));
     }

@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Maps OIDC groups and roles to grants, as configured in `pgbaton.security.roles`. A value is a space-separated
 /// list such as `operator:orders-*`. A role without clusters applies to all clusters.
@@ -33,8 +34,10 @@ record RoleGrants(Map<String, List<Grant>> grants) {
                 .toList();
     }
 
+    /// Keycloak names a group by its path, such as `/dba`.
     List<Grant> of(Collection<String> roles) {
         return roles.stream()
+                .flatMap(role -> Stream.of(role, role.replaceFirst("^/", "")))
                 .flatMap(role -> grants.getOrDefault(role, List.of()).stream())
                 .distinct()
                 .toList();

@@ -19,7 +19,8 @@ class RoleGrantsTest {
 
         assertThat(grants.of(List.of("dba", "cooks")))
                 .containsExactly(new Grant(AccessRole.OPERATOR, "orders-*"), new Grant(AccessRole.VIEWER, "*"));
-        assertThat(grants.of(List.of("cooks"))).isEmpty();
+        assertThat(grants.of(List.of("cooks", "/cooks/root"))).isEmpty();
+        assertThat(grants.of(List.of("/root"))).containsExactly(new Grant(AccessRole.ADMIN, "*"));
     }
 
     @Test

@@ -95,13 +95,24 @@ public final class StubOidcProvider implements AutoCloseable {
         token.setAlgorithmHeaderValue(AlgorithmIdentifiers.RSA_USING_SHA256);
         token.setKeyIdHeaderValue(KEY_ID);
         token.setKey(key.getPrivateKey());
-        token.setPayload("{\"iss\":\"%s\",\"sub\":\"%s\",\"groups\":[\"%s\"],\"iat\":%d,\"exp\":%d}"
-                .formatted(url(), segments[2], segments[2], now, now + Long.parseLong(segments[3])));
+        token.setPayload("{\"iss\":\"%s\",\"sub\":\"%s\",%s,\"iat\":%d,\"exp\":%d}"
+                .formatted(url(), segments[2], claimWith(segments[2]), now, now + Long.parseLong(segments[3])));
         try {
             return token.getCompactSerialization();
         } catch (JoseException e) {
             throw new IOException(e);
         }
+    }
+
+    /// Spreads the groups over the claims that Okta, Entra ID and Keycloak use.
+    private static String claimWith(String group) {
+        String roles = "\"roles\":[\"" + group + "\"]";
+        return switch (group) {
+            case "viewer-of-orders" -> roles;
+            case "operator-of-orders" -> "\"groups\":[\"other\"],\"realm_access\":{" + roles + "}";
+            case "admin-of-orders" -> "\"resource_access\":{\"pgbaton\":{" + roles + "}}";
+            default -> "\"groups\":[\"" + group + "\"]";
+        };
     }
 
     private static void respond(HttpExchange exchange, String text) throws IOException {
