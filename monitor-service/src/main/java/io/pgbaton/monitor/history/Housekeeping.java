@@ -4,6 +4,7 @@ import io.pgbaton.monitor.history.table.HistoryDatabase;
 import io.pgbaton.monitor.history.table.Partitions;
 import io.pgbaton.monitor.history.table.RollUps;
 import io.pgbaton.monitor.live.LiveFleet;
+import io.pgbaton.service.settings.SettingsCheck;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -43,6 +44,10 @@ class Housekeeping {
         this.register = new NodeTableSync(database);
         this.servers = new ServerSamples(database);
         this.retention = new Retention(database, partitions, Retention.of(config));
+    }
+
+    static void validate(@Observes SettingsCheck.Requested check, HistoryConfig config) {
+        Retention.of(config);
     }
 
     void start(@Observes StartupEvent started) {

@@ -42,6 +42,9 @@ class GuardConfTest {
                 "shutdown_check_timeout = 090",
                 "shutdown_check_timeout = ' 2 MIN '",
                 "guard No",
+                "state_directory = \"/srv/a # b\" # comment",
+                "\u00A0state_directory\u00A0=\u00A0'/srv/state'\u00A0",
+                "shutdown_check_timeout\u00A0= \"90\"\u00A0",
                 "witness on",
                 "include_dir 'more'"
             })
