@@ -8,6 +8,7 @@ tests:
       - {series: 'pgbaton_cluster_writers{cluster="orders",instance="m1"}', values: '1 1 0 0 0 0 0 1'}
       - {series: 'pgbaton_cluster_writers{cluster="orders",instance="m2"}', values: '1 1 0 0 0 0 0 1'}
       - {series: 'pgbaton_cluster_writers{cluster="billing",instance="m1"}', values: '1 2 2 1 1 1 1 1'}
+      - {series: 'pgbaton_monitor_ready{instance="m1"}', values: '1x8'}
     alert_rule_test:
       - {eval_time: 90s, alertname: PgbatonNoPrimary}
       - eval_time: 2m
@@ -172,7 +173,7 @@ tests:
       - {series: 'pgbaton_records_total{topic="pgbaton.events",result="malformed"}', values: '0 0 1x20'}
       - {series: 'pgbaton_notifier_dead_letters_total', values: '0 0 1x20'}
     alert_rule_test:
-      - {eval_time: 10m, alertname: PgbatonHistoryDown}
+      - {eval_time: 2m, alertname: PgbatonHistoryDown}
       - eval_time: 12m
         alertname: PgbatonHistoryDown
         exp_alerts:
@@ -284,3 +285,107 @@ tests:
               summary: '3 clusters have no view in the decision log and cannot fail over'
               description: 'Kafka has lost data, and the views have not been restored.'
               runbook: 'docs/troubleshooting/kafka-outage.md'
+
+  - name: a Kafka outage is one alert
+    interval: 1m
+    input_series:
+      - {series: 'pgbaton_failover_clusters', values: '1x20'}
+      - {series: 'pgbaton_fleet_clusters', values: '1x20'}
+      - {series: 'pgbaton_notifier_log_available', values: '1x20'}
+      - {series: 'pgbaton_failover_kafka_up', values: '0x20'}
+      - {series: 'pgbaton_failover_ready', values: '0x20'}
+      - {series: 'pgbaton_monitor_ready', values: '0x20'}
+      - {series: 'pgbaton_failover_partitions_undecided', values: '3x20'}
+      - {series: 'pgbaton_history_up', values: '1x20'}
+      - {series: 'pgbaton_history_behind_seconds', values: '400x20'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 19m
+        exp_samples:
+          - {labels: '{alertname="PgbatonKafkaUnreachable"}', value: 1}
+
+  - name: a missing primary is not resolved while its state is unknown
+    interval: 1m
+    input_series:
+      - {series: 'pgbaton_failover_clusters', values: '1x20'}
+      - {series: 'pgbaton_fleet_clusters', values: '1x20'}
+      - {series: 'pgbaton_notifier_log_available', values: '1x20'}
+      - {series: 'pgbaton_cluster_writers{cluster="orders"}', values: '0 0 0 stale'}
+      - {series: 'pgbaton_monitor_ready', values: '1 1 1 0x17'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 15m
+        exp_samples:
+          - {labels: '{alertname="PgbatonNoPrimary"}', value: 1}
+          - {labels: '{alertname="PgbatonServiceNotReady"}', value: 1}
+
+  - name: the rules do not repeat the notifier
+    interval: 1m
+    input_series:
+      - {series: 'pgbaton_failover_clusters', values: '1x20'}
+      - {series: 'pgbaton_fleet_clusters', values: '1x20'}
+      - {series: 'pgbaton_notifier_log_available', values: '1x20'}
+      - {series: 'pgbaton_findings_open{cluster="orders",finding="node_silent",severity="error"}', values: '1x20'}
+      - {series: 'pgbaton_notifier_alertmanager_active', values: '1x20'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 10m
+        exp_samples: []
+
+  - name: the rules replace a notifier that is down
+    interval: 1m
+    input_series:
+      - {series: 'pgbaton_failover_clusters', values: '1x20'}
+      - {series: 'pgbaton_fleet_clusters', values: '1x20'}
+      - {series: 'pgbaton_notifier_log_available', values: '1 stale'}
+      - {series: 'pgbaton_findings_open{cluster="orders",finding="node_silent",severity="error"}', values: '1x20'}
+      - {series: 'pgbaton_notifier_alertmanager_active', values: '1 stale'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 6m
+        exp_samples:
+          - {labels: '{alertname="PgbatonFinding"}', value: 1}
+          - {labels: '{alertname="PgbatonNotifierDown"}', value: 1}
+
+  - name: an open breaker explains its backlog
+    interval: 1m
+    input_series:
+      - {series: 'pgbaton_failover_clusters', values: '1x20'}
+      - {series: 'pgbaton_fleet_clusters', values: '1x20'}
+      - {series: 'pgbaton_notifier_log_available', values: '1x20'}
+      - {series: 'pgbaton_notifier_breaker_state{target="slack:dba"}', values: '2x20'}
+      - {series: 'pgbaton_notifier_retry_age_seconds', values: '900x20'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 10m
+        exp_samples:
+          - {labels: '{alertname="PgbatonReceiverFailing"}', value: 1}
+
+  - name: a backlog and a lost delivery log alert
+    interval: 1m
+    input_series:
+      - {series: 'pgbaton_failover_clusters', values: '1x20'}
+      - {series: 'pgbaton_fleet_clusters', values: '1x20'}
+      - {series: 'pgbaton_notifier_log_available', values: '0x20'}
+      - {series: 'pgbaton_notifier_retry_age_seconds', values: '900x20'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 10m
+        exp_samples:
+          - {labels: '{alertname="PgbatonNotificationsDelayed"}', value: 1}
+          - {labels: '{alertname="PgbatonDeliveryLogDown"}', value: 1}
+
+  - name: one of two instances is down
+    interval: 1m
+    input_series:
+      - {series: 'pgbaton_failover_clusters', values: '1x20'}
+      - {series: 'pgbaton_fleet_clusters', values: '1x20'}
+      - {series: 'pgbaton_notifier_log_available', values: '1x20'}
+      - {series: 'pgbaton_failover_ready{instance="f1"}', values: '1x20'}
+      - {series: 'pgbaton_failover_ready{instance="f2"}', values: '1 stale'}
+      - {series: 'up{instance="f2"}', values: '1 0x19'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 10m
+        exp_samples:
+          - {labels: '{alertname="PgbatonInstanceDown"}', value: 1}

@@ -7,8 +7,18 @@
 groups:
   - name: pgbaton
     rules:
+      # Exists while the notifier sends the same problems to Alertmanager. The rules that would repeat them then pause.
+      - record: pgbaton:notifier_alerting
+        expr: >-
+          max(max_over_time(pgbaton_notifier_alertmanager_active[3m])) == 1
+          unless (max(max_over_time(pgbaton_notifier_ready[3m])) == 0 unless max_over_time(pgbaton:kafka_unreachable[3m]))
+          unless max(max_over_time(pgbaton_notifier_log_available[30m])) == 0
+
+      # The ALERTS terms keep an alert firing while no monitor is ready, because its state is then unknown.
       - alert: PgbatonTwoPrimaries
-        expr: max by (cluster) (pgbaton_cluster_writers) > 1
+        expr: >-
+          max by (cluster) (pgbaton_cluster_writers) > 1
+          or (max by (cluster) (ALERTS{alertname="PgbatonTwoPrimaries",alertstate="firing"}) unless on () max(pgbaton_monitor_ready) == 1)
         labels: {severity: critical}
         annotations:
           summary: 'Split-brain: more than one node of {{ $labels.cluster }} accepts writes'
@@ -16,7 +26,9 @@ groups:
           runbook: 'docs/troubleshooting/cluster-halted.md'
 
       - alert: PgbatonNoPrimary
-        expr: max by (cluster) (pgbaton_cluster_writers) == 0
+        expr: >-
+          max by (cluster) (pgbaton_cluster_writers) == 0
+          or (max by (cluster) (ALERTS{alertname="PgbatonNoPrimary",alertstate="firing"}) unless on () max(pgbaton_monitor_ready) == 1)
         for: 1m
         labels: {severity: critical}
         annotations:
@@ -35,7 +47,7 @@ groups:
           runbook: 'docs/troubleshooting/no-failover.md'
 
       - alert: PgbatonFailover
-        expr: max by (cluster) (increase(pgbaton_failovers_total[10m])) > 0
+        expr: max by (cluster) (increase(pgbaton_failovers_total[10m])) > 0 unless on () pgbaton:notifier_alerting
         labels: {severity: warning}
         annotations:
           summary: 'Cluster {{ $labels.cluster }} failed over'
@@ -43,17 +55,21 @@ groups:
           runbook: 'docs/troubleshooting/standby-not-rejoining.md'
 
       - alert: PgbatonArchiveGap
-        expr: max(increase(pgbaton_archive_gaps_total[1h])) > 0
+        expr: max(increase(pgbaton_archive_gaps_total[1h])) > 0 unless on () pgbaton:notifier_alerting
         labels: {severity: warning}
         annotations:
           summary: 'WAL may be missing from the archive of a cluster'
           description: 'Point-in-time recovery across the gap is impossible. Run "pgbaton cluster event --event archive_gap" to find the cluster, then take a new base backup.'
           runbook: 'docs/troubleshooting/replication-problems.md'
 
-      # Covers every finding in docs/reference/findings.md, with its threshold and delay. Requires the history
-      # database.
+      # Covers the findings that have no rule above, with their thresholds and delays. Requires the history database.
       - alert: PgbatonFinding
-        expr: max by (cluster, finding, severity) (pgbaton_findings_open{severity!="notice"}) > 0
+        expr: >-
+          (max by (cluster, finding, severity) (
+            pgbaton_findings_open{severity!="notice",finding!~"no_primary|two_primaries"}
+            or (pgbaton_findings_open{finding="two_primaries"} unless on (cluster) pgbaton_failovers_total)
+          ) > 0 unless on () pgbaton:notifier_alerting)
+          or (max by (cluster, finding, severity) (ALERTS{alertname="PgbatonFinding",alertstate="firing"}) unless on () max(pgbaton_monitor_ready) == 1)
         annotations:
           summary: 'Cluster {{ $labels.cluster }} has the open finding {{ $labels.finding }}'
           description: 'GET /api/v1/findings returns the details. The entry for this finding in the runbook names its troubleshooting page.'
@@ -71,6 +87,48 @@ groups:
 
   - name: pgbaton-services
     rules:
+      - record: pgbaton:kafka_unreachable
+        expr: (max(pgbaton_failover_kafka_up) or max(pgbaton_monitor_kafka_up) or max(pgbaton_notifier_kafka_up)) == 0
+
+      - record: pgbaton:service_ready
+        expr: >-
+          label_replace(pgbaton_failover_ready, "component", "failover", "", "")
+          or label_replace(pgbaton_monitor_ready, "component", "monitor", "", "")
+          or label_replace(pgbaton_notifier_ready, "component", "notifier", "", "")
+
+      # The notifier's own alert has the same labels, so Alertmanager merges the two.
+      - alert: PgbatonKafkaUnreachable
+        expr: pgbaton:kafka_unreachable
+        for: 1m
+        labels: {severity: critical, cluster: pgbaton-fleet}
+        annotations:
+          summary: 'Kafka is unreachable, and automatic failover is unavailable'
+          description: 'The state of all clusters is unknown until Kafka is restored.'
+          runbook: 'docs/troubleshooting/kafka-outage.md'
+
+      - alert: PgbatonServiceNotReady
+        expr: >-
+          max by (component, instance) (pgbaton:service_ready) == 0 unless on () pgbaton:kafka_unreachable
+          unless on (instance) (pgbaton_failover_lag_seconds >= 2 or pgbaton_failover_partitions_undecided > 0)
+        for: 3m
+        labels: {severity: critical}
+        annotations:
+          summary: 'The {{ $labels.component }} service at {{ $labels.instance }} is running but not ready'
+          description: 'It is stalled, overloaded or cut off from Kafka. Its log gives the cause.'
+          runbook: 'docs/troubleshooting/services.md'
+
+      # The loss of the last instance has its own alert.
+      - alert: PgbatonInstanceDown
+        expr: >-
+          group by (component, instance) (max_over_time(pgbaton:service_ready[1d]) and on (job, instance) up == 0)
+          and on (component) pgbaton:service_ready
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: 'The {{ $labels.component }} service at {{ $labels.instance }} is down'
+          description: 'Other instances of this service are running.'
+          runbook: 'docs/troubleshooting/services.md'
+
       - alert: PgbatonFailoverServiceDown
         expr: absent(pgbaton_failover_clusters)
         for: 1m
@@ -81,7 +139,7 @@ groups:
           runbook: 'docs/troubleshooting/no-failover.md'
 
       - alert: PgbatonNobodyDecides
-        expr: min(pgbaton_failover_partitions_undecided) > 0
+        expr: min(pgbaton_failover_partitions_undecided) > 0 unless on () pgbaton:kafka_unreachable
         for: 1m
         labels: {severity: critical}
         annotations:
@@ -109,7 +167,7 @@ groups:
           runbook: 'docs/troubleshooting/kafka-outage.md'
 
       - alert: PgbatonFailoverBehind
-        expr: max by (instance) (pgbaton_failover_lag_seconds) >= 2
+        expr: max by (instance) (pgbaton_failover_lag_seconds) >= 2 unless on () pgbaton:kafka_unreachable
         for: 1m
         labels: {severity: critical}
         annotations:
@@ -119,16 +177,16 @@ groups:
 
       - alert: PgbatonMonitorDown
         expr: absent(pgbaton_fleet_clusters)
-        for: 5m
+        for: 2m
         labels: {severity: warning}
         annotations:
           summary: 'The monitor service is down'
           description: 'No monitor service is reachable. The web UI, findings and cluster alerts are unavailable.'
-          runbook: 'docs/installation/services.md'
+          runbook: 'docs/troubleshooting/services.md'
 
       - alert: PgbatonHistoryDown
         expr: max(pgbaton_history_up) == 0
-        for: 10m
+        for: 2m
         labels: {severity: warning}
         annotations:
           summary: 'The history database is unavailable'
@@ -136,7 +194,7 @@ groups:
           runbook: 'docs/monitoring/history.md'
 
       - alert: PgbatonHistoryBehind
-        expr: max(pgbaton_history_behind_seconds) > 300 and on () max(pgbaton_history_up) == 1
+        expr: max(pgbaton_history_behind_seconds) > 300 and on () max(pgbaton_history_up) == 1 unless on () pgbaton:kafka_unreachable
         for: 10m
         labels: {severity: warning}
         annotations:
@@ -177,6 +235,44 @@ groups:
           summary: 'Repeated authentication failures'
           description: 'Run "pgbaton audit show" to see the source addresses.'
           runbook: 'docs/troubleshooting/expired-certificates.md'
+
+      - alert: PgbatonNotifierDown
+        expr: absent(pgbaton_notifier_log_available)
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: 'The notifier is down'
+          description: 'No notifier is reachable, so no e-mail, page or webhook is sent.'
+          runbook: 'docs/troubleshooting/services.md'
+
+      - alert: PgbatonReceiverFailing
+        expr: max by (target) (pgbaton_notifier_breaker_state > 0 and max_over_time(pgbaton_notifier_breaker_state[10m]) == 2)
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: 'Notifications to {{ $labels.target }} are failing'
+          description: 'Its circuit breaker is open. Run "pgbaton notify log" to see the last response.'
+          runbook: 'docs/monitoring/notifications.md'
+
+      - alert: PgbatonNotificationsDelayed
+        expr: >-
+          (max(pgbaton_notifier_retry_age_seconds) > 300 or max(pgbaton_notifier_reader_holding) == 1)
+          unless on () ALERTS{alertname="PgbatonReceiverFailing"}
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: 'Notifications are waiting to be delivered'
+          description: 'Run "pgbaton notify log --state pending" to list them.'
+          runbook: 'docs/monitoring/notifications.md'
+
+      - alert: PgbatonDeliveryLogDown
+        expr: min(pgbaton_notifier_log_available) == 0 unless max(pgbaton_history_up) == 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: 'A notifier cannot use its database'
+          description: 'Notifications continue from memory, without acknowledgments or new silences.'
+          runbook: 'docs/troubleshooting/services.md'
 
       - alert: PgbatonNotificationsLost
         expr: sum(increase(pgbaton_notifier_dead_letters_total[15m])) > 0

@@ -16,6 +16,7 @@ import io.quarkus.runtime.StartupEvent;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -44,6 +45,7 @@ public class ReaderStatus implements ChannelListener {
 
     private final KafkaEndpoint bus;
     private final LiveFleet fleet;
+    private final long startedNanos = System.nanoTime();
     private final KafkaAvailability kafka;
     private final Set<String> reading = new ConcurrentSkipListSet<>();
     private final Map<String, Long> caughtUpNanos = new ConcurrentHashMap<>();
@@ -61,8 +63,10 @@ public class ReaderStatus implements ChannelListener {
             MeterRegistry metrics) {
         this.bus = credentials.kafkaEndpoint(servers);
         this.fleet = fleet;
+        // The state is unknown until the heartbeats have been read for the first time.
+        fleet.readUntil(Topic.HEARTBEATS, Instant.EPOCH);
         this.kafka = new KafkaAvailability(bus, Topic.HEARTBEATS.topicName());
-        Gauge.builder("pgbaton.history.behind", this, ReaderStatus::secondsBehindOrNone)
+        Gauge.builder("pgbaton.history.behind", this, ReaderStatus::secondsBehind)
                 .baseUnit("seconds")
                 .description("Time since the history database was last caught up with Kafka")
                 .register(metrics);
@@ -153,9 +157,13 @@ public class ReaderStatus implements ChannelListener {
                 .orElse(0);
     }
 
-    private double secondsBehindOrNone() {
+    /// Counts from startup if the database has never caught up.
+    private double secondsBehind() {
         long seconds = historySecondsBehind();
-        return seconds < 0 ? Double.NaN : seconds;
+        return (double)
+                (seconds < 0
+                        ? Duration.ofNanos(System.nanoTime() - startedNanos).toSeconds()
+                        : seconds);
     }
 
     KafkaEndpoint bus() {

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /// Runs the program behind `./sandbox` with the real distribution, in a dedicated directory and port range.
 final class Sandbox {
@@ -43,14 +44,18 @@ final class Sandbox {
     }
 
     static Sandbox up(String... options) throws IOException, InterruptedException {
+        // a slow machine takes seconds to restart a killed agent, which must return within its lease
+        return upWithDefaultLease(Stream.concat(Stream.of("--agent", "lease=10s"), Stream.of(options))
+                .toArray(String[]::new));
+    }
+
+    static Sandbox upWithDefaultLease(String... options) throws IOException, InterruptedException {
         // outside the repository, because the servers' unprivileged OS user must be able to read it
         Path directory = Files.createTempDirectory(Path.of("/var/tmp"), "pgbaton-e2e-");
         Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
         int basePort = FreePort.nextFleetRange();
         var sandbox = new Sandbox(directory.resolve("fleet"), basePort);
-        // a slow machine takes seconds to restart a killed agent, which must return within its lease
-        List<String> arguments =
-                new ArrayList<>(List.of("up", "--base-port", Integer.toString(basePort), "--agent", "lease=10s"));
+        List<String> arguments = new ArrayList<>(List.of("up", "--base-port", Integer.toString(basePort)));
         arguments.addAll(List.of(options));
         Result up = sandbox.run(arguments.toArray(String[]::new));
         if (up.status() != 0) {
