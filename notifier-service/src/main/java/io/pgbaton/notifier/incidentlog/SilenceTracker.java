@@ -2,6 +2,7 @@ package io.pgbaton.notifier.incidentlog;
 
 import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.EventKind;
+import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.RequestId;
 import io.pgbaton.notifier.deliverylog.BufferedDeliveryLog;
 import io.pgbaton.notifier.deliverylog.DeliveryLogException;
@@ -26,6 +27,17 @@ public final class SilenceTracker {
 
     private static final Set<EventKind> IN_PROGRESS = Set.of(EventKind.REQUEST_ACCEPTED, EventKind.REQUEST_STEP);
 
+    /// Agents complete requests with these events, which have no request ID.
+    private static final Set<EventKind> NODE_RESULTS = Set.of(
+            EventKind.STANDBY_CLONE,
+            EventKind.NODE_REJOIN,
+            EventKind.STANDBY_FOLLOW,
+            EventKind.NODE_SERVICE,
+            EventKind.STANDBY_REGISTER,
+            EventKind.WITNESS_REGISTER,
+            EventKind.STANDBY_UNREGISTER,
+            EventKind.WITNESS_UNREGISTER);
+
     private final SilenceTable table;
     private final BufferedDeliveryLog deliveryLog;
     private final Map<String, Silence> requestSilences = new HashMap<>();
@@ -45,6 +57,9 @@ public final class SilenceTracker {
     public synchronized void read(ClusterEvent event, Instant now) {
         RequestId request = event.subject().request();
         Optional<EventKind> kind = event.knownKind();
+        if (request == null && kind.filter(NODE_RESULTS::contains).isPresent()) {
+            shorten(event.cluster(), now.plus(REQUEST_GRACE_PERIOD));
+        }
         if (request == null || Boolean.parseBoolean(event.outcome().data().get("dry_run"))) {
             return;
         }
@@ -54,6 +69,17 @@ public final class SilenceTracker {
         if (inProgress || requestSilences.containsKey(silence.id())) {
             requestSilences.put(silence.id(), silence);
             unsaved.put(silence.id(), silence);
+        }
+    }
+
+    private void shorten(ClusterId cluster, Instant until) {
+        for (Silence silence : List.copyOf(requestSilences.values())) {
+            if (silence.scope().clusters().matches(cluster.name())
+                    && silence.until().isAfter(until)) {
+                Silence shortened = new Silence(silence.id(), silence.scope(), silence.from(), until, silence.origin());
+                requestSilences.put(silence.id(), shortened);
+                unsaved.put(silence.id(), shortened);
+            }
         }
     }
 
