@@ -353,4 +353,20 @@ class SigningTest {
     private static String event(String kind) {
         return "{\"cluster\":\"orders\",\"subject\":{\"kind\":\"" + kind + "\",\"node\":1}}";
     }
+
+    @Test
+    void dropsDecisionFromBeforeReadStartWithoutReport() {
+        LiveCredentials service = service(Identity.Kind.FAILOVER);
+        RecordSigner earlier = new RecordSigner(
+                service, new KafkaClock(InstantSource.offset(InstantSource.system(), Duration.ofSeconds(-1))));
+        RecordVerifier restarted = new RecordVerifier(
+                service,
+                SignatureRules.all(SignatureRules.Mode.REQUIRE),
+                new KafkaClock(InstantSource.offset(InstantSource.system(), Duration.ofHours(1))),
+                refused::add);
+        offset = 500;
+
+        assertThat(restarted.accepts(signed(earlier, Topic.DECISIONS, VIEW))).isFalse();
+        assertThat(refused).isEmpty();
+    }
 }

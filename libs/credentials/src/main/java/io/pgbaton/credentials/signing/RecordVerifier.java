@@ -30,6 +30,10 @@ public final class RecordVerifier {
 
     private static final int MAX_TEXT_LENGTH = 300;
 
+    /// The first decisions that a starting consumer reads cannot be checked for replays. That is no sign of an
+    /// attack, so it is not reported.
+    private static final Violation BEFORE_READ_START = new Violation(Reason.OUTDATED, "signed before the read start");
+
     private final LiveCredentials credentials;
     private final SignatureRules rules;
     private final SignatureViolation.Listener listener;
@@ -86,6 +90,9 @@ public final class RecordVerifier {
             return true;
         }
         boolean dropped = mode == SignatureRules.Mode.REQUIRE;
+        if (violation.equals(BEFORE_READ_START)) {
+            return !dropped;
+        }
         listener.refused(new SignatureViolation(
                 record.topic(), sanitize(cluster), violation.reason(), sanitize(violation.details()), dropped));
         return !dropped;
@@ -182,6 +189,11 @@ public final class RecordVerifier {
         Optional<Reason> reason = replays.problem(record, sender, stamp);
         if (reason.isEmpty()) {
             return null;
+        }
+        if (reason.get() == Reason.OUTDATED
+                && ReplayDetector.isInTime(
+                        record.topic(), stamp.millis(), record.appended().toEpochMilli())) {
+            return BEFORE_READ_START;
         }
         return new Violation(
                 reason.get(),
