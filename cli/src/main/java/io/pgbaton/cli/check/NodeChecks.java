@@ -34,6 +34,10 @@ public final class NodeChecks {
     }
 
     public CheckResult run(Check check) {
+        boolean fromAgent = check == Check.ARCHIVE_READY || check == Check.SLOTS;
+        if (!fromAgent && node.status().equals(NodeStatus.UNKNOWN)) {
+            return CheckResult.unknown("the monitor has no current data from Kafka");
+        }
         return switch (check) {
             case ROLE -> role();
             case REPLICATION_LAG -> lag();

@@ -57,7 +57,7 @@ final class FleetRows {
                 cluster.cluster().name(),
                 healthText(cluster.health()),
                 Objects.toString(cluster.primary(), "-1"),
-                Long.toString(running(cluster)),
+                isUnknown(cluster) ? "-1" : Long.toString(running(cluster)),
                 Long.toString(standbys(cluster)),
                 cluster.standing().term().toString(),
                 Long.toString(worstLag(cluster)));
@@ -75,7 +75,7 @@ final class FleetRows {
                 cluster.cluster().name(),
                 healthText(cluster.health()),
                 primary(cluster).orElse("none"),
-                running(cluster) + " of " + standbys(cluster),
+                (isUnknown(cluster) ? "?" : Long.toString(running(cluster))) + " of " + standbys(cluster),
                 cluster.standing().term().toString(),
                 lag < 0 ? "?" : Amounts.bytes(lag),
                 issues.isEmpty() ? "" : issues.getFirst() + more);
@@ -104,12 +104,19 @@ final class FleetRows {
                 .count();
     }
 
+    private static boolean isUnknown(ClusterStatus cluster) {
+        return cluster.nodes().stream().anyMatch(node -> node.status().equals(NodeStatus.UNKNOWN));
+    }
+
     private static boolean isStandby(NodeStatus node) {
         return node.role() == Role.STANDBY;
     }
 
     /// Returns the largest lag in bytes, or -1 if no standby has reported its lag.
     private static long worstLag(ClusterStatus cluster) {
+        if (isUnknown(cluster)) {
+            return -1;
+        }
         return cluster.nodes().stream()
                 .filter(FleetRows::isStandby)
                 .flatMap(node -> Optional.ofNullable(node.reported().position()).stream())

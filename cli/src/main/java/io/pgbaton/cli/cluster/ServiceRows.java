@@ -83,12 +83,13 @@ final class ServiceRows {
         long age = node.reported().ageMillis();
         boolean agentAlive = age >= 0 && age < AGENT_TIMEOUT_MILLIS;
         boolean running = agentAlive && node.reported().state() == ServerState.RUNNING;
+        boolean unknown = node.status().equals(NodeStatus.UNKNOWN);
         return Csv.line(
                 node.node().toString(),
                 node.profile().name(),
                 node.role().name().toLowerCase(Locale.ROOT),
-                running ? "1" : "0",
-                agentAlive ? "1" : "0",
+                unknown ? "-1" : running ? "1" : "0",
+                unknown ? "-1" : agentAlive ? "1" : "0",
                 "-1",
                 Integer.toString(paused),
                 Integer.toString(node.profile().election().priority()),

@@ -64,6 +64,9 @@ public final class StatusReport {
     }
 
     private static String lease(ClusterSnapshot now, NodeId node) {
+        if (now.isStale()) {
+            return "unknown";
+        }
         Term term = now.view().term();
         MonitoredNode state = now.node(node);
         if (state.heartbeat().filter(heartbeat -> heartbeat.releases(term)).isPresent()) {

@@ -1,5 +1,6 @@
 package io.pgbaton.monitor.fleet;
 
+import io.pgbaton.contracts.fleet.NodeStatus;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ServerState;
@@ -14,6 +15,9 @@ public final class StatusText {
     private StatusText() {}
 
     public static String of(ClusterSnapshot now, NodeId node) {
+        if (now.isStale()) {
+            return NodeStatus.UNKNOWN;
+        }
         MonitoredNode monitored = now.node(node);
         Optional<ServerState> state = monitored.state();
         if (state.isEmpty() || !now.isReporting(node)) {

@@ -3,6 +3,7 @@ package io.pgbaton.monitor.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.contracts.fleet.ClusterStatus;
+import io.pgbaton.contracts.fleet.NodeStatus;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.metric.MetricDialect;
 import io.pgbaton.monitor.diagnose.StatusReport;
@@ -148,6 +149,7 @@ class FleetSeriesTest {
                 .containsEntry("pgbaton_fleet_clusters_without_primary", Double.NaN)
                 .doesNotContainKeys("pgbaton_cluster_writersorders", "pgbaton_heartbeat_age_secondsorders,1");
         ClusterStatus status = StatusReport.of(fleet.getFirst());
+        assertThat(status.nodes()).extracting(NodeStatus::status).containsOnly(NodeStatus.UNKNOWN);
         assertThat(status.health()).isEqualTo(ClusterStatus.Health.DEGRADED);
         assertThat(status.standing().issues()).singleElement().asString().startsWith("The state is unknown");
     }

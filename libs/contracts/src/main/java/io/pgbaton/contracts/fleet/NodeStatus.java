@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record NodeStatus(NodeId node, NodeProfile profile, Role role, String status, Reported reported) {
 
+    /// The `status` while the monitor has no current data from Kafka.
+    public static final String UNKNOWN = "? unreachable or unknown";
+
     /// The contents of the last heartbeat. `ageMillis` is its age, or -1 if none was received. `lease` is `held`,
     /// `released` or `none`.
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
