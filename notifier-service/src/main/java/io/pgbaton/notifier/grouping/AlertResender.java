@@ -63,6 +63,7 @@ public final class AlertResender {
                         .incident()
                         .filter(incident -> context.notified()
                                 || (!incidents.isInGracePeriod(incident, now)
+                                        && !incidents.isStale(incident, now)
                                         && InhibitionRules.findInhibitor(incident, context.others(), now)
                                                 .isEmpty()))
                         .stream())

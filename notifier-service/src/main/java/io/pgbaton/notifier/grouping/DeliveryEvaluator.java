@@ -1,6 +1,7 @@
 package io.pgbaton.notifier.grouping;
 
 import io.pgbaton.notifier.delivery.Delivery;
+import io.pgbaton.notifier.incident.IncidentKey;
 import io.pgbaton.notifier.incident.IncidentTransition;
 import io.pgbaton.notifier.incident.InitialIncidentState;
 import io.pgbaton.notifier.incident.Notice;
@@ -49,6 +50,12 @@ record DeliveryEvaluator(IncidentTracker incidents, SilenceTracker silences, Sup
 
     private NotificationVerdict evaluate(Delivery delivery, IncidentTracker.IncidentContext context) {
         Instant now = clock.instant();
+        if (!context.notified()
+                && context.incident()
+                        .filter(incident -> incidents.isStale(incident, now))
+                        .isPresent()) {
+            return new NotificationVerdict.Postpone(now.plusSeconds(30), "inhibited by " + IncidentKey.KAFKA);
+        }
         // A periodic resend may have fired the alert, and resolving an alert that is not firing is harmless.
         boolean reminded = delivery.target().needsPeriodicResend()
                 && delivery.notice().transition() == IncidentTransition.RESOLVES;

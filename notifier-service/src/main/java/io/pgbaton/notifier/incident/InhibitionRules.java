@@ -40,6 +40,14 @@ public final class InhibitionRules {
                 .findFirst();
     }
 
+    /// Whether `target` is a finding that the monitor may have been unable to resolve because of a Kafka outage.
+    public static boolean isStale(Incident target, Incident outage, Instant now) {
+        return target.is(IncidentKind.FINDING)
+                && !target.isResolved()
+                && target.timeline().since().isBefore(outage.timeline().since())
+                && isActive(outage, target, now);
+    }
+
     private static boolean isActive(Incident source, Incident target, Instant now) {
         Instant resolvedAt = source.timeline().resolvedAt();
         return !source.isResolved()

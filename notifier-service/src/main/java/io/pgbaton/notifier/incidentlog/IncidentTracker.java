@@ -14,6 +14,7 @@ import io.pgbaton.notifier.incident.IncidentKey;
 import io.pgbaton.notifier.incident.IncidentKind;
 import io.pgbaton.notifier.incident.IncidentRules;
 import io.pgbaton.notifier.incident.IncidentTransition;
+import io.pgbaton.notifier.incident.InhibitionRules;
 import io.pgbaton.notifier.incident.InitialIncidentState;
 import io.pgbaton.notifier.incident.Notice;
 import io.pgbaton.notifier.route.ClusterLabels;
@@ -188,6 +189,12 @@ public final class IncidentTracker {
         refresh(Set.of(key.cluster()));
         Incident known = cache.get(key);
         return known != null && !known.isResolved();
+    }
+
+    /// Whether a Kafka outage makes the incident's current state unknown.
+    public synchronized boolean isStale(Incident incident, Instant now) {
+        Incident outage = cache.get(IncidentKey.KAFKA);
+        return outage != null && InhibitionRules.isStale(incident, outage, now);
     }
 
     /// Whether the incident is too recent to be notified.
