@@ -9,6 +9,7 @@ import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.net.URLConnection;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -27,6 +28,7 @@ import java.util.stream.Collectors;
 final class AlertingStack implements AutoCloseable {
 
     private static final ObjectMapper JSON = new ObjectMapper();
+    private static final int TIMEOUT_MILLIS = 30_000;
 
     /// Correctly fires for the sandbox, regardless of any fault.
     private static final String SINGLE_BROKER = "PgbatonTopicsUnsafe";
@@ -128,7 +130,10 @@ final class AlertingStack implements AutoCloseable {
     }
 
     private static JsonNode get(String url) throws IOException {
-        try (InputStream response = URI.create(url).toURL().openStream()) {
+        URLConnection request = URI.create(url).toURL().openConnection();
+        request.setConnectTimeout(TIMEOUT_MILLIS);
+        request.setReadTimeout(TIMEOUT_MILLIS);
+        try (InputStream response = request.getInputStream()) {
             return JSON.readTree(response);
         }
     }
