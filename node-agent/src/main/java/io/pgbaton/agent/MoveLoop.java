@@ -233,6 +233,9 @@ public final class MoveLoop {
     }
 
     private MoveResult execute(Move move, MoveScope scope) {
+        if (move.adoptsView() && cluster.leases().facts().view().isEmpty()) {
+            cluster.leases().facts().storeView(cluster.decisions());
+        }
         if (move instanceof Move.Start || move instanceof Move.Rejoin) {
             messages.reportUnloggedTables(server, cluster.durable().current().term());
         }

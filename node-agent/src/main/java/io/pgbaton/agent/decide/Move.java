@@ -12,6 +12,16 @@ import org.jspecify.annotations.Nullable;
 /// name; a test checks this.
 public sealed interface Move {
 
+    /// Whether the move can record a view version in the node's state. The node stores a view first, so that a
+    /// node that reports a version always has a view to offer (rule O6).
+    default boolean adoptsView() {
+        return this instanceof Adopt
+                || this instanceof Promote
+                || this instanceof Follow
+                || this instanceof Rejoin
+                || this instanceof Clone;
+    }
+
     /// No action is needed.
     record Stay(String why) implements Move {}
 

@@ -210,6 +210,13 @@ final class ControlPlaneDrills {
         primary.boot();
     }
 
+    /// Power and Kafka's data are lost right after the standbys have joined.
+    void newClusterLosesLog() {
+        correlated.losePower(chance.millis(5_000, 10_000));
+        correlated.loseKafkaData(chance.millis(500, 2_000), true);
+        cluster.run(Duration.ofSeconds(25));
+    }
+
     private boolean waitsOnlyFor(SimulatedHost standby) {
         return cluster.view()
                 .policy()

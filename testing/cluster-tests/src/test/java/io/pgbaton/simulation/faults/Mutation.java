@@ -79,6 +79,8 @@ public enum Mutation {
     ANY_OFFER,
     /// O6: the synchronous set of a restored view counts as the only one in effect.
     RESTORED_SET_TRUSTED,
+    /// O6: a node adopts its first view before it has stored one.
+    FIRST_VIEW_NOT_STORED,
     /// F5a: a candidate does not fetch the old primary's WAL tail.
     NO_TAIL,
     /// F5a: a candidate that cannot fetch a required WAL tail is promoted anyway.

@@ -51,6 +51,7 @@ public record MutationCase(Set<Mutation> without, Optional<Drill> drill, int see
             new MutationCase(Set.of(Mutation.POSITION_NOT_CLAIMED), Optional.of(Drill.LAG_AND_SERVICES_LOST), 10),
             new MutationCase(Set.of(Mutation.ANY_OFFER), Optional.of(Drill.STALE_VIEW_OFFERED), 10),
             new MutationCase(Set.of(Mutation.RESTORED_SET_TRUSTED), Optional.of(Drill.SET_CHANGE_RESTORED), 50),
+            new MutationCase(Set.of(Mutation.FIRST_VIEW_NOT_STORED), Optional.of(Drill.NEW_CLUSTER_LOSES_LOG), 30),
             new MutationCase(Set.of(Mutation.NO_TAIL), Optional.of(Drill.DETACHED_DURING_SWITCHOVER), 10),
             new MutationCase(Set.of(Mutation.TAIL_OPTIONAL), Optional.of(Drill.DETACHED_DURING_SWITCHOVER), 20),
             new MutationCase(Set.of(Mutation.SAMPLE_NOT_READ), Optional.of(Drill.OWNER_CHANGES_LATE), 10),

@@ -137,6 +137,11 @@ final class MoveExecutor {
         if (move instanceof Move.Fence || move instanceof Move.Start || move instanceof Move.Rejoin) {
             lineage.recordWritable();
         }
+        if (move.adoptsView()
+                && env.host().disk().view == null
+                && !env.world().mutations().has(Mutation.FIRST_VIEW_NOT_STORED)) {
+            agent.lease().storeView(agent.log().view());
+        }
         env.world().observer().step(env.self().node(), move);
         // the agent may be suspended between choosing and executing
         program.then(() -> execute(move));
