@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.pgbaton.notifier.config.section.ConfigNode;
 import io.pgbaton.notifier.config.section.InvalidSubscriptionsException;
 import io.pgbaton.notifier.config.section.KeyDefinition;
+import io.pgbaton.notifier.config.section.LegacyYaml;
 import io.pgbaton.notifier.config.section.ReceiverReader;
 import io.pgbaton.notifier.config.section.SecretReader;
 import io.pgbaton.notifier.config.section.YamlText;
@@ -82,8 +83,17 @@ public final class SubscriptionsFile {
 
     /// Loads the file and combines it with the API-managed subscriptions.
     public Subscriptions read(ManagedSubscriptions shared) throws InvalidSubscriptionsException {
+        return read(text(), shared);
+    }
+
+    /// Loads the file as [LegacyYaml].
+    Subscriptions readLegacy(ManagedSubscriptions shared) throws InvalidSubscriptionsException {
+        return read(LegacyYaml.rewrite(text()), shared);
+    }
+
+    private String text() throws InvalidSubscriptionsException {
         try {
-            return read(Files.readString(file), shared);
+            return Files.readString(file);
         } catch (CharacterCodingException e) {
             throw new InvalidSubscriptionsException(
                     file.toString(), 0, "", "the file is not valid UTF-8; save it in that encoding");

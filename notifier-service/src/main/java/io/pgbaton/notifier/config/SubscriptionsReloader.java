@@ -20,9 +20,14 @@ public final class SubscriptionsReloader {
     private ManagedSubscriptions shared = ManagedSubscriptions.NONE;
     private List<String> errors = List.of();
 
+    /// True until the file has been valid. After that, an invalid change leaves the previous configuration active.
+    private boolean legacyAllowed = true;
+
     public SubscriptionsReloader(SubscriptionsFile file) throws InvalidSubscriptionsException {
         this.file = file;
-        this.current = new AtomicReference<>(file.read());
+        List<String> problems = new ArrayList<>();
+        this.current = new AtomicReference<>(readFile(shared, problems));
+        report(problems);
         LOG.info("{}: {}", file.file(), current.get().summary());
         warnIfUnencrypted(current.get());
     }
@@ -72,6 +77,10 @@ public final class SubscriptionsReloader {
         } catch (InvalidSubscriptionsException e) {
             problems.add("Failed to reload the subscriptions; still using the previous ones: " + e.getMessage());
         }
+        report(problems);
+    }
+
+    private void report(List<String> problems) {
         if (!problems.equals(errors)) {
             errors = List.copyOf(problems);
             problems.forEach(LOG::error);
@@ -84,7 +93,7 @@ public final class SubscriptionsReloader {
         ManagedSubscriptions usable = shared;
         while (true) {
             try {
-                return file.read(usable);
+                return readFile(usable, problems);
             } catch (InvalidSubscriptionsException e) {
                 Optional<String> invalid = usable.nameIn(e.field())
                         .filter(name -> !current.get().shared().has(name));
@@ -94,6 +103,28 @@ public final class SubscriptionsReloader {
                 problems.add(
                         "Skipping an API-managed subscription that is invalid on this instance: " + e.getMessage());
                 usable = usable.excluding(invalid.get());
+            }
+        }
+    }
+
+    private Subscriptions readFile(ManagedSubscriptions managed, List<String> problems)
+            throws InvalidSubscriptionsException {
+        try {
+            Subscriptions valid = file.read(managed);
+            legacyAllowed = false;
+            return valid;
+        } catch (InvalidSubscriptionsException error) {
+            if (!legacyAllowed) {
+                throw error;
+            }
+            try {
+                Subscriptions legacy = file.readLegacy(managed);
+                problems.add(
+                        error.getMessage()
+                                + ". Until this is fixed, aliases are read as plain text and everything after the first --- line is ignored, so notifications may be missed.");
+                return legacy;
+            } catch (InvalidSubscriptionsException legacyError) {
+                throw managed.nameIn(legacyError.field()).isPresent() ? legacyError : error;
             }
         }
     }
