@@ -26,8 +26,9 @@ public class SettingsCheck {
             @Observes @Priority(Interceptor.Priority.PLATFORM_BEFORE - 1) StartupEvent event,
             KnownSettings known,
             Event<Requested> validators) {
-        List<KnownSettings.Unknown> unknown =
-                SettingsFile.configured().map(known::unknownIn).orElse(List.of());
+        List<KnownSettings.Unknown> unknown = SettingsFile.configured().stream()
+                .flatMap(file -> known.unknownIn(file).stream())
+                .toList();
         if (Boolean.getBoolean("service.config.check")) {
             unknown.forEach(setting -> LOG.error(setting.message()));
             // The shutdown hooks would wait for the startup to finish.

@@ -8,15 +8,16 @@ import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// A service's properties file, without what editors and web pages add: a byte order mark, no-break spaces,
 /// trailing spaces, quotes and capital letters in names.
@@ -38,8 +39,27 @@ record SettingsFile(Path path, Map<String, String> values, Set<String> written) 
     private static final Pattern BEFORE_FREE_NAME =
             Pattern.compile("(?i)[^\"]*?(?:\\.(?:roles|headers?|category|[a-z-]*properties|[a-z-]*params)\\.|\"|$)");
 
-    static Optional<SettingsFile> configured() {
-        return Optional.ofNullable(System.getProperty(PROPERTY)).map(Path::of).map(SettingsFile::read);
+    /// Returns the launcher's file and its profile files, in order of increasing precedence.
+    static List<SettingsFile> configured() {
+        String path = System.getProperty(PROPERTY);
+        return path == null ? List.of() : read(Path.of(path)).withProfileFiles();
+    }
+
+    /// Adds the file of each active Quarkus profile, such as `monitor-prod.properties` for `monitor.properties`.
+    List<SettingsFile> withProfileFiles() {
+        String profiles = System.getProperty(
+                "quarkus.profile",
+                values.getOrDefault("quarkus.profile", System.getenv().getOrDefault("QUARKUS_PROFILE", "prod")));
+        String name = String.valueOf(path.getFileName());
+        int extension = name.contains(".") ? name.lastIndexOf('.') : name.length();
+        return Stream.concat(
+                        Stream.of(this),
+                        Stream.of(profiles.split(",", -1))
+                                .map(profile -> path.resolveSibling(name.substring(0, extension) + "-" + profile.strip()
+                                        + name.substring(extension)))
+                                .filter(Files::isRegularFile)
+                                .map(SettingsFile::read))
+                .toList();
     }
 
     static SettingsFile read(Path path) {

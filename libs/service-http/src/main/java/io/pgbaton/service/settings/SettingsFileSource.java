@@ -2,6 +2,8 @@ package io.pgbaton.service.settings;
 
 import io.quarkus.runtime.annotations.StaticInitSafe;
 import io.smallrye.config.PropertiesConfigSource;
+import java.util.ArrayList;
+import java.util.List;
 import org.eclipse.microprofile.config.spi.ConfigSource;
 import org.eclipse.microprofile.config.spi.ConfigSourceProvider;
 
@@ -14,11 +16,10 @@ public final class SettingsFileSource implements ConfigSourceProvider {
 
     @Override
     public Iterable<ConfigSource> getConfigSources(ClassLoader loader) {
-        return SettingsFile.configured().map(SettingsFileSource::source).stream()
-                .toList();
-    }
-
-    private static ConfigSource source(SettingsFile file) {
-        return new PropertiesConfigSource(file.values(), file.path().toString(), ORDINAL);
+        List<ConfigSource> sources = new ArrayList<>();
+        for (SettingsFile file : SettingsFile.configured().reversed()) {
+            sources.add(new PropertiesConfigSource(file.values(), file.path().toString(), ORDINAL - sources.size()));
+        }
+        return sources;
     }
 }

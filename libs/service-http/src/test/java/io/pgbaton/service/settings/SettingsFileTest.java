@@ -53,4 +53,16 @@ class SettingsFileTest {
                 .contains("did you mean \"pgbaton.security.credentials\"")
                 .doesNotContain("wrapped");
     }
+
+    @Test
+    void readsFileOfActiveProfile() throws IOException {
+        Files.writeString(directory.resolve("service-prod.properties"), "pgbaton.bus=prod");
+        Files.writeString(directory.resolve("service-lab.properties"), "pgbaton.bus=lab");
+
+        assertThat(read("pgbaton.bus=base").withProfileFiles())
+                .extracting(file -> file.values().get("pgbaton.bus"))
+                .containsExactly("base", "prod");
+        assertThat(read("quarkus.profile=lab").withProfileFiles().getLast().values())
+                .containsValue("lab");
+    }
 }
