@@ -375,6 +375,20 @@ tests:
           - {labels: '{alertname="PgbatonNotificationsDelayed"}', value: 1}
           - {labels: '{alertname="PgbatonDeliveryLogDown"}', value: 1}
 
+  - name: a notifier that stays behind alerts until it catches up
+    interval: 1m
+    input_series:
+      - {series: 'pgbaton_notifier_read_delay_seconds_count', values: '0+10x20'}
+      - {series: 'pgbaton_notifier_read_delay_seconds_sum', values: '0+900x10 9001+1x9'}
+    promql_expr_test:
+      - expr: count(ALERTS{alertname="PgbatonNotifierBehind", alertstate="firing"})
+        eval_time: 10m
+        exp_samples:
+          - {labels: '{}', value: 1}
+      - expr: ALERTS{alertname="PgbatonNotifierBehind"}
+        eval_time: 15m
+        exp_samples: []
+
   - name: one of two instances is down
     interval: 1m
     input_series:

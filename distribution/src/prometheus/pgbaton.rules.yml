@@ -265,6 +265,17 @@ groups:
           description: 'Run "pgbaton notify log --state pending" to list them.'
           runbook: 'docs/monitoring/notifications.md'
 
+      - alert: PgbatonNotifierBehind
+        expr: >-
+          max(rate(pgbaton_notifier_read_delay_seconds_sum[3m]) / rate(pgbaton_notifier_read_delay_seconds_count[3m])) > 60
+          unless on () ALERTS{alertname=~"PgbatonReceiverFailing|PgbatonNotificationsDelayed"}
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: 'A notifier reads events more than a minute late'
+          description: 'Check the CPU usage and the clock of its host, or add a notifier.'
+          runbook: 'docs/installation/sizing.md'
+
       - alert: PgbatonDeliveryLogDown
         expr: min(pgbaton_notifier_log_available) == 0 unless max(pgbaton_history_up) == 0
         for: 5m

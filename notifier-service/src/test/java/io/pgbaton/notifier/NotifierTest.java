@@ -227,6 +227,7 @@ class NotifierTest {
         await().atMost(TIMEOUT.multipliedBy(2))
                 .untilAsserted(() -> assertThat(logged("delivered")).isEqualTo(80));
         assertThat(notifier.metric("notifier.reader.holding")).isZero();
+        assertThat(notifier.metric("notifier.read.delay")).isPositive();
     }
 
     @Test

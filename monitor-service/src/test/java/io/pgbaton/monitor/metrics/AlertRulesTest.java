@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -57,7 +58,12 @@ class AlertRulesTest {
     void rulesUseOnlyDocumentedMetrics() throws IOException {
         String rules = Files.readString(DIRECTORY.resolve("pgbaton.rules.yml"));
 
-        assertThat(MetricsReference.names())
+        Stream<String> summarySeries = Pattern.compile("`(\\w+)` \\| summary")
+                .matcher(Files.readString(Path.of("../docs/reference/metrics.md")))
+                .results()
+                .flatMap(row -> Stream.of(row.group(1) + "_sum", row.group(1) + "_count"));
+
+        assertThat(Stream.concat(MetricsReference.names().stream(), summarySeries))
                 .containsAll(Pattern.compile("\\bpgbaton_\\w+")
                         .matcher(rules)
                         .results()

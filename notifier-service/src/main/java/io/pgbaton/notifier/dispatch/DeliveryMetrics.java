@@ -20,6 +20,7 @@ public final class DeliveryMetrics {
         this.registry = registry;
         // Register at startup, so that an alert on an increase sees the first increment.
         deadLetters();
+        readDelay();
         for (String result : new String[] {"known", "unknown-kind", "malformed"}) {
             events(result);
         }
@@ -68,6 +69,12 @@ public final class DeliveryMetrics {
         return Counter.builder("notifier.events")
                 .description("Records read from Kafka")
                 .tag("result", result)
+                .register(registry);
+    }
+
+    public Timer readDelay() {
+        return Timer.builder("notifier.read.delay")
+                .description("Time that events wait in Kafka before they are read")
                 .register(registry);
     }
 }

@@ -1,5 +1,6 @@
 package io.pgbaton.notifier.kafka;
 
+import io.micrometer.core.instrument.Timer;
 import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.Topic;
 import io.pgbaton.kafka.KafkaErrors;
@@ -121,7 +122,11 @@ public final class EventsReader {
         CompletableFuture<Void> taken = new CompletableFuture<>();
         List<ReceivedRecord> batch = new ArrayList<>(records.count());
         long generation = logs.current().generation();
-        records.forEach(record -> batch.add(EventDecoder.receive(record, generation, counters)));
+        Timer readDelay = counters.readDelay();
+        records.forEach(record -> {
+            batch.add(EventDecoder.receive(record, generation, counters));
+            readDelay.record(Duration.ofMillis(Math.max(0, kafka.clock().millis() - record.timestamp())));
+        });
         synchronized (this) {
             waiting.addAll(batch);
         }
