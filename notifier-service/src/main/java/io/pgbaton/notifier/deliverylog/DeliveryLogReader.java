@@ -48,10 +48,14 @@ public final class DeliveryLogReader {
         return database.inTransaction(connection -> read(connection, page, select.toString(), values));
     }
 
+    /// The age leaves out intended waits, such as for an escalation. It also leaves out claimed deliveries, because
+    /// only their instance knows whether they are being postponed.
     public Backlog backlog() throws DeliveryLogException {
         return database.inTransaction(connection -> {
             try (PreparedStatement count = connection.prepareStatement("""
-                            SELECT count(*), greatest(coalesce(extract(epoch FROM now() - min(since)), 0), 0)
+                            SELECT count(*), greatest(0, extract(epoch FROM now()
+                                - min(CASE attempts WHEN 0 THEN due ELSE since END)
+                                  FILTER (WHERE claimed_until IS NULL OR claimed_until < now())))
                             FROM notifier.deliveries WHERE state = 'pending'
                             """);
                     ResultSet row = count.executeQuery()) {
