@@ -156,8 +156,12 @@ public final class Promotion {
         }
 
         private void fetch(Decision.Tail tail) {
-            WalTailFetch.Result fetched =
-                    new WalTailFetch(server.config().local(), cluster.peers(), server.directory()).fetch(tail, end);
+            WalTailFetch.Result fetched = new WalTailFetch(
+                            server.config().local(),
+                            cluster.peers(),
+                            server.directory(),
+                            cluster.decisions().log().view())
+                    .fetch(tail, end);
             details.append("; ").append(fetched.message());
             data.putAll(fetched.data());
             progress = progress.withTail(fetched.complete());

@@ -7,7 +7,9 @@ import io.pgbaton.agent.peer.PeerHttp;
 import io.pgbaton.agent.peer.WalTailRequest;
 import io.pgbaton.agent.postgres.DataDirectory;
 import io.pgbaton.agent.postgres.wal.WalFiles;
+import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Decision;
+import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.report.FreezeAnswer;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -34,8 +36,10 @@ public final class WalTailFetch {
     private final AgentConfig.Local local;
     private final PeerHttp http;
     private final DataDirectory directory;
+    private final ClusterView view;
 
-    WalTailFetch(AgentConfig.Local local, PeerHttp http, DataDirectory directory) {
+    WalTailFetch(AgentConfig.Local local, PeerHttp http, DataDirectory directory, ClusterView view) {
+        this.view = view;
         this.local = local;
         this.http = http;
         this.directory = directory;
@@ -66,18 +70,31 @@ public final class WalTailFetch {
             }
             try (InputStream body =
                     new DeadlineInputStream(connection.getInputStream(), started + tail.timeoutMillis() * 1_000_000)) {
-                return verifyAndAppend(body, connection, query, position);
+                return verifyAndAppend(body, connection, query, position, cannotSign(tail.from()));
             }
         } catch (IOException | IllegalArgumentException e) {
             return failed(ServerContext.oneLine(e));
         }
     }
 
+    /// Whether the node runs an agent from before the peer port, which does not sign its WAL. The view determines
+    /// this, so a response cannot turn off its own verification.
+    private boolean cannotSign(NodeId node) {
+        return local.credentials().isEmpty()
+                && view.member(node)
+                        .filter(member -> member.profile().address().peerUrl() == null)
+                        .isPresent();
+    }
+
     /// Writes nothing to `pg_wal` until the download is complete and verified, because recovery would replay it.
     private Result verifyAndAppend(
-            InputStream body, HttpURLConnection connection, String query, FreezeAnswer.Position position)
+            InputStream body,
+            HttpURLConnection connection,
+            String query,
+            FreezeAnswer.Position position,
+            boolean unsigned)
             throws IOException {
-        long expectedBytes = Math.max(0, connection.getContentLengthLong());
+        long expectedBytes = connection.getContentLengthLong();
         Path staged = local.stateDirectory().resolve("tail");
         long freeBytes = Files.getFileStore(local.stateDirectory()).getUsableSpace();
         if (expectedBytes > freeBytes / 2) {
@@ -87,12 +104,14 @@ public final class WalTailFetch {
         MessageDigest digest = WalTailRequest.digest();
         try {
             long bytes = Files.copy(new DigestInputStream(body, digest), staged, StandardCopyOption.REPLACE_EXISTING);
-            if (bytes != expectedBytes) {
+            // A chunked response has no length. If it is cut short, reading it fails.
+            if (bytes != expectedBytes && !"chunked".equalsIgnoreCase(connection.getHeaderField("Transfer-Encoding"))) {
                 return failed("the download stopped after " + bytes + " of " + expectedBytes + " bytes");
             }
             String found = HexFormat.of().formatHex(digest.digest());
-            if (!WalTailRequest.isAuthentic(
-                    local.secret(), query, found, connection.getHeaderField(GrantMessage.SIGNATURE))) {
+            if (!unsigned
+                    && !WalTailRequest.isAuthentic(
+                            local.secret(), query, found, connection.getHeaderField(GrantMessage.SIGNATURE))) {
                 return failed("the response is not signed with this cluster's cluster_secret");
             }
             WalFiles files = WalFiles.of(directory, position.timeline());

@@ -2,6 +2,7 @@ package io.pgbaton.agent.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.HttpServer;
 import io.pgbaton.agent.config.AgentConfig;
 import io.pgbaton.agent.config.AgentFile;
 import io.pgbaton.agent.http.HttpListener;
@@ -13,11 +14,15 @@ import io.pgbaton.agent.peer.PeerHttp;
 import io.pgbaton.agent.peer.WalTailRequest;
 import io.pgbaton.agent.postgres.DataDirectory;
 import io.pgbaton.agent.tls.ClusterSecret;
+import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Decision;
+import io.pgbaton.contracts.decision.Phase;
+import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.Timeline;
 import io.pgbaton.contracts.report.FreezeAnswer;
+import io.pgbaton.contracts.report.NodeProfile;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -27,10 +32,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -106,6 +113,49 @@ class WalTailFetchTest {
         assertRefused(fetch(truncated, query -> signed(SECRET, query, truncated)), NO_PAGE);
     }
 
+    @Test
+    void acceptsChunkedUnsignedTailOnlyFromAgentWithoutPeerPort() throws IOException {
+        HttpServer older = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        older.createContext(WalTailRequest.PATH, exchange -> {
+            exchange.sendResponseHeaders(200, 0);
+            exchange.getResponseBody().write(tailOf(primarySegment()));
+            exchange.close();
+        });
+        older.start();
+        try {
+            Decision.Tail source = new Decision.Tail(
+                    new NodeId(1), "http://127.0.0.1:" + older.getAddress().getPort(), 30_000, true);
+            PeerHttp http = new PeerHttp(config(), Optional.empty());
+
+            assertRefused(
+                    new WalTailFetch(config().local(), http, data(), viewWithPeerUrl("http://db1:8009"))
+                            .fetch(source, position()),
+                    NOT_SIGNED);
+            assertThat(new WalTailFetch(config().local(), http, data(), viewWithPeerUrl(null))
+                            .fetch(source, position())
+                            .complete())
+                    .isTrue();
+            assertThat(segment()).hasBinaryContent(primarySegment());
+        } finally {
+            older.stop(0);
+        }
+    }
+
+    private static ClusterView viewWithPeerUrl(@Nullable String peerUrl) {
+        NodeProfile profile = new NodeProfile(
+                "n1",
+                NodeProfile.Kind.SERVER,
+                new NodeProfile.Election(100, "default", true),
+                new NodeProfile.Address("host=db1", "http://db1:8008", peerUrl),
+                new NodeProfile.Software("0.1.0", null));
+        return new ClusterView(
+                new ClusterId("orders"),
+                1,
+                ClusterView.Reign.NONE,
+                new Phase.Steady(),
+                List.of(new ClusterView.Member(new NodeId(1), profile, false, null)));
+    }
+
     private void assertRefused(WalTailFetch.Result rescued, String reason) throws IOException {
         assertThat(Arrays.mismatch(Files.readAllBytes(segment()), localSegment()))
                 .as("the first byte in pg_wal that was changed")
@@ -135,7 +185,11 @@ class WalTailFetchTest {
         InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
         try (HttpListener other = HttpListener.start(address, new HttpListener.Access(Optional.empty(), false), site)) {
             Decision.Tail source = new Decision.Tail(new NodeId(1), "http://127.0.0.1:" + other.port(), 30_000, true);
-            return new WalTailFetch(config.local(), new PeerHttp(config, Optional.empty()), data())
+            return new WalTailFetch(
+                            config.local(),
+                            new PeerHttp(config, Optional.empty()),
+                            data(),
+                            viewWithPeerUrl("http://db1:8009"))
                     .fetch(source, position());
         }
     }
