@@ -47,7 +47,11 @@ public final class AgentHttp implements AutoCloseable {
     /// Starts both listeners. Throws a [AgentConfigException] if a port is in use.
     public synchronized void start() {
         listeners.add(listener("peer_listen", local.peers(), true, peerRoutes));
-        listeners.add(listener("http_listen", local.http(), false, publicRoutes));
+        listeners.add(listener(
+                "http_listen",
+                local.http(),
+                false,
+                LegacyGrantRoutes.areAllowed(local) ? new LegacyGrantRoutes(publicRoutes, peerRoutes) : publicRoutes));
     }
 
     private HttpListener listener(
