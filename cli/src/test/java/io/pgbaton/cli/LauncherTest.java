@@ -148,6 +148,21 @@ class LauncherTest {
     }
 
     @Test
+    void guardThatResolvedItsLinkFollowsActivationAndRollback() throws Exception {
+        Path old = Files.createDirectories(directory.resolve("old/bin"));
+        Path oldGuard = executable(old.resolve("pgbaton-guard"), "#!/bin/sh\nhome=$(readlink -f \"$0\")\necho old\n");
+        executable(home.resolve("bin/pgbaton-guard"), "#!/bin/sh\necho new \"$@\"\n");
+        Path link = Files.createSymbolicLink(directory.resolve("current"), directory.resolve("old"));
+
+        assertThat(run(Map.of(), "pgbaton-activate", link.toString()).code()).isZero();
+        assertThat(start(Map.of(), oldGuard, "-f", "a.conf").out()).isEqualTo("new -f a.conf\n");
+
+        Files.delete(link);
+        Files.createSymbolicLink(link, directory.resolve("old"));
+        assertThat(start(Map.of(), oldGuard).out()).isEqualTo("old\n");
+    }
+
+    @Test
     void limitsAgentMemory() throws Exception {
         Result result = run(Map.of("JAVA_HOME", java("25")), "pgbaton-agent", "-f", "x.conf");
 

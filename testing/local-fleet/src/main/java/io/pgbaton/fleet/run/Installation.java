@@ -104,6 +104,12 @@ public record Installation(Path javaHome, Path distribution, String fleetJars) {
 
     /// Points `link` at this distribution atomically, as the upgrade procedure does.
     public void linkFrom(Path link) {
+        if (Files.exists(Path.of(program("pgbaton-activate")))) {
+            ExternalCommand.run(
+                    Duration.ofMinutes(1),
+                    List.of(program("pgbaton-activate"), link.toAbsolutePath().toString()));
+            return;
+        }
         Path next = link.resolveSibling(link.getFileName() + ".new");
         try {
             Files.createSymbolicLink(next, distribution);
