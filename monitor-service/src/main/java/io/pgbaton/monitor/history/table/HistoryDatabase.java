@@ -4,7 +4,9 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -127,9 +129,22 @@ public class HistoryDatabase {
         source.getConnection().close();
         try {
             flyway.migrate();
+            reportOutdatedViews();
             migrated = true;
         } catch (FlywayException e) {
             throw new SQLException("failed to migrate the repmgr schema: " + oneLine(e), e);
+        }
+    }
+
+    private void reportOutdatedViews() throws SQLException {
+        try (Connection connection = source.getConnection();
+                Statement query = connection.createStatement();
+                ResultSet views = query.executeQuery("SELECT name FROM repmgr.outdated_views")) {
+            while (views.next()) {
+                LOG.error(
+                        "The view {} reads a table that was replaced, so it misses new rows. Its owner must run the statement in repmgr.outdated_views.",
+                        views.getString(1));
+            }
         }
     }
 
