@@ -56,12 +56,8 @@ public final class SampleTable {
                 SELECT last_monitor_time, primary_node_id, standby_node_id, replication_lag, apply_lag
                   FROM (SELECT * FROM repmgr.samples UNION ALL SELECT * FROM repmgr.samples_before) AS s
                 """),
-        MINUTES(7 * 86_400, "since", ChronoUnit.MINUTES, """
-                SELECT since, primary_node_id, standby_node_id, replication_lag_max, apply_lag_max FROM repmgr.lag_by_minute
-                """),
-        HOURS(Long.MAX_VALUE, "since", ChronoUnit.HOURS, """
-                SELECT since, primary_node_id, standby_node_id, replication_lag_max, apply_lag_max FROM repmgr.lag_by_hour
-                """);
+        MINUTES(7 * 86_400, "since", ChronoUnit.MINUTES, rollUpsBy("minute")),
+        HOURS(Long.MAX_VALUE, "since", ChronoUnit.HOURS, rollUpsBy("hour"));
 
         private final long maxSpanSeconds;
         /// A rollup row is dated at the start of its minute or hour.
@@ -77,6 +73,31 @@ public final class SampleTable {
                      ORDER BY %1$s DESC LIMIT ?
                     """.formatted(time);
         }
+    }
+
+    /// Adds the samples from before partitioning that have no rollup. The migration schedules 31 days of them,
+    /// newest first.
+    private static String rollUpsBy(String unit) {
+        return """
+                SELECT since, primary_node_id, standby_node_id, replication_lag_max, apply_lag_max
+                  FROM (SELECT cluster, since, primary_node_id, standby_node_id, replication_lag_max, apply_lag_max
+                          FROM repmgr.lag_by_%1$s
+                         UNION ALL
+                        SELECT *
+                          FROM (SELECT cluster, date_trunc('%1$s', last_monitor_time, 'UTC') AS since,
+                                       (max(ARRAY[date_part('epoch', last_monitor_time), primary_node_id]))[2]::int,
+                                       standby_node_id, max(replication_lag), max(apply_lag)
+                                  FROM repmgr.samples_before
+                                 WHERE last_monitor_time < (
+                                       SELECT greatest(b.since - interval '31 days',
+                                                       (SELECT max(d.since + d.span) FROM repmgr.rollups_due AS d
+                                                         WHERE d.since <= b.since))
+                                         FROM repmgr.history_begins AS b WHERE relation = 'rollups')
+                                 GROUP BY 1, 2, 4) AS p
+                         WHERE NOT EXISTS (SELECT FROM repmgr.lag_by_%1$s AS r
+                                            WHERE (r.cluster, r.standby_node_id, r.since)
+                                                  = (p.cluster, p.standby_node_id, p.since))) AS s
+                """.formatted(unit);
     }
 
     /// Writes samples in the caller's transaction.
