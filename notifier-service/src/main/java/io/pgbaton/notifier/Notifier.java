@@ -79,6 +79,7 @@ public final class Notifier {
         DeliveryLog log = new DeliveryLog(database, resources.instance());
         DisabledReceivers disabled = new DisabledReceivers(database);
         OffsetTracker offsetTracker = new OffsetTracker();
+        DeprecatedMetrics.mirror(resources.meters());
         DeliveryMetrics counters = new DeliveryMetrics(resources.meters());
         DeliveryQueue queue = queue(settings.retry());
         // These use the system clock, because receivers and brokers compare the timestamps with their own clocks.

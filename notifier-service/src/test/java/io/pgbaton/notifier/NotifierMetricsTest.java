@@ -17,6 +17,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -66,6 +67,20 @@ class NotifierMetricsTest {
                                 "pgbaton_notifier_delivery_latency_seconds_count{", "pgbaton_notifier_breaker_state{"));
 
         assertThat(Promtool.problems(metrics())).isEmpty();
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(List.of(
+                                "backlog",
+                                "breaker_state",
+                                "dead_letters_total",
+                                "deliveries_total",
+                                "delivery_latency_seconds_count",
+                                "delivery_latency_seconds_max",
+                                "events_total",
+                                "log_available",
+                                "log_lost_notes",
+                                "reader_holding",
+                                "retry_age_seconds"))
+                        .allSatisfy(name -> assertThat(metrics()).containsPattern("\nnotifier_" + name + "[{ ]")));
         assertThat(MetricsReference.difference("notifier", metrics())).isEmpty();
     }
 }

@@ -148,6 +148,7 @@ public class RequestResource {
                         owned.assigned(),
                         owned.joined(),
                         owned.caughtUp(),
+                        owned.isSettled(),
                         bus,
                         service.thread().awaitingRestore(),
                         service.thread().problems(),
@@ -156,12 +157,14 @@ public class RequestResource {
                                 .toList()));
     }
 
-    /// `problems` is the human-readable form of `bus`. `warnings` lists what works but is unsafe.
+    /// `problems` is the human-readable form of `bus`. `warnings` lists what works but is unsafe. `settled` is
+    /// deprecated, because it follows from the first four fields.
     private record OwnershipResponse(
             List<Integer> deciding,
             List<Integer> assigned,
             boolean joined,
             boolean caughtUp,
+            boolean settled,
             KafkaStatus bus,
             int awaitingRestore,
             List<String> problems,

@@ -37,7 +37,9 @@ import org.jspecify.annotations.Nullable;
 @Blocking
 public class ClustersResource {
 
-    private static final int DEFAULT_LIMIT = 100;
+    /// A client that sends no limit may not follow the Link header, so it gets every cluster.
+    private static final int DEFAULT_LIMIT = 1_000_000;
+
     private static final int MAX_LIMIT = 1_000;
 
     private final VisibleFleet fleet;
@@ -79,7 +81,8 @@ public class ClustersResource {
                     @Nullable
                     String health,
             @Parameter(description = "Sort order: name, lag or score") @QueryParam("sort") @Nullable String sort,
-            @Parameter(description = "Page size: 1 to 1000, default 100") @QueryParam("limit") @Nullable String limit,
+            @Parameter(description = "Page size: 1 to 1000; default: all clusters") @QueryParam("limit") @Nullable
+                    String limit,
             @Parameter(description = "Pagination cursor from the Link header") @QueryParam("after") @Nullable
                     String after,
             @Context UriInfo uri,

@@ -114,6 +114,7 @@ final class Metrics {
         gauge("replication_slots", "Physical replication slots on this server", slots.size());
         long max = slots.values().stream().mapToLong(Long::longValue).max().orElse(0);
         gauge("slot_retained_max_bytes", "Largest amount of WAL retained by one replication slot", max);
+gauge("slot_retained_bytes_max", "Deprecated name of pgbaton_agent_slot_retained_max_bytes", max);
     }
 
     private void lease(AgentLeaseStatus lease) {

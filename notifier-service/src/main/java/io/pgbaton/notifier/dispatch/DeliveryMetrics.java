@@ -5,16 +5,18 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import io.pgbaton.notifier.delivery.QueuedDelivery;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /// Prometheus counters and timers for events and deliveries. Labels have low cardinality.
 public final class DeliveryMetrics {
 
     private final MeterRegistry registry;
     private final Map<String, Counter> deliveries = new ConcurrentHashMap<>();
-    private final Map<String, Timer> latencies = new ConcurrentHashMap<>();
+    private final Map<String, List<Timer>> latencies = new ConcurrentHashMap<>();
 
     public DeliveryMetrics(MeterRegistry registry) {
         this.registry = registry;
@@ -42,16 +44,21 @@ public final class DeliveryMetrics {
 
     /// Records the time from the event to its delivery.
     void latency(QueuedDelivery queued, Duration sinceEvent) {
+        // An event's year can be as late as 9999, which overflows a long in nanoseconds; convert saturates.
+        long nanos = TimeUnit.NANOSECONDS.convert(sinceEvent);
         latencies
-                .computeIfAbsent(
-                        queued.delivery().target().kind(),
-                        kind -> Timer.builder("notifier.delivery.latency")
-                                .description("Time from an event to its successful delivery")
-                                .tag("target_kind", kind)
-                                .register(registry))
-                // An event's year can be as late as 9999, which overflows a long in nanoseconds; convert
-                // saturates.
-                .record(TimeUnit.NANOSECONDS.convert(sinceEvent), TimeUnit.NANOSECONDS);
+                .computeIfAbsent(queued.delivery().target().kind(), this::latencyTimers)
+                .forEach(timer -> timer.record(nanos, TimeUnit.NANOSECONDS));
+    }
+
+    /// The second name is deprecated. It is exported without the prefix.
+    private List<Timer> latencyTimers(String kind) {
+        return Stream.of("notifier.delivery.latency", "notifier_delivery_latency")
+                .map(name -> Timer.builder(name)
+                        .description("Time from an event to its successful delivery")
+                        .tag("target_kind", kind)
+                        .register(registry))
+                .toList();
     }
 
     Counter deadLetters() {
