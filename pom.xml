@@ -4,7 +4,7 @@
 
   <groupId>io.pgbaton</groupId>
   <artifactId>pgbaton</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>0.2.0</version>
   <packaging>pom</packaging>
   <name>pgbaton</name>
   <description>An event-driven replication manager for fleets of PostgreSQL clusters</description>
@@ -84,6 +84,7 @@
     <deploy-plugin.version>3.1.4</deploy-plugin.version>
     <site-plugin.version>3.21.0</site-plugin.version>
     <cyclonedx-plugin.version>2.9.1</cyclonedx-plugin.version>
+    <git-commit-id-plugin.version>9.2.0</git-commit-id-plugin.version>
     <spotless-plugin.version>3.11.0</spotless-plugin.version>
   </properties>
 
@@ -367,6 +368,37 @@
         </plugin>
       </plugins>
     </pluginManagement>
+    <plugins>
+      <!-- Copying never removes files, and the jars of an earlier version must not stay on a class path. -->
+      <plugin>
+        <artifactId>maven-clean-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>clear-other-versions</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>clean</goal>
+            </goals>
+            <configuration>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets>
+                <fileset>
+                  <directory>${project.build.directory}</directory>
+                  <includes>
+                    <include>lib/*.jar</include>
+                    <include>${project.artifactId}-*.jar</include>
+                    <include>pgbaton-*/**</include>
+                  </includes>
+                  <excludes>
+                    <exclude>*-${project.version}*/**</exclude>
+                  </excludes>
+                </fileset>
+              </filesets>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
   </build>
 
   <profiles>

@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.pgbaton</groupId>
     <artifactId>pgbaton</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.2.0</version>
   </parent>
   <artifactId>cli</artifactId>
   <name>pgbaton cli</name>
@@ -110,7 +110,6 @@
           <archive>
             <manifest>
               <mainClass>io.pgbaton.cli.Main</mainClass>
-              <!-- Provides the version that the version option prints. -->
               <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
             </manifest>
           </archive>

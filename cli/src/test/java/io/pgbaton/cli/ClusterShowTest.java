@@ -38,11 +38,11 @@ class ClusterShowTest {
         Run run = show("orders");
 
         assertThat(run.out()).isEqualTo("""
-                 Cluster | ID | Name     | Role    | Status    | Upstream | Location | Priority | Timeline | Term | Lag          | Lease | Connection string
-                ---------+----+----------+---------+-----------+----------+----------+----------+----------+------+--------------+-------+----------------------------
-                 orders  | 1  | orders-1 | primary | * running |          | default  | 100      | 2        | 7    |              | held  | host=10.0.0.1 user=pgbaton
-                 orders  | 2  | orders-2 | standby |   running | orders-1 | default  | 100      | 2        | 7    | 0 bytes      | none  | host=10.0.0.2 user=pgbaton
-                 orders  | 3  | orders-3 | standby |   running | orders-1 | default  | 100      | 2        | 7    | 16 MB, 2.5 s | none  | host=10.0.0.3 user=pgbaton
+                 Cluster | ID | Name     | Role    | Status    | Upstream | Location | Priority | Timeline | Term | Lag          | Lease | Connection string          | Version
+                ---------+----+----------+---------+-----------+----------+----------+----------+----------+------+--------------+-------+----------------------------+---------
+                 orders  | 1  | orders-1 | primary | * running |          | default  | 100      | 2        | 7    |              | held  | host=10.0.0.1 user=pgbaton | 0.1.0
+                 orders  | 2  | orders-2 | standby |   running | orders-1 | default  | 100      | 2        | 7    | 0 bytes      | none  | host=10.0.0.2 user=pgbaton | 0.1.0
+                 orders  | 3  | orders-3 | standby |   running | orders-1 | default  | 100      | 2        | 7    | 16 MB, 2.5 s | none  | host=10.0.0.3 user=pgbaton | 0.1.0
                 """);
         assertThat(run.err()).isEmpty();
         assertThat(run.code()).isEqualTo(ExitCode.SUCCESS);

@@ -7,6 +7,7 @@ import io.pgbaton.agent.migration.RepmgrdCheck;
 import io.pgbaton.agent.migration.SurveyCommand;
 import io.pgbaton.agent.state.StateDirectory;
 import io.pgbaton.agent.state.StateFileException;
+import io.pgbaton.contracts.BuildVersion;
 import io.pgbaton.contracts.Topic;
 import io.pgbaton.credentials.renewal.CredentialsRenewal;
 import io.pgbaton.kafka.KafkaConnectionCheck;
@@ -50,7 +51,7 @@ public final class Main {
             return 0;
         }
         if (arguments.contains("--version")) {
-            System.out.println("pgbaton-agent " + version());
+            System.out.println("pgbaton-agent " + BuildVersion.text());
             return 0;
         }
         int file = arguments.indexOf("-f");
@@ -146,7 +147,7 @@ public final class Main {
         }
         log.info(
                 "Started agent {} for node {} ({}) in cluster {}",
-                version(),
+                BuildVersion.text(),
                 config.node().id(),
                 config.node().name(),
                 config.node().cluster());
@@ -158,10 +159,5 @@ public final class Main {
         }
         log.error("{}", problem[0].getMessage());
         return 1;
-    }
-
-    private static String version() {
-        String version = Main.class.getPackage().getImplementationVersion();
-        return version == null ? "development" : version;
     }
 }

@@ -47,12 +47,14 @@ final class ClusterRows {
                         "Term",
                         "Lag",
                         "Lease",
-                        "Connection string");
+                        "Connection string",
+                        "Version");
         for (ClusterStatus cluster : clusters) {
             for (NodeStatus node : cluster.nodes()) {
                 List<String> cells = new ArrayList<>(cells(cluster, node));
                 if (!compact) {
                     cells.add(node.profile().address().conninfo());
+                    cells.add(node.profile().software().agent());
                 }
                 table.row(color(node), cells);
             }

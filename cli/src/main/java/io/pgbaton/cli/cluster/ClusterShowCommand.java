@@ -48,7 +48,7 @@ public final class ClusterShowCommand implements Verb {
     @Option(names = "--all", description = "Show all clusters, even if the configuration file names one")
     private boolean all;
 
-    @Option(names = "--compact", description = "Use short headings and omit connection strings")
+    @Option(names = "--compact", description = "Use short headings and omit connection strings and versions")
     private boolean compact;
 
     @ArgGroup

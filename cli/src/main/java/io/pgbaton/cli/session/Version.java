@@ -1,18 +1,16 @@
 package io.pgbaton.cli.session;
 
-import java.util.Optional;
+import io.pgbaton.contracts.BuildVersion;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// The product version from the jar's manifest, such as `pgbaton 1.0`.
+/// The product name and version, such as `pgbaton 1.2.3+0123abcd`.
 public final class Version {
 
     private Version() {}
 
     public static String text() {
-        return "pgbaton "
-                + Optional.ofNullable(Version.class.getPackage().getImplementationVersion())
-                        .orElse("(not packaged)");
+        return "pgbaton " + BuildVersion.text();
     }
 
     /// Returns the version in repmgr's numeric format, with two digits each for minor and patch.

@@ -1,6 +1,7 @@
 package io.pgbaton.agent.http;
 
 import io.pgbaton.agent.kafka.AgentKafka;
+import io.pgbaton.contracts.BuildVersion;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.metric.FamiliarMetric;
 import io.pgbaton.contracts.metric.MeasuredNode;
@@ -35,6 +36,7 @@ final class Metrics {
         Heartbeat heartbeat = status.heartbeat();
         Metrics metrics = new Metrics(heartbeat);
         metrics.labels(labelsOf(status));
+        metrics.version();
         metrics.server(status);
         metrics.terms(heartbeat.standing());
         metrics.lease(status.lease());
@@ -77,6 +79,13 @@ final class Metrics {
         }
     }
 
+    private void version() {
+        text.append("""
+                # HELP pgbaton_build_info Always 1, with the version and commit as a label
+                # TYPE pgbaton_build_info gauge
+                pgbaton_build_info""").append(labels, 0, labels.length() - 1).append(",version=\"" + BuildVersion.text() + "\"} 1\n");
+    }
+
     private void server(AgentNodeStatus status) {
         Heartbeat heartbeat = status.heartbeat();
         Heartbeat.Server server = heartbeat.server();
@@ -114,7 +123,7 @@ final class Metrics {
         gauge("replication_slots", "Physical replication slots on this server", slots.size());
         long max = slots.values().stream().mapToLong(Long::longValue).max().orElse(0);
         gauge("slot_retained_max_bytes", "Largest amount of WAL retained by one replication slot", max);
-gauge("slot_retained_bytes_max", "Deprecated name of pgbaton_agent_slot_retained_max_bytes", max);
+        gauge("slot_retained_bytes_max", "Deprecated name of pgbaton_agent_slot_retained_max_bytes", max);
     }
 
     private void lease(AgentLeaseStatus lease) {

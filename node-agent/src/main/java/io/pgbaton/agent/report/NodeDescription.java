@@ -2,6 +2,7 @@ package io.pgbaton.agent.report;
 
 import io.pgbaton.agent.config.AgentConfig;
 import io.pgbaton.agent.health.Observation;
+import io.pgbaton.contracts.BuildVersion;
 import io.pgbaton.contracts.id.Boot;
 import io.pgbaton.contracts.report.NodeDescribed;
 import io.pgbaton.contracts.report.NodeProfile;
@@ -11,7 +12,7 @@ import java.time.temporal.ChronoUnit;
 /// Builds this node's description from its configuration. The password is never included.
 final class NodeDescription {
 
-    private static final String VERSION = version();
+    private static final String VERSION = BuildVersion.text();
 
     private final AgentConfig config;
     private final String boot;
@@ -57,10 +58,5 @@ final class NodeDescription {
                 details.pooler(),
                 details.condition(),
                 Instant.now().truncatedTo(ChronoUnit.MILLIS));
-    }
-
-    private static String version() {
-        String version = NodeDescription.class.getPackage().getImplementationVersion();
-        return version == null ? "development" : version;
     }
 }
