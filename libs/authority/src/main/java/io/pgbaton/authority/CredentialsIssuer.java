@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,7 +52,26 @@ public record CredentialsIssuer(CaDirectory directory, InstantSource clock) {
     /// Issues a node's first certificate and consumes the join token.
     public Result join(JoinRequest request) {
         JoinTokens tokens = new JoinTokens(directory, clock);
-        return switch (tokens.find(request.id(), request.secret())) {
+        // A caller without a token must not occupy the lock.
+        if (tokens.find(request.id(), request.secret()) instanceof JoinTokens.Invalid invalid
+                && invalid.offer().isEmpty()) {
+            return new Refused(invalid.reason());
+        }
+        return CertificateAuthority.withRevocationLock(directory, () -> join(request, tokens));
+    }
+
+    private static String publicKey(JoinRequest request) {
+        try {
+            return HexFormat.of()
+                    .formatHex(
+                            ParsedSigningRequest.parse(request.request()).key().getEncoded());
+        } catch (CredentialsException _) {
+            return "";
+        }
+    }
+
+    private Result join(JoinRequest request, JoinTokens tokens) {
+        return switch (tokens.find(request.id(), request.secret(), publicKey(request))) {
             case JoinTokens.Invalid(String reason, Optional<JoinTokens.Offer> offer) ->
                 offer.<Result>map(known -> refused(reason, known, request.id())).orElseGet(() -> new Refused(reason));
             case JoinTokens.Valid(JoinTokens.Offer offer) -> join(request, offer, tokens);
@@ -91,9 +111,11 @@ public record CredentialsIssuer(CaDirectory directory, InstantSource clock) {
                     return refused(problem.get(), offer, request.id());
                 }
             }
-            if (!tokens.consume(request.id())) {
-                return new Refused("the join token was just used by another request: create a new one");
+            if (tokens.find(request.id(), request.secret()) instanceof JoinTokens.Invalid
+                    && new IssuedCertificates(directory).isRevoked(received.key())) {
+                return refused("the certificate of this join token was revoked", offer, request.id());
             }
+            tokens.consume(request.id(), publicKey(request));
             X509Certificate issued =
                     authority.issue(identity, received.key(), received.hosts(), CredentialsWriter.validityOf(identity));
             new CaJournal(directory, clock)

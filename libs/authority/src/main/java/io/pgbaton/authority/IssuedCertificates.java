@@ -7,10 +7,12 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.PublicKey;
 import java.security.cert.X509CRLEntry;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -70,6 +72,13 @@ public record IssuedCertificates(CaDirectory folder) {
                 .filter(certificate ->
                         Identity.of(certificate).filter(identity::equals).isPresent())
                 .toList();
+    }
+
+    boolean isRevoked(PublicKey key) {
+        Set<BigInteger> revoked = revoked();
+        return all().stream()
+                .anyMatch(certificate -> revoked.contains(certificate.getSerialNumber())
+                        && Arrays.equals(certificate.getPublicKey().getEncoded(), key.getEncoded()));
     }
 
     public static String hex(BigInteger serial) {

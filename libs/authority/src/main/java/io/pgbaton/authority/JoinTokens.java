@@ -32,8 +32,9 @@ public record JoinTokens(CaDirectory directory, InstantSource clock) {
     public static final Duration DEFAULT_VALIDITY = Duration.ofHours(1);
 
     private static final SecureRandom RANDOM = new SecureRandom();
-    private static final Pattern ID = Pattern.compile("[0-9a-f]{16}");
+    static final Pattern ID = Pattern.compile("[0-9a-f]{16}");
     private static final String USED = ".used";
+private static final String KEY = ".key";
     private static final Duration RETENTION = Duration.ofDays(7);
     private static final String REFUSED = ".refused";
     private static final int MAX_REPORTED_REFUSALS = 10;
@@ -78,7 +79,11 @@ public record JoinTokens(CaDirectory directory, InstantSource clock) {
     }
 
     /// Looks up a token. A wrong secret gives the same result as an unknown ID.
-    public Lookup find(String id, String secret) {
+    public Lookup find(String id, String secret) { return find(id, secret, ""); }
+
+/// A used token stays valid for the public key that it was used for, so that a lost response can be requested
+/// again.
+Lookup find(String id, String secret, String publicKey) {
         Invalid unknown = new Invalid(
                 "unknown join token: run `pgbaton security join CLUSTER NODE` to create one", Optional.empty());
         if (!ID.matcher(id).matches()) {
@@ -92,28 +97,30 @@ public record JoinTokens(CaDirectory directory, InstantSource clock) {
         }
         String description = "the join token of node " + known.get().node() + " of cluster "
                 + known.get().cluster();
-        if (open.isEmpty()) {
+        if (open.isEmpty() && !wasUsedFor(id, publicKey)) {
             return new Invalid(
                     description + " has already been used: create a new one. If you did not use it, run"
                             + " `pgbaton security revoke node/" + known.get().cluster() + "/"
                             + known.get().node() + "`",
                     known);
         }
-        return clock.instant().isAfter(open.get().until())
-                ? new Invalid(description + " expired at " + open.get().until() + ": create a new one", known)
-                : new Valid(open.get());
+        return clock.instant().isAfter(known.get().until())
+                ? new Invalid(description + " expired at " + known.get().until() + ": create a new one", known)
+                : new Valid(known.get());
     }
 
-    /// Marks a token as used. Of several concurrent callers, exactly one gets true.
-    boolean consume(String id) throws IOException {
-        Path file = directory.joins().resolve(id);
-        try {
-            AtomicFiles.move(file, used(file));
-            return true;
-        } catch (NoSuchFileException _) {
-            return false;
-        }
-    }
+/// Marks a token as used. The caller holds the CA's lock.
+void consume(String id, String publicKey) throws IOException {
+Path file = directory.joins().resolve(id);
+if (!Files.exists(used(file))) {
+PrivateFile.write(directory.joins().resolve(id + KEY), publicKey.getBytes(StandardCharsets.US_ASCII));
+AtomicFiles.move(file, used(file));
+}
+}
+
+private boolean wasUsedFor(String id, String publicKey) {
+try { return !publicKey.isEmpty() && Files.readString(directory.joins().resolve(id + KEY)).equals(publicKey); } catch (IOException _) { return false; }
+}
 
     /// Whether to record a refusal. Only the first few per token are recorded, so that retries cannot fill the
     /// disk.
@@ -160,6 +167,7 @@ public record JoinTokens(CaDirectory directory, InstantSource clock) {
             if (read(file).filter(filter).isPresent()) {
                 try {
                     Files.deleteIfExists(file);
+Files.deleteIfExists(file.resolveSibling(file.getFileName().toString().replace(USED, "") + KEY));
                     Files.deleteIfExists(
                             file.resolveSibling(file.getFileName().toString().replace(USED, "") + REFUSED));
                 } catch (IOException e) {
@@ -194,13 +202,13 @@ public record JoinTokens(CaDirectory directory, InstantSource clock) {
         }
     }
 
-    private static String random(int length) {
+    static String random(int length) {
         byte[] bytes = new byte[length];
         RANDOM.nextBytes(bytes);
         return HexFormat.of().formatHex(bytes);
     }
 
-    private static String hash(String secret) {
+    static String hash(String secret) {
         try {
             return HexFormat.of()
                     .formatHex(MessageDigest.getInstance("SHA-256").digest(secret.getBytes(StandardCharsets.UTF_8)));
@@ -209,7 +217,7 @@ public record JoinTokens(CaDirectory directory, InstantSource clock) {
         }
     }
 
-    private static boolean constantTimeEquals(String one, String other) {
+    static boolean constantTimeEquals(String one, String other) {
         return MessageDigest.isEqual(
                 one.getBytes(StandardCharsets.US_ASCII), other.getBytes(StandardCharsets.US_ASCII));
     }

@@ -17,6 +17,9 @@ import java.util.Map;
 /// Serves the failover service's three credentials routes over real TLS.
 final class IssuerServer implements AutoCloseable {
 
+    /// Makes the server process join requests, but drop their responses.
+    volatile boolean losesResponses;
+
     private final HttpsServer server;
     private final CredentialsIssuer issuer;
 
@@ -46,6 +49,10 @@ final class IssuerServer implements AutoCloseable {
                 : path.endsWith("/join")
                         ? issuer.join(read(body, JoinRequest.class))
                         : issuer.renew(read(body, RenewalRequest.class));
+        if (losesResponses && path.endsWith("/join")) {
+            exchange.close();
+            return;
+        }
         switch (response) {
             case CredentialsIssuer.Issued(var credentials) -> send(exchange, 200, credentials);
             case CredentialsIssuer.Refused(String reason) -> send(exchange, 403, Map.of("error", reason));

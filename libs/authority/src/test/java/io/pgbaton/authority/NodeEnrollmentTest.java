@@ -114,6 +114,21 @@ class NodeEnrollmentTest {
     }
 
     @Test
+    void onlyTheSameHostCanRepeatAnEnrollmentWhoseResponseWasLost() {
+        JoinToken token = token(1);
+        server.losesResponses = true;
+        assertRefused(enroll(token, 1, DB1), "unreachable");
+        server.losesResponses = false;
+
+        assertRefused(
+                new NodeEnrollment(token)
+                        .join(Optional.empty(), DB1, new CredentialsDirectory(temporary.resolve("other"))),
+                "has already been used");
+        assertThat(enroll(token, 1, DB1)).isInstanceOf(NodeEnrollment.Enrolled.class);
+        assertThat(host.path().resolve("pending.key")).doesNotExist();
+    }
+
+    @Test
     void tokenIsBoundToOneNode() {
         JoinToken token = token(1);
 

@@ -1,5 +1,7 @@
 package io.pgbaton.credentials.renewal;
 
+import java.security.GeneralSecurityException;
+
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.credentials.Credentials;
@@ -29,7 +31,7 @@ public record NodeEnrollment(JoinToken token) {
 
     public record Enrolled(Identity identity, Instant until) implements Outcome {}
 
-    /// `unreachable` is true if no service responded, in which case the token may still be valid.
+    /// `unreachable` is true if no service responded, in which case the enrollment can be repeated.
     public record NotEnrolled(String reason, boolean unreachable) implements Outcome {}
 
     /// The node identity in the host's agent.conf.
@@ -61,20 +63,24 @@ public record NodeEnrollment(JoinToken token) {
                         false);
             }
             X509ExtendedTrustManager trust = new TrustedAuthorities(List.of(authority.get()), List.of()).trustManager();
-            KeyPair pair = KeyPairs.forTls();
+            PendingKey pending = PendingKey.in(directory);
+boolean retry = pending.exists();
+KeyPair pair = pending.loadOrCreate();
             JoinRequest request = new JoinRequest(
                     token.id(),
                     token.secret(),
                     configured.map(ConfiguredNode::cluster).orElse(null),
                     configured.map(ConfiguredNode::node).orElse(null),
                     SigningRequest.of(pair, hosts));
-            return switch (new IssuerClient(token.issuer(), trust).join(request)) {
+            Outcome outcome = switch (new IssuerClient(token.issuer(), trust).join(request)) {
                 case IssuerClient.Success(IssuedCredentials issued) -> write(issued, pair, directory);
                 case IssuerClient.Refused(String reason) -> new NotEnrolled(reason, false);
                 case IssuerClient.Unavailable(String reason) ->
                     new NotEnrolled("the failover service is unreachable: " + reason, true);
             };
-        } catch (CertificateException | IOException e) {
+if (!(outcome instanceof NotEnrolled failure && (retry || failure.unreachable()))) { pending.delete(); }
+return outcome;
+} catch (GeneralSecurityException | IOException e) {
             return new NotEnrolled(
                     "failed to write the credentials to " + directory.path() + ": " + e.getMessage(), false);
         }
@@ -88,7 +94,7 @@ public record NodeEnrollment(JoinToken token) {
             return new NotEnrolled(
                     "the failover service returned a certificate that does not match the request", false);
         }
-        PrivateFile.createDirectory(directory.path());
+        
         issued.writeTrust(directory);
         PemFile.write(directory.issuer(), token.issuer() + "\n");
         directory.tls().replace(KeyPairs.toPem(pair.getPrivate()), PemFile.encode(certificates.getFirst()));
