@@ -10,6 +10,7 @@ import io.pgbaton.credentials.renewal.NodeEnrollment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.UserPrincipalNotFoundException;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -51,14 +52,34 @@ public record HostEnrollment(JoinToken token, Optional<EnrolledNode> node, Crede
         try {
             boolean created = !Files.isDirectory(path);
             PrivateFile.createDirectory(path);
-            Optional<Path> data = node.flatMap(EnrolledNode::dataDirectory).filter(Files::isDirectory);
-            if (created && data.isPresent()) {
-                PrivateFile.copyOwner(data.get(), path);
+            if (created && node.isPresent()) {
+                assignToAgent(path, node.get());
             }
             return created;
         } catch (IOException e) {
             throw CommandFailed.badConfig(
                     "cannot create " + path + " (" + e + "): run as root, or choose another directory with --output");
+        }
+    }
+
+    /// Before the data directory exists, the owner of its closest ancestor applies, or else the user of the agent's
+    /// unit.
+    private static void assignToAgent(Path path, EnrolledNode node) throws IOException {
+        Path data = node.dataDirectory().orElse(null);
+        while (data != null && !Files.isDirectory(data)) {
+            data = data.getParent();
+        }
+        if (data != null) {
+            PrivateFile.copyOwner(data, path);
+        }
+        if (Files.getOwner(path).getName().equals("root")) {
+            try {
+                Files.setOwner(
+                        path,
+                        path.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName("postgres"));
+            } catch (UserPrincipalNotFoundException _) {
+                // The agent's error message names the directory whose owner must be changed.
+            }
         }
     }
 }

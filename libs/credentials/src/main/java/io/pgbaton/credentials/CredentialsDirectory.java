@@ -154,6 +154,10 @@ public record CredentialsDirectory(Path path) {
 
     /// Returns an error message if a file is missing or a key is readable by other users.
     public Optional<String> problem() {
+        if (Files.isDirectory(path) && !Files.isExecutable(path)) {
+            return Optional.of(path + " is not readable by this user: run chown -R " + System.getProperty("user.name")
+                    + " " + path);
+        }
         for (Path needed : new Path[] {authorities(), certificate(), key()}) {
             if (!Files.isReadable(needed)) {
                 return Optional.of(
