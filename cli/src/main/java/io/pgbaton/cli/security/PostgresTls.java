@@ -19,11 +19,13 @@ public record PostgresTls(CredentialsDirectory directory, List<String> roles) {
     }
 
     /// Returns the lines for pg_hba.conf, which must precede all other lines for these roles. They require a
-    /// certificate from the fleet's CA in addition to the password.
-    List<String> hba() {
+    /// certificate from the fleet's CA in addition to the password, except on the server's own host: an expired
+    /// certificate must not lock the agent out.
+    public List<String> hba() {
         return roles.stream()
                 .flatMap(role -> Stream.of("all", "replication")
                         .flatMap(database -> Stream.of(
+                                "host " + database + " " + quoted(role) + " samehost scram-sha-256",
                                 "hostssl " + database + " " + quoted(role) + " all scram-sha-256 clientcert=verify-ca",
                                 "host " + database + " " + quoted(role) + " all reject")))
                 .toList();
