@@ -19,6 +19,7 @@
     <module>libs/contracts</module>
     <module>libs/credentials</module>
     <module>libs/authority</module>
+    <module>libs/kafka-broker</module>
     <module>libs/kafka-client</module>
     <module>libs/service-http</module>
     <module>libs/service-messaging</module>

@@ -28,6 +28,19 @@
     </dependency>
     <dependency>
       <groupId>io.pgbaton</groupId>
+      <artifactId>kafka-broker</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.pgbaton</groupId>
       <artifactId>failover-service</artifactId>
       <version>${project.version}</version>
       <type>pom</type>

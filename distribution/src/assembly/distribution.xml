@@ -100,6 +100,18 @@
       <outputDirectory>lib/notifier</outputDirectory>
     </fileSet>
 
+    <fileSet>
+      <directory>../libs/kafka-broker/target</directory>
+      <outputDirectory>lib/kafka</outputDirectory>
+      <includes>
+        <include>kafka-broker-${project.version}.jar</include>
+        <include>sbom.json</include>
+      </includes>
+    </fileSet>
+    <fileSet>
+      <directory>../libs/kafka-broker/target/lib</directory>
+      <outputDirectory>lib/kafka</outputDirectory>
+    </fileSet>
     <!-- These files exist only with -Ptarball. -->
     <fileSet>
       <directory>../node-agent/target</directory>

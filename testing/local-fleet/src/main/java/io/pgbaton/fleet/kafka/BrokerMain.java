@@ -2,6 +2,7 @@ package io.pgbaton.fleet.kafka;
 
 import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.process.Deadline;
+import io.pgbaton.kafka.broker.EmbeddedBroker;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -9,11 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Properties;
-import kafka.server.KafkaConfig;
-import kafka.server.KafkaRaftServer;
-import org.apache.kafka.common.utils.Time;
-import org.apache.kafka.metadata.storage.Formatter;
-import org.apache.kafka.server.common.MetadataVersion;
 
 /// The entry point of a broker's JVM. Formats new storage, and then runs the broker until it is stopped.
 final class BrokerMain {
@@ -41,11 +37,9 @@ final class BrokerMain {
         try (InputStream file = Files.newInputStream(directory.resolve("server.properties"))) {
             properties.load(file);
         }
-        format(properties);
-        KafkaRaftServer server = new KafkaRaftServer(new KafkaConfig(properties), Time.SYSTEM);
-        Runtime.getRuntime().addShutdownHook(new Thread(server::shutdown, "shutdown"));
+        EmbeddedBroker server = new EmbeddedBroker(properties, CLUSTER_ID);
         awaitKeystore(properties);
-        server.startup();
+        server.start();
         Files.writeString(
                 directory.resolve(READY), Long.toString(ProcessHandle.current().pid()));
         server.awaitShutdown();
@@ -57,20 +51,6 @@ final class BrokerMain {
         if (keystore != null && !Deadline.in(KEYSTORE_TIMEOUT).await(() -> new File(keystore).length() > 0)) {
             throw new FleetException("Keystore not found: " + keystore);
         }
-    }
-
-    private static void format(Properties properties) throws Exception {
-        String logs = properties.getProperty("log.dirs");
-        new Formatter()
-                .setPrintStream(System.out)
-                .setNodeId(Integer.parseInt(properties.getProperty("node.id")))
-                .setClusterId(CLUSTER_ID)
-                .setControllerListenerName(properties.getProperty("controller.listener.names"))
-                .setMetadataLogDirectory(logs)
-                .addDirectory(logs)
-                .setReleaseVersion(MetadataVersion.LATEST_PRODUCTION)
-                .setIgnoreFormatted(true)
-                .run();
     }
 
     private static void haltWithParent() {

@@ -1,0 +1,56 @@
+package io.pgbaton.kafka.broker;
+
+import java.util.Objects;
+import java.util.Properties;
+import kafka.server.KafkaConfig;
+import kafka.server.KafkaRaftServer;
+import org.apache.kafka.common.utils.Time;
+import org.apache.kafka.common.utils.Utils;
+import org.apache.kafka.metadata.storage.Formatter;
+import org.apache.kafka.server.common.MetadataVersion;
+
+/// An Apache Kafka broker and controller in KRaft mode, which stops with this JVM.
+public final class EmbeddedBroker {
+
+    private final KafkaRaftServer server;
+
+    /// Formats the storage if it is new. All brokers of a Kafka cluster must use the same `clusterId`.
+    public EmbeddedBroker(Properties settings, String clusterId) throws Exception {
+        String logs = settings.getProperty("log.dirs");
+        new Formatter()
+                .setPrintStream(System.out)
+                .setNodeId(Integer.parseInt(settings.getProperty("node.id")))
+                .setClusterId(clusterId)
+                .setControllerListenerName(settings.getProperty("controller.listener.names"))
+                .setMetadataLogDirectory(logs)
+                .addDirectory(logs)
+                .setReleaseVersion(MetadataVersion.LATEST_PRODUCTION)
+                .setIgnoreFormatted(true)
+                .run();
+        server = new KafkaRaftServer(new KafkaConfig(settings), Time.SYSTEM);
+        Runtime.getRuntime().addShutdownHook(new Thread(server::shutdown, "shutdown"));
+    }
+
+    /// Runs the broker of a `server.properties` file that also has `cluster.id`.
+    public static void main(String[] arguments) {
+        try {
+            Properties settings = Utils.loadProps(arguments[0]);
+            EmbeddedBroker broker = new EmbeddedBroker(
+                    settings, Objects.requireNonNull(settings.getProperty("cluster.id"), "cluster.id is not set"));
+            broker.start();
+            broker.awaitShutdown();
+        } catch (Exception e) {
+            System.err.println("Failed to start Kafka with " + arguments[0] + ": " + e);
+            // Kafka's remaining threads would keep the JVM alive.
+            Runtime.getRuntime().halt(1);
+        }
+    }
+
+    public void start() {
+        server.startup();
+    }
+
+    public void awaitShutdown() {
+        server.awaitShutdown();
+    }
+}
