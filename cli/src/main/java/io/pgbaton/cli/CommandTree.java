@@ -1,5 +1,7 @@
 package io.pgbaton.cli;
 
+import io.pgbaton.cli.security.TokenJoinCommand;
+
 import io.pgbaton.cli.adopt.AdoptCommand;
 import io.pgbaton.cli.cluster.ClusterAcceptLossCommand;
 import io.pgbaton.cli.cluster.ClusterAcknowledgeCommand;
@@ -230,7 +232,8 @@ final class CommandTree {
                 "token",
                 "Manage access tokens",
                 new Entry("create", TokenCreateCommand::new),
-                new Entry("link", TokenLinkCommand::new),
+                new Entry("join", TokenJoinCommand::new),
+new Entry("link", TokenLinkCommand::new),
                 new Entry("revoke", TokenRevokeCommand::new));
         object(
                 "witness",

@@ -4,6 +4,7 @@ import io.pgbaton.authority.CaJournal;
 import io.pgbaton.authority.CertificateAuthority;
 import io.pgbaton.authority.IssuedCertificates;
 import io.pgbaton.authority.JoinTokens;
+import io.pgbaton.authority.NodeAdmissions;
 import io.pgbaton.authority.Revocation;
 import io.pgbaton.authority.TokenIssuer;
 import io.pgbaton.cli.outcome.CommandFailed;
@@ -13,7 +14,10 @@ import io.pgbaton.cli.session.Verb;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.credentials.Identity;
+import io.pgbaton.credentials.PemFile;
 import java.math.BigInteger;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,6 +65,12 @@ public final class SecurityRevokeCommand implements Verb {
         CertificateAuthority authority = caDirectory.authority(session);
         ChangeReport changes = new ChangeReport(session, options);
         if (target.matches("[0-9a-fA-F]{16,40}")) {
+            Path copy =
+                    authority.directory().issued().resolve(IssuedCertificates.hex(new BigInteger(target, 16)) + ".crt");
+            if (Files.exists(copy)
+                    && Identity.of(PemFile.certificates(copy).getFirst()).orElse(null) instanceof Identity.Node node) {
+                withdrawJoinToken(authority, changes, node);
+            }
             revoke(authority, changes, target, ClusterId.FLEET, () -> List.of(new BigInteger(target, 16)));
             return changes.finish();
         }
@@ -85,6 +95,12 @@ public final class SecurityRevokeCommand implements Verb {
 
     /// Withdraws the node's join token. This must happen first, or the token could be used during the revocation.
     private void withdrawJoinToken(CertificateAuthority authority, ChangeReport changes, Identity.Node node) {
+        NodeAdmissions admissions = new NodeAdmissions(authority.directory(), authority.clock());
+        if (admissions.isAdmitted(node)) {
+            changes.apply("withdraw the admission of " + node.uri(), () -> admissions.withdraw(node));
+            changes.addNextStep(
+                    "If the host is compromised, run `pgbaton token join --revoke-all` and `pgbaton token revoke pgbaton-join`");
+        }
         JoinTokens tokens = new JoinTokens(authority.directory(), authority.clock());
         if (tokens.isOpen(node.cluster(), node.node())) {
             changes.apply("withdraw the unused join token of " + node.uri(), () -> {

@@ -6,6 +6,7 @@ import io.pgbaton.authority.CertificateAuthority;
 import io.pgbaton.authority.CredentialsIssuer;
 import io.pgbaton.authority.IssuedCertificates;
 import io.pgbaton.authority.KnownHosts;
+import io.pgbaton.authority.NodeAdmissions;
 import io.pgbaton.authority.TokenIssuer;
 import io.pgbaton.credentials.CredentialsException;
 import io.pgbaton.credentials.Identity;
@@ -59,6 +60,10 @@ class LocalCertificateAuthority {
         } catch (IOException e) {
             return false;
         }
+    }
+
+    Optional<NodeAdmissions> admissions() {
+        return directory.map(files -> new NodeAdmissions(files, clock));
     }
 
     Optional<CredentialsIssuer> issuer() {

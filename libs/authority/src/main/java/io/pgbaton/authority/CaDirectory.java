@@ -115,4 +115,9 @@ public record CaDirectory(Path path) {
     public Path journal() {
         return path.resolve("journal");
     }
+
+    /// The settings that `pgbaton join` gives to new nodes.
+    public Path joinSettings() {
+        return path.resolve("join.json");
+    }
 }

@@ -11,7 +11,6 @@ import io.pgbaton.credentials.renewal.JoinToken;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -34,7 +33,7 @@ public record JoinTokens(CaDirectory directory, InstantSource clock) {
     private static final SecureRandom RANDOM = new SecureRandom();
     static final Pattern ID = Pattern.compile("[0-9a-f]{16}");
     private static final String USED = ".used";
-private static final String KEY = ".key";
+    private static final String KEY = ".key";
     private static final Duration RETENTION = Duration.ofDays(7);
     private static final String REFUSED = ".refused";
     private static final int MAX_REPORTED_REFUSALS = 10;
@@ -70,20 +69,26 @@ private static final String KEY = ".key";
             PrivateFile.createDirectory(directory.joins());
             deleteExpired();
             PrivateFile.write(directory.joins().resolve(id), JsonCodec.write(offer));
-            String authority = JoinToken.fingerprint(
-                    PemFile.certificates(directory.certificates()).getFirst());
-            return new JoinToken(Files.readString(directory.issuer()).strip(), authority, id, secret);
+            return token(directory, id, secret);
         } catch (IOException e) {
             throw new CredentialsException("failed to create a join token: " + e.getMessage());
         }
     }
 
-    /// Looks up a token. A wrong secret gives the same result as an unknown ID.
-    public Lookup find(String id, String secret) { return find(id, secret, ""); }
+    static JoinToken token(CaDirectory directory, String id, String secret) throws IOException {
+        String authority = JoinToken.fingerprint(
+                PemFile.certificates(directory.certificates()).getFirst());
+        return new JoinToken(Files.readString(directory.issuer()).strip(), authority, id, secret);
+    }
 
-/// A used token stays valid for the public key that it was used for, so that a lost response can be requested
-/// again.
-Lookup find(String id, String secret, String publicKey) {
+    /// Looks up a token. A wrong secret gives the same result as an unknown ID.
+    public Lookup find(String id, String secret) {
+        return find(id, secret, "");
+    }
+
+    /// A used token stays valid for the public key that it was used for, so that a lost response can be requested
+    /// again.
+    Lookup find(String id, String secret, String publicKey) {
         Invalid unknown = new Invalid(
                 "unknown join token: run `pgbaton security join CLUSTER NODE` to create one", Optional.empty());
         if (!ID.matcher(id).matches()) {
@@ -109,18 +114,23 @@ Lookup find(String id, String secret, String publicKey) {
                 : new Valid(known.get());
     }
 
-/// Marks a token as used. The caller holds the CA's lock.
-void consume(String id, String publicKey) throws IOException {
-Path file = directory.joins().resolve(id);
-if (!Files.exists(used(file))) {
-PrivateFile.write(directory.joins().resolve(id + KEY), publicKey.getBytes(StandardCharsets.US_ASCII));
-AtomicFiles.move(file, used(file));
-}
-}
+    /// Marks a token as used. The caller holds the CA's lock.
+    void consume(String id, String publicKey) throws IOException {
+        Path file = directory.joins().resolve(id);
+        if (!Files.exists(used(file))) {
+            PrivateFile.write(directory.joins().resolve(id + KEY), publicKey.getBytes(StandardCharsets.US_ASCII));
+            AtomicFiles.move(file, used(file));
+        }
+    }
 
-private boolean wasUsedFor(String id, String publicKey) {
-try { return !publicKey.isEmpty() && Files.readString(directory.joins().resolve(id + KEY)).equals(publicKey); } catch (IOException _) { return false; }
-}
+    private boolean wasUsedFor(String id, String publicKey) {
+        try {
+            return !publicKey.isEmpty()
+                    && Files.readString(directory.joins().resolve(id + KEY)).equals(publicKey);
+        } catch (IOException _) {
+            return false;
+        }
+    }
 
     /// Whether to record a refusal. Only the first few per token are recorded, so that retries cannot fill the
     /// disk.
@@ -167,7 +177,8 @@ try { return !publicKey.isEmpty() && Files.readString(directory.joins().resolve(
             if (read(file).filter(filter).isPresent()) {
                 try {
                     Files.deleteIfExists(file);
-Files.deleteIfExists(file.resolveSibling(file.getFileName().toString().replace(USED, "") + KEY));
+                    Files.deleteIfExists(
+                            file.resolveSibling(file.getFileName().toString().replace(USED, "") + KEY));
                     Files.deleteIfExists(
                             file.resolveSibling(file.getFileName().toString().replace(USED, "") + REFUSED));
                 } catch (IOException e) {

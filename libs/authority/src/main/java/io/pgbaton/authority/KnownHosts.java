@@ -1,5 +1,7 @@
 package io.pgbaton.authority;
 
+import io.pgbaton.contracts.id.ClusterId;
+import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.credentials.Identity;
 import io.pgbaton.credentials.PrivateFile;
 import io.pgbaton.credentials.renewal.CertificateHosts;
@@ -8,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Records which identity first obtained a certificate for each host name or address. Without this check, a node
 /// could impersonate the failover service or another node. A line looks like `db1.example.org
@@ -52,6 +55,15 @@ public record KnownHosts(Path file) {
                         && CertificateHosts.canonical(line[0]).equals(canonical)
                         && Identity.parse(line[1]).orElse(null) instanceof Identity.Service service
                         && service.kind() == kind);
+    }
+
+    Stream<NodeId> nodesOf(ClusterId cluster) throws IOException {
+        return lines().stream()
+                .flatMap(line -> Identity.parse(line.substring(line.indexOf(' ') + 1)).stream())
+                .flatMap(identity ->
+                        identity instanceof Identity.Node node && node.cluster().equals(cluster)
+                                ? Stream.of(node.node())
+                                : Stream.empty());
     }
 
     private List<String> lines() throws IOException {

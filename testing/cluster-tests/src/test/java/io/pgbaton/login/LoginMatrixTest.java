@@ -71,6 +71,7 @@ class LoginMatrixTest {
                             get("/api/v1/ownership", "LAAAAAA"),
                             get("/api/v1/requests/x1", "LAAAAAA"),
                             get("/api/v1/credentials/trust", "AAAAAAA"),
+                            post("/api/v1/credentials/admit", "AAAAAAA"),
                             post("/api/v1/credentials/join", "AAAAAAA"),
                             post("/api/v1/credentials/renew", "AAAAAAA"),
                             post("/api/v1/credentials/token", "LCCCCCC"),

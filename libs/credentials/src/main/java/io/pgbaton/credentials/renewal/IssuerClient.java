@@ -32,41 +32,45 @@ record IssuerClient(String addresses, X509ExtendedTrustManager trust) {
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(10);
     private static final int MAX_RESPONSE_BYTES = 4 << 20;
 
-    sealed interface Reply {}
+    sealed interface Reply<T> {}
 
-    record Success(IssuedCredentials credentials) implements Reply {}
+    record Success<T>(T value) implements Reply<T> {}
 
     /// The request was rejected, and a retry would be rejected too.
-    record Refused(String reason) implements Reply {}
+    record Refused<T>(String reason) implements Reply<T> {}
 
     /// No failover service responded.
-    record Unavailable(String reason) implements Reply {}
+    record Unavailable<T>(String reason) implements Reply<T> {}
 
     private record Refusal(String error) {}
 
-    Reply authorities() {
-        return send("/api/v1/credentials/trust", null);
+    Reply<IssuedCredentials> authorities() {
+        return send("/api/v1/credentials/trust", null, IssuedCredentials.class);
     }
 
-    Reply join(JoinRequest request) {
-        return send("/api/v1/credentials/join", request);
+    Reply<IssuedCredentials> join(JoinRequest request) {
+        return send("/api/v1/credentials/join", request, IssuedCredentials.class);
     }
 
-    Reply renew(RenewalRequest request) {
-        return send("/api/v1/credentials/renew", request);
+    Reply<NodeAdmission> admit(AdmissionRequest request) {
+        return send("/api/v1/credentials/admit", request, NodeAdmission.class);
     }
 
-    private Reply send(String path, @Nullable Object payload) {
+    Reply<IssuedCredentials> renew(RenewalRequest request) {
+        return send("/api/v1/credentials/renew", request, IssuedCredentials.class);
+    }
+
+    private <T> Reply<T> send(String path, @Nullable Object payload, Class<T> type) {
         List<String> failures = new ArrayList<>();
         for (String address : addresses.strip().split("\\s*,\\s*", -1)) {
             try {
                 URI uri = URI.create(address.replaceAll("/+$", "") + path);
                 if (!isSecure(uri)) {
-                    return new Refused(
+                    return new Refused<>(
                             address + " cannot be used to transfer keys: the URL must start with https:// or point to"
                                     + " this host");
                 }
-                Reply reply = send(uri, payload);
+                Reply<T> reply = send(uri, payload, type);
                 if (!(reply instanceof Unavailable(String reason))) {
                     return reply;
                 }
@@ -75,7 +79,7 @@ record IssuerClient(String addresses, X509ExtendedTrustManager trust) {
                 failures.add(address + ": " + (e.getMessage() == null ? e.toString() : e.getMessage()));
             }
         }
-        return new Unavailable(String.join("; ", failures));
+        return new Unavailable<>(String.join("; ", failures));
     }
 
     private static boolean isSecure(URI uri) {
@@ -83,7 +87,7 @@ record IssuerClient(String addresses, X509ExtendedTrustManager trust) {
         return "https".equals(uri.getScheme()) || ("http".equals(uri.getScheme()) && CertificateHosts.isLoopback(host));
     }
 
-    private Reply send(URI uri, @Nullable Object payload) throws IOException {
+    private <T> Reply<T> send(URI uri, @Nullable Object payload, Class<T> type) throws IOException {
         HttpURLConnection http = (HttpURLConnection) uri.toURL().openConnection();
         http.setConnectTimeout((int) CONNECT_TIMEOUT.toMillis());
         http.setReadTimeout((int) READ_TIMEOUT.toMillis());
@@ -103,23 +107,21 @@ record IssuerClient(String addresses, X509ExtendedTrustManager trust) {
             }
             int status = http.getResponseCode();
             try (InputStream in = status < 400 ? http.getInputStream() : http.getErrorStream()) {
-                return reply(status, in == null ? new byte[0] : in.readNBytes(MAX_RESPONSE_BYTES));
+                return reply(status, in == null ? new byte[0] : in.readNBytes(MAX_RESPONSE_BYTES), type);
             }
         } finally {
             http.disconnect();
         }
     }
 
-    private static Reply reply(int status, byte[] body) {
-        if (status / 100 == 2
-                && JsonCodec.read(body, IssuedCredentials.class)
-                        instanceof JsonCodec.Known<IssuedCredentials>(IssuedCredentials issued)) {
-            return new Success(issued);
+    private static <T> Reply<T> reply(int status, byte[] body, Class<T> type) {
+        if (status / 100 == 2 && JsonCodec.read(body, type) instanceof JsonCodec.Known<T>(T issued)) {
+            return new Success<>(issued);
         }
         String reason = JsonCodec.read(body, Refusal.class) instanceof JsonCodec.Known<Refusal>(Refusal refusal)
                 ? refusal.error()
                 : "unexpected response with HTTP status " + status + "; this is not a failover service of this version";
-        return status / 100 == 4 ? new Refused(reason) : new Unavailable(reason);
+        return status / 100 == 4 ? new Refused<>(reason) : new Unavailable<>(reason);
     }
 
     private static SSLSocketFactory sockets(X509ExtendedTrustManager trust) {

@@ -1,17 +1,15 @@
 package io.pgbaton.credentials.renewal;
 
-import java.security.GeneralSecurityException;
-
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.credentials.Credentials;
 import io.pgbaton.credentials.CredentialsDirectory;
 import io.pgbaton.credentials.Identity;
 import io.pgbaton.credentials.PemFile;
-import io.pgbaton.credentials.PrivateFile;
 import io.pgbaton.credentials.TrustedAuthorities;
 import java.io.IOException;
 import java.net.Socket;
+import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
@@ -39,50 +37,75 @@ public record NodeEnrollment(JoinToken token) {
 
     /// Enrolls the node and writes all its credentials. `hosts` are the node's host names and addresses.
     public Outcome join(Optional<ConfiguredNode> configured, List<String> hosts, CredentialsDirectory directory) {
-        return switch (new IssuerClient(token.issuer(), new UnverifiedTrustManager()).authorities()) {
-            case IssuerClient.Success(IssuedCredentials trustMaterial) ->
-                join(trustMaterial, configured, hosts, directory);
-            case IssuerClient.Refused(String reason) -> new NotEnrolled(reason, false);
-            case IssuerClient.Unavailable(String reason) ->
-                new NotEnrolled("the failover service is unreachable: " + reason, true);
-        };
-    }
-
-    private Outcome join(
-            IssuedCredentials trustMaterial,
-            Optional<ConfiguredNode> configured,
-            List<String> hosts,
-            CredentialsDirectory directory) {
         try {
-            Optional<X509Certificate> authority = IssuedCredentials.read(trustMaterial.authorities()).stream()
-                    .filter(candidate -> JoinToken.fingerprint(candidate).equals(token.authority()))
-                    .findFirst();
-            if (authority.isEmpty()) {
-                return new NotEnrolled(
-                        token.issuer() + " is not the failover service that issued the token: its CA does not match",
-                        false);
-            }
-            X509ExtendedTrustManager trust = new TrustedAuthorities(List.of(authority.get()), List.of()).trustManager();
+            IssuerClient issuer = verifiedIssuer();
             PendingKey pending = PendingKey.in(directory);
-boolean retry = pending.exists();
-KeyPair pair = pending.loadOrCreate();
+            boolean retry = pending.exists();
+            KeyPair pair = pending.loadOrCreate();
             JoinRequest request = new JoinRequest(
                     token.id(),
                     token.secret(),
                     configured.map(ConfiguredNode::cluster).orElse(null),
                     configured.map(ConfiguredNode::node).orElse(null),
                     SigningRequest.of(pair, hosts));
-            Outcome outcome = switch (new IssuerClient(token.issuer(), trust).join(request)) {
-                case IssuerClient.Success(IssuedCredentials issued) -> write(issued, pair, directory);
-                case IssuerClient.Refused(String reason) -> new NotEnrolled(reason, false);
-                case IssuerClient.Unavailable(String reason) ->
-                    new NotEnrolled("the failover service is unreachable: " + reason, true);
-            };
-if (!(outcome instanceof NotEnrolled failure && (retry || failure.unreachable()))) { pending.delete(); }
-return outcome;
-} catch (GeneralSecurityException | IOException e) {
+            IssuerClient.Reply<IssuedCredentials> reply = issuer.join(request);
+            if (reply instanceof IssuerClient.Refused && !retry) {
+                pending.delete();
+            }
+            Outcome outcome = write(valueOf(reply), pair, directory);
+            pending.delete();
+            return outcome;
+        } catch (Failure e) {
+            return new NotEnrolled(String.valueOf(e.getMessage()), e.isUnreachable());
+        } catch (GeneralSecurityException | IOException e) {
             return new NotEnrolled(
                     "failed to write the credentials to " + directory.path() + ": " + e.getMessage(), false);
+        }
+    }
+
+    /// Asks for a place in a cluster. The token must be one of `pgbaton token join`.
+    public NodeAdmission admit(AdmissionRequest.Applicant applicant, boolean dryRun) throws Failure {
+        return valueOf(verifiedIssuer().admit(new AdmissionRequest(token.id(), token.secret(), applicant, dryRun)));
+    }
+
+    /// A request that was refused or got no response.
+    public static final class Failure extends Exception {
+        private final boolean unreachable;
+
+        private Failure(String reason, boolean unreachable) {
+            super(reason);
+            this.unreachable = unreachable;
+        }
+
+        public boolean isUnreachable() {
+            return unreachable;
+        }
+    }
+
+    private static <T> T valueOf(IssuerClient.Reply<T> reply) throws Failure {
+        return switch (reply) {
+            case IssuerClient.Success<T>(T value) -> value;
+            case IssuerClient.Refused<T>(String reason) -> throw new Failure(reason, false);
+            case IssuerClient.Unavailable<T>(String reason) ->
+                throw new Failure("the failover service is unreachable: " + reason, true);
+        };
+    }
+
+    private IssuerClient verifiedIssuer() throws Failure {
+        IssuedCredentials offered =
+                valueOf(new IssuerClient(token.issuer(), new UnverifiedTrustManager()).authorities());
+        try {
+            X509Certificate authority = IssuedCredentials.read(offered.authorities()).stream()
+                    .filter(candidate -> JoinToken.fingerprint(candidate).equals(token.authority()))
+                    .findFirst()
+                    .orElseThrow(() -> new Failure(
+                            token.issuer()
+                                    + " is not the failover service that issued the token: its CA does not match",
+                            false));
+            return new IssuerClient(
+                    token.issuer(), new TrustedAuthorities(List.of(authority), List.of()).trustManager());
+        } catch (CertificateException e) {
+            throw new Failure(token.issuer() + " returned an invalid certificate: " + e.getMessage(), false);
         }
     }
 
@@ -94,7 +117,7 @@ return outcome;
             return new NotEnrolled(
                     "the failover service returned a certificate that does not match the request", false);
         }
-        
+
         issued.writeTrust(directory);
         PemFile.write(directory.issuer(), token.issuer() + "\n");
         directory.tls().replace(KeyPairs.toPem(pair.getPrivate()), PemFile.encode(certificates.getFirst()));
