@@ -1,5 +1,9 @@
 package io.pgbaton.cli;
 
+import io.pgbaton.cli.setup.JoinCommand;
+
+import io.pgbaton.cli.setup.InitCommand;
+
 import io.pgbaton.cli.security.TokenJoinCommand;
 
 import io.pgbaton.cli.adopt.AdoptCommand;
@@ -119,9 +123,9 @@ final class CommandTree {
     }
 
     private CommandLine objects() {
-        if (wanted.test("adopt")) {
-            root.addSubcommand("adopt", new CommandLine(new AdoptCommand(session)));
-        }
+        command("init", InitCommand::new);
+command("join", JoinCommand::new);
+command("adopt", AdoptCommand::new);
         object(
                 "audit",
                 "Inspect the audit log",
@@ -244,7 +248,11 @@ new Entry("link", TokenLinkCommand::new),
         return root.setCaseInsensitiveEnumValuesAllowed(true);
     }
 
-    private static String visibleNames(Entry... verbs) {
+    private void command(String name, Function<Session, Verb> factory) {
+if (wanted.test(name)) { root.addSubcommand(name, new CommandLine(factory.apply(session))); }
+}
+
+private static String visibleNames(Entry... verbs) {
         return Arrays.stream(verbs)
                 .filter(verb -> !verb.hidden())
                 .map(Entry::name)

@@ -1,5 +1,7 @@
 package io.pgbaton.cli;
 
+import io.pgbaton.cli.host.CliDefaults;
+
 import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.cli.outcome.ExitCode;
 import io.pgbaton.cli.output.Terminal;
@@ -43,7 +45,7 @@ public final class Main {
                 new PrintWriter(System.err, true, StandardCharsets.UTF_8),
                 terminal,
                 new Times(ZoneId.systemDefault()));
-        ExitCode exitCode = new Main(new ProcessEnvironment(System.getenv(), Path.of(""), screen)).run(arguments);
+        ExitCode exitCode = new Main(new ProcessEnvironment(CliDefaults.apply(CliDefaults.FILE, System.getenv()), Path.of(""), screen)).run(arguments);
         screen.out().flush();
         screen.err().flush();
         System.exit(exitCode.code());
@@ -119,7 +121,7 @@ public final class Main {
             return ExitCode.SUCCESS;
         }
         if (command.getCommand() instanceof Verb verb) {
-            options.warnIfIgnored(session);
+            options.warnIfIgnored(session, verb);
             return verb.call();
         }
         if (options.isVersionNumber()) {

@@ -23,6 +23,8 @@ public final class FailoverClient {
         this.service = new ServiceClient(addresses, login);
     }
 
+public void requireReady() { service.requireReady(); }
+
     /// The body of `POST /api/v1/clusters/{cluster}/requests`.
     public record Submission(RequestId id, String by, boolean dryRun, Request.Wish wish) {}
 

@@ -31,6 +31,8 @@ public final class MonitorClient {
         this.service = new ServiceClient(addresses, login);
     }
 
+public void requireReady() { service.requireReady(); }
+
     /// Returns the security warnings that the service has sent with its responses so far.
     public List<String> warnings() {
         return service.warnings();

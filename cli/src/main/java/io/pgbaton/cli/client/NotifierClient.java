@@ -24,6 +24,10 @@ public final class NotifierClient {
         this.service = new ServiceClient(addresses, login);
     }
 
+    public void requireReady() {
+        service.requireReady();
+    }
+
     /// A row of the delivery log. `turn` is the transition that the event caused in its `incident`. `state` is
     /// pending, delivered, dead or withheld.
     public record LoggedMessage(

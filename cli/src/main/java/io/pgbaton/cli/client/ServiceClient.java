@@ -67,7 +67,10 @@ final class ServiceClient {
         return sendToFirstAvailable(new ApiRequest("DELETE", path, null, edition));
     }
 
-    /// Returns the security warnings that the service has sent so far.
+    /// Fails unless the service passes its readiness check.
+void requireReady() { get("/q/health/ready").orThrow(); }
+
+/// Returns the security warnings that the service has sent so far.
     List<String> warnings() {
         return List.copyOf(warnings);
     }

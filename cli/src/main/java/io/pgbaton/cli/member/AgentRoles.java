@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /// The roles and the server that an agent.conf specifies. `login` is the user in `conninfo`, and `replication` is
 /// usually the same role.
-record AgentRoles(String login, String replication, String database, String port) {
+public record AgentRoles(String login, String replication, String database, String port) {
 
     static AgentRoles of(AgentConf conf) {
         String conninfo = conf.setting("conninfo")

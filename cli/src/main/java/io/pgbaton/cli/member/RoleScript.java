@@ -6,7 +6,7 @@ import java.util.List;
 
 /// Generates the idempotent SQL that creates the agent's roles with minimal privileges. Function privileges are
 /// granted in the current database, which is the one in `conninfo`.
-record RoleScript(AgentRoles roles) {
+public record RoleScript(AgentRoles roles) {
 
     /// Returns the grants. `docs/installation/agents.md` has the same list and explains each one.
     static List<String> grants(String role) {
@@ -32,7 +32,7 @@ record RoleScript(AgentRoles roles) {
                 + " \\gexec";
     }
 
-    String sql() {
+    public String sql() {
         List<String> lines = new ArrayList<>();
         lines.add("-- Run with psql as a superuser, in the database that conninfo specifies.");
         lines.addAll(preconditions());

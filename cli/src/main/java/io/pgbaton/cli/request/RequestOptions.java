@@ -25,6 +25,14 @@ public final class RequestOptions {
     @Option(names = "--json", description = "Print the final status as JSON instead of each step")
     private boolean json;
 
+    /// Returns the options with which a nested request only checks its preconditions and prints nothing.
+    public static RequestOptions silentDryRun() {
+        RequestOptions options = new RequestOptions();
+        options.dryRun = true;
+        options.json = true;
+        return options;
+    }
+
     public boolean isDryRun() {
         return dryRun;
     }

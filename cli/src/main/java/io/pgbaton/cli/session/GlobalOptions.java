@@ -1,5 +1,6 @@
 package io.pgbaton.cli.session;
 
+import io.pgbaton.cli.outcome.CommandFailed;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -111,8 +112,6 @@ public final class GlobalOptions {
             names = {
                 "-d",
                 "--dbname",
-                "-h",
-                "--host",
                 "-p",
                 "--port",
                 "-U",
@@ -128,6 +127,13 @@ public final class GlobalOptions {
             scope = ScopeType.INHERIT,
             description = "Accepted for repmgr compatibility; connection options are ignored")
     List<String> connection = new ArrayList<>();
+
+    @Option(
+            names = {"-h", "--host"},
+            hidden = true,
+            scope = ScopeType.INHERIT,
+            description = "Name or address of this host, for init and join")
+    List<String> hosts = new ArrayList<>();
 
     @Option(
             names = "--dump-config",
@@ -160,8 +166,11 @@ public final class GlobalOptions {
     }
 
     /// Prints a notice if any of repmgr's connection options were specified.
-    public void warnIfIgnored(Session session) {
-        if (!connection.isEmpty()) {
+    public void warnIfIgnored(Session session, Verb verb) {
+        if (verb.usesHost() && !connection.isEmpty()) {
+            throw CommandFailed.badConfig("-d, -p, -U, -R, -D and -b do not apply to this command: see --help");
+        }
+        if (!connection.isEmpty() || (!hosts.isEmpty() && !verb.usesHost())) {
             session.progress(
                     "-d, -h, -p, -U, -R, -D and -b are ignored because this command does not connect to PostgreSQL; select the node with -f, --cluster and --node-id");
         }

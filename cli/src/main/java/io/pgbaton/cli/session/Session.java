@@ -11,7 +11,9 @@ import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.report.NodeProfile;
+import io.pgbaton.contracts.text.PrintableText;
 import io.pgbaton.credentials.CredentialsDirectory;
+import io.pgbaton.credentials.renewal.CertificateHosts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -58,6 +60,23 @@ public final class Session {
     /// Returns the cluster from `--cluster`, ignoring the configuration file.
     public Optional<ClusterId> namedCluster() {
         return Optional.ofNullable(options.cluster).map(Session::parseCluster);
+    }
+
+    /// Returns the value of `--host`.
+    public Optional<String> host() {
+        Optional<String> host = options.hosts.reversed().stream().findFirst();
+        if (host.isPresent() && !CertificateHosts.isHost(host.get())) {
+            throw CommandFailed.badConfig(
+                    "--host \"" + PrintableText.of(host.get()) + "\" is not a valid host name or IP address");
+        }
+        return host.map(name -> name.toLowerCase(Locale.ROOT));
+    }
+
+    /// Returns a session that reaches the services with only these environment variables.
+    public Session with(Map<String, String> variables) {
+        GlobalOptions plain = new GlobalOptions();
+        plain.quiet = options.isQuiet();
+        return new Session(plain, new ProcessEnvironment(variables, process.directory(), process.screen()));
     }
 
     public MonitorClient monitor() {

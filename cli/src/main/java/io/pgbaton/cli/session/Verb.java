@@ -13,4 +13,9 @@ public interface Verb {
     default List<ExitCode> exitCodes() {
         return List.of();
     }
+
+    /// Whether the command reads `--host`, which the others accept only for repmgr compatibility.
+    default boolean usesHost() {
+        return false;
+    }
 }

@@ -1,0 +1,114 @@
+package io.pgbaton.cli.setup;
+
+import io.pgbaton.cli.host.HostCommand;
+import io.pgbaton.cli.host.HostFiles;
+import io.pgbaton.cli.outcome.CommandFailed;
+import io.pgbaton.cli.session.Session;
+import io.pgbaton.credentials.JsonFile;
+import io.pgbaton.credentials.PrivateFile;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+
+/// The steps of a setup. Completed steps are recorded, so that a repeated command continues where it stopped
+/// and keeps later edits. An interrupted step runs again, so each must be repeatable.
+final class SetupPlan {
+
+    static final Path DIRECTORY = HostFiles.ETC.resolve("setup");
+    private static final Duration WAIT = Duration.ofMinutes(3);
+
+    private record Step(String id, String description, Runnable action) {}
+
+    private final Session session;
+    private final JsonFile<String[]> journal;
+    private final List<Step> steps = new ArrayList<>();
+
+    SetupPlan(Session session, String name) {
+        this.session = session;
+        this.journal = new JsonFile<>(DIRECTORY.resolve(name + "-steps.json"), String[].class);
+    }
+
+    private List<String> done() {
+        return journal.read().map(Arrays::asList).orElse(List.of());
+    }
+
+    boolean isDone(String id) {
+        return done().contains(id);
+    }
+
+    void add(String id, String description, Runnable action) {
+        if (!isDone(id)) {
+            steps.add(new Step(id, description, action));
+        }
+    }
+
+    /// Adds a step even if it has been completed before.
+    void repeat(String id, String description, Runnable action) {
+        steps.add(new Step(id, description, action));
+    }
+
+    void print() {
+        session.result(steps.isEmpty() ? "This host is already set up." : "Plan:");
+        for (int number = 1; number <= steps.size(); number++) {
+            session.result("  " + number + ". " + steps.get(number - 1).description());
+        }
+    }
+
+    /// Runs `setup` while no other setup can run on this host.
+    static void exclusively(Runnable setup) {
+        try (FileChannel file = PrivateFile.openLock(Path.of("/run/pgbaton-setup.lock"));
+                FileLock lock = file.tryLock()) {
+            if (lock == null) {
+                throw CommandFailed.badConfig("another pgbaton setup is running on this host");
+            }
+            setup.run();
+        } catch (IOException e) {
+            throw CommandFailed.badConfig("cannot lock this host for the setup: " + e);
+        }
+    }
+
+    /// Stores the choices that a repeated run must use.
+    static <T> void remember(JsonFile<T> file, T choices) {
+        HostCommand.of("mkdir", "-p", "-m", "755", HostFiles.ETC).run();
+        file.write(choices);
+    }
+
+    void run() {
+        steps.forEach(this::execute);
+    }
+
+    private void execute(Step step) {
+        try {
+            step.action().run();
+        } catch (CommandFailed e) {
+            throw new CommandFailed(
+                    e.exitCode(),
+                    "failed to " + step.description() + ": " + e.line() + ". Run this command again to continue");
+        }
+        journal.write(Stream.concat(done().stream(), Stream.of(step.id())).toArray(String[]::new));
+        session.result("done: " + step.description());
+    }
+
+    /// Repeats `check` until it stops failing. After a timeout, the error points to the log of `unit`.
+    static void retry(String unit, Runnable check) {
+        long deadline = System.nanoTime() + WAIT.toNanos();
+        while (true) {
+            try {
+                check.run();
+                return;
+            } catch (CommandFailed e) {
+                if (System.nanoTime() - deadline > 0) {
+                    throw new CommandFailed(e.exitCode(), e.line() + " (see journalctl -u " + unit + ")");
+                }
+                LockSupport.parkNanos(Duration.ofMillis(500).toNanos());
+            }
+        }
+    }
+}

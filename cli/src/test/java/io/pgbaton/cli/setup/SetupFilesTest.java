@@ -1,0 +1,96 @@
+package io.pgbaton.cli.setup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pgbaton.cli.host.CliDefaults;
+import io.pgbaton.cli.host.HostFiles;
+import io.pgbaton.cli.session.AgentConf;
+import io.pgbaton.contracts.id.ClusterId;
+import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.credentials.renewal.AdmissionRequest;
+import io.pgbaton.credentials.renewal.NodeAdmission;
+import java.io.IOException;
+import java.io.StringReader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Properties;
+import java.util.Random;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class SetupFilesTest {
+
+    private static final ServerLayout DEBIAN =
+            new ServerLayout(new InstalledPostgres("/pg/bin", 15), "/data", 5432, "main");
+    private static final Map<String, String> READY = Map.of(
+            "listen_addresses",
+            "10.0.0.1, localhost",
+            "data_checksums",
+            "on",
+            "wal_log_hints",
+            "off",
+            "config_file",
+            "/etc/postgresql/15/main/postgresql.conf");
+
+    @Test
+    void valuesSurviveBothFileFormats() throws IOException {
+        Random random = new Random(1);
+        String alphabet = " a'\"\\#=:$é";
+        JoiningNode node = new JoiningNode(
+                new AdmissionRequest.Applicant(new ClusterId("orders"), "db1", "", ""), DEBIAN, "a", false);
+        for (int round = 0; round < 300; round++) {
+            String value = random.ints(8, 0, alphabet.length())
+                    .mapToObj(index -> alphabet.substring(index, index + 1))
+                    .collect(Collectors.joining());
+            Properties properties = new Properties();
+            properties.load(new StringReader(HostFiles.properties(Map.of("key", value + "\n"))));
+            String conf = node.agentConf(
+                    new NodeAdmission(new NodeId(2), false, null), Map.of("kafka.ssl.key.password", value));
+
+            assertThat(properties).containsEntry("key", value + "\n").hasSize(1);
+            assertThat(AgentConf.parse(Path.of("agent.conf"), conf.lines().toList())
+                            .settings())
+                    .containsEntry("kafka.ssl.key.password", value)
+                    .containsEntry("node_name", "orders-2");
+        }
+    }
+
+    @Test
+    void suitableServerNeedsNoRestart() {
+        ServerInspection server = new ServerInspection(READY, false, false, false);
+
+        assertThat(server.restartChanges()).isEmpty();
+        assertThat(server.obstacle(DEBIAN)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "ssl, on, own TLS certificate",
+        "ssl_ca_file, ca.crt, own CA",
+        "shared_preload_libraries, repmgr, repmgr",
+        "config_file, /srv/pg.conf, /srv/pg.conf",
+        "allow_alter_system, off, ALTER SYSTEM"
+    })
+    void refusesServerThatItWouldBreak(String name, String value, String reason) {
+        Map<String, String> settings = new HashMap<>(READY);
+        settings.put(name, value);
+
+        assertThat(new ServerInspection(settings, false, false, false).obstacle(DEBIAN))
+                .get()
+                .asString()
+                .contains(reason);
+    }
+
+    @Test
+    void environmentOverridesHostDefaults(@TempDir Path directory) throws IOException {
+        Path file = Files.writeString(
+                directory.resolve("cli.env"), "\uFEFFA='file' \r\nB=file\r\nPGBATON_CREDENTIALS=/nonexistent\r\n");
+
+        assertThat(CliDefaults.apply(file, Map.of("B", "own"))).isEqualTo(Map.of("A", "file", "B", "own"));
+    }
+}
