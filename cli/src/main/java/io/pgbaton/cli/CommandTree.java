@@ -1,11 +1,5 @@
 package io.pgbaton.cli;
 
-import io.pgbaton.cli.setup.JoinCommand;
-
-import io.pgbaton.cli.setup.InitCommand;
-
-import io.pgbaton.cli.security.TokenJoinCommand;
-
 import io.pgbaton.cli.adopt.AdoptCommand;
 import io.pgbaton.cli.cluster.ClusterAcceptLossCommand;
 import io.pgbaton.cli.cluster.ClusterAcknowledgeCommand;
@@ -28,6 +22,8 @@ import io.pgbaton.cli.cluster.ServiceStatusCommand;
 import io.pgbaton.cli.cluster.ServiceUnpauseCommand;
 import io.pgbaton.cli.daemon.DaemonStartCommand;
 import io.pgbaton.cli.daemon.DaemonStopCommand;
+import io.pgbaton.cli.doctor.DoctorCommand;
+import io.pgbaton.cli.doctor.SupportBundleCommand;
 import io.pgbaton.cli.help.BashCompletionCommand;
 import io.pgbaton.cli.help.FishCompletionCommand;
 import io.pgbaton.cli.help.ZshCompletionCommand;
@@ -63,11 +59,14 @@ import io.pgbaton.cli.security.SecurityRevokeCommand;
 import io.pgbaton.cli.security.SecurityRotateCommand;
 import io.pgbaton.cli.security.SecurityStatusCommand;
 import io.pgbaton.cli.security.TokenCreateCommand;
+import io.pgbaton.cli.security.TokenJoinCommand;
 import io.pgbaton.cli.security.TokenLinkCommand;
 import io.pgbaton.cli.security.TokenRevokeCommand;
 import io.pgbaton.cli.session.GlobalOptions;
 import io.pgbaton.cli.session.Session;
 import io.pgbaton.cli.session.Verb;
+import io.pgbaton.cli.setup.InitCommand;
+import io.pgbaton.cli.setup.JoinCommand;
 import io.pgbaton.cli.standby.StandbyCloneCommand;
 import io.pgbaton.cli.standby.StandbyFollowCommand;
 import io.pgbaton.cli.standby.StandbyPromoteCommand;
@@ -124,8 +123,10 @@ final class CommandTree {
 
     private CommandLine objects() {
         command("init", InitCommand::new);
-command("join", JoinCommand::new);
-command("adopt", AdoptCommand::new);
+        command("join", JoinCommand::new);
+        command("adopt", AdoptCommand::new);
+        command("doctor", DoctorCommand::new);
+        command("support-bundle", SupportBundleCommand::new);
         object(
                 "audit",
                 "Inspect the audit log",
@@ -237,7 +238,7 @@ command("adopt", AdoptCommand::new);
                 "Manage access tokens",
                 new Entry("create", TokenCreateCommand::new),
                 new Entry("join", TokenJoinCommand::new),
-new Entry("link", TokenLinkCommand::new),
+                new Entry("link", TokenLinkCommand::new),
                 new Entry("revoke", TokenRevokeCommand::new));
         object(
                 "witness",
@@ -249,10 +250,12 @@ new Entry("link", TokenLinkCommand::new),
     }
 
     private void command(String name, Function<Session, Verb> factory) {
-if (wanted.test(name)) { root.addSubcommand(name, new CommandLine(factory.apply(session))); }
-}
+        if (wanted.test(name)) {
+            root.addSubcommand(name, new CommandLine(factory.apply(session)));
+        }
+    }
 
-private static String visibleNames(Entry... verbs) {
+    private static String visibleNames(Entry... verbs) {
         return Arrays.stream(verbs)
                 .filter(verb -> !verb.hidden())
                 .map(Entry::name)

@@ -23,7 +23,9 @@ public final class FailoverClient {
         this.service = new ServiceClient(addresses, login);
     }
 
-public void requireReady() { service.requireReady(); }
+    public void requireReady() {
+        service.requireReady();
+    }
 
     /// The body of `POST /api/v1/clusters/{cluster}/requests`.
     public record Submission(RequestId id, String by, boolean dryRun, Request.Wish wish) {}
@@ -57,6 +59,10 @@ public void requireReady() { service.requireReady(); }
     public KafkaReport kafkaReport() {
         ServiceResponse response = service.get("/api/v1/ownership");
         return response.isSuccess() ? response.as(KafkaReport.class) : new KafkaReport(List.of(), List.of());
+    }
+
+    public KafkaReport requiredKafkaReport() {
+        return service.get("/api/v1/ownership").orThrow().as(KafkaReport.class);
     }
 
     /// Returns the explanations of recent decisions about a cluster.

@@ -3,6 +3,7 @@ package io.pgbaton.cli.client;
 import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.EventKind;
+import io.pgbaton.contracts.Severity;
 import io.pgbaton.contracts.fleet.AuditEntry;
 import io.pgbaton.contracts.fleet.ClusterStatus;
 import io.pgbaton.contracts.fleet.HistoryCleanup;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// Client for the monitor service: cluster status, events, history and the audit log.
 public final class MonitorClient {
@@ -31,7 +33,9 @@ public final class MonitorClient {
         this.service = new ServiceClient(addresses, login);
     }
 
-public void requireReady() { service.requireReady(); }
+    public void requireReady() {
+        service.requireReady();
+    }
 
     /// Returns the security warnings that the service has sent with its responses so far.
     public List<String> warnings() {
@@ -49,6 +53,22 @@ public void requireReady() { service.requireReady(); }
                 () -> response.from().substring(0, response.from().length() - LINK.length()));
         return base.replaceFirst("/$", "") + "/login#code="
                 + response.as(LoginCode.class).code();
+    }
+
+    /// An open finding. Older monitors omit `advice`.
+    public record ListedFinding(
+            ClusterId cluster,
+            String finding,
+            Severity severity,
+            String details,
+            @Nullable String advice) {}
+
+    /// Returns up to 10,000 open findings.
+    public List<ListedFinding> findings(Optional<ClusterId> cluster) {
+        return List.of(service.get("/api/v1/findings?limit=10000"
+                        + cluster.map(name -> "&cluster=" + name).orElse(""))
+                .orThrow()
+                .as(ListedFinding[].class));
     }
 
     public PartialList<ClusterStatus> fleet() {

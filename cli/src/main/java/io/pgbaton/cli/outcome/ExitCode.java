@@ -20,7 +20,7 @@ public enum ExitCode {
     REJOIN_FAIL(24, "Rejoin failed"),
     ISSUES_FOUND(
             25,
-            "Issues found: an unhealthy or unreadable cluster, node or event (cluster show, fleet show, node status, node check, service status, cluster event), a blocked recovery (what-if), a failed or unknown connection (matrix, crosscheck), a migration blocker (adopt), an expired or expiring certificate (security status), or a modified or missing entry (audit)"),
+            "Issues found: an unhealthy or unreadable cluster, node or event (cluster show, fleet show, node status, node check, service status, cluster event), a blocked recovery (what-if), a failed or unknown connection (matrix, crosscheck), a migration blocker (adopt), a failed check (doctor), an expired or expiring certificate (security status), or a modified or missing entry (audit)"),
     AGENT_SERVICE(27, "Failed to start or stop the agent on this host");
 
     private final int code;

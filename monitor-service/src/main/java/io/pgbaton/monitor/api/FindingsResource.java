@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.pgbaton.contracts.Severity;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.monitor.diagnose.Diagnosis;
 import io.pgbaton.monitor.diagnose.OpenFinding;
 import io.pgbaton.monitor.findings.FindingScheduler;
 import io.pgbaton.monitor.fleet.EventFilter;
@@ -66,7 +67,8 @@ public class FindingsResource {
             String thing,
             Severity severity,
             Instant opened,
-            String details) {
+            String details,
+            String advice) {
 
         private static Open of(OpenFinding one) {
             return new Open(
@@ -77,7 +79,8 @@ public class FindingsResource {
                     one.key().thing(),
                     one.severity(),
                     one.opened(),
-                    one.sentence());
+                    one.sentence(),
+                    Diagnosis.adviceFor(one.key().finding()));
         }
     }
 

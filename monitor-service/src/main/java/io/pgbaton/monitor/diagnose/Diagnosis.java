@@ -169,4 +169,14 @@ public record Diagnosis(List<ClusterFinding> findings) {
     public List<String> messages() {
         return findings.stream().map(ClusterFinding::sentence).toList();
     }
+
+    /// Returns what to do about a finding, or an empty string if this version does not know it.
+    public static String adviceFor(String finding) {
+        return ALL.stream()
+                .map(ClusterCheck::kind)
+                .filter(kind -> kind.name().equals(finding))
+                .map(FindingKind::advice)
+                .findFirst()
+                .orElse("");
+    }
 }
