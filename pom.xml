@@ -86,6 +86,8 @@
     <site-plugin.version>3.21.0</site-plugin.version>
     <cyclonedx-plugin.version>2.9.1</cyclonedx-plugin.version>
     <git-commit-id-plugin.version>9.2.0</git-commit-id-plugin.version>
+    <jdeb-plugin.version>1.15</jdeb-plugin.version>
+    <rpm-plugin.version>1.13.0</rpm-plugin.version>
     <spotless-plugin.version>3.11.0</spotless-plugin.version>
   </properties>
 

@@ -9,7 +9,7 @@
   <artifactId>distribution</artifactId>
   <packaging>pom</packaging>
   <name>pgbaton distribution</name>
-  <description>Assembles the installable distribution in target/pgbaton-(version), and a tar.gz of it with -Ptarball</description>
+  <description>Assembles the installable distribution in target/pgbaton-(version), a tar.gz with -Ptarball, and deb and rpm files with -Ppackages</description>
 
   <!-- These dependencies only order the build. The files come from each module's target directory. -->
   <dependencies>
@@ -163,6 +163,213 @@
                   <descriptors>
                     <descriptor>src/assembly/tarball.xml</descriptor>
                   </descriptors>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <id>packages</id>
+      <properties>
+        <!-- The runtime is taken from the JDK that runs the build. On ARM, set arm64 and aarch64. -->
+        <deb.architecture>amd64</deb.architecture>
+        <rpm.architecture>x86_64</rpm.architecture>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>stage</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>${basedir}/src/packages/stage</executable>
+                  <arguments>
+                    <argument>${project.build.directory}/pgbaton-${project.version}</argument>
+                    <argument>${java.home}</argument>
+                    <argument>${project.build.directory}/packages/staged</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.vafer</groupId>
+            <artifactId>jdeb</artifactId>
+            <version>${jdeb-plugin.version}</version>
+            <configuration>
+              <skipPOMs>false</skipPOMs>
+              <attach>false</attach>
+            </configuration>
+            <executions>
+              <execution>
+                <id>pgbaton</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>jdeb</goal>
+                </goals>
+                <configuration>
+                  <controlDir>${basedir}/src/packages/pgbaton</controlDir>
+                  <deb>${project.build.directory}/packages/pgbaton_${project.version}_${deb.architecture}.deb</deb>
+                  <dataSet>
+                    <data>
+                      <type>archive</type>
+                      <src>${project.build.directory}/packages/staged/pgbaton.tar</src>
+                    </data>
+                  </dataSet>
+                </configuration>
+              </execution>
+              <execution>
+                <id>pgbaton-server</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>jdeb</goal>
+                </goals>
+                <configuration>
+                  <controlDir>${basedir}/src/packages/pgbaton-server</controlDir>
+                  <deb>${project.build.directory}/packages/pgbaton-server_${project.version}_${deb.architecture}.deb</deb>
+                  <dataSet>
+                    <data>
+                      <type>archive</type>
+                      <src>${project.build.directory}/packages/staged/pgbaton-server.tar</src>
+                    </data>
+                  </dataSet>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>de.dentrassi.maven</groupId>
+            <artifactId>rpm</artifactId>
+            <version>${rpm-plugin.version}</version>
+            <configuration>
+              <attach>false</attach>
+              <architecture>${rpm.architecture}</architecture>
+              <description>High availability for fleets of PostgreSQL clusters</description>
+              <skipSigning>true</skipSigning>
+              <evalHostname>false</evalHostname>
+              <targetDir>${project.build.directory}/packages</targetDir>
+              <defaultRuleset>programs</defaultRuleset>
+              <rulesets>
+                <ruleset>
+                  <id>programs</id>
+                  <rules>
+                    <rule>
+                      <when>
+                        <type>file</type>
+                        <prefix>/opt/pgbaton/bin/</prefix>
+                      </when>
+                      <mode>0755</mode>
+                    </rule>
+                    <rule>
+                      <when>
+                        <type>file</type>
+                        <prefix>/opt/pgbaton/runtime/bin/</prefix>
+                      </when>
+                      <mode>0755</mode>
+                    </rule>
+                    <rule>
+                      <when>
+                        <type>file</type>
+                        <prefix>/opt/pgbaton/runtime/lib/jspawnhelper</prefix>
+                      </when>
+                      <mode>0755</mode>
+                    </rule>
+                  </rules>
+                </ruleset>
+              </rulesets>
+            </configuration>
+            <executions>
+              <execution>
+                <id>pgbaton</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>rpm</goal>
+                </goals>
+                <configuration>
+                  <packageName>pgbaton</packageName>
+                  <summary>pgbaton agent and CLI</summary>
+                  <beforeInstallation>
+                    <file>${basedir}/src/packages/pgbaton/preinst</file>
+                  </beforeInstallation>
+                  <!-- Runs after the files of the previous version are removed. -->
+                  <afterTransaction>
+                    <file>${basedir}/src/packages/pgbaton/postinst</file>
+                  </afterTransaction>
+                  <beforeRemoval>
+                    <file>${basedir}/src/packages/pgbaton/prerm</file>
+                  </beforeRemoval>
+                  <entries>
+                    <entry>
+                      <name>/opt</name>
+                      <collect>
+                        <from>${project.build.directory}/packages/staged/pgbaton/opt</from>
+                        <directories>true</directories>
+                        <symbolicLinks>true</symbolicLinks>
+                      </collect>
+                    </entry>
+                    <entry>
+                      <name>/usr</name>
+                      <collect>
+                        <from>${project.build.directory}/packages/staged/pgbaton/usr</from>
+                        <directories>false</directories>
+                        <symbolicLinks>true</symbolicLinks>
+                      </collect>
+                    </entry>
+                    <entry>
+                      <name>/etc/logrotate.d/pgbaton</name>
+                      <file>${basedir}/src/packages/logrotate</file>
+                      <configuration>true</configuration>
+                      <noreplace>true</noreplace>
+                    </entry>
+                  </entries>
+                </configuration>
+              </execution>
+              <execution>
+                <id>pgbaton-server</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>rpm</goal>
+                </goals>
+                <configuration>
+                  <packageName>pgbaton-server</packageName>
+                  <summary>pgbaton services and Kafka broker</summary>
+                  <requires>
+                    <require>pgbaton = ${project.version}</require>
+                    <require>systemd</require>
+                  </requires>
+                  <!-- Runs after the files of the previous version are removed. -->
+                  <afterTransaction>
+                    <file>${basedir}/src/packages/pgbaton-server/postinst</file>
+                  </afterTransaction>
+                  <beforeRemoval>
+                    <file>${basedir}/src/packages/pgbaton-server/prerm</file>
+                  </beforeRemoval>
+                  <entries>
+                    <entry>
+                      <name>/opt</name>
+                      <collect>
+                        <from>${project.build.directory}/packages/staged/pgbaton-server/opt</from>
+                        <directories>true</directories>
+                        <symbolicLinks>true</symbolicLinks>
+                      </collect>
+                    </entry>
+                    <entry>
+                      <name>/usr</name>
+                      <collect>
+                        <from>${project.build.directory}/packages/staged/pgbaton-server/usr</from>
+                        <directories>false</directories>
+                        <symbolicLinks>true</symbolicLinks>
+                      </collect>
+                    </entry>
+                  </entries>
                 </configuration>
               </execution>
             </executions>

@@ -24,6 +24,11 @@ is_java_25() {
 }
 
 find_java() {
+    # The packages include a runtime.
+    if [ -x "$home/runtime/bin/java" ]; then
+        java_home=$home/runtime
+        return
+    fi
     if [ -n "${JAVA_HOME:-}" ] && is_java_25 "$JAVA_HOME"; then
         java_home=$JAVA_HOME
         return
