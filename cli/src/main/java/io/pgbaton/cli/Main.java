@@ -1,7 +1,6 @@
 package io.pgbaton.cli;
 
 import io.pgbaton.cli.host.CliDefaults;
-
 import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.cli.outcome.ExitCode;
 import io.pgbaton.cli.output.Terminal;
@@ -38,14 +37,20 @@ public final class Main {
         this.process = process;
     }
 
-    public static void main(String[] arguments) {
+    static ProcessEnvironment.Screen standardScreen() {
         Terminal terminal = Terminal.of(System.getProperty("pgbaton.columns", ""), System.getenv());
-        ProcessEnvironment.Screen screen = new ProcessEnvironment.Screen(
+        return new ProcessEnvironment.Screen(
                 new PrintWriter(System.out, false, StandardCharsets.UTF_8),
                 new PrintWriter(System.err, true, StandardCharsets.UTF_8),
                 terminal,
                 new Times(ZoneId.systemDefault()));
-        ExitCode exitCode = new Main(new ProcessEnvironment(CliDefaults.apply(CliDefaults.FILE, System.getenv()), Path.of(""), screen)).run(arguments);
+    }
+
+    public static void main(String[] arguments) {
+        ProcessEnvironment.Screen screen = standardScreen();
+        ExitCode exitCode = new Main(new ProcessEnvironment(
+                        CliDefaults.apply(CliDefaults.FILE, System.getenv()), Path.of(""), screen))
+                .run(arguments);
         screen.out().flush();
         screen.err().flush();
         System.exit(exitCode.code());

@@ -68,9 +68,11 @@ final class ServiceClient {
     }
 
     /// Fails unless the service passes its readiness check.
-void requireReady() { get("/q/health/ready").orThrow(); }
+    void requireReady() {
+        get("/q/health/ready").orThrow();
+    }
 
-/// Returns the security warnings that the service has sent so far.
+    /// Returns the security warnings that the service has sent so far.
     List<String> warnings() {
         return List.copyOf(warnings);
     }
@@ -128,8 +130,10 @@ void requireReady() { get("/q/health/ready").orThrow(); }
                 }
             });
             return new ServiceResponse(status, bodyOf(http), target.toString(), http.getHeaderField("Link"));
-        } finally {
+        } catch (IOException e) {
+            // After a success, the connection stays open for the next request.
             http.disconnect();
+            throw e;
         }
     }
 

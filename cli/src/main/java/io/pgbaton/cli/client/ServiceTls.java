@@ -16,6 +16,7 @@ import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
 
 /// The TLS configuration from a credentials directory: trusted CAs and the client certificate. Without a directory,
@@ -24,11 +25,14 @@ public final class ServiceTls {
 
     private static final char[] NO_PASSWORD = {};
 
-    private final Optional<SSLContext> context;
+    /// A connection is reused only for the same factory.
+    private final Optional<SSLSocketFactory> sockets;
 
     public ServiceTls(Optional<CredentialsDirectory> directory) {
         try {
-            this.context = directory.isEmpty() ? Optional.empty() : Optional.of(context(directory.get()));
+            this.sockets = directory.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(context(directory.get()).getSocketFactory());
         } catch (CredentialsException e) {
             throw CommandFailed.badConfig(String.valueOf(e.getMessage()));
         } catch (GeneralSecurityException | IOException e) {
@@ -52,7 +56,8 @@ public final class ServiceTls {
         PrivateFile.problem(files.key()).ifPresent(problem -> {
             throw new CredentialsException(problem);
         });
-        KeyStore keyStore = KeyStore.getInstance("PKCS12");
+        // PKCS #12 would spend thousands of hash rounds on protecting a key that stays in memory.
+        KeyStore keyStore = KeyStore.getInstance("JKS");
         keyStore.load(null, null);
         keyStore.setKeyEntry(
                 "own",
@@ -65,7 +70,7 @@ public final class ServiceTls {
     }
 
     void secure(HttpsURLConnection http) {
-        context.ifPresent(tls -> http.setSSLSocketFactory(tls.getSocketFactory()));
+        sockets.ifPresent(http::setSSLSocketFactory);
     }
 
     /// Secures a connection to the local host. Any certificate from the fleet's CA is accepted, regardless of host
