@@ -1,116 +1,145 @@
 package io.pgbaton.cli.doctor;
 
-import io.pgbaton.cli.session.Session;
-
-import java.util.List;
-
-import io.pgbaton.cli.host.HostFiles;
-
 import io.pgbaton.cli.daemon.AgentHealthProbe;
-
-import io.pgbaton.cli.session.AgentConf;
-
-import io.pgbaton.cli.outcome.CommandFailed;
-
-import io.pgbaton.credentials.renewal.RenewalSchedule;
-
 import io.pgbaton.cli.host.HostCommand;
-
-import java.nio.file.Path;
-
-import io.pgbaton.credentials.Identity;
-
-import java.util.Map;
-
+import io.pgbaton.cli.host.HostFiles;
 import io.pgbaton.cli.host.LocalInstallation;
-
-import java.util.Optional;
-
-import io.pgbaton.credentials.Credentials;
-
-import java.time.Instant;
-
-import java.nio.file.Files;
-
-import java.util.ArrayList;
-
-import java.util.HashMap;
-
-import io.pgbaton.credentials.CredentialsDirectory;
-
+import io.pgbaton.cli.outcome.CommandFailed;
+import io.pgbaton.cli.session.AgentConf;
+import io.pgbaton.cli.session.Session;
 import io.pgbaton.cli.session.Version;
+import io.pgbaton.credentials.Credentials;
+import io.pgbaton.credentials.CredentialsDirectory;
+import io.pgbaton.credentials.Identity;
+import io.pgbaton.credentials.renewal.RenewalSchedule;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /// Checks the components that are configured on this host.
 record HostChecks(Session session, LocalInstallation installation) {
 
-List<Checkup> run() {
-List<Checkup> results = new ArrayList<>(List.of(Checkup.ok("version", Version.text())));
-if (!LocalInstallation.isRoot()) {
-results.add(new Checkup(Checkup.Grade.SKIPPED, "this host", "its files and units were not checked", "Run this command as root"));
-return results;
-}
-results.add(clock());
-try { session.agentConf().ifPresent(conf -> results.addAll(agent(conf))); } catch (CommandFailed e) { results.add(Checkup.problem("pgbaton-agent", e.line(), "Correct the file")); }
-for (Identity.Kind service : Identity.Kind.values()) {
-Path file = HostFiles.ETC.resolve(service.word() + ".properties");
-String program = "pgbaton-" + service.word();
-if (Files.exists(file)) {
-results.add(configuration(program, program, file));
-results.add(unit(program));
-Optional.ofNullable(HostFiles.readProperties(file).get("pgbaton.security.credentials")).ifPresent(path -> results.add(credentials(program, path)));
-}
-}
-if (Files.exists(HostFiles.ETC.resolve("kafka.properties"))) {
-results.add(unit("pgbaton-kafka"));
-Optional.ofNullable(HostFiles.readProperties(HostFiles.ETC.resolve("kafka.properties")).get("ssl.keystore.location")).map(file -> Path.of(file).getParent()).ifPresent(path -> results.add(credentials("pgbaton-kafka", path.toString())));
-}
-if (Files.exists(HostFiles.ETC.resolve("history.env"))) { results.add(unit("pgbaton-history")); }
-return results;
-}
+    List<Checkup> run() {
+        List<Checkup> results = new ArrayList<>(List.of(Checkup.ok("version", Version.text())));
+        if (!LocalInstallation.isRoot()) {
+            results.add(new Checkup(
+                    Checkup.Grade.SKIPPED,
+                    "this host",
+                    "its files and units were not checked",
+                    "Run this command as root"));
+            return results;
+        }
+        results.add(clock());
+        try {
+            session.agentConf().ifPresent(conf -> results.addAll(agent(conf)));
+        } catch (CommandFailed e) {
+            results.add(Checkup.problem("pgbaton-agent", e.line(), "Correct the file"));
+        }
+        for (Identity.Kind service : Identity.Kind.values()) {
+            Path file = HostFiles.ETC.resolve(service.word() + ".properties");
+            String program = "pgbaton-" + service.word();
+            if (Files.exists(file)) {
+                results.add(configuration(program, program, file));
+                results.add(unit(program));
+                Optional.ofNullable(HostFiles.readProperties(file).get("pgbaton.security.credentials"))
+                        .ifPresent(path -> results.add(credentials(program, path)));
+            }
+        }
+        if (Files.exists(HostFiles.ETC.resolve("kafka.properties"))) {
+            results.add(unit("pgbaton-kafka"));
+            Optional.ofNullable(HostFiles.readProperties(HostFiles.ETC.resolve("kafka.properties"))
+                            .get("ssl.keystore.location"))
+                    .map(file -> Path.of(file).getParent())
+                    .ifPresent(path -> results.add(credentials("pgbaton-kafka", path.toString())));
+        }
+        if (Files.exists(HostFiles.ETC.resolve("history.env"))) {
+            results.add(unit("pgbaton-history"));
+        }
+        return results;
+    }
 
-private static Checkup clock() {
-return HostCommand.of("timedatectl", "show", "--property=NTPSynchronized", "--value").attempt().out().startsWith("yes") ? Checkup.ok("clock", "synchronized")
-: new Checkup(Checkup.Grade.WARNING, "clock", "not known to be synchronized", "Run chrony or systemd-timesyncd");
-}
+    private static Checkup clock() {
+        return HostCommand.of("timedatectl", "show", "--property=NTPSynchronized", "--value")
+                        .attempt()
+                        .out()
+                        .startsWith("yes")
+                ? Checkup.ok("clock", "synchronized")
+                : new Checkup(
+                        Checkup.Grade.WARNING,
+                        "clock",
+                        "not known to be synchronized",
+                        "Run chrony or systemd-timesyncd");
+    }
 
-private List<Checkup> agent(AgentConf conf) {
-String user = conf.setting("data_directory").map(data -> HostCommand.of("stat", "-Lc", "%U", data).attempt()).filter(HostCommand.Output::succeeded).map(owner -> owner.out().strip()).orElse("postgres");
-List<Checkup> results = new ArrayList<>(List.of(configuration("pgbaton-agent", user, conf.file().toAbsolutePath())));
-conf.setting("credentials").ifPresent(path -> results.add(credentials(user, path)));
-results.add(Checkup.of("pgbaton-agent", startAdvice("pgbaton-agent"), () -> {
-AgentHealthProbe probe = AgentHealthProbe.of(conf);
-if (!probe.isAlive()) { throw CommandFailed.badConfig("no response at " + probe.address()); }
-return "responds at " + probe.address();
-}));
-return results;
-}
+    private List<Checkup> agent(AgentConf conf) {
+        String user = conf.setting("data_directory")
+                .map(data -> HostCommand.of("stat", "-Lc", "%U", data).attempt())
+                .filter(HostCommand.Output::succeeded)
+                .map(owner -> owner.out().strip())
+                .orElse("postgres");
+        List<Checkup> results = new ArrayList<>(
+                List.of(configuration("pgbaton-agent", user, conf.file().toAbsolutePath())));
+        conf.setting("credentials").ifPresent(path -> results.add(credentials(user, path)));
+        results.add(Checkup.of("pgbaton-agent", startAdvice("pgbaton-agent"), () -> {
+            AgentHealthProbe probe = AgentHealthProbe.of(conf);
+            if (!probe.isAlive()) {
+                throw CommandFailed.badConfig("no response at " + probe.address());
+            }
+            return "responds at " + probe.address();
+        }));
+        return results;
+    }
 
-private Checkup configuration(String program, String user, Path file) {
-Path variables = HostFiles.ETC.resolve(program.replace("pgbaton-", "") + ".env");
-return Checkup.of(program, "Correct " + file + ", or the file or connection that the message names", () -> {
-Map<String, String> environment = new HashMap<>(Files.exists(variables) ? HostFiles.readProperties(variables) : Map.of());
-environment.replaceAll((_, value) -> value.replaceFirst("^([\"'])(.*)\\1$", "$2"));
-return installation.program(program).with("--check-config", "-f", file).as(user).withEnvironment(environment).run();
-});
-}
+    private Checkup configuration(String program, String user, Path file) {
+        Path variables = HostFiles.ETC.resolve(program.replace("pgbaton-", "") + ".env");
+        return Checkup.of(program, "Correct " + file + ", or the file or connection that the message names", () -> {
+            Map<String, String> environment = Files.exists(variables) ? HostFiles.readProperties(variables) : Map.of();
+            return installation
+                    .program(program)
+                    .with("--check-config", "-f", file)
+                    .as(user)
+                    .withEnvironment(environment)
+                    .run();
+        });
+    }
 
-private static Checkup unit(String name) {
-if (!LocalInstallation.hasSystemd()) { return new Checkup(Checkup.Grade.SKIPPED, name, "systemd is not running", "Check the process manually"); }
-boolean runs = HostCommand.of("systemctl", "is-active", name).attempt().succeeded();
-return runs && HostCommand.of("systemctl", "is-enabled", name).attempt().succeeded() ? Checkup.ok(name, "running") : Checkup.problem(name, runs ? "not enabled at boot" : "not running", startAdvice(name));
-}
+    private static Checkup unit(String name) {
+        if (!LocalInstallation.hasSystemd()) {
+            return new Checkup(Checkup.Grade.SKIPPED, name, "systemd is not running", "Check the process manually");
+        }
+        boolean runs = HostCommand.of("systemctl", "is-active", name).attempt().succeeded();
+        return runs && HostCommand.of("systemctl", "is-enabled", name).attempt().succeeded()
+                ? Checkup.ok(name, "running")
+                : Checkup.problem(name, runs ? "not enabled at boot" : "not running", startAdvice(name));
+    }
 
-private static String startAdvice(String unit) { return "Run systemctl enable --now " + unit + ", and read journalctl -u " + unit; }
+    private static String startAdvice(String unit) {
+        return "Run systemctl enable --now " + unit + ", and read journalctl -u " + unit;
+    }
 
-private static Checkup credentials(String user, String path) {
-CredentialsDirectory directory = new CredentialsDirectory(Path.of(path));
-if (Files.exists(directory.key()) && !HostCommand.of("test", "-r", directory.key(), "-a", "-w", path).as(user).attempt().succeeded()) {
-return Checkup.problem(path, user + " cannot read or renew these credentials", "Run chown -R " + user + ": " + path);
-}
-return Checkup.of(path, "See docs/troubleshooting/expired-certificates.md", () -> {
-Credentials credentials = Credentials.read(directory);
-RenewalSchedule.warning(credentials, Instant.now()).ifPresent(warning -> { throw CommandFailed.badConfig(warning); });
-return "the certificate is valid until " + credentials.tls().certificate().getNotAfter().toInstant();
-});
-}
+    private static Checkup credentials(String user, String path) {
+        CredentialsDirectory directory = new CredentialsDirectory(Path.of(path));
+        if (Files.exists(directory.key())
+                && !HostCommand.of("test", "-r", directory.key(), "-a", "-w", path)
+                        .as(user)
+                        .attempt()
+                        .succeeded()) {
+            return Checkup.problem(
+                    path,
+                    user + " cannot read or renew these credentials",
+                    "Run chown -R " + user + ": " + path + " and chmod -R u+rwX " + path);
+        }
+        return Checkup.of(path, "See docs/troubleshooting/expired-certificates.md", () -> {
+            Credentials credentials = Credentials.read(directory);
+            RenewalSchedule.warning(credentials, Instant.now()).ifPresent(warning -> {
+                throw CommandFailed.badConfig(warning);
+            });
+            return "the certificate is valid until "
+                    + credentials.tls().certificate().getNotAfter().toInstant();
+        });
+    }
 }
