@@ -67,7 +67,7 @@ final class ChaosBench implements Runnable {
     @Option(
             names = "--upgrade-from",
             paramLabel = "DIR",
-            description = "unpacked older distribution for the scenario rolling-upgrade")
+            description = "unpacked older distribution for the scenarios rolling-upgrade and upgrade-crashes")
     private @Nullable Path upgradeFrom;
 
     @Option(names = "--list", description = "list the scenarios and exit")

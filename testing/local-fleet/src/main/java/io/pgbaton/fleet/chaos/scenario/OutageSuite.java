@@ -41,7 +41,7 @@ public final class OutageSuite {
     /// Every scenario, in the order they run.
     public static List<OutageScenario> scenarios() {
         return Stream.of(
-                        List.of(RollingUpgrade.SCENARIO),
+                        List.of(RollingUpgrade.SCENARIO, RollingUpgrade.WITH_CRASHES),
                         ZoneScenarios.all(),
                         KafkaOutageScenarios.all(),
                         RecoveryScenarios.all())

@@ -1,11 +1,16 @@
 package io.pgbaton.fleet.chaos.scenario;
 
+import io.pgbaton.contracts.BuildVersion;
+import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.contracts.id.Term;
+import io.pgbaton.contracts.request.Request;
 import io.pgbaton.fleet.access.ReadinessProbe;
 import io.pgbaton.fleet.chaos.Expectation;
 import io.pgbaton.fleet.chaos.Testbed;
 import io.pgbaton.fleet.plan.ClusterPlan;
 import io.pgbaton.fleet.plan.NodePlan;
 import io.pgbaton.fleet.plan.ServiceInstance;
+import io.pgbaton.fleet.postgres.PostgresProcesses;
 import io.pgbaton.fleet.process.ProcessId;
 import io.pgbaton.fleet.process.Signal;
 import io.pgbaton.fleet.run.FleetComponent;
@@ -16,6 +21,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 
 /// A rolling upgrade as described in docs/operations/upgrades.md: the services first, then the agents in a seeded
 /// random order. Each cluster with a standby fails over once while it has both old and new agents.
@@ -27,12 +33,18 @@ final class RollingUpgrade {
             OutageScenario.Needs.OLDER_VERSION,
             RollingUpgrade::upgrade);
 
+    static final OutageScenario WITH_CRASHES = new OutageScenario(
+            "upgrade-crashes",
+            "a rolling upgrade from --upgrade-from, with a crash of the primary after each step",
+            OutageScenario.Needs.OLDER_VERSION,
+            RollingUpgrade::upgradeWithCrashes);
+
     /// Long enough for a primary to stop if the previous step broke its lease.
     private static final Duration OBSERVATION = Duration.ofSeconds(4);
 
     private RollingUpgrade() {}
 
-    private static void upgrade(OutageRun run) {
+    private static void upgradeServices(OutageRun run) {
         run.fleet().installCurrentVersion();
         for (ServiceInstance instance : run.fleet().plan().failovers()) {
             FleetComponent service = run.testbed().component(instance.name());
@@ -43,6 +55,55 @@ final class RollingUpgrade {
                     new ReadinessProbe(instance, run.fleet().login())::isReady);
         }
         run.hold(OBSERVATION);
+    }
+
+    /// Follows the documented order, with the primary last. No acknowledged row may be lost.
+    private static void upgradeWithCrashes(OutageRun run) {
+        upgradeServices(run);
+        WatchedCluster cluster = run.threeNodes();
+        cluster.expect(new Expectation(Expectation.Handovers.ANY, Expectation.Loss.NONE, Duration.ZERO, Duration.ZERO));
+        crashAndSwitchBack(run, cluster);
+        for (NodePlan node : Stream.concat(cluster.testbed().standbys().stream(), Stream.of(cluster.primary()))
+                .toList()) {
+            Term before = run.failover().view(cluster.name()).term();
+            replaceAgent(run, cluster, node);
+            run.poll(
+                    node.label() + " to report the new version",
+                    () -> run.failover()
+                            .view(cluster.name())
+                            .member(new NodeId(node.number()))
+                            .filter(member ->
+                                    member.profile().software().agent().equals(BuildVersion.text()))
+                            .isPresent());
+            if (!run.failover().view(cluster.name()).term().equals(before)) {
+                cluster.fail("the upgrade of " + node.label() + " caused an election");
+            }
+            crashAndSwitchBack(run, cluster);
+        }
+    }
+
+    /// Suspends the WAL senders first, so that the last commits exist only on the primary's disk.
+    private static void crashAndSwitchBack(OutageRun run, WatchedCluster cluster) {
+        awaitArmed(run, cluster);
+        cluster.testbed().awaitWrites();
+        PostgresProcesses server = run.fleet().data(cluster.primary()).processes();
+        Signal.STOP.sendTo(server.withTitle("walsender"));
+        run.hold(Duration.ofMillis(500));
+        server.signalAll(Signal.KILL);
+        cluster.testbed().awaitSuccessorOf(cluster.primary());
+        awaitArmed(run, cluster);
+        run.failover()
+                .submit(
+                        cluster.name(),
+                        new Request.Switchover(new NodeId(cluster.primary().number())));
+        run.poll(
+                cluster.primary().label() + " to be primary again",
+                () -> cluster.testbed().accepts(cluster.primary()));
+        awaitArmed(run, cluster);
+    }
+
+    private static void upgrade(OutageRun run) {
+        upgradeServices(run);
         SplittableRandom random = new SplittableRandom(run.seed());
         for (WatchedCluster cluster : run.clusters()) {
             upgradeAgents(run, cluster, random);
