@@ -60,18 +60,19 @@ public record CredentialsIssuer(CaDirectory directory, InstantSource clock) {
         return CertificateAuthority.withRevocationLock(directory, () -> join(request, tokens));
     }
 
-    private static String publicKey(JoinRequest request) {
+    private static JoinTokens.Use useOf(JoinRequest request) {
         try {
-            return HexFormat.of()
-                    .formatHex(
-                            ParsedSigningRequest.parse(request.request()).key().getEncoded());
+            byte[] key = ParsedSigningRequest.parse(request.request()).key().getEncoded();
+            return new JoinTokens.Use(
+                    HexFormat.of().formatHex(key),
+                    JoinTokens.hash(HexFormat.of().formatHex(request.request())));
         } catch (CredentialsException _) {
-            return "";
+            return new JoinTokens.Use("", "");
         }
     }
 
     private Result join(JoinRequest request, JoinTokens tokens) {
-        return switch (tokens.find(request.id(), request.secret(), publicKey(request))) {
+        return switch (tokens.find(request.id(), request.secret(), useOf(request))) {
             case JoinTokens.Invalid(String reason, Optional<JoinTokens.Offer> offer) ->
                 offer.<Result>map(known -> refused(reason, known, request.id())).orElseGet(() -> new Refused(reason));
             case JoinTokens.Valid(JoinTokens.Offer offer) -> join(request, offer, tokens);
@@ -115,7 +116,7 @@ public record CredentialsIssuer(CaDirectory directory, InstantSource clock) {
                     && new IssuedCertificates(directory).isRevoked(received.key())) {
                 return refused("the certificate of this join token was revoked", offer, request.id());
             }
-            tokens.consume(request.id(), publicKey(request));
+            tokens.consume(request.id(), useOf(request));
             X509Certificate issued =
                     authority.issue(identity, received.key(), received.hosts(), CredentialsWriter.validityOf(identity));
             new CaJournal(directory, clock)

@@ -48,6 +48,9 @@ public record JoinTokens(CaDirectory directory, InstantSource clock) {
         }
     }
 
+    /// A public key, and the hash of the signing request that proves its possession.
+    record Use(String publicKey, String request) {}
+
     /// The result of looking up a token.
     public sealed interface Lookup {}
 
@@ -83,12 +86,12 @@ public record JoinTokens(CaDirectory directory, InstantSource clock) {
 
     /// Looks up a token. A wrong secret gives the same result as an unknown ID.
     public Lookup find(String id, String secret) {
-        return find(id, secret, "");
+        return find(id, secret, new Use("", ""));
     }
 
     /// A used token stays valid for the public key that it was used for, so that a lost response can be requested
     /// again.
-    Lookup find(String id, String secret, String publicKey) {
+    Lookup find(String id, String secret, Use use) {
         Invalid unknown = new Invalid(
                 "unknown join token: run `pgbaton security join CLUSTER NODE` to create one", Optional.empty());
         if (!ID.matcher(id).matches()) {
@@ -102,7 +105,7 @@ public record JoinTokens(CaDirectory directory, InstantSource clock) {
         }
         String description = "the join token of node " + known.get().node() + " of cluster "
                 + known.get().cluster();
-        if (open.isEmpty() && !wasUsedFor(id, publicKey)) {
+        if (open.isEmpty() && !isRetry(id, use)) {
             return new Invalid(
                     description + " has already been used: create a new one. If you did not use it, run"
                             + " `pgbaton security revoke node/" + known.get().cluster() + "/"
@@ -115,18 +118,21 @@ public record JoinTokens(CaDirectory directory, InstantSource clock) {
     }
 
     /// Marks a token as used. The caller holds the CA's lock.
-    void consume(String id, String publicKey) throws IOException {
+    void consume(String id, Use use) throws IOException {
         Path file = directory.joins().resolve(id);
+        Path uses = directory.joins().resolve(id + KEY);
         if (!Files.exists(used(file))) {
-            PrivateFile.write(directory.joins().resolve(id + KEY), publicKey.getBytes(StandardCharsets.US_ASCII));
+            PrivateFile.write(uses, (use.publicKey() + "\n").getBytes(StandardCharsets.US_ASCII));
             AtomicFiles.move(file, used(file));
         }
+        PrivateFile.appendLines(uses, use.request() + "\n");
     }
 
-    private boolean wasUsedFor(String id, String publicKey) {
+    /// A retry signs a new request with the same key, which a replay does not.
+    private boolean isRetry(String id, Use use) {
         try {
-            return !publicKey.isEmpty()
-                    && Files.readString(directory.joins().resolve(id + KEY)).equals(publicKey);
+            List<String> lines = Files.readAllLines(directory.joins().resolve(id + KEY));
+            return lines.indexOf(use.publicKey()) == 0 && !lines.contains(use.request());
         } catch (IOException _) {
             return false;
         }
