@@ -6,10 +6,12 @@
 ARG PROGRAMS=source
 
 FROM eclipse-temurin:25-jdk-noble AS java
+
+FROM ubuntu:noble AS base
 RUN apt-get update \
     && apt-get install -y --no-install-recommends curl \
     && rm -rf /var/lib/apt/lists/*
-ENV PATH=/opt/pgbaton/bin:$PATH
+ENV LANG=C.UTF-8 PATH=/opt/pgbaton/bin:$PATH
 
 FROM java AS source
 RUN apt-get update && apt-get install -y --no-install-recommends maven
@@ -17,22 +19,33 @@ WORKDIR /source
 COPY . .
 RUN --mount=type=cache,target=/root/.m2 rm -rf distribution/target \
     && mvn -q -B -Dquick -DskipTests -pl distribution -am package \
-    && mv distribution/target/pgbaton-*/ /opt/pgbaton \
-    && /opt/pgbaton/bin/pgbaton-aot
+    && mv distribution/target/pgbaton-*/ /distribution
 
 FROM java AS built
-COPY distribution/target/pgbaton-* /opt/pgbaton/
+COPY distribution/target/pgbaton-* /distribution/
 
+# The files of the packages, including their Java runtime. An AOT cache takes about 60 MB, so only the programs whose
+# start delays a failover or an operator have one.
 FROM ${PROGRAMS} AS programs
+COPY distribution/src/packages /packaging
+RUN /packaging/stage /distribution "$JAVA_HOME" /staged \
+    && mv /staged/pgbaton/opt/pgbaton /opt \
+    && /opt/pgbaton/bin/pgbaton-aot cli
 
-FROM java AS service
+FROM programs AS service-programs
+RUN cp -a /staged/pgbaton-server/opt/pgbaton /opt && /opt/pgbaton/bin/pgbaton-aot failover
+
+FROM programs AS agent-programs
+RUN /opt/pgbaton/bin/pgbaton-aot agent
+
+FROM base AS service
 RUN useradd --system --create-home pgbaton && install -d -o pgbaton -m 0700 /security
-COPY --from=programs /opt/pgbaton /opt/pgbaton
+COPY --from=service-programs /opt/pgbaton /opt/pgbaton
 COPY docker/service.sh docker/init.sh docker/credentials.sh /usr/local/bin/
 USER pgbaton
 ENTRYPOINT ["service.sh"]
 
-FROM java AS agent
+FROM base AS agent
 # The agent creates the data directory, so the Debian packages must not create a default cluster. The user ID must
 # match the one in docker/credentials.sh.
 RUN groupadd --system --gid 971 postgres \
@@ -45,10 +58,7 @@ RUN groupadd --system --gid 971 postgres \
     && ln -s /usr/lib/postgresql/*/bin /usr/lib/postgresql/bin \
     && install -d -o postgres -g postgres -m 0700 /var/lib/postgresql \
     && install -d -o postgres -g postgres /var/run/postgresql
-COPY --from=programs /opt/pgbaton/bin /opt/pgbaton/bin
-COPY --from=programs /opt/pgbaton/lib/*.sh /opt/pgbaton/lib/
-COPY --from=programs /opt/pgbaton/lib/agent /opt/pgbaton/lib/agent
-COPY --from=programs /opt/pgbaton/lib/cli /opt/pgbaton/lib/cli
+COPY --from=agent-programs /opt/pgbaton /opt/pgbaton
 COPY docker/agent.sh /usr/local/bin/
 ENV PGBATON_PG_BINDIR=/usr/lib/postgresql/bin
 USER postgres

@@ -9,7 +9,7 @@ repository=$(cd "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/../.." && pwd)
 . "$repository/scripts/toolchain.sh"
 cd "$repository"
 
-# The image that everything with a JVM begins with.
+# Builds the JDK image $1 and the base image $2.
 make_java() {
     # not local: what is removed at the end is named then
     root=$(mktemp -d)
@@ -27,6 +27,8 @@ make_java() {
     # whom this host trusts: it may come to the outside by a proxy of its own
     rm -rf "$root/etc/ssl/certs"
     cp -rL /etc/ssl/certs "$root/etc/ssl/"
+    tar -C "$root" -c . | docker import --change 'ENV PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin' \
+        - "$2" >/dev/null
     mkdir -p "$root/opt/java"
     cp -rL "$JAVA_HOME" "$root/opt/java/openjdk"
     tar -C "$root" -c . | docker import --change 'ENV JAVA_HOME=/opt/java/openjdk LANG=C.UTF-8' \
@@ -36,7 +38,8 @@ make_java() {
 
 find_jdk
 java=$(sed -n 's/^FROM \(eclipse-temurin[^ ]*\) .*/\1/p' docker/Dockerfile)
+base=$(sed -n 's/^FROM \([^ ]*\) AS base$/\1/p' docker/Dockerfile)
 mkdir -p target
-docker image inspect "$java" >/dev/null 2>&1 || make_java "$java"
+docker image inspect "$java" "$base" >/dev/null 2>&1 || make_java "$java" "$base"
 [ -d testing/local-fleet/target/lib ] || build_programs
 docker compose -f docker-compose.yml -f docker/stand-ins/compose.yml build kafka history mail webhook

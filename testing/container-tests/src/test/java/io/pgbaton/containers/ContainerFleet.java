@@ -3,7 +3,6 @@ package io.pgbaton.containers;
 import static org.junit.jupiter.api.Assumptions.abort;
 
 import io.pgbaton.fleet.process.ExternalCommand;
-import io.pgbaton.fleet.run.Installation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,7 +38,7 @@ final class ContainerFleet implements AutoCloseable {
     }
 
     /// Skips the tests with a reason if no container engine is running and none can be started.
-    static ContainerFleet up() throws IOException {
+    static ContainerFleet up() {
         ExternalCommand.Result prepared = ExternalCommand.tryToRun(TIMEOUT, List.of(REPOSITORY + "/docker/prepare.sh"));
         if (prepared.status() != 0) {
             String reason = "Skipping the container tests: "
@@ -47,7 +46,7 @@ final class ContainerFleet implements AutoCloseable {
             System.out.println(reason);
             return abort(reason);
         }
-        installation().buildAotCaches();
+
         run("PGBATON_PROGRAMS=built docker compose build");
         // remove the containers of a killed run
         run("docker compose ls -aq --filter name=" + NAME + " | xargs -rI% docker compose -p % down -v");
@@ -69,15 +68,6 @@ final class ContainerFleet implements AutoCloseable {
             throw e;
         }
         return new ContainerFleet(compose);
-    }
-
-    private static Installation installation() throws IOException {
-        try (Stream<Path> unpacked = Files.list(REPOSITORY.resolve("distribution/target"))) {
-            Path distribution = unpacked.filter(entry -> Files.isDirectory(entry.resolve("bin")))
-                    .findFirst()
-                    .orElseThrow();
-            return new Installation(Path.of(System.getProperty("java.home")), distribution, "");
-        }
     }
 
     /// Runs a command that must appear in README.md.
