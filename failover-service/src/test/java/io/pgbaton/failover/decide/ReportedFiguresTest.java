@@ -181,6 +181,22 @@ class ReportedFiguresTest {
     }
 
     @Test
+    void failedTailFetchMakesLossUnknown() {
+        ScriptedAgent candidate = world.get(2);
+        candidate.promotes = false;
+        crash();
+        awaitPromoting();
+        FreezeAnswer.Position end = new FreezeAnswer.Position(
+                new Timeline(candidate.timeline), new Lsn(candidate.lsn), new Lsn(candidate.lsn));
+        world.read(FreezeAnswer.promised(
+                        world.cluster, candidate.node, world.view().term(), end)
+                .after(List.of(new FreezeAnswer.Took(FreezeAnswer.Step.FAILED_TAIL_FETCH.key(), 5))));
+        candidate.promotes = true;
+
+        assertThat(completed(2, EventKind.FAILOVER_PROMOTE).outcome().data()).doesNotContainKey("lsn_gap_bytes");
+    }
+
+    @Test
     void walOnNewTimelineDoesNotHideLoss() {
         primary.lsn += 500;
         world.run(HEARTBEAT);

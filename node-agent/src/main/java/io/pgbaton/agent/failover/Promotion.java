@@ -23,6 +23,7 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -167,16 +168,19 @@ public final class Promotion {
             progress = progress.withTail(fetched.complete());
             if (fetched.bytes() > 0) {
                 walEnd = new Lsn(end.furthest().bytes() + fetched.bytes());
-                reportExtendedWal(walEnd);
+                repeatPromise(List.of());
+            } else if (!fetched.complete()) {
+                repeatPromise(List.of(new FreezeAnswer.Took(FreezeAnswer.Step.FAILED_TAIL_FETCH.key(), 0)));
             }
         }
 
         /// Repeats the promise with the new end of the WAL. The election is over, so this decides nothing. The
         /// failover service reads it before the first heartbeat as primary and reports the loss from it.
-        private void reportExtendedWal(Lsn flushed) {
-            FreezeAnswer.Position extended = new FreezeAnswer.Position(end.timeline(), flushed, end.replayed());
+        private void repeatPromise(List<FreezeAnswer.Took> steps) {
+            FreezeAnswer.Position extended = new FreezeAnswer.Position(end.timeline(), walEnd, end.replayed());
             cluster.reports()
-                    .report(FreezeAnswer.promised(command.cluster(), command.node(), command.term(), extended));
+                    .report(FreezeAnswer.promised(command.cluster(), command.node(), command.term(), extended)
+                            .after(steps));
         }
 
         /// A repeated attempt skips [PromotionStep.Accept], but the previous one has undone its preparations.

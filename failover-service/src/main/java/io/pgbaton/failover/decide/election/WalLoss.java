@@ -34,7 +34,16 @@ final class WalLoss {
             // the node's known end is already on its new timeline
             return choice.map(known -> known.decided().change().gapBytes());
         }
-        return timelineStart(situation).flatMap(start -> from(situation, start));
+        return timelineStart(situation)
+                .flatMap(start -> from(situation, start))
+                .filter(bytes -> bytes > 0 || !tailFetchFailed(situation));
+    }
+
+    /// The old primary's disk may then have WAL beyond its last reported position.
+    private static boolean tailFetchFailed(Situation situation) {
+        return situation.of(situation.primary()).answerTo(situation.view().term()).stream()
+                .flatMap(answer -> answer.steps().stream())
+                .anyMatch(took -> took.step().equals(FreezeAnswer.Step.FAILED_TAIL_FETCH.key()));
     }
 
     /// An agent that fetches the old primary's WAL tail repeats its promise with the new position. Recovery may end

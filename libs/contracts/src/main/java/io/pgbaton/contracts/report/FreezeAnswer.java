@@ -60,7 +60,9 @@ public record FreezeAnswer(
         PROMISE("writing its promise to disk"),
         RECEIVER("stopping its WAL receiver"),
         POSITION("reading its WAL position"),
-        VALIDATION("running its failover_validation_command");
+        VALIDATION("running its failover_validation_command"),
+        /// Sent with a repeated promise, after the node was chosen. It has no duration.
+        FAILED_TAIL_FETCH("trying to fetch the old primary's WAL");
 
         private final String words;
 
