@@ -8,6 +8,7 @@ import io.pgbaton.fleet.plan.FleetPlan;
 import io.pgbaton.fleet.plan.FleetState;
 import io.pgbaton.fleet.plan.NodePlan;
 import io.pgbaton.fleet.plan.Secrets;
+import io.pgbaton.fleet.plan.ServiceInstance;
 import io.pgbaton.fleet.plan.ServiceKind;
 import io.pgbaton.fleet.plan.StateFile;
 import io.pgbaton.fleet.postgres.PostgresBinaries;
@@ -98,6 +99,14 @@ public final class Fleet {
     /// are restarted or reloaded.
     public void installCurrentVersion() {
         Installation.find().accessibleTo(user, folder).linkFrom(folder.installed());
+        plan.instances().forEach(this::configure);
+    }
+
+    void configure(ServiceInstance service) {
+        FleetLauncher.write(
+                folder.configuration(service),
+                new ServiceConf(plan, folder).of(service)
+                        + (service.service() == ServiceKind.FAILOVER ? options.failoverSettings() : ""));
     }
 
     public SandboxDataDirectory data(NodePlan node) {
@@ -163,7 +172,10 @@ public final class Fleet {
     }
 
     private OsUser userOn(String component) {
-        return user.withCommandPrefix(options.commandPrefixes().apply(component));
+        OsUser onHost = user.withCommandPrefix(options.commandPrefixes().apply(component));
+        return plan.isOnNetwork() && options.agentSettings().contains("pgbaton-vip")
+                ? onHost.withNetworkAdmin()
+                : onHost;
     }
 
     StateFile state() {

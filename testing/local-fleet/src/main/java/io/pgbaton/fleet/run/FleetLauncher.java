@@ -145,11 +145,7 @@ public final class FleetLauncher {
         for (NodePlan node : fleet.plan().members()) {
             write(folder.agentConf(node), agents.of(node) + fleet.options().agentSettings());
         }
-        for (ServiceInstance service : fleet.plan().instances()) {
-            String extraSettings =
-                    service.service() == ServiceKind.FAILOVER ? fleet.options().failoverSettings() : "";
-            write(folder.configuration(service), services.of(service) + extraSettings);
-        }
+        fleet.plan().instances().forEach(fleet::configure);
         write(folder.subscriptions(), services.subscriptions());
         TestDirectories.create(folder.inbox());
         TestDirectories.create(folder.history());
@@ -253,7 +249,7 @@ public final class FleetLauncher {
         return (System.nanoTime() - begin) / 1_000_000;
     }
 
-    private static void write(Path file, String text) {
+    static void write(Path file, String text) {
         try {
             Files.createDirectories(file.getParent());
             Files.writeString(file, text);

@@ -5,8 +5,12 @@ import io.pgbaton.fleet.plan.FleetPlan;
 import io.pgbaton.fleet.plan.Secrets;
 import io.pgbaton.fleet.plan.ServiceInstance;
 import io.pgbaton.fleet.plan.ServiceKind;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.stream.Collectors;
 
 /// Generates the services' configuration files. Passwords are passed in the environment, as on a real host.
@@ -64,11 +68,21 @@ public record ServiceConf(FleetPlan plan, FleetDirectory folder) {
 
     private String security(ServiceInstance service) {
         if (!plan.secured()) {
-            return plan.isOnNetwork() ? "pgbaton.security.insecure=true" : "";
+            return plan.isOnNetwork() && knowsSecuritySettings() ? "pgbaton.security.insecure=true" : "";
         }
         String caSetting =
                 service.service() == ServiceKind.FAILOVER ? "\npgbaton.security.authority=" + folder.caDirectory() : "";
         return "pgbaton.security.credentials=" + folder.credentials(service) + caSetting;
+    }
+
+    /// A version from before these settings refuses to start with them.
+    private boolean knowsSecuritySettings() {
+        Path sample = folder.installed().resolve("conf/failover.properties");
+        try {
+            return !Files.exists(sample) || Files.readString(sample).contains("pgbaton.security.");
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot read " + sample, e);
+        }
     }
 
     /// Returns the URLs of the services to which the monitor forwards requests from the web UI.

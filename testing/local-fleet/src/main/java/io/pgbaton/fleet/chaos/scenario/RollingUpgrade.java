@@ -80,6 +80,9 @@ final class RollingUpgrade {
             }
             crashAndSwitchBack(run, cluster);
         }
+for (WatchedCluster other : run.clusters().subList(1, run.clusters().size())) {
+other.testbed().cluster().members().reversed().forEach(node -> replaceAgent(run, other, node));
+}
     }
 
     /// Suspends the WAL senders first, so that the last commits exist only on the primary's disk.
@@ -98,7 +101,7 @@ final class RollingUpgrade {
                         new Request.Switchover(new NodeId(cluster.primary().number())));
         run.poll(
                 cluster.primary().label() + " to be primary again",
-                () -> cluster.testbed().accepts(cluster.primary()));
+                () -> cluster.testbed().hasRecentWrites(cluster.primary()));
         awaitArmed(run, cluster);
     }
 
