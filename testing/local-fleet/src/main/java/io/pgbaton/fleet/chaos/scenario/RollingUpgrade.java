@@ -65,6 +65,16 @@ final class RollingUpgrade {
         crashAndSwitchBack(run, cluster);
         for (NodePlan node : Stream.concat(cluster.testbed().standbys().stream(), Stream.of(cluster.primary()))
                 .toList()) {
+            // The guard of a version without a peer port stops the old agent before it starts the new one.
+            boolean movesAway = node.equals(cluster.primary())
+                    && run.failover()
+                            .view(cluster.name())
+                            .member(new NodeId(node.number()))
+                            .filter(member -> member.profile().address().peerUrl() == null)
+                            .isPresent();
+            if (movesAway) {
+                switchOver(run, cluster, cluster.testbed().standbys().getFirst());
+            }
             Term before = run.failover().view(cluster.name()).term();
             replaceAgent(run, cluster, node);
             run.poll(
@@ -78,11 +88,15 @@ final class RollingUpgrade {
             if (!run.failover().view(cluster.name()).term().equals(before)) {
                 cluster.fail("the upgrade of " + node.label() + " caused an election");
             }
+            if (movesAway) {
+                switchOver(run, cluster, node);
+            }
             crashAndSwitchBack(run, cluster);
         }
-for (WatchedCluster other : run.clusters().subList(1, run.clusters().size())) {
-other.testbed().cluster().members().reversed().forEach(node -> replaceAgent(run, other, node));
-}
+        // The final health check needs the vote of each witness.
+        for (WatchedCluster other : run.clusters().subList(1, run.clusters().size())) {
+            other.testbed().cluster().witnesses().forEach(node -> replaceAgent(run, other, node));
+        }
     }
 
     /// Suspends the WAL senders first, so that the last commits exist only on the primary's disk.
@@ -94,14 +108,13 @@ other.testbed().cluster().members().reversed().forEach(node -> replaceAgent(run,
         run.hold(Duration.ofMillis(500));
         server.signalAll(Signal.KILL);
         cluster.testbed().awaitSuccessorOf(cluster.primary());
+        switchOver(run, cluster, cluster.primary());
+    }
+
+    private static void switchOver(OutageRun run, WatchedCluster cluster, NodePlan target) {
         awaitArmed(run, cluster);
-        run.failover()
-                .submit(
-                        cluster.name(),
-                        new Request.Switchover(new NodeId(cluster.primary().number())));
-        run.poll(
-                cluster.primary().label() + " to be primary again",
-                () -> cluster.testbed().hasRecentWrites(cluster.primary()));
+        run.failover().submit(cluster.name(), new Request.Switchover(new NodeId(target.number())));
+        run.poll(target.label() + " to be primary", () -> cluster.testbed().hasRecentWrites(target));
         awaitArmed(run, cluster);
     }
 
