@@ -24,10 +24,14 @@ final class HandoverShutdown {
     /// Lets a healthy archiver finish the last segment.
     private static final Duration ARCHIVER_GRACE = Duration.ofMillis(200);
 
+    /// Without an archiver or other senders, the postmaster waits only for clients that are trying to reconnect.
+    private static final Duration EXIT_GRACE = Duration.ofMillis(20);
+
     private final DataDirectory directory;
     private final List<ProcessHandle> standbySenders = new ArrayList<>();
     private final List<ProcessHandle> otherSenders = new ArrayList<>();
     private boolean sendersKnown;
+    private boolean archives;
     private long started;
     private @Nullable Long deliveredAt;
 
@@ -48,6 +52,8 @@ final class HandoverShutdown {
                         : shutdown.otherSenders;
                 ProcessHandle.of(row.getLong(1)).ifPresent(senders::add);
             }
+            shutdown.archives =
+                    !SettingQuery.current(connection, "archive_mode").equals("off");
             shutdown.sendersKnown = true;
         } catch (SQLException e) {
             LOG.info("Failed to list the WAL senders; waiting for a complete shutdown: {}", e.getMessage());
@@ -77,7 +83,8 @@ final class HandoverShutdown {
                 && standbySenders.stream().noneMatch(ProcessHandle::isAlive)) {
             deliveredAt = now;
         }
-        if (deliveredAt == null || now - deliveredAt <= ARCHIVER_GRACE.toNanos()) {
+        Duration grace = archives || !otherSenders.isEmpty() ? ARCHIVER_GRACE : EXIT_GRACE;
+        if (deliveredAt == null || now - deliveredAt <= grace.toNanos()) {
             return false;
         }
         LOG.info("The standbys have the shutdown checkpoint; not waiting for the archiver or other clients");
