@@ -75,6 +75,13 @@ public final class RequestRunner {
         return new Result(status, Duration.ofNanos(System.nanoTime() - start));
     }
 
+    /// Waits for a request that was submitted through another route, without printing its steps.
+    public Result await(RequestStatus submitted, Duration timeout) {
+        long start = System.nanoTime();
+        RequestStatus status = awaitCompletion(submitted, new StepPrinter(session, true), start + timeout.toNanos());
+        return new Result(status, Duration.ofNanos(System.nanoTime() - start));
+    }
+
     public boolean isDryRun() {
         return options.isDryRun();
     }
@@ -116,7 +123,7 @@ public final class RequestRunner {
         return status;
     }
 
-    private static void pause(Duration length) {
+    public static void pause(Duration length) {
         try {
             Thread.sleep(length);
         } catch (InterruptedException e) {

@@ -3,8 +3,12 @@ package io.pgbaton.failover.decide;
 import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.fleet.WhatIf;
 import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.contracts.operation.Operation;
+import io.pgbaton.contracts.operation.OperationStatus;
 import io.pgbaton.contracts.request.Request;
 import io.pgbaton.failover.decide.membership.RefusedAgents;
+import io.pgbaton.failover.decide.operation.OperationCoordinator;
+import io.pgbaton.failover.decide.operation.TaskPlan;
 import io.pgbaton.failover.decide.request.Feasibility;
 import io.pgbaton.failover.decide.request.PolicyRequests;
 import io.pgbaton.failover.decide.request.RequestCheck;
@@ -14,6 +18,7 @@ import io.pgbaton.failover.decide.state.DecisionBuilder;
 import io.pgbaton.failover.decide.state.DecisionResult;
 import io.pgbaton.failover.decide.state.DecisionTime;
 import io.pgbaton.failover.decide.state.FailoverRules;
+import io.pgbaton.failover.decide.state.OperationIndex;
 import io.pgbaton.failover.decide.state.Situation;
 
 /// Decides the next step for one cluster. The decision depends only on the current state, never on the last event.
@@ -21,13 +26,19 @@ import io.pgbaton.failover.decide.state.Situation;
 public final class FailoverPolicy {
 
     private final FailoverRules rules;
+    private final OperationIndex operations;
 
     public FailoverPolicy(FailoverRules rules) {
+        this(rules, new OperationIndex());
+    }
+
+    public FailoverPolicy(FailoverRules rules, OperationIndex operations) {
         this.rules = rules;
+        this.operations = operations;
     }
 
     public DecisionResult decide(ClusterState state, DecisionTime now) {
-        Situation situation = new Situation(state, rules, now);
+        Situation situation = new Situation(state, rules, now, operations);
         DecisionBuilder draft = new DecisionBuilder(situation);
         PolicyRequests.endExpiredPause(situation, draft);
         if (draft.hasChange()) {
@@ -51,6 +62,7 @@ public final class FailoverPolicy {
             }
             case Phase.Halted halted -> new WhileHalted(situation, halted, draft).decide();
         }
+        new OperationCoordinator(situation, draft).decide();
         return draft.result();
     }
 
@@ -63,11 +75,18 @@ public final class FailoverPolicy {
 
     /// Predicts what would happen if the member `node` failed now. Changes nothing.
     public WhatIf whatIf(ClusterState state, NodeId node, DecisionTime now) {
-        return new WhatIfAnalysis(new Situation(state, rules, now)).ifFailed(node);
+        return new WhatIfAnalysis(new Situation(state, rules, now, operations)).ifFailed(node);
     }
 
     /// Checks whether a request could be executed now. Changes nothing.
     public Feasibility check(ClusterState state, Request.Wish wish, DecisionTime now) {
-        return new RequestCheck(new Situation(state, rules, now)).check(wish);
+        return new RequestCheck(new Situation(state, rules, now, operations)).check(wish);
+    }
+
+    /// Describes what an operation would do to a cluster. Readiness is checked only if this instance `owns` it,
+    /// because others have no heartbeats.
+    public OperationStatus.ClusterProgress preview(
+            ClusterState state, Operation operation, boolean owns, DecisionTime now) {
+        return new TaskPlan(new Situation(state, rules, now, operations), operation).preview(owns);
     }
 }

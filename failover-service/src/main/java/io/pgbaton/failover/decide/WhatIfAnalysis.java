@@ -121,7 +121,8 @@ record WhatIfAnalysis(Situation live) {
         return new Situation(
                 new ClusterState(state.view(), state.leaseHistory(), evidence, state.memory()),
                 situation.rules(),
-                situation.now());
+                situation.now(),
+                situation.operations());
     }
 
     /// Simulates the election after the loss of the primary, at the point where every reporting node has promised
@@ -148,7 +149,7 @@ record WhatIfAnalysis(Situation live) {
                 simulated.state().leaseHistory().entered(view, frozen, freezing.cause()),
                 promised(simulated, freezing),
                 memory);
-        Situation situation = new Situation(state, simulated.rules(), simulated.now());
+        Situation situation = new Situation(state, simulated.rules(), simulated.now(), simulated.operations());
         DecisionBuilder draft = new DecisionBuilder(situation);
         new WhileFreezing(situation, freezing, draft).decide();
         return Objects.requireNonNull(

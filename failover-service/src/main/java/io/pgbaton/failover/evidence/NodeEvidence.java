@@ -10,6 +10,7 @@ import io.pgbaton.contracts.report.FreezeAnswer;
 import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.NodeDescribed;
 import io.pgbaton.contracts.report.NodeProfile;
+import io.pgbaton.contracts.report.ParameterReport;
 import io.pgbaton.contracts.report.Readiness;
 import io.pgbaton.contracts.report.ServerState;
 import java.time.Duration;
@@ -176,6 +177,10 @@ public record NodeEvidence(
     /// The problem that the agent currently reports, if any.
     public Optional<Reason> trouble() {
         return Optional.ofNullable(description).map(NodeDescribed::condition).map(NodeDescribed.Condition::trouble);
+    }
+
+    public Optional<ParameterReport> parameters() {
+        return Optional.ofNullable(description).map(NodeDescribed::parameters);
     }
 
     /// The PgBouncer that the agent manages, if any.

@@ -4,6 +4,8 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.pgbaton.contracts.conf.Units;
 import io.pgbaton.contracts.id.ClusterId;
+import io.pgbaton.contracts.request.Request;
+import io.pgbaton.contracts.request.RequestStatus;
 import io.pgbaton.credentials.NativeSignatures;
 import io.pgbaton.failover.decide.FailoverPolicy;
 import io.pgbaton.failover.decide.state.FailoverRules;
@@ -25,6 +27,7 @@ import io.quarkus.runtime.configuration.ConfigurationException;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.Produces;
+import jakarta.ws.rs.core.Response;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
@@ -32,6 +35,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,6 +50,7 @@ class FailoverService implements CommandLabels {
     private static final Logger LOG = LoggerFactory.getLogger(FailoverService.class);
     private static final String KAFKA = "pgbaton.kafka.";
     private static final int START_SECONDS = 3;
+    private static final long SEND_SECONDS = 4;
     /// Enough rounds for the JIT to compile the frequently used code.
     private static final int WARM_UP_ROUNDS = 5;
 
@@ -182,6 +190,23 @@ class FailoverService implements CommandLabels {
                 .flatMap(fleet -> fleet.stateOf(cluster))
                 .map(state -> CommandLabels.in(state.view()))
                 .orElse(Map.of());
+    }
+
+    /// Writes a request to Kafka, and responds with `body` or with an error.
+    Response send(Request request, Function<RequestStatus, Object> body) {
+        try {
+            thread.sender().send(request).get(SEND_SECONDS, TimeUnit.SECONDS);
+        } catch (ExecutionException | TimeoutException e) {
+            return JsonResponses.error(
+                    Response.Status.SERVICE_UNAVAILABLE,
+                    "Timed out sending the request to Kafka. Try again with the same ID.");
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return JsonResponses.error(
+                    Response.Status.SERVICE_UNAVAILABLE, "The failover service is stopping. Try again.");
+        }
+        return JsonResponses.json(
+                Response.Status.ACCEPTED, body.apply(thread.ledger().announced(request)));
     }
 
     FailoverThread thread() {

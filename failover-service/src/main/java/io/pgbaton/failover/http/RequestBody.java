@@ -26,21 +26,25 @@ record RequestBody(
 
     /// Throws [IllegalArgumentException] with a message for the operator.
     static RequestBody parse(String json) {
-        RequestBody body = switch (JsonCodec.read(json.getBytes(StandardCharsets.UTF_8), RequestBody.class)) {
-            case JsonCodec.Known<RequestBody>(RequestBody known) -> known;
-            case JsonCodec.Unknown<RequestBody>(String wish) ->
-                throw new IllegalArgumentException("Request type \"" + wish + "\" is not supported by this version");
-            case JsonCodec.Malformed<RequestBody>(String why) ->
-                throw new IllegalArgumentException("Invalid request body: " + why);
-            case JsonCodec.Misplaced<RequestBody>(String why) ->
-                throw new IllegalArgumentException("Invalid request body: " + why);
-        };
+        RequestBody body = read(json, RequestBody.class);
         if (body.wish() == null) {
             throw new IllegalArgumentException(
                     "The request body has no \"wish\" field. Expected: {\"by\":\"…\",\"wish\":{\"type\":\"…\"}}");
         }
         checkNode(body.wish());
         return body;
+    }
+
+    static <T> T read(String json, Class<T> type) {
+        return switch (JsonCodec.read(json.getBytes(StandardCharsets.UTF_8), type)) {
+            case JsonCodec.Known<T>(T known) -> known;
+            case JsonCodec.Unknown<T>(String wish) ->
+                throw new IllegalArgumentException("Request type \"" + wish + "\" is not supported by this version");
+            case JsonCodec.Malformed<T>(String why) ->
+                throw new IllegalArgumentException("Invalid request body: " + why);
+            case JsonCodec.Misplaced<T>(String why) ->
+                throw new IllegalArgumentException("Invalid request body: " + why);
+        };
     }
 
     private static void checkNode(Request.Wish wish) {
@@ -64,6 +68,8 @@ record RequestBody(
                     Request.LabelCluster _,
                     Request.RemoveCluster _,
                     Request.AcceptLoss _ -> ANY;
+            case Request.StartOperation _, Request.ControlOperation _ ->
+                throw new IllegalArgumentException("Send operations to /api/v1/operations");
         };
         if (node == null) {
             throw new IllegalArgumentException(

@@ -29,17 +29,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
 /// Accepts operator requests and reports their progress.
 @Path("/api/v1")
 @RunOnVirtualThread
 public class RequestResource {
-
-    private static final long SEND_SECONDS = 4;
 
     private final FailoverService service;
     private final CurrentCaller callers;
@@ -120,19 +115,7 @@ public class RequestResource {
     }
 
     private Response send(Request request) {
-        try {
-            service.thread().sender().send(request).get(SEND_SECONDS, TimeUnit.SECONDS);
-        } catch (ExecutionException | TimeoutException e) {
-            return JsonResponses.error(
-                    Response.Status.SERVICE_UNAVAILABLE,
-                    "Timed out sending the request to Kafka. Try again with the same ID.");
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            return JsonResponses.error(
-                    Response.Status.SERVICE_UNAVAILABLE, "The failover service is stopping. Try again.");
-        }
-        return JsonResponses.json(
-                Response.Status.ACCEPTED, service.thread().ledger().announced(request));
+        return service.send(request, status -> status);
     }
 
     /// Returns the partitions that this instance owns, and any Kafka problems.

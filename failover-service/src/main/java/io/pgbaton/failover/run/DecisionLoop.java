@@ -13,6 +13,7 @@ import io.pgbaton.failover.decide.state.DecisionTime;
 import io.pgbaton.failover.decide.state.FailoverEvent;
 import io.pgbaton.failover.decide.state.FailoverRules;
 import io.pgbaton.failover.decide.state.MemoryUpdate;
+import io.pgbaton.failover.decide.state.OperationIndex;
 import io.pgbaton.failover.evidence.MonotonicTime;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -51,6 +52,7 @@ public final class DecisionLoop {
     private final Map<ClusterId, ClusterView> recalled = new HashMap<>();
     private final Map<Integer, List<ClusterRun>> byPartition = new TreeMap<>();
     private final Map<Integer, PartitionBarrier> barriers = new TreeMap<>();
+    private final OperationIndex operations = new OperationIndex();
     private final DecisionSchedule schedule = new DecisionSchedule();
     private @Nullable MonotonicTime lastTurn;
 
@@ -67,7 +69,7 @@ public final class DecisionLoop {
     }
 
     public DecisionLoop(FailoverRules rules, Ports ports, ReadModels readModels) {
-        this.policy = new FailoverPolicy(rules);
+        this.policy = new FailoverPolicy(rules, operations);
         this.rules = rules;
         this.ports = ports;
         this.readModels = readModels;
@@ -75,6 +77,15 @@ public final class DecisionLoop {
 
     public Optional<ClusterState> stateOf(ClusterId cluster) {
         return Optional.ofNullable(clusters.get(cluster)).map(ClusterRun::snapshot);
+    }
+
+    public OperationIndex operations() {
+        return operations;
+    }
+
+    /// Returns the current views in no particular order. Thread-safe.
+    public Stream<ClusterView> currentViews() {
+        return clusters.values().stream().map(ClusterRun::view);
     }
 
     /// The last known view of every cluster, for [#remember] of the next run.
@@ -131,13 +142,16 @@ public final class DecisionLoop {
             case Inbound.PositionIn(int partition, var heartbeat) ->
                 contextOf(heartbeat.cluster(), partition, now).read(new FailoverEvent.PositionRead(heartbeat), now);
             case Inbound.DecisionIn(int partition, Decision.ViewChanged change, var at) -> {
-                if (!contextOf(change.cluster(), partition, now).read(change, at, now)) {
+                if (contextOf(change.cluster(), partition, now).read(change, at, now)) {
+                    operations.onView(change.view());
+                } else {
                     ports.meters().refused();
                 }
             }
             case Inbound.DecisionIn(int partition, var decision, var _) ->
                 contextOf(decision.cluster(), partition, now).read(new FailoverEvent.DecisionRead(decision), now);
             case Inbound.RequestIn(int partition, var request) -> {
+                operations.onRequest(request);
                 if (readModels.ledger().onRequest(request)) {
                     contextOf(request.cluster(), partition, now).read(new FailoverEvent.RequestRead(request), now);
                 }
@@ -172,6 +186,10 @@ public final class DecisionLoop {
         }
         lastTurn = now.moment();
         settle(now.moment());
+        for (ClusterId affected : operations.takeAffected()) {
+            Optional.ofNullable(clusters.get(affected))
+                    .ifPresent(run -> run.timer().changed(now.moment()));
+        }
         if (ports.bus().hasLostViews()) {
             clusters.values().forEach(ClusterRun::requestRewrite);
         }

@@ -70,7 +70,8 @@ final class DecisionTriggers {
                         .isPresent()
                 && last.boot().equals(next.boot())
                 && last.profile().equals(next.profile())
-                && Objects.equals(last.pooler(), next.pooler());
+                && Objects.equals(last.pooler(), next.pooler())
+                && Objects.equals(last.parameters(), next.parameters());
     }
 
     /// Returns the time between decisions without new input. `unchanged` is the time since the last change, and
@@ -82,7 +83,9 @@ final class DecisionTriggers {
                 backOff(unchanged, CHECKS_PER_TIMEOUT, CHANGE_INTERVAL);
             case Phase.Unregistered _, Phase.Halted _ -> backOff(unchanged, CHECKS_PER_TIMEOUT, MIN_INTERVAL);
         };
-        return hasPendingOrder(state) ? shorter(interval, MIN_INTERVAL) : interval;
+        return hasPendingOrder(state) || state.view().policy().managedState().hasWork()
+                ? shorter(interval, MIN_INTERVAL)
+                : interval;
     }
 
     /// Whether the cluster has recently lost its primary, and no other has been chosen yet.

@@ -9,6 +9,7 @@ import io.pgbaton.contracts.request.Request;
 import io.pgbaton.contracts.request.RequestStatus;
 import io.pgbaton.contracts.request.ServiceAction;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,9 @@ public final class RequestLedger {
     private static final int CAPACITY = 10_000;
 
     private final Map<RequestId, Entry> entries = new LinkedHashMap<>();
+
+    /// The requests that a node's event may complete. An operation adds thousands of others.
+    private final Set<RequestId> awaiting = new HashSet<>();
 
     private enum Stage {
         /// Received over HTTP, but not yet read from Kafka.
@@ -90,6 +94,8 @@ public final class RequestLedger {
                     Request.Resume _,
                     Request.Acknowledge _,
                     Request.LabelCluster _,
+                    Request.StartOperation _,
+                    Request.ControlOperation _,
                     Request.AcceptLoss _,
                     Request.PromoteStandby _,
                     Request.CancelSwitchover _,
@@ -115,12 +121,15 @@ public final class RequestLedger {
             Entry known = entries.getOrDefault(request, empty(request, event.cluster()));
             put(request, new Entry(after(known.status(), event), Stage.ANSWERED, known.awaited()));
         } else {
-            entries.replaceAll((_, entry) -> entry.awaited() != null
-                            && entry.awaited().matches(event)
-                            && entry.status().cluster().equals(event.cluster())
-                            && entry.status().state() == RequestStatus.State.RUNNING
-                    ? new Entry(after(entry.status(), event), Stage.ANSWERED, entry.awaited())
-                    : entry);
+            for (RequestId id : List.copyOf(awaiting)) {
+                Entry entry = entries.get(id);
+                if (entry == null || entry.awaited() == null || entry.status().state() != RequestStatus.State.RUNNING) {
+                    awaiting.remove(id);
+                } else if (entry.awaited().matches(event)
+                        && entry.status().cluster().equals(event.cluster())) {
+                    put(id, new Entry(after(entry.status(), event), Stage.ANSWERED, entry.awaited()));
+                }
+            }
         }
     }
 
@@ -152,6 +161,9 @@ public final class RequestLedger {
 
     private void put(RequestId id, Entry entry) {
         entries.put(id, entry);
+        if (entry.awaited() != null) {
+            awaiting.add(id);
+        }
         if (entries.size() > CAPACITY) {
             entries.remove(entries.keySet().iterator().next());
         }

@@ -12,11 +12,13 @@ import io.pgbaton.contracts.id.RequestId;
 import io.pgbaton.contracts.id.SystemId;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.id.Timeline;
+import io.pgbaton.contracts.operation.ManagedState;
 import io.pgbaton.contracts.report.ArchiveBacklog;
 import io.pgbaton.contracts.report.FreezeAnswer;
 import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.NodeDescribed;
 import io.pgbaton.contracts.report.NodeProfile;
+import io.pgbaton.contracts.report.ParameterReport;
 import io.pgbaton.contracts.report.PrimaryPosition;
 import io.pgbaton.contracts.report.Readiness;
 import io.pgbaton.contracts.report.Report;
@@ -68,6 +70,13 @@ public final class ScriptedAgent {
     public boolean pooler;
     public boolean poolerStuck;
     private @Nullable RequestId held;
+    /// The contents of its [ParameterReport].
+    public int starts;
+    public @Nullable String rejection;
+    public @Nullable String parameterProblem;
+    public List<String> pendingRestart = List.of();
+    public boolean raises;
+    public boolean lowers;
     /// Whether it executes promote commands.
     public boolean promotes = true;
     /// Still receives from the primary, so it responds with "alive" (rule F3).
@@ -145,7 +154,24 @@ public final class ScriptedAgent {
                         profile,
                         readiness,
                         pooler ? new NodeDescribed.Pooler(held) : null,
-                        restore == null ? null : new NodeDescribed.Condition(restore, null, Map.of())));
+                        restore == null ? null : new NodeDescribed.Condition(restore, null, Map.of()),
+                        null,
+                        parameters()));
+    }
+
+    private @Nullable ParameterReport parameters() {
+        ManagedState managed = view.policy().managedState();
+        return managed.task() == null
+                ? null
+                : new ParameterReport(
+                        "start " + starts,
+                        managed.parameters().revision(),
+                        parameterProblem,
+                        managed.task().operation().id(),
+                        rejection,
+                        pendingRestart,
+                        raises,
+                        lowers);
     }
 
     public Optional<Report> heartbeat() {
@@ -366,11 +392,13 @@ public final class ScriptedAgent {
             case Decision.Fence fence
             when fence.node().equals(node) -> {
                 fenced = Term.highest(fenced, fence.term());
+                starts++;
                 lease.end();
                 startAsStandby();
             }
             case Decision.Stop stop when stop.node().equals(node) -> state = ServerState.STOPPED;
             case Decision.Start start when start.node().equals(node) -> startAsStandby();
+            case Decision.Serve serve when serve.node().equals(node) -> starts++;
             case Decision.NodeCommand _ -> {}
         }
         if (!(decision instanceof Decision.Freeze)) {

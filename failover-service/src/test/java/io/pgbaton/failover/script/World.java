@@ -20,6 +20,7 @@ import io.pgbaton.failover.decide.state.DecisionResult;
 import io.pgbaton.failover.decide.state.DecisionTime;
 import io.pgbaton.failover.decide.state.FailoverEvent;
 import io.pgbaton.failover.decide.state.FailoverRules;
+import io.pgbaton.failover.decide.state.OperationIndex;
 import io.pgbaton.failover.evidence.MonotonicTime;
 import java.time.Duration;
 import java.time.Instant;
@@ -45,7 +46,8 @@ public final class World {
     /// The maximum age of the heartbeats that a service reads at startup.
     private static final Duration HEARTBEAT_LOOKBACK = Duration.ofSeconds(20);
 
-    public final ClusterId cluster = new ClusterId("orders");
+    public final ClusterId cluster;
+    private final OperationIndex operations;
     public final Map<Integer, ScriptedAgent> agents = new LinkedHashMap<>();
     public final List<Decision> log = new ArrayList<>();
     public final List<ClusterEvent> events = new ArrayList<>();
@@ -60,7 +62,7 @@ public final class World {
     private final FailoverPolicy policy;
     private MonotonicTime moment = new MonotonicTime(1_000_000_000L);
     private Instant instant = Instant.parse("2026-11-23T04:00:00Z");
-    private ClusterState state = ClusterState.unknown(cluster, moment);
+    private ClusterState state;
     private long steps;
     private long markers;
     private int requests;
@@ -72,7 +74,14 @@ public final class World {
     }
 
     private World(FailoverRules rules) {
-        this.policy = new FailoverPolicy(rules);
+        this(rules, "orders", new OperationIndex());
+    }
+
+    private World(FailoverRules rules, String name, OperationIndex operations) {
+        this.cluster = new ClusterId(name);
+        this.operations = operations;
+        this.state = ClusterState.unknown(cluster, moment);
+        this.policy = new FailoverPolicy(rules, operations);
     }
 
     public ScriptedAgent agent(int node) {
@@ -95,7 +104,17 @@ public final class World {
 
     /// `lease` applies to the service only. The agents keep the default lease, which is not longer.
     public static World ofNodes(int count, FailoverRules.Options options, Duration lease) {
-        World world = new World(new FailoverRules(lease, RULES.drift(), RULES.timeouts(), RULES.maximumLag(), options));
+        return populate(
+                new World(new FailoverRules(lease, RULES.drift(), RULES.timeouts(), RULES.maximumLag(), options)),
+                count);
+    }
+
+    /// Creates one of several clusters that share their operations.
+    public static World inFleet(String name, int count, OperationIndex operations) {
+        return populate(new World(RULES, name, operations), count);
+    }
+
+    private static World populate(World world, int count) {
         for (int node = 1; node <= count; node++) {
             world.agent(node);
         }
@@ -146,6 +165,10 @@ public final class World {
 
     public void read(FailoverEvent event) {
         state = state.after(event, moment);
+        if (event instanceof FailoverEvent.RequestRead(Request request)) {
+            operations.onRequest(request);
+        }
+        operations.onView(state.view());
     }
 
     public Instant now() {

@@ -135,7 +135,13 @@ public enum EventFact {
     HOSTS("the hosts in the certificate, separated by commas", NODE_ENROLLED),
     PERSON("the user whose tokens were revoked", CREDENTIALS_REVOKED),
     KEY("the key that was rotated", KEY_ROTATED),
-    STEP("the rotation step", KEY_ROTATED);
+    STEP("the rotation step", KEY_ROTATED),
+    OPERATION(
+            "the ID of the operation",
+            EventKind.OPERATION_CHANGED,
+            EventKind.OPERATION_APPLIED,
+            EventKind.OPERATION_FAILED),
+    OPERATION_STATUS("the new status, such as running or done", EventKind.OPERATION_CHANGED);
 
     private final String meaning;
 

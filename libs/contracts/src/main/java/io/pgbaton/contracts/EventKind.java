@@ -57,6 +57,7 @@ public enum EventKind {
     SETTING_OVERRULED(Severity.WARNING, "", "the agent overrode a conflicting setting in the PostgreSQL configuration"),
     ARCHIVE_GAP(Severity.ERROR, "", "WAL that a former primary had not archived may be missing from the archive"),
     UNLOGGED_TABLES_RESET(Severity.NOTICE, "", "starting a cleanly stopped primary emptied its unlogged tables"),
+    ROLE_HOOK_FAILED(Severity.ERROR, "", "a node's role_change_command failed or timed out"),
     STANDBY_FAILURE(Severity.ERROR, "standby_failure", "a standby is down"),
     STANDBY_RECOVERY(Severity.NOTICE, "standby_recovery", "a standby recovered"),
     CHILD_NODE_DISCONNECT(Severity.WARNING, "child_node_disconnect", "a standby disconnected from its upstream node"),
@@ -70,6 +71,9 @@ public enum EventKind {
     REQUEST_STEP(Severity.INFO, "", "an operator request completed a step"),
     REQUEST_REFUSED(Severity.WARNING, "", "an operator request was rejected"),
     REQUEST_FAILED(Severity.ERROR, "", "an operator request failed"),
+    OPERATION_CHANGED(Severity.NOTICE, "", "an operation changed its status; reported for its first cluster"),
+    OPERATION_APPLIED(Severity.INFO, "", "an operation was completed on a cluster"),
+    OPERATION_FAILED(Severity.ERROR, "", "an operation failed on a cluster, and stopped"),
     CLUSTER_CLEANUP(Severity.NOTICE, "cluster_cleanup", "history samples were deleted at an operator's request"),
     DELIVERY_EXHAUSTED(
             Severity.ERROR, "", "a notification could not be delivered and was written to the dead-letter topic"),

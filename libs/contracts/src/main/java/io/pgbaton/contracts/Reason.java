@@ -73,6 +73,7 @@ public enum Reason {
     RESTORE_IN_PROGRESS("the server is replaying WAL toward the recovery target of a point-in-time recovery"),
     RESTORE_COMPLETE("the server is paused at its recovery target until an operator registers it as the primary"),
     CLUSTER_REMOVED("an operator removed the cluster"),
+    OPERATION_ADVANCED("an operation, such as a rolling restart, made progress"),
     /// A code from a newer version. This version never writes it.
     @JsonEnumDefaultValue
     UNKNOWN("the reason code is not known to this version");

@@ -14,6 +14,9 @@ import io.pgbaton.contracts.id.SystemId;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.id.Timeline;
 import io.pgbaton.contracts.json.JsonCodec;
+import io.pgbaton.contracts.operation.Operation;
+import io.pgbaton.contracts.operation.OperationAction;
+import io.pgbaton.contracts.operation.OperationControl;
 import io.pgbaton.contracts.report.Copying;
 import io.pgbaton.contracts.report.FreezeAnswer;
 import io.pgbaton.contracts.report.Heartbeat;
@@ -79,6 +82,9 @@ final class Samples {
             "000000040000001A00000005",
             new ServerVitals.Ages(180_000_000, 60_000),
             Map.of("max_connections", "100", "wal_level", "replica"));
+
+    private static final Operation OPERATION =
+            new Operation(new RequestId("op1"), "alice", AT, new OperationAction.Restart(true), 1, 1, null);
 
     private Samples() {}
 
@@ -328,6 +334,8 @@ final class Samples {
                         new Request.ServeNode(N2, ServiceAction.RESTART),
                         new Request.ReregisterPrimary(N2, true),
                         new Request.RemoveCluster(null),
+                        new Request.StartOperation(OPERATION, List.of(ORDERS)),
+                        new Request.ControlOperation(OPERATION, OperationControl.Signal.PAUSE),
                         new Request.LabelCluster(Map.of("team", "payments"), List.of("tier")))
                 .map(wish -> new Request(REQUEST, ORDERS, new Request.Asked("alice", AT, true), wish));
     }

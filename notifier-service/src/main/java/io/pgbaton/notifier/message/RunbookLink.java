@@ -35,6 +35,8 @@ public record RunbookLink(String page, Optional<URI> url) {
             case CHILD_NODE_DISCONNECT, SYNCHRONOUS_DEGRADED, SERVER_DEGRADED, ARCHIVE_GAP ->
                 "troubleshooting/replication-problems.md";
             case VIEW_RESTORED, KAFKA_UNREACHABLE, KAFKA_RESTORED -> "troubleshooting/kafka-outage.md";
+            case OPERATION_FAILED -> "operations/fleet-operations.md#when-an-operation-fails";
+            case ROLE_HOOK_FAILED -> "operations/role-hooks.md";
             case SIGNATURE_REFUSED -> "troubleshooting/expired-certificates.md#records-are-rejected";
             case REQUEST_REFUSED, REQUEST_FAILED -> "reference/reasons.md";
             case DELIVERY_EXHAUSTED -> "monitoring/notifications.md#failed-deliveries";

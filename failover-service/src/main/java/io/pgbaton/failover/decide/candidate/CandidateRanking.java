@@ -164,6 +164,8 @@ public record CandidateRanking(
                     case NOT_SYNCHRONOUS -> "may lack acknowledged commits";
                     case LAG_UNKNOWN -> "is behind by an unknown amount";
                     case REFUSED_BY_VALIDATION -> "was refused by failover_validation_command";
+                    case EVACUATED -> "is evacuated";
+                    case STANDBY_SITE -> "is at the standby site";
                     case PROMOTION_BLOCKED -> "cannot be promoted by its agent";
                     case LAG ->
                         String.format(

@@ -16,5 +16,7 @@ public enum Disqualification {
     /// `failover_validation_command` rejected the node.
     REFUSED_BY_VALIDATION,
     /// The node's agent reports that it is unable to promote its server.
-    PROMOTION_BLOCKED
+    PROMOTION_BLOCKED,
+    EVACUATED,
+    STANDBY_SITE
 }

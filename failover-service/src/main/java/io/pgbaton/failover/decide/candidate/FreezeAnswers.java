@@ -52,7 +52,7 @@ public record FreezeAnswers(
         } else if (answer.isPresent() && situation.isReporting(member.node())) {
             // an "alive" response is ignored once its agent has gone silent
             alive.add(member.node());
-        } else if (member.electable()) {
+        } else if (member.electable() || (isAnyLossAccepted(situation) && situation.isReporting(member.node()))) {
             missing.add(member.node());
         }
     }

@@ -115,7 +115,8 @@ public final class ElectionChoice {
 
     /// Chooses the fenced old primary, which has the most WAL, when no standby can be chosen.
     private void chooseFormer(RankingResult standbys) {
-        RankingResult among = rankingByPosition(refused(formerPrimaries())).rank(formerPrimaries());
+        RankingResult among =
+                rankingByPosition(exclusions().refused(formerPrimaries())).rank(formerPrimaries());
         if (among.chosen().isEmpty()) {
             handleNoCandidate(standbys);
             return;
@@ -146,7 +147,7 @@ public final class ElectionChoice {
     private RankingResult rankingWithFormers(LeaseEndProof leaseEnd, List<Candidate> former) {
         List<Candidate> all = new ArrayList<>(former);
         all.addAll(answers.promised());
-        Map<NodeId, Disqualification> excluded = new HashMap<>(refused(formerPrimaries()));
+        Map<NodeId, Disqualification> excluded = new HashMap<>(exclusions().refused(formerPrimaries()));
         excluded.putAll(excluded(leaseEnd));
         return rankingByPosition(excluded).rank(all);
     }
@@ -258,7 +259,8 @@ public final class ElectionChoice {
         if (initiator() instanceof ElectionInitiator.Automatic && lag.isUnknown()) {
             answers.promised().forEach(standby -> excluded.put(standby.node(), Disqualification.LAG_UNKNOWN));
         }
-        excluded.putAll(refused(answers.promised()));
+        excluded.putAll(exclusions().refused(answers.promised()));
+        excluded.putAll(exclusions().byOrders(answers.promised()));
         excluded.putAll(proof.excluded());
         excluded.putAll(leaseEnd.excluded(answers.promised()));
         return excluded;
@@ -275,18 +277,8 @@ public final class ElectionChoice {
                 : new ElectionInitiator.Automatic();
     }
 
-    /// Returns the candidates that their agents rejected. An operator's request overrides the validation command
-    /// (rule F5), but not a promotion blocker.
-    private Map<NodeId, Disqualification> refused(List<Candidate> candidates) {
-        Map<NodeId, Disqualification> refused = new HashMap<>();
-        candidates.stream().filter(Candidate::refused).map(Candidate::node).forEach(node -> {
-            if (situation.of(node).promotionBlocker().isPresent()) {
-                refused.put(node, Disqualification.PROMOTION_BLOCKED);
-            } else if (initiator() instanceof ElectionInitiator.Automatic) {
-                refused.put(node, Disqualification.REFUSED_BY_VALIDATION);
-            }
-        });
-        return refused;
+    private CandidateExclusions exclusions() {
+        return new CandidateExclusions(situation, freezing, initiator() instanceof ElectionInitiator.Automatic);
     }
 
     private String location() {

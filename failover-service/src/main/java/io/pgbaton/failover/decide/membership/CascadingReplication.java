@@ -37,7 +37,8 @@ public record CascadingReplication(Situation situation) {
         StandingOrders orders = situation.orders();
         Optional<NodeId> named = orders.courseOf(member.node())
                 .map(course -> Optional.ofNullable(course.upstream()))
-                .orElse(Optional.ofNullable(profile.upstream()));
+                .orElseGet(() -> Optional.ofNullable(profile.upstream())
+                        .or(() -> new StandbySite(situation).upstreamOf(member.node())));
         return named.filter(situation::isServer)
                 .filter(node -> !orders.unregistered().contains(node)
                         && !orders.resting().contains(node))

@@ -173,8 +173,7 @@ public final class Membership {
         NodeEvidence node = situation.of(member.node());
         boolean promotable =
                 profile.kind() == NodeProfile.Kind.SERVER && profile.election().priority() > 0;
-        boolean excludedByOperator = situation.orders().unregistered().contains(member.node())
-                || situation.orders().resting().contains(member.node());
+        boolean excludedByOperator = new StandbySite(situation).excludes(member.node());
         if (!promotable || excludedByOperator || node.isDuplicate(situation.moment())) {
             return false;
         }
@@ -263,8 +262,7 @@ public final class Membership {
 
     private ClusterView.Member boundToThisTerm(ClusterView.Member member) {
         boolean bound = !member.electable()
-                && !situation.orders().unregistered().contains(member.node())
-                && !situation.orders().resting().contains(member.node())
+                && !new StandbySite(situation).excludes(member.node())
                 && !situation.view().isPrimary(member.node())
                 && member.profile().kind() == NodeProfile.Kind.SERVER
                 && member.profile().election().priority() > 0

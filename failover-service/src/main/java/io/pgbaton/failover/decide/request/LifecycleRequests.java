@@ -10,6 +10,7 @@ import io.pgbaton.contracts.decision.StandingOrders;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.SystemId;
 import io.pgbaton.contracts.id.Term;
+import io.pgbaton.contracts.operation.ManagedState;
 import io.pgbaton.contracts.request.Request;
 import io.pgbaton.failover.decide.membership.SynchronousSet;
 import io.pgbaton.failover.decide.state.DecisionBuilder;
@@ -139,7 +140,7 @@ record LifecycleRequests(Situation situation) {
 
     /// No election follows, so no promise ends the peer route. The lease must have been released, or the operator
     /// must vouch for a silent primary.
-    private Optional<Feasibility> checkStopped(boolean confirmed) {
+    Optional<Feasibility> checkStopped(boolean confirmed) {
         LeaseStatus lease = situation.lease();
         if (lease.hasCertainlyEnded()) {
             return Optional.empty();
@@ -193,10 +194,11 @@ record LifecycleRequests(Situation situation) {
         }
         failOpenRequest(draft, Reason.PRIMARY_REGISTERED);
         draft.setPolicy(new ClusterPolicy(
-                policy.pause(),
-                emptiedSet(),
-                null,
-                policy.standingOrders().register(id).start(id)));
+                        policy.pause(),
+                        emptiedSet(),
+                        null,
+                        policy.standingOrders().register(id).start(id))
+                .with(situation.managed()));
         draft.change(
                 new ClusterView.Reign(first, id, node.systemId().orElse(null), null, opened, null),
                 new Phase.Promoting(null, Reason.PRIMARY_REGISTERED, new Phase.Switchover(request.id(), id)),
@@ -232,6 +234,8 @@ record LifecycleRequests(Situation situation) {
         situation.orders().plannedSwitchover().ifPresent(plan -> PlannedSwitchover.emitFailure(draft, plan, details));
         draft.setPolicy(ClusterPolicy.NONE
                 .with(emptiedSet())
+                .with(ManagedState.NONE.with(
+                        situation.managed().task(), situation.managed().control()))
                 .with(new StandingOrders(List.of(), situation.orders().resting(), List.of(), null, Map.of())));
         List<ClusterView.Opened> opened = situation.view().reign().opened();
         draft.change(

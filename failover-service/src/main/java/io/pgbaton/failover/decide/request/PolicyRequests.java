@@ -50,6 +50,8 @@ public final class PolicyRequests {
                     Request.FollowUpstream _,
                     Request.ServeNode _,
                     Request.LabelCluster _,
+                    Request.StartOperation _,
+                    Request.ControlOperation _,
                     Request.CancelSwitchover _,
                     Request.RepeatView _ -> throw new IllegalArgumentException("not a policy request: " + wish);
         };

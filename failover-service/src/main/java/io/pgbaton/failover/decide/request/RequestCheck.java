@@ -38,6 +38,8 @@ public record RequestCheck(Situation situation) {
             case Request.Pause _, Request.Resume _, Request.Acknowledge _ -> PolicyRequests.check(situation, wish);
             case Request.LabelCluster label -> new LabelRequests(situation).check(label);
             case Request.AcceptLoss accept -> acceptLoss(accept.to(), accept.confirmsStopped());
+            case Request.StartOperation start -> new OperationRequests(situation).check(start);
+            case Request.ControlOperation control -> new OperationRequests(situation).check(control);
             case Request.RepeatView _ -> Feasibility.possible("rewrite the current view to the decision log");
         };
     }
@@ -49,6 +51,9 @@ public record RequestCheck(Situation situation) {
             return Feasibility.refused("node " + to + " is not a server of this cluster");
         }
         String target = to == null ? "the best standby that responds" : situation.name(to);
+        Optional<Feasibility> unproven = stopConfirmed && dependsOnExcludedStandby()
+                ? new LifecycleRequests(situation).checkStopped(true)
+                : Optional.empty();
         boolean mayRun = situation.view().policy().leaseTerms().standalone()
                 && !situation.lease().hasCertainlyEnded();
         Feasibility feasible = mayRun && !stopConfirmed
@@ -59,14 +64,31 @@ public record RequestCheck(Situation situation) {
                 : Feasibility.possible("promote " + target + ", even if acknowledged commits are lost");
         return switch (situation.view().phase()) {
             case Phase.Unregistered _ -> Feasibility.refused("the cluster has no primary yet; register one first");
-            case Phase.Halted _, Phase.Freezing _ -> feasible;
+            case Phase.Halted _, Phase.Freezing _ -> unproven.orElse(feasible);
             case Phase.Stopping _, Phase.Promoting _ -> Feasibility.notYet("a failover or switchover is in progress");
             case Phase.Steady _ ->
                 situation.lease().hasEnded()
-                        ? feasible
+                        ? unproven.orElse(feasible)
                         : Feasibility.refused(
                                 "primary " + situation.primaryName() + " is not down; use a switchover to replace it");
         };
+    }
+
+    /// The primary needs no grant from such a standby, so only an operator's confirmation can end the lease for it
+    /// (rule P6).
+    boolean dependsOnExcludedStandby() {
+        ClusterView view = situation.view();
+        boolean hasVoter = view.members().stream()
+                .filter(situation::mayVote)
+                .map(ClusterView.Member::node)
+                .filter(node -> situation.isServer(node) && !view.isPrimary(node) && situation.isReporting(node))
+                .flatMap(node -> situation.of(node).heartbeat().stream())
+                .anyMatch(heartbeat -> heartbeat.server().state() == ServerState.RUNNING);
+        return !hasVoter
+                && view.members().stream()
+                        .map(ClusterView.Member::node)
+                        .filter(situation::isServer)
+                        .anyMatch(node -> view.isAtStandbySite(node) || view.isEvacuated(node));
     }
 
     /// Checks repmgr's `standby promote`, which is allowed only if the primary is down and was not replaced

@@ -101,6 +101,7 @@ public final class RequestDispatcher {
         Request.Wish wish = pending.request().wish();
         boolean refersToPrimary = (wish instanceof Request.Switchover move && move.to() == null && move.at() == null)
                 || (wish instanceof Request.ReregisterPrimary again && again.confirmsStopped())
+                || (wish instanceof Request.AcceptLoss accept && accept.confirmsStopped())
                 || (wish instanceof Request.RemoveCluster remove && remove.confirmsStopped());
         return refersToPrimary
                 && situation
@@ -145,7 +146,7 @@ public final class RequestDispatcher {
             case Request.RegisterNode _, Request.UnregisterNode _, Request.FollowUpstream _ ->
                 new MembershipRequests(situation).execute(draft, request);
             case Request.ServeNode wish -> new ServerActionRequests(situation).execute(draft, request, wish);
-            case Request.PromoteStandby(NodeId to) -> choose(new Phase.Switchover(request.id(), to), CHOSEN);
+            case Request.PromoteStandby(NodeId to) -> choose(new Phase.Switchover(request.id(), to), CHOSEN, false);
             case Request.CloneStandby wish -> clone(request, wish);
             case Request.RejoinNode(NodeId node) -> rejoin(node, request.id());
             case Request.Pause wish -> PolicyRequests.pause(situation, draft, request, wish);
@@ -153,6 +154,8 @@ public final class RequestDispatcher {
             case Request.Acknowledge _ -> PolicyRequests.acknowledge(situation, draft, request);
             case Request.LabelCluster wish -> new LabelRequests(situation).execute(draft, request, wish);
             case Request.AcceptLoss wish -> acceptLoss(request, wish);
+            case Request.StartOperation wish -> new OperationRequests(situation).start(draft, request, wish);
+            case Request.ControlOperation wish -> new OperationRequests(situation).control(draft, request, wish);
             case Request.RepeatView _ ->
                 draft.rewriteView(new DecisionBuilder.Justification(
                         Reason.VIEW_REPEATED, request.asked().by() + " requested a rewrite of the view"));
@@ -164,14 +167,17 @@ public final class RequestDispatcher {
             ClusterPolicy policy = situation.view().policy();
             draft.setPolicy(policy.with(policy.leaseTerms().withoutStandalone()));
         }
-        choose(new Phase.Switchover(request.id(), wish.to()), LOSS_ACCEPTED);
+        choose(
+                new Phase.Switchover(request.id(), wish.to()),
+                LOSS_ACCEPTED,
+                wish.confirmsStopped() && new RequestCheck(situation).dependsOnExcludedStandby());
     }
 
-    /// Continues an open election under its term, or else opens a new one.
-    private void choose(Phase.Switchover wish, DecisionBuilder.Justification why) {
+    /// Continues an open election under its term, or else opens a new one. `stopped` counts as a release (rule P6).
+    private void choose(Phase.Switchover wish, DecisionBuilder.Justification why, boolean stopped) {
         if (situation.view().phase() instanceof Phase.Freezing open) {
             SwitchoverEvents.fail(draft, open.switchover(), why.reason());
-            Phase.Freezing next = new Phase.Freezing(open.next(), why.reason(), open.released(), wish);
+            Phase.Freezing next = new Phase.Freezing(open.next(), why.reason(), stopped || open.released(), wish);
             draft.phase(next, why);
             ElectionCommands.sendFreeze(situation, draft, next);
             return;
@@ -180,7 +186,7 @@ public final class RequestDispatcher {
         ElectionCommands.open(
                 situation,
                 draft,
-                new Phase.Freezing(situation.nextTerm(), why.reason(), released, wish),
+                new Phase.Freezing(situation.nextTerm(), why.reason(), stopped || released, wish),
                 why.explanation());
     }
 

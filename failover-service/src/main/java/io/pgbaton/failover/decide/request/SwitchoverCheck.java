@@ -116,6 +116,12 @@ record SwitchoverCheck(Situation situation, Request.Switchover wish) {
         if (!situation.of(member.node()).is(NodeCondition.STREAMING)) {
             return Optional.of(name + " is not streaming");
         }
+        if (situation.view().isEvacuated(member.node())) {
+            return Optional.of(name + " is evacuated; see `pgbaton fleet restore`");
+        }
+        if (!member.electable() && situation.view().isAtStandbySite(member.node())) {
+            return Optional.of(name + " is at the standby site; see `pgbaton site switchover`");
+        }
         if (!member.electable()) {
             return Optional.of(name + " is not electable at the moment");
         }

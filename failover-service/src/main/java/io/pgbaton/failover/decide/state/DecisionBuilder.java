@@ -11,6 +11,7 @@ import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.RequestId;
 import io.pgbaton.contracts.text.Traceparent;
 import io.pgbaton.failover.evidence.MonotonicTime;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -90,6 +91,16 @@ public final class DecisionBuilder {
 
     public void mark(Milestone mark, MonotonicTime at) {
         marked.put(mark, at);
+    }
+
+    /// Starts a timer unless it is running, and returns whether it has expired.
+    public boolean hasWaited(Milestone.Kind timer, Duration timeout) {
+        Milestone start = Milestone.of(timer);
+        if (situation.isMarked(start)) {
+            return situation.isDue(start, timeout);
+        }
+        mark(start);
+        return false;
     }
 
     public void clear(Milestone mark) {

@@ -41,7 +41,12 @@ public record Milestone(Kind kind, @Nullable NodeId node) {
         /// A promise ended the primary's peer route; its grace period is counted from here.
         PEER_ROUTE_ENDED(false),
         /// The first view offer was read for a cluster without a view.
-        OFFER_RECEIVED(false);
+        OFFER_RECEIVED(false),
+        /// The operation that this cluster coordinates was first seen in preparation.
+        OPERATION_PREPARING(true),
+        /// The cluster's task started to wait for its current condition.
+        TASK_WAITING(true),
+        RESTART_SENT(true);
 
         private final boolean persistent;
 

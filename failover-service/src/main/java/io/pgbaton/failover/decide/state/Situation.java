@@ -6,6 +6,7 @@ import io.pgbaton.contracts.decision.StandingOrders;
 import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.Term;
+import io.pgbaton.contracts.operation.ManagedState;
 import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.NodeProfile;
 import io.pgbaton.contracts.report.PrimaryPosition;
@@ -21,7 +22,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A cluster's state together with the rules and the current time. The decision logic queries it.
-public record Situation(ClusterState state, FailoverRules rules, DecisionTime now) {
+public record Situation(ClusterState state, FailoverRules rules, DecisionTime now, OperationIndex operations) {
 
     /// No agent promises a term this far ahead. A larger number is invalid and must not exhaust the terms.
     private static final long MAX_TERMS_AHEAD = 1_000_000;
@@ -32,6 +33,10 @@ public record Situation(ClusterState state, FailoverRules rules, DecisionTime no
 
     public StandingOrders orders() {
         return view().policy().standingOrders();
+    }
+
+    public ManagedState managed() {
+        return view().policy().managedState();
     }
 
     public ClusterEvidence evidence() {

@@ -9,7 +9,13 @@ import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.contracts.id.RequestId;
+import io.pgbaton.contracts.operation.Operation;
+import io.pgbaton.contracts.operation.OperationAction;
+import io.pgbaton.contracts.operation.OperationTask;
+import io.pgbaton.contracts.operation.Place;
 import io.pgbaton.contracts.report.NodeProfile;
+import io.pgbaton.contracts.request.Request;
 import io.pgbaton.failover.decide.state.SynchronousRules;
 import io.pgbaton.failover.script.World;
 import java.time.Duration;
@@ -173,5 +179,27 @@ public class SynchronousSetTest {
     private static ClusterPolicy.Synchronous any(int required, Integer... standbys) {
         return new ClusterPolicy.Synchronous(
                 required, Arrays.stream(standbys).map(NodeId::new).toList());
+    }
+
+    @Test
+    void refusesToEvacuateRequiredStandby() {
+        World strict = world(3, SynchronousRules.Mode.STRICT, 2);
+        strict.get(3).election(100, "east", true);
+        strict.run(Duration.ofSeconds(10));
+        Operation evacuation = new Operation(
+                new RequestId("op"),
+                "alice",
+                strict.now(),
+                new OperationAction.Evacuate(new Place("east", null)),
+                1,
+                1,
+                null);
+        strict.submit(new Request.StartOperation(evacuation, List.of(strict.cluster)));
+        strict.run(Duration.ofSeconds(40));
+
+        assertThat(strict.view().policy().managedState().task())
+                .extracting(OperationTask::message)
+                .asString()
+                .contains("too few standbys");
     }
 }

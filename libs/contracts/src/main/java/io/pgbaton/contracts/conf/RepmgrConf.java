@@ -110,7 +110,7 @@ public final class RepmgrConf {
     }
 
     /// Rewrites a quoted value in the syntax of [ConfLine].
-    private static String withoutEscapes(String line) {
+    public static String withoutEscapes(String line) {
         Matcher quoted = QUOTED.matcher(line);
         if (!quoted.lookingAt()) {
             return line;

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.Term;
+import io.pgbaton.contracts.operation.ManagedState;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -19,7 +20,8 @@ public record ClusterPolicy(
         @Nullable Synchronous synchronous,
         @Nullable LastFailover lastFailover,
         @Nullable StandingOrders orders,
-        @Nullable Lease lease) {
+        @Nullable Lease lease,
+        @Nullable ManagedState managed) {
 
     public static final ClusterPolicy NONE = new ClusterPolicy(null, null, null, null);
 
@@ -27,6 +29,16 @@ public record ClusterPolicy(
     public ClusterPolicy {
         orders = StandingOrders.NONE.equals(orders) ? null : orders;
         lease = Lease.NONE.equals(lease) ? null : lease;
+        managed = ManagedState.NONE.equals(managed) ? null : managed;
+    }
+
+    public ClusterPolicy(
+            @Nullable Pause pause,
+            @Nullable Synchronous synchronous,
+            @Nullable LastFailover lastFailover,
+            @Nullable StandingOrders orders,
+            @Nullable Lease lease) {
+        this(pause, synchronous, lastFailover, orders, lease, null);
     }
 
     public ClusterPolicy(
@@ -119,6 +131,10 @@ public record ClusterPolicy(
         return lease == null ? Lease.NONE : lease;
     }
 
+    public ManagedState managedState() {
+        return managed == null ? ManagedState.NONE : managed;
+    }
+
     public StandingOrders standingOrders() {
         return orders == null ? StandingOrders.NONE : orders;
     }
@@ -136,22 +152,26 @@ public record ClusterPolicy(
     }
 
     public ClusterPolicy with(@Nullable Pause other) {
-        return new ClusterPolicy(other, synchronous, lastFailover, orders, lease);
+        return new ClusterPolicy(other, synchronous, lastFailover, orders, lease, managed);
     }
 
     public ClusterPolicy with(@Nullable Synchronous other) {
-        return new ClusterPolicy(pause, other, lastFailover, orders, lease);
+        return new ClusterPolicy(pause, other, lastFailover, orders, lease, managed);
     }
 
     public ClusterPolicy with(LastFailover other) {
-        return new ClusterPolicy(pause, synchronous, other, orders, lease);
+        return new ClusterPolicy(pause, synchronous, other, orders, lease, managed);
     }
 
     public ClusterPolicy with(StandingOrders other) {
-        return new ClusterPolicy(pause, synchronous, lastFailover, other, lease);
+        return new ClusterPolicy(pause, synchronous, lastFailover, other, lease, managed);
     }
 
     public ClusterPolicy with(Lease other) {
-        return new ClusterPolicy(pause, synchronous, lastFailover, orders, other);
+        return new ClusterPolicy(pause, synchronous, lastFailover, orders, other, managed);
+    }
+
+    public ClusterPolicy with(ManagedState other) {
+        return new ClusterPolicy(pause, synchronous, lastFailover, orders, lease, other);
     }
 }

@@ -8,6 +8,7 @@ import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.SystemId;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.id.Timeline;
+import io.pgbaton.contracts.operation.ManagedState;
 import io.pgbaton.contracts.report.NodeProfile;
 import io.pgbaton.contracts.text.Labels;
 import io.pgbaton.contracts.text.Traceparent;
@@ -180,5 +181,26 @@ public record ClusterView(
     /// Returns the node's name, or a name such as `node 3` if it is not registered.
     public String nameOf(NodeId node) {
         return member(node).map(member -> member.profile().name()).orElse("node " + node);
+    }
+
+    public boolean isEvacuated(NodeId node) {
+        return policy().managed() != null
+                && member(node)
+                        .filter(member -> policy().managedState().evacuates(member.profile()))
+                        .isPresent();
+    }
+
+    /// Whether `node` is at another site than the last node that accepted writes (rule P5).
+    public boolean isAtStandbySite(NodeId node) {
+        ManagedState managed = policy().managedState();
+        return !managed.secondSite().isEmpty()
+                && reign.held()
+                        .flatMap(held -> locationOf(held.node()))
+                        .flatMap(active -> locationOf(node).filter(location -> managed.separates(active, location)))
+                        .isPresent();
+    }
+
+    private Optional<String> locationOf(NodeId node) {
+        return member(node).map(member -> member.profile().election().location());
     }
 }

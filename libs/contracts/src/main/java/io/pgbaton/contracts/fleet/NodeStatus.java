@@ -1,5 +1,6 @@
 package io.pgbaton.contracts.fleet;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.NodeId;
@@ -7,15 +8,53 @@ import io.pgbaton.contracts.id.Timeline;
 import io.pgbaton.contracts.report.NodeProfile;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ServerState;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A node's last reported status, in repmgr's terms. `role` is the registered role from the view, which can differ
 /// from the one in `reported`. `status` is the text of repmgr's `cluster show`, such as `* running`.
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
-public record NodeStatus(NodeId node, NodeProfile profile, Role role, String status, Reported reported) {
+public record NodeStatus(
+        NodeId node,
+        NodeProfile profile,
+        Role role,
+        String status,
+        Reported reported,
+        List<String> pendingRestart,
+        @Nullable Exclusion exclusion) {
 
     /// The `status` while the monitor has no current data from Kafka.
     public static final String UNKNOWN = "? unreachable or unknown";
+
+    @JsonCreator
+    public NodeStatus {
+        pendingRestart = pendingRestart == null ? List.of() : List.copyOf(pendingRestart);
+    }
+
+    public NodeStatus(NodeId node, NodeProfile profile, Role role, String status, Reported reported) {
+        this(node, profile, role, status, reported, List.of(), null);
+    }
+
+    /// Why an operation keeps a node from being elected.
+    public enum Exclusion {
+        EVACUATED,
+        STANDBY_SITE
+    }
+
+    /// Describes the exclusion and the parameters that need a restart. Empty if there are none.
+    public String notes() {
+        Stream<String> restart = pendingRestart.isEmpty()
+                ? Stream.empty()
+                : Stream.of("pending restart: " + String.join(", ", pendingRestart));
+        return Stream.concat(
+                        Stream.ofNullable(exclusion)
+                                .map(why -> why.name().toLowerCase(Locale.ROOT).replace('_', ' ')),
+                        restart)
+                .collect(Collectors.joining("; "));
+    }
 
     /// The contents of the last heartbeat. `ageMillis` is its age, or -1 if none was received. `lease` is `held`,
     /// `released` or `none`.

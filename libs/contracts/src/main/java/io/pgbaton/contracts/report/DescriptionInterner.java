@@ -20,7 +20,8 @@ public final class DescriptionInterner {
                 readiness(next.readiness(), last.readiness()),
                 next.pooler(),
                 next.condition(),
-                next.clock());
+                next.clock(),
+                next.parameters());
     }
 
     private static @Nullable Readiness readiness(@Nullable Readiness next, @Nullable Readiness last) {

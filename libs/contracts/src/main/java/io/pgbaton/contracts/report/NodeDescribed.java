@@ -26,7 +26,8 @@ public record NodeDescribed(
         @Nullable Readiness readiness,
         @Nullable Pooler pooler,
         @Nullable Condition condition,
-        @Nullable Instant clock)
+        @Nullable Instant clock,
+        @Nullable ParameterReport parameters)
         implements Report {
 
     /// Rejects a node name that PostgreSQL would alter or treat as a wildcard (see [NodeName]).
@@ -60,6 +61,18 @@ public record NodeDescribed(
             @Nullable Pooler pooler,
             @Nullable Condition condition) {
         this(cluster, node, boot, profile, readiness, pooler, condition, null);
+    }
+
+    public NodeDescribed(
+            ClusterId cluster,
+            NodeId node,
+            String boot,
+            NodeProfile profile,
+            @Nullable Readiness readiness,
+            @Nullable Pooler pooler,
+            @Nullable Condition condition,
+            @Nullable Instant clock) {
+        this(cluster, node, boot, profile, readiness, pooler, condition, clock, null);
     }
 
     /// Problems that the agent has detected. `trouble` and `details` describe a problem and its fix, or are null.

@@ -7,6 +7,8 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.RequestId;
+import io.pgbaton.contracts.operation.Operation;
+import io.pgbaton.contracts.operation.OperationControl;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -40,6 +42,8 @@ public record Request(RequestId id, ClusterId cluster, Asked asked, Wish wish) {
         @JsonSubTypes.Type(value = LabelCluster.class, name = "label-cluster"),
         @JsonSubTypes.Type(value = ReregisterPrimary.class, name = "reregister-primary"),
         @JsonSubTypes.Type(value = RemoveCluster.class, name = "remove-cluster"),
+        @JsonSubTypes.Type(value = StartOperation.class, name = "start-operation"),
+        @JsonSubTypes.Type(value = ControlOperation.class, name = "control-operation"),
     })
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     public sealed interface Wish {}
@@ -168,4 +172,15 @@ public record Request(RequestId id, ClusterId cluster, Asked asked, Wish wish) {
     /// Asks for the current view to be written again, because the agent of `node` found none in the decision log
     /// (rule O5).
     public record RepeatView(NodeId node) implements Wish {}
+
+    /// Starts an operation on `clusters`. It is sent to the first of them.
+    public record StartOperation(Operation operation, List<ClusterId> clusters) implements Wish {
+
+        public StartOperation {
+            clusters = List.copyOf(clusters);
+        }
+    }
+
+    /// Pauses, resumes or cancels an operation. It is sent to the operation's first cluster.
+    public record ControlOperation(Operation operation, OperationControl.Signal signal) implements Wish {}
 }

@@ -5,6 +5,7 @@ import static io.pgbaton.credentials.AccessRole.OPERATOR;
 import static io.pgbaton.credentials.AccessRole.VIEWER;
 
 import io.pgbaton.contracts.id.ClusterId;
+import io.pgbaton.contracts.operation.OperationAction;
 import io.pgbaton.contracts.request.Request;
 import io.pgbaton.contracts.request.ServiceAction;
 import io.pgbaton.credentials.AccessRole;
@@ -56,7 +57,7 @@ public final class AccessTable {
             rule(Scope.SOME, VIEWER, "GET", "/q/openapi"),
             // web UI pages and their live updates
             rule(Scope.SOME, VIEWER, "GET", "/"),
-            rule(Scope.SOME, VIEWER, "GET", "/(events|findings|live/fleet|live/events)"),
+            rule(Scope.SOME, VIEWER, "GET", "/(events|findings|operations|live/fleet|live/events)"),
             rule(Scope.ALL, VIEWER, "GET", "/notifications"),
             rule(Scope.SOME, VIEWER, "GET", "/docs/[\\w-]+/[\\w.-]+"),
             rule(Scope.NAMED, VIEWER, "GET", "(/live)?/clusters/{cluster}"),
@@ -70,6 +71,8 @@ public final class AccessTable {
             rule(Scope.NAMED, OPERATOR, "POST", "/api/v1/clusters/{cluster}/requests"),
             rule(Scope.SOME, VIEWER, "GET", "/api/v1/requests/[^/;%]+"),
             rule(Scope.SOME, VIEWER, "GET", "/api/v1/ownership"),
+            rule(Scope.SOME, VIEWER, "GET", "/api/v1/(parameters|operations(/[\\w-]{1,40})?)"),
+            rule(Scope.SOME, OPERATOR, "POST", "/api/v1/operations(/[\\w-]{1,40}/signals)?"),
             // notifier
             rule(Scope.ALL, VIEWER, "GET", "/api/v1/(deliveries|incidents|silences|targets|subscriptions/schema)"),
             rule(Scope.ALL, OPERATOR, "GET", "/api/v1/(targets/preview|subscriptions)"),
@@ -171,13 +174,19 @@ public final class AccessTable {
     }
 
     /// Operators may request actions that are reversible and lose no data.
-    private static AccessRole roleFor(Request.Wish wish) {
+    public static AccessRole roleFor(Request.Wish wish) {
         return switch (wish) {
             case Request.Switchover switchover -> switchover.byForce() ? ADMIN : OPERATOR;
             case Request.ServeNode(var _, ServiceAction action) ->
                 switch (action) {
                     case RELOAD, CHECKPOINT -> OPERATOR;
                     case START, STOP, RESTART -> ADMIN;
+                };
+            case Request.StartOperation start -> roleFor(start.operation().action());
+            case Request.ControlOperation control ->
+                switch (control.signal()) {
+                    case PAUSE, CANCEL -> OPERATOR;
+                    case RESUME, SKIP -> roleFor(control.operation().action());
                 };
             case Request.CancelSwitchover _,
                     Request.Pause _,
@@ -196,5 +205,13 @@ public final class AccessTable {
                     Request.LabelCluster _,
                     Request.AcceptLoss _ -> ADMIN;
         };
+    }
+
+    private static AccessRole roleFor(OperationAction action) {
+        return action instanceof OperationAction.Evacuate
+                        || action instanceof OperationAction.Restore
+                        || action instanceof OperationAction.SwitchSite
+                ? OPERATOR
+                : ADMIN;
     }
 }

@@ -1,6 +1,8 @@
 package io.pgbaton.service.login;
 
 import io.pgbaton.contracts.json.JsonCodec;
+import io.pgbaton.contracts.operation.Operation;
+import io.pgbaton.contracts.request.Request;
 import io.pgbaton.service.access.AccessRequest;
 import io.pgbaton.service.access.AccessTable;
 import io.pgbaton.service.access.AccessVerdict;
@@ -74,6 +76,13 @@ public class CurrentCaller {
 
     /// Returns the operation as JSON, such as `{"type":"switchover","to":2}`, or else the method and path.
     private static String actionOf(AccessRequest.Body body, RoutingContext exchange) {
+        if (body.wish() instanceof Request.StartOperation(Operation operation, var _)) {
+            return "start operation " + operation.id() + " (clusters: " + operation.size() + "): "
+                    + operation.action().describe();
+        }
+        if (body.wish() instanceof Request.ControlOperation control) {
+            return control.signal().word() + " operation " + control.operation().id();
+        }
         return body.wish() == null
                 ? exchange.request().method().name() + " " + exchange.normalizedPath()
                 : new String(JsonCodec.write(body.wish()), StandardCharsets.UTF_8);

@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.contracts.id.RequestId;
+import io.pgbaton.contracts.operation.Operation;
+import io.pgbaton.contracts.operation.OperationAction;
+import io.pgbaton.contracts.operation.OperationControl;
 import io.pgbaton.contracts.request.Request;
 import io.pgbaton.contracts.request.ServiceAction;
 import io.pgbaton.credentials.AccessRole;
@@ -64,6 +68,10 @@ class AccessTableTest {
         "GET, /findings, LAAAAAA",
         "GET, /live/events, LAAAAAA",
         "GET, /notifications, LRRRAAA",
+        "GET, /operations, LAAAAAA",
+        "GET, /api/v1/operations/op1, LAAAAAA",
+        "POST, /api/v1/operations, LRAARAA",
+        "POST, /api/v1/operations/op1/signals, LRAARAA",
         "GET, /api/v1/clusters, LAAAAAA",
         "GET, /api/v1/fleet, LAAAAAA",
         "GET, /api/v1/clusters/billing, LHHHAAA",
@@ -121,7 +129,10 @@ class AccessTableTest {
 
     @Test
     void requiresOperatorForReversibleActionsAndAdminForOthers() {
+        Operation restart = new Operation(
+                new RequestId("op1"), "alice", Instant.EPOCH, new OperationAction.Restart(null), 1, 1, null);
         List<Request.Wish> operators = List.of(
+                new Request.ControlOperation(restart, OperationControl.Signal.CANCEL),
                 new Request.Switchover(SECOND),
                 new Request.CancelSwitchover(),
                 new Request.Pause("maintenance", null),
@@ -133,6 +144,8 @@ class AccessTableTest {
                 new Request.ServeNode(SECOND, ServiceAction.RELOAD),
                 new Request.ServeNode(SECOND, ServiceAction.CHECKPOINT));
         List<Request.Wish> admins = List.of(
+                new Request.StartOperation(restart, List.of()),
+                new Request.ControlOperation(restart, OperationControl.Signal.RESUME),
                 new Request.Switchover(SECOND, true, null),
                 new Request.AcceptLoss(null),
                 new Request.PromoteStandby(SECOND),

@@ -1,0 +1,91 @@
+package io.pgbaton.failover.decide.operation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pgbaton.contracts.EventKind;
+import io.pgbaton.contracts.decision.Decision;
+import io.pgbaton.contracts.operation.OperationAction;
+import io.pgbaton.contracts.operation.OperationControl.Status;
+import io.pgbaton.failover.script.World;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class RollingRestartTest {
+
+    private static final OperationAction RESTART = new OperationAction.Restart(null);
+
+    private final ScriptedFleet fleet = new ScriptedFleet(2, 3);
+    private final World world = fleet.first();
+
+    @ParameterizedTest
+    @CsvSource({"false, false, 231, 2", "true, false, 231, 2", "false, true, 123, 1", "true, true, 23123, 1"})
+    void ordersRestartsByTheDirectionOfLimits(boolean raises, boolean lowers, String order, int primary) {
+        world.get(1).raises = raises;
+        world.get(1).lowers = lowers;
+        fleet.complete(RESTART);
+
+        assertThat(restarts(world)).isEqualTo(order);
+        assertThat(world.isSteady(primary)).isTrue();
+    }
+
+    @Test
+    void restartsOnlyPendingServers() {
+        world.get(3).pendingRestart = List.of("shared_buffers");
+        fleet.complete(new OperationAction.Restart(true));
+
+        assertThat(fleet.worlds).map(RollingRestartTest::restarts).containsExactly("3", "");
+    }
+
+    @Test
+    void restartsLonePrimaryInPlace() {
+        ScriptedFleet lone = new ScriptedFleet(1, 1);
+        lone.complete(RESTART);
+
+        assertThat(restarts(lone.first())).isEqualTo("1");
+    }
+
+    @Test
+    void stopsWhenStandbyFallsBackToPreviousValues() {
+        restartFirstStandby();
+        world.get(2).parameterProblem = "did not start";
+        fleet.reach(Status.FAILED);
+
+        assertThat(fleet.worlds).map(RollingRestartTest::restarts).containsExactly("2", "");
+    }
+
+    @Test
+    void yieldsToFailoverAndStops() {
+        restartFirstStandby();
+        world.get(1).crash();
+        fleet.reach(Status.FAILED);
+
+        assertThat(world.count(EventKind.FAILOVER_PROMOTE)).isOne();
+        assertThat(fleet.status().problem()).contains("failed over");
+        assertThat(fleet.worlds).map(RollingRestartTest::restarts).containsExactly("2", "");
+    }
+
+    @Test
+    void repeatsCommandThatAgentDropped() {
+        world.get(2).ignoresCommands = true;
+        restartFirstStandby();
+        world.get(2).ignoresCommands = false;
+        fleet.reach(Status.DONE);
+
+        assertThat(world.agents.values()).allMatch(agent -> agent.starts == 1);
+    }
+
+    private void restartFirstStandby() {
+        fleet.start(RESTART, 1);
+        fleet.until(() -> !restarts(world).isEmpty());
+    }
+
+    private static String restarts(World world) {
+        return world.logged(Decision.NodeCommand.class).stream()
+                .filter(command -> command instanceof Decision.Serve || command instanceof Decision.Fence)
+                .map(command -> command.node().toString())
+                .collect(Collectors.joining());
+    }
+}

@@ -1,0 +1,69 @@
+package io.pgbaton.contracts.operation;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.pgbaton.contracts.report.NodeProfile;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// The part of a cluster's view that operations write.
+///
+/// @param task the cluster's current or last task
+/// @param control the state of that task's operation, if this is its first cluster
+/// @param secondSite the locations of one of two sites. The site without the primary is the standby site (rule P5).
+@JsonInclude(JsonInclude.Include.NON_EMPTY)
+public record ManagedState(
+        @Nullable OperationTask task,
+        @Nullable OperationControl control,
+        ClusterParameters parameters,
+        List<Place> evacuated,
+        List<String> secondSite) {
+
+    public static final ManagedState NONE = new ManagedState(null, null, ClusterParameters.NONE, List.of(), List.of());
+
+    public ManagedState {
+        evacuated = evacuated == null ? List.of() : List.copyOf(evacuated);
+        secondSite = secondSite == null ? List.of() : List.copyOf(secondSite);
+    }
+
+    public ManagedState with(@Nullable OperationTask nextTask, @Nullable OperationControl nextControl) {
+        return new ManagedState(nextTask, nextControl, parameters, evacuated, secondSite);
+    }
+
+    /// Returns the state with the lasting effect of `operation`.
+    public ManagedState changedBy(Operation operation, Instant now) {
+        return switch (operation.action()) {
+            case OperationAction.Configure _, OperationAction.Rollback _ ->
+                new ManagedState(task, control, parameters.changedBy(operation, now), evacuated, secondSite);
+            case OperationAction.Evacuate(Place place) ->
+                withEvacuated(
+                        Stream.concat(evacuated.stream(), Stream.of(place)).distinct());
+            case OperationAction.Restore restore ->
+                withEvacuated(
+                        evacuated.stream().filter(place -> restore.place() != null && !place.equals(restore.place())));
+            case OperationAction.DefineSite(List<String> locations) ->
+                new ManagedState(task, control, parameters, evacuated, locations);
+            case OperationAction.Restart _, OperationAction.SwitchSite _, OperationAction.Unsupported _ -> this;
+        };
+    }
+
+    private ManagedState withEvacuated(Stream<Place> places) {
+        return new ManagedState(task, control, parameters, places.toList(), secondSite);
+    }
+
+    public boolean evacuates(NodeProfile node) {
+        return !evacuated.isEmpty() && evacuated.stream().anyMatch(place -> place.contains(node));
+    }
+
+    /// Whether the two locations belong to different sites.
+    public boolean separates(String location, String other) {
+        return secondSite.stream().anyMatch(location::equalsIgnoreCase)
+                != secondSite.stream().anyMatch(other::equalsIgnoreCase);
+    }
+
+    /// Whether this cluster coordinates an operation or is being changed by one.
+    public boolean hasWork() {
+        return (control != null && !control.status().hasEnded()) || (task != null && task.work() != null);
+    }
+}

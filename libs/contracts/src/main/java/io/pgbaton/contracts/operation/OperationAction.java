@@ -1,0 +1,115 @@
+package io.pgbaton.contracts.operation;
+
+import com.fasterxml.jackson.annotation.JsonSubTypes;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import io.pgbaton.contracts.id.RequestId;
+import io.pgbaton.contracts.text.PrintableText;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// The change that an operation makes to each cluster.
+@JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type", defaultImpl = OperationAction.Unsupported.class)
+@JsonSubTypes({
+    @JsonSubTypes.Type(value = OperationAction.Configure.class, name = "configure"),
+    @JsonSubTypes.Type(value = OperationAction.Rollback.class, name = "rollback"),
+    @JsonSubTypes.Type(value = OperationAction.Restart.class, name = "restart"),
+    @JsonSubTypes.Type(value = OperationAction.Evacuate.class, name = "evacuate"),
+    @JsonSubTypes.Type(value = OperationAction.Restore.class, name = "restore"),
+    @JsonSubTypes.Type(value = OperationAction.DefineSite.class, name = "define-site"),
+    @JsonSubTypes.Type(value = OperationAction.SwitchSite.class, name = "switch-site"),
+    @JsonSubTypes.Type(value = OperationAction.Unsupported.class, name = "unsupported"),
+})
+public sealed interface OperationAction {
+
+    /// Sets and removes PostgreSQL parameters. With `replace`, all other managed parameters are removed too.
+    record Configure(
+            Map<String, String> set,
+            List<String> unset,
+            @Nullable Boolean replace) implements OperationAction {
+
+        public Configure {
+            set = ParameterSyntax.settings(set == null ? Map.of() : set);
+            unset = ParameterSyntax.names(unset == null ? List.of() : unset);
+            if (set.isEmpty() && unset.isEmpty()) {
+                throw new IllegalArgumentException("no parameter was specified");
+            }
+            if (unset.stream().anyMatch(set::containsKey)) {
+                throw new IllegalArgumentException("a parameter cannot be both set and removed");
+            }
+        }
+    }
+
+    /// Returns to the parameters of `revision`, or undoes the change of `operation`. Without either, it undoes the
+    /// latest change.
+    record Rollback(@Nullable Long revision, @Nullable RequestId operation) implements OperationAction {
+
+        public Rollback {
+            if (revision != null && operation != null) {
+                throw new IllegalArgumentException("specify a revision or an operation, not both");
+            }
+        }
+    }
+
+    /// Restarts all servers, or with `pending` only those with a setting that needs a restart.
+    record Restart(@Nullable Boolean pending) implements OperationAction {}
+
+    /// Excludes the nodes at `place` from elections, and moves the primary away from there.
+    record Evacuate(Place place) implements OperationAction {}
+
+    /// Ends the evacuation of `place`, or all evacuations if that is null.
+    record Restore(@Nullable Place place) implements OperationAction {}
+
+    /// Makes the nodes in `locations` a standby cluster. An empty list joins both sites again.
+    record DefineSite(List<String> locations) implements OperationAction {
+
+        public DefineSite {
+            locations = locations == null ? List.of() : List.copyOf(new TreeSet<>(locations));
+            locations.forEach(location -> Place.requireName("location", location));
+            if (locations.size() > 16) {
+                throw new IllegalArgumentException("a site can have at most 16 locations");
+            }
+        }
+    }
+
+    /// Switches over to the site that includes `location`.
+    record SwitchSite(String location) implements OperationAction {
+
+        public SwitchSite {
+            Place.requireName("location", location);
+        }
+    }
+
+    /// An action of a newer version, which must not make a view unreadable.
+    record Unsupported() implements OperationAction {}
+
+    default boolean changesParameters() {
+        return this instanceof Configure || this instanceof Rollback;
+    }
+
+    /// Returns a short description. It omits parameter values, because events and the audit log include it.
+    default String describe() {
+        return switch (this) {
+            case Configure change ->
+                "change "
+                        + PrintableText.shortened(
+                                Stream.concat(change.set().keySet().stream(), change.unset().stream())
+                                        .collect(Collectors.joining(", ")),
+                                200);
+            case Rollback _ -> "roll back parameters";
+            case Restart restart -> Boolean.TRUE.equals(restart.pending()) ? "restart where pending" : "restart";
+            case Evacuate evacuate -> "evacuate " + evacuate.place();
+            case Restore restore -> "restore " + Objects.toString(restore.place(), "all evacuated nodes");
+            case DefineSite site ->
+                site.locations().isEmpty()
+                        ? "remove the standby site"
+                        : "set the standby site to " + String.join(", ", site.locations());
+            case SwitchSite site -> "switch to the site of " + site.location();
+            case Unsupported _ -> "unsupported action";
+        };
+    }
+}
