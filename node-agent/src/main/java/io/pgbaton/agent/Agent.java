@@ -12,7 +12,6 @@ import io.pgbaton.agent.decide.DecisionLog;
 import io.pgbaton.agent.failover.Fencing;
 import io.pgbaton.agent.failover.LeaseExpiryWatch;
 import io.pgbaton.agent.failover.LeaseFileRefresh;
-import io.pgbaton.agent.failover.WalTailFetch;
 import io.pgbaton.agent.guard.GuardedLeaseStore;
 import io.pgbaton.agent.health.Observer;
 import io.pgbaton.agent.http.AgentHttp;
@@ -21,6 +20,7 @@ import io.pgbaton.agent.http.AgentNodeStatus;
 import io.pgbaton.agent.kafka.AgentKafka;
 import io.pgbaton.agent.lease.LeaseAfterRestart;
 import io.pgbaton.agent.lease.LeaseStore;
+import io.pgbaton.agent.parameters.ParameterSync;
 import io.pgbaton.agent.peer.ActiveAgentCheck;
 import io.pgbaton.agent.peer.GrantClient;
 import io.pgbaton.agent.peer.PeerHttp;
@@ -49,22 +49,18 @@ import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.contracts.report.NodeDescribed;
+import io.pgbaton.contracts.report.ParameterReport;
 import io.pgbaton.contracts.report.Readiness;
-import io.pgbaton.kafka.RecordSigning;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// A running agent. Wires the components together and owns their threads.
 final class Agent implements AutoCloseable {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Agent.class);
-    private static final Duration WARM_UP_DELAY = Duration.ofSeconds(2);
     private static final Duration FINAL_REPORT_TIMEOUT = Duration.ofMillis(100);
 
     private final AgentConfig config;
@@ -84,7 +80,9 @@ final class Agent implements AutoCloseable {
     private final ServerContext server;
     private final ClusterContext cluster;
     private final Fencing fencing;
+    private final RoleHooks hooks;
     private final ReplicationSlots slots;
+    private final ParameterSync parameters;
     private final Optional<PgBouncerControl> pgBouncer;
     private final AgentThreads threads = new AgentThreads();
     private final AgentHttp http;
@@ -116,6 +114,7 @@ final class Agent implements AutoCloseable {
         this.server = probes.server();
         this.observer = server.observer();
         this.slots = new ReplicationSlots(server, decisions);
+        this.parameters = new ParameterSync(server, decisions, slots, this::publishAndDescribe);
         this.pgBouncer = config.server()
                 .pooler()
                 .map(pool -> new PgBouncerControl(pool, prepared.programs(), state.path(), decisions, this::describe));
@@ -129,6 +128,7 @@ final class Agent implements AutoCloseable {
                 kafka.reports());
         this.cluster = new ClusterContext(decisions, leases, heartbeats, kafka.reports(), kafka.events(), peers);
         this.fencing = new Fencing(server, cluster);
+        this.hooks = new RoleHooks(server, cluster);
         this.serverEvents = new ServerEvents(
                 cluster.events(),
                 probes.troubles(),
@@ -181,6 +181,8 @@ final class Agent implements AutoCloseable {
                         observer, heartbeats, serverEvents, config.timing().heartbeat(), wakeUp::signal));
         threads.startWorker("heart", heartbeats);
         threads.startWorker("slots", slots);
+        threads.startWorker("parameters", parameters);
+        hooks.start();
         threads.startObserver("logical slots", new LogicalSlotCopies(server, decisions));
         pgBouncer.ifPresent(control -> threads.startWorker("pooler", control));
         http.start();
@@ -189,7 +191,7 @@ final class Agent implements AutoCloseable {
         threads.startWorker("grants", grants);
         threads.startWorker("memory", new StoredFactsUpdater(leases, decisions, heartbeats, kafka.reports()));
         threads.startObserver("speaker", activeAgent);
-        threads.startObserver("rehearsal", this::warmUp);
+        threads.startObserver("rehearsal", () -> FailoverWarmUp.afterStartup(config, grants, peers));
         started = true;
     }
 
@@ -203,19 +205,6 @@ final class Agent implements AutoCloseable {
         JsonCodec.write(heartbeats.described());
         http.start();
         http.close();
-    }
-
-    /// Warms up the code that only an election uses, after startup has finished.
-    private void warmUp() {
-        Pause.millis(WARM_UP_DELAY.toMillis());
-        FailoverWarmUp.run(config.timing().leaseRules());
-        config.network().kafka().records().ifPresent(RecordSigning::warmUp);
-        grants.warmUp();
-        WalTailFetch.warmUp(peers);
-        // Return startup garbage to the host. The next collection may be hours away.
-        System.gc();
-        // pgbaton-aot stops a training run when it sees this log line.
-        LOG.debug("Startup complete");
     }
 
     private AgentNodeStatus nodeStatus() {
@@ -240,6 +229,7 @@ final class Agent implements AutoCloseable {
     @Override
     public void close() {
         threads.interrupt();
+        hooks.stop();
         http.close();
         emit(EventKind.AGENT_SHUTDOWN, "Agent of node " + config.node().name() + " stopped");
         if (started
@@ -249,6 +239,7 @@ final class Agent implements AutoCloseable {
         }
         kafka.close();
         releaseStateDirectory();
+        hooks.awaitStop();
     }
 
     private void releaseStateDirectory() {
@@ -263,6 +254,11 @@ final class Agent implements AutoCloseable {
         cluster.events().emit(kind, Events.Content.succeeded(details));
     }
 
+    private void publishAndDescribe() {
+        heartbeats.publish();
+        describe();
+    }
+
     private void describe() {
         heartbeats.describe();
     }
@@ -271,6 +267,11 @@ final class Agent implements AutoCloseable {
         @Override
         public @Nullable Readiness readiness() {
             return slots.readiness();
+        }
+
+        @Override
+        public @Nullable ParameterReport parameters() {
+            return parameters.report();
         }
 
         @Override

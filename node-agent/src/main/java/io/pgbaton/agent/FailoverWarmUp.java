@@ -1,5 +1,7 @@
 package io.pgbaton.agent;
 
+import io.pgbaton.agent.concurrent.Pause;
+import io.pgbaton.agent.config.AgentConfig;
 import io.pgbaton.agent.decide.DecisionLog;
 import io.pgbaton.agent.decide.Lineage;
 import io.pgbaton.agent.decide.Move;
@@ -7,9 +9,12 @@ import io.pgbaton.agent.decide.MoveSituation;
 import io.pgbaton.agent.decide.PromotionStep;
 import io.pgbaton.agent.decide.Reconciler;
 import io.pgbaton.agent.failover.ElectionResponder;
+import io.pgbaton.agent.failover.WalTailFetch;
 import io.pgbaton.agent.lease.LeaseClock;
 import io.pgbaton.agent.lease.LeaseRules;
 import io.pgbaton.agent.lease.NodeState;
+import io.pgbaton.agent.peer.GrantClient;
+import io.pgbaton.agent.peer.PeerHttp;
 import io.pgbaton.agent.state.DurableNodeState;
 import io.pgbaton.agent.state.LeaseState;
 import io.pgbaton.contracts.Reason;
@@ -30,11 +35,13 @@ import io.pgbaton.contracts.report.Report;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ServerState;
 import io.pgbaton.contracts.text.Traceparent;
+import io.pgbaton.kafka.RecordSigning;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import org.slf4j.LoggerFactory;
 
 /// Warms up the failover code by simulating one in memory. Node 2 of 3 is primary, loses its server, responds to an
 /// election, is promoted, and then follows another node. Records are serialized as for Kafka, but nothing is sent
@@ -240,5 +247,18 @@ public final class FailoverWarmUp {
                 instanceof JsonCodec.Known<Decision>(Decision read)) {
             log = log.read(read);
         }
+    }
+
+    /// Warms up all code that only an election uses, once the agent has started.
+    static void afterStartup(AgentConfig config, GrantClient grants, PeerHttp peers) {
+        Pause.millis(2_000);
+        run(config.timing().leaseRules());
+        config.network().kafka().records().ifPresent(RecordSigning::warmUp);
+        grants.warmUp();
+        WalTailFetch.warmUp(peers);
+        // Return startup garbage to the host. The next collection may be hours away.
+        System.gc();
+        // pgbaton-aot stops a training run when it sees this log line.
+        LoggerFactory.getLogger(FailoverWarmUp.class).debug("Startup complete");
     }
 }

@@ -244,7 +244,11 @@ public final class MoveLoop {
             case Move.Fence fence -> fencing.fence(fence);
             case Move.Start start -> standbyMoves.start(start.source(), scope);
             case Move.Stop _ -> serviceOrders.stop();
-            case Move.Serve serve -> serviceOrders.execute(serve);
+            case Move.Serve serve -> {
+                // A restart breaks the session, which the next election would have to replace.
+                session.discard();
+                yield serviceOrders.execute(serve);
+            }
             case Move.Resume _ -> serviceOrders.resume();
             case Move.Freeze freeze -> elections.freeze(freeze);
             case Move.Promote promote -> promotion.promote(promote.command());

@@ -6,6 +6,7 @@ import io.pgbaton.agent.action.MoveResult;
 import io.pgbaton.agent.action.ServerContext;
 import io.pgbaton.agent.decide.Move;
 import io.pgbaton.agent.health.Observation;
+import io.pgbaton.agent.parameters.ManagedParameters;
 import io.pgbaton.agent.postgres.Postgres;
 import io.pgbaton.agent.report.Events;
 import io.pgbaton.contracts.EventKind;
@@ -99,7 +100,7 @@ final class ServiceActions {
         if (problem.isPresent()) {
             return Postgres.Outcome.failed(problem.get());
         }
-        Postgres.Outcome started = server.postgres().start(START_TIMEOUT);
+        Postgres.Outcome started = ManagedParameters.of(server, cluster).start(START_TIMEOUT);
         server.observer().observe();
         return started.done() ? Postgres.Outcome.done("server restarted" + ended.message()) : started;
     }

@@ -114,7 +114,8 @@ public final class ReplicationSlots implements Runnable {
         }
     }
 
-    private void reconcile() {
+    /// Runs one check, which also updates [#readiness].
+    public synchronized void reconcile() {
         try {
             Connection connection = session();
             Readiness current = ReadinessQuery.run(connection, hostFacts());
@@ -186,7 +187,7 @@ public final class ReplicationSlots implements Runnable {
         return current;
     }
 
-    private void closeSession() {
+    private synchronized void closeSession() {
         Connection current = session;
         session = null;
         if (current != null) {

@@ -18,7 +18,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /// The agent's configuration, grouped by purpose. [AgentFile] loads it.
-public record AgentConfig(Node node, Server server, Network network, Local local, Timing timing) {
+public record AgentConfig(
+        Node node, Server server, Network network, Local local, Timing timing, Automation automation) {
 
     /// Returns one line, with a remedy, for each way in which this node is exposed. Only the warning about an old
     /// libpq can occur without `insecure`.
@@ -49,7 +50,7 @@ public record AgentConfig(Node node, Server server, Network network, Local local
                 local.logging(),
                 false,
                 local.dialects());
-        return new AgentConfig(node, server, network, isolated, timing);
+        return new AgentConfig(node, server, network, isolated, timing, automation);
     }
 
     /// The identity of this node. `login` holds the settings for connecting to other nodes' servers. `upstream` is
@@ -162,6 +163,14 @@ public record AgentConfig(Node node, Server server, Network network, Local local
             return LeaseRules.of(lease, heartbeat, drift);
         }
     }
+
+    /// What this host lets pgbaton run.
+    ///
+    /// @param allowedParameters the restricted PostgreSQL parameters that the control plane may set
+    /// @param hook the shell command for role changes, or an empty string
+    /// @param hookPrimaryName the hook's argument for the primary role
+    public record Automation(
+            Set<String> allowedParameters, String hook, Duration hookTimeout, String hookPrimaryName) {}
 
     /// The timeout of each kind of move.
     public record Timeouts(Duration promote, Duration follow, Duration rejoin, Duration shutdown) {}

@@ -5,6 +5,7 @@ import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.NodeName;
 import io.pgbaton.contracts.metric.MetricDialect;
+import io.pgbaton.contracts.operation.ParameterSyntax;
 import io.pgbaton.contracts.text.Labels;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Parses an agent's configuration file into an [AgentConfig], or fails with a one-line error. Names, defaults and
 /// meanings match repmgr's where it has the same setting, except that `failover` defaults to `automatic`.
@@ -53,7 +56,8 @@ public final class AgentFile {
                 new ServerSettingsReader(parser.settings).server(node),
                 parser.network.network(),
                 parser.local(node),
-                parser.timing());
+                parser.timing(),
+                parser.automation());
         List<String> warnings = new ArrayList<>(parser.settings.warnings(ALSO_KNOWN));
         warnings.addAll(parser.network.warnings(config));
         if (config.server().replication().applyDelay().isPresent()
@@ -207,6 +211,26 @@ public final class AgentFile {
             throw settings.invalid("heartbeat_interval", "must be at most a third of lease");
         }
         return timing;
+    }
+
+    private AgentConfig.Automation automation() {
+        return new AgentConfig.Automation(
+                allowedParameters(),
+                settings.text("role_change_command", ""),
+                timeout("role_change_timeout", 30),
+                settings.oneOf("role_change_primary_name", "primary", "primary", "master"));
+    }
+
+    private Set<String> allowedParameters() {
+        try {
+            return Stream.of(settings.text("allowed_parameters", "").split(",", -1))
+                    .map(String::strip)
+                    .filter(name -> !name.isEmpty())
+                    .map(ParameterSyntax::name)
+                    .collect(Collectors.toUnmodifiableSet());
+        } catch (IllegalArgumentException e) {
+            throw settings.invalid("allowed_parameters", "expected a comma-separated list of parameter names");
+        }
     }
 
     private Duration timeout(String name, int seconds) {

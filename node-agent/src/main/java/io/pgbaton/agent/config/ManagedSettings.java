@@ -3,6 +3,7 @@ package io.pgbaton.agent.config;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /// The PostgreSQL settings that the agent controls, or that a managed server must not have.
 public final class ManagedSettings {
@@ -28,6 +29,19 @@ public final class ManagedSettings {
             "synchronous_standby_names");
 
     private ManagedSettings() {}
+
+    public static boolean contains(String name) {
+        return RECOVERY_TARGETS.contains(name) || OTHERS.contains(name);
+    }
+
+    /// Whether the server's command-line options set `name`.
+    public static boolean isInOptions(String options, String name) {
+        return Pattern.compile(
+                        "(-c\\s*|--)['\"]?" + Pattern.quote(name).replace("_", "\\E[_-]\\Q") + "\\s*=",
+                        Pattern.CASE_INSENSITIVE)
+                .matcher(options)
+                .find();
+    }
 
     /// Returns a managed setting found in the server's command-line options, which override all configuration
     /// files.

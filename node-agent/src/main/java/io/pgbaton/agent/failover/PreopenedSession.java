@@ -94,7 +94,7 @@ public final class PreopenedSession {
         }
     }
 
-    void discard() {
+    public void discard() {
         Open current = open;
         open = null;
         if (current != null) {

@@ -3,6 +3,7 @@ package io.pgbaton.agent.failover;
 import io.pgbaton.agent.action.ClusterContext;
 import io.pgbaton.agent.action.InheritedSettingsRepair;
 import io.pgbaton.agent.action.ServerContext;
+import io.pgbaton.agent.parameters.ManagedParameters;
 import io.pgbaton.agent.postgres.Postgres;
 import java.io.IOException;
 import java.sql.SQLException;
@@ -23,11 +24,13 @@ final class StandbySettingsRaise {
     private static final Duration KILL_TIMEOUT = Duration.ofSeconds(10);
 
     private final ServerContext server;
+    private final ClusterContext cluster;
     private final PreopenedSession session;
     private final InheritedSettingsRepair inherited;
 
     StandbySettingsRaise(ServerContext server, ClusterContext cluster, PreopenedSession session) {
         this.server = server;
+        this.cluster = cluster;
         this.session = session;
         this.inherited = new InheritedSettingsRepair(server, cluster);
     }
@@ -50,7 +53,8 @@ final class StandbySettingsRaise {
         if (problem.isPresent()) {
             throw new IOException(problem.get());
         }
-        Postgres.Outcome started = postgres.start(server.timeouts().promote());
+        Postgres.Outcome started =
+                ManagedParameters.of(server, cluster).start(server.timeouts().promote());
         if (!started.done()) {
             throw new IOException(started.message());
         }

@@ -14,11 +14,8 @@ record AlterSystem(Connection connection, AutoConf file) {
     /// `feature_not_supported` and `insufficient_privilege`.
     private static final Set<String> REFUSED = Set.of("0A000", "42501");
 
-    /// An edit of the file bypasses PostgreSQL's lock, and would undo a concurrent change by another thread.
-    private static final Object FILE_LOCK = new Object();
-
     void set(Map<String, String> settings) throws SQLException, IOException {
-        synchronized (FILE_LOCK) {
+        synchronized (AutoConf.LOCK) {
             for (Map.Entry<String, String> setting : settings.entrySet()) {
                 if (!execute("ALTER SYSTEM SET " + setting.getKey() + " = " + literal(setting.getValue()))) {
                     file.set(settings);
@@ -29,7 +26,7 @@ record AlterSystem(Connection connection, AutoConf file) {
     }
 
     void reset(String setting) throws SQLException, IOException {
-        synchronized (FILE_LOCK) {
+        synchronized (AutoConf.LOCK) {
             if (!execute("ALTER SYSTEM RESET " + setting)) {
                 file.remove(setting);
             }

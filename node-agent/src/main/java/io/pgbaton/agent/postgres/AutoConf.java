@@ -17,6 +17,9 @@ import java.util.Optional;
 /// preserved byte for byte.
 public final class AutoConf {
 
+    /// An edit bypasses PostgreSQL's lock, and would undo a concurrent change by another thread.
+    static final Object LOCK = new Object();
+
     private final Path file;
 
     public AutoConf(Path file) {
@@ -40,22 +43,29 @@ public final class AutoConf {
 
     /// Sets values. Writes nothing if a value contains a line break, which would inject another setting.
     public void set(Map<String, String> settings) throws IOException {
+        change(settings, List.of());
+    }
+
+    /// Removes and sets values in one write.
+    public void change(Map<String, String> settings, List<String> removed) throws IOException {
         for (Map.Entry<String, String> setting : settings.entrySet()) {
             if (setting.getValue().chars().anyMatch(c -> c == '\n' || c == '\r' || c == 0)) {
                 throw new IOException(setting.getKey() + " cannot be set to a value that contains line breaks");
             }
         }
-        List<String> kept = new ArrayList<>(lines().stream()
-                .filter(line -> !settings.containsKey(nameOf(line)))
-                .toList());
-        new LinkedHashMap<>(settings)
-                .forEach((name, value) -> kept.add(name + " = '" + bytes(escapeForFile(value)) + "'"));
-        replace(kept);
+        synchronized (LOCK) {
+            List<String> kept = new ArrayList<>(lines().stream()
+                    .filter(line -> !settings.containsKey(nameOf(line)) && !removed.contains(nameOf(line)))
+                    .toList());
+            new LinkedHashMap<>(settings)
+                    .forEach((name, value) -> kept.add(name + " = '" + bytes(escapeForFile(value)) + "'"));
+            replace(kept);
+        }
     }
 
     /// Removes the setting, so that the value in `postgresql.conf` applies.
     public void remove(String name) throws IOException {
-        replace(lines().stream().filter(line -> !nameOf(line).equals(name)).toList());
+        change(Map.of(), List.of(name));
     }
 
     /// Escapes a value for an SQL string literal.

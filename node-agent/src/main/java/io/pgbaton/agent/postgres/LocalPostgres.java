@@ -150,6 +150,7 @@ public final class LocalPostgres implements Postgres {
 
     @Override
     public void recordLoweredSettings(Duration timeout) {
+        boolean _ = processes.awaitReaped(timeout);
         minimums().recordLowered(directory, config.node().conninfo().database(), timeout);
     }
 

@@ -13,6 +13,7 @@ import io.pgbaton.agent.decide.RejoinRecord;
 import io.pgbaton.agent.decide.StandbyDiagnosis;
 import io.pgbaton.agent.health.Observation;
 import io.pgbaton.agent.health.UpstreamNode;
+import io.pgbaton.agent.parameters.ManagedParameters;
 import io.pgbaton.agent.postgres.Postgres;
 import io.pgbaton.agent.postgres.Sessions;
 import io.pgbaton.agent.postgres.wal.UpstreamQuery;
@@ -151,7 +152,7 @@ public final class StandbyMoves {
                 case Move.From(NodeId upstream) ->
                     server.postgres().configure(replicationSettings.toFollow(conninfo(upstream)));
             }
-            Postgres.Outcome started = server.postgres().start(START_TIMEOUT);
+            Postgres.Outcome started = ManagedParameters.of(server, cluster).start(START_TIMEOUT);
             server.observer().observe();
             cluster.heartbeats().publish();
             return started.done() ? MoveResult.DONE : MoveResult.failed(started.message());

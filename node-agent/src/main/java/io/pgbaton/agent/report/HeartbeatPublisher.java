@@ -12,6 +12,7 @@ import io.pgbaton.agent.state.DecisionLogState;
 import io.pgbaton.agent.state.DurableNodeState;
 import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.NodeDescribed;
+import io.pgbaton.contracts.report.ParameterReport;
 import io.pgbaton.contracts.report.Readiness;
 import io.pgbaton.contracts.report.ServerState;
 import java.time.Duration;
@@ -58,6 +59,10 @@ public final class HeartbeatPublisher implements Runnable {
         }
 
         default @Nullable Readiness readiness() {
+            return null;
+        }
+
+        default @Nullable ParameterReport parameters() {
             return null;
         }
 

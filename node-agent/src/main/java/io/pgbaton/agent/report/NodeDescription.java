@@ -57,6 +57,7 @@ final class NodeDescription {
                 details.readiness(),
                 details.pooler(),
                 details.condition(),
-                Instant.now().truncatedTo(ChronoUnit.MILLIS));
+                Instant.now().truncatedTo(ChronoUnit.MILLIS),
+                details.parameters());
     }
 }

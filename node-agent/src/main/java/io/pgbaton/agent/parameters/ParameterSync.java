@@ -1,0 +1,218 @@
+package io.pgbaton.agent.parameters;
+
+import io.pgbaton.agent.action.ReplicationSlots;
+import io.pgbaton.agent.action.ServerContext;
+import io.pgbaton.agent.concurrent.LogThrottle;
+import io.pgbaton.agent.concurrent.Pause;
+import io.pgbaton.agent.health.Observation;
+import io.pgbaton.agent.postgres.InheritedSettings;
+import io.pgbaton.agent.postgres.LocalPostgres;
+import io.pgbaton.agent.postgres.Postgres;
+import io.pgbaton.agent.postgres.SettingQuery;
+import io.pgbaton.agent.postgres.StandbyMinimums;
+import io.pgbaton.agent.state.DecisionLogState;
+import io.pgbaton.contracts.decision.ClusterView;
+import io.pgbaton.contracts.decision.Phase;
+import io.pgbaton.contracts.id.RequestId;
+import io.pgbaton.contracts.operation.ClusterParameters;
+import io.pgbaton.contracts.operation.OperationTask;
+import io.pgbaton.contracts.report.ParameterReport;
+import io.pgbaton.contracts.report.Readiness;
+import io.pgbaton.contracts.report.ServerState;
+import io.pgbaton.contracts.vitals.ServerVitals;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Applies the view's parameters to the running server, and maintains the report that operations wait for.
+public final class ParameterSync implements Runnable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ParameterSync.class);
+    private static final long BUSY_POLL_MILLIS = 200;
+    private static final long IDLE_POLL_MILLIS = 1_000;
+
+    private final ServerContext server;
+    private final DecisionLogState decisions;
+    private final ReplicationSlots vitals;
+    private final Runnable publish;
+    private final LogThrottle warnings = new LogThrottle();
+    private volatile @Nullable ParameterReport report;
+    private @Nullable Inputs processed;
+
+    /// The values whose change makes the report outdated. `edited` is the modification time of
+    /// `postgresql.auto.conf`.
+    private record Inputs(
+            RequestId operation,
+            int attempt,
+            long revision,
+            String serverStart,
+            long edited,
+            List<String> pendingRestart) {}
+
+    /// `publish` sends a heartbeat and then the node's description.
+    public ParameterSync(ServerContext server, DecisionLogState decisions, ReplicationSlots vitals, Runnable publish) {
+        this.server = server;
+        this.decisions = decisions;
+        this.vitals = vitals;
+        this.publish = publish;
+    }
+
+    public @Nullable ParameterReport report() {
+        return report;
+    }
+
+    @Override
+    public void run() {
+        while (!Thread.currentThread().isInterrupted()) {
+            ClusterView view = decisions.log().view();
+            OperationTask task = view.policy().managedState().task();
+            try {
+                if (task != null && decisions.isCaughtUp() && isManagedAndRunning()) {
+                    update(view, task);
+                }
+            } catch (IOException | SQLException | RuntimeException e) {
+                if (warnings.isDue()) {
+                    LOG.warn("Failed to update the cluster's parameters: {}", ServerContext.oneLine(e));
+                }
+            }
+            Pause.millis(task != null && task.work() != null ? BUSY_POLL_MILLIS : IDLE_POLL_MILLIS);
+        }
+    }
+
+    /// Stays out of elections, and leaves the server of another cluster or another agent alone (rule D2).
+    private boolean isManagedAndRunning() {
+        ClusterView view = decisions.log().view();
+        Observation last = server.observer().last();
+        return view.phase() instanceof Phase.Steady
+                && last.state() == ServerState.RUNNING
+                && last.status() != null
+                && !server.isRestoring()
+                && Objects.equals(last.systemId(), view.reign().systemId())
+                && view.member(server.config().node().id())
+                        .filter(member -> Objects.equals(
+                                member.profile().installation(), server.state().installation()))
+                        .isPresent();
+    }
+
+    private void update(ClusterView view, OperationTask task) throws IOException, SQLException {
+        Inputs inputs = new Inputs(
+                task.operation().id(),
+                task.attempt(),
+                view.policy().managedState().parameters().revision(),
+                serverStart(),
+                server.directory()
+                        .path()
+                        .resolve("postgresql.auto.conf")
+                        .toFile()
+                        .lastModified(),
+                current().map(ServerVitals::pendingRestart).orElse(List.of()));
+        if (inputs.equals(processed)) {
+            return;
+        }
+        ManagedParameters parameters = new ManagedParameters(server, view);
+        // The previous agent process may have stopped between its write and its reload.
+        boolean needsReload = inputs.revision() > 0
+                && (processed == null
+                        || processed.revision() != inputs.revision()
+                        || !parameters.outstanding().isEmpty());
+        processed = null;
+        clearPendingRestarts(parameters.outstanding(), inputs.pendingRestart());
+        Optional<String> problem = parameters.apply(this::isManagedAndRunning);
+        if (needsReload && problem.isEmpty()) {
+            reload();
+        }
+        boolean proposed =
+                task.operation().action().changesParameters() && !task.stage().isFinished() && task.work() == null;
+        Optional<String> rejection = proposed ? parameters.validate(task.operation()) : Optional.empty();
+        vitals.reconcile();
+        Optional<ServerVitals> fresh = current();
+        if (fresh.isPresent()) {
+            List<Integer> limits = limitChanges(fresh.get());
+            send(new ParameterReport(
+                    inputs.serverStart(),
+                    inputs.revision(),
+                    problem.orElse(null),
+                    inputs.operation(),
+                    rejection.orElse(null),
+                    fresh.get().pendingRestart(),
+                    limits.stream().anyMatch(sign -> sign > 0),
+                    limits.stream().anyMatch(sign -> sign < 0)));
+            processed = inputs;
+        }
+    }
+
+    private void send(ParameterReport next) {
+        if (!next.equals(report)) {
+            if (next.problem() != null) {
+                LOG.warn("Revision {} of the cluster's parameters is not applied: {}", next.revision(), next.problem());
+            }
+            server.observer().observe();
+            report = next;
+            publish.run();
+        }
+    }
+
+    /// PostgreSQL keeps `pending_restart` if the only line of a parameter is removed. Reloading the active value
+    /// first clears it.
+    private void clearPendingRestarts(List<ClusterParameters.Difference> changes, List<String> pending)
+            throws IOException, SQLException {
+        for (ClusterParameters.Difference change : changes) {
+            if (change.to() == null && pending.contains(change.name())) {
+                try (Connection connection =
+                        server.postgres().connect(server.config().timing().hang())) {
+                    String active = SettingQuery.current(connection, change.name());
+                    if (!active.equals(change.from())) {
+                        server.directory().autoConf().set(Map.of(change.name(), active));
+                        reload();
+                        // An idle session reads the files only at its next query.
+                        vitals.reconcile();
+                    }
+                }
+            }
+        }
+    }
+
+    /// A new session shows that the postmaster has handled the signal.
+    private void reload() throws IOException, SQLException {
+        Postgres.Outcome outcome = server.postgres().reload();
+        if (!outcome.done()) {
+            throw new IOException(outcome.message());
+        }
+        server.postgres().connect(server.config().timing().hang()).close();
+    }
+
+    private Optional<ServerVitals> current() {
+        return Optional.ofNullable(vitals.readiness()).map(Readiness::vitals);
+    }
+
+    /// Returns the PID and the start time, which are the first and third lines of the PID file.
+    private String serverStart() throws IOException {
+        List<String> lines =
+                Files.readAllLines(server.directory().path().resolve("postmaster.pid"), StandardCharsets.ISO_8859_1);
+        if (lines.size() < 3) {
+            throw new IOException("postmaster.pid is incomplete");
+        }
+        return lines.get(0) + "@" + lines.get(2);
+    }
+
+    /// Compares the configured with the active value of each pending limit.
+    private List<Integer> limitChanges(ServerVitals active) {
+        InheritedSettings files =
+                new InheritedSettings(server.config(), server.directory(), LocalPostgres.programs(server.config()));
+        return StandbyMinimums.namesNotIn(server.config().server().ctlOptions()).stream()
+                .filter(active.pendingRestart()::contains)
+                .map(name -> Long.compare(
+                        Long.parseLong(files.configured(name)),
+                        Long.parseLong(active.settings().getOrDefault(name, "0"))))
+                .toList();
+    }
+}
