@@ -251,11 +251,11 @@ find_chromium() {
 # What hosts in network namespaces need. Without it `./bench chaos` says so, and the tests of real faults are skipped
 # and say so: nothing else depends on it.
 want_network_tools() {
-    if command -v ip >/dev/null 2>&1 && command -v nft >/dev/null 2>&1; then
+    if command -v ip >/dev/null 2>&1 && command -v nft >/dev/null 2>&1 && command -v arping >/dev/null 2>&1; then
         return
     fi
-    if ! can_install || ! install_packages iproute2 nftables; then
-        say "skipping the fault injection tests: install the packages iproute2 and nftables"
+    if ! can_install || ! install_packages iproute2 nftables iputils-arping; then
+        say "skipping the fault injection tests: install the packages iproute2, nftables and iputils-arping"
     fi
 }
 

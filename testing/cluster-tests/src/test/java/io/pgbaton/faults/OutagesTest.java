@@ -22,6 +22,7 @@ class OutagesTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
+                "virtual-ip",
                 "primary-host-lost,zone-cut-off,primary-zone-killed,primary-zone-cut-off,broker-frozen,rolling-broker-restart,kafka-down",
                 "kafka-data-lost,kafka-data-lost-restart,backend-killed-twice,lag-limit-forgotten,power-loss"
             })

@@ -8,7 +8,8 @@ import java.util.List;
 
 /// The OS user that servers run as. PostgreSQL refuses to run as root, so root runs it and the other components as
 /// an unprivileged user. `commandPrefix` precedes every command and selects the host on which it runs.
-public record OsUser(String name, String group, boolean switchTo, String home, List<String> commandPrefix) {
+public record OsUser(
+        String name, String group, boolean switchTo, String home, List<String> commandPrefix, boolean networkAdmin) {
 
     /// The equivalent of the systemd unit's `LimitNICE`, which lets a guard give its agent a higher priority than
     /// the server.
@@ -20,10 +21,10 @@ public record OsUser(String name, String group, boolean switchTo, String home, L
     public static OsUser forServers() {
         String current = id("-un");
         if (!id("-u").equals("0")) {
-            return new OsUser(current, id("-gn"), false, "", List.of());
+            return new OsUser(current, id("-gn"), false, "", List.of(), false);
         }
         String unprivileged = exists("postgres") ? "postgres" : "nobody";
-        return new OsUser(unprivileged, id("-gn", unprivileged), true, homeOf(unprivileged), List.of());
+        return new OsUser(unprivileged, id("-gn", unprivileged), true, homeOf(unprivileged), List.of(), false);
     }
 
     public OsUser {
@@ -32,7 +33,13 @@ public record OsUser(String name, String group, boolean switchTo, String home, L
 
     /// Returns the same user on a simulated host.
     public OsUser withCommandPrefix(List<String> host) {
-        return new OsUser(name, group, switchTo, home, host);
+        return new OsUser(name, group, switchTo, home, host, networkAdmin);
+    }
+
+    /// Returns the same user with the capabilities that docs/operations/role-hooks.md grants for a virtual IP
+    /// address.
+    public OsUser withNetworkAdmin() {
+        return new OsUser(name, group, switchTo, home, commandPrefix, true);
     }
 
     /// Returns a command line that runs `arguments` as this user. It execs the command, so the PID does not change.
@@ -42,7 +49,12 @@ public record OsUser(String name, String group, boolean switchTo, String home, L
             // libpq looks for certificates in HOME, and falls back to plaintext if it cannot read that directory.
             command.addAll(List.of("env", "HOME=" + home));
             command.addAll(List.of("setpriv", "--reuid=" + name, "--regid=" + group, "--init-groups"));
-            command.addAll(SysNice.ALLOWED ? SYS_NICE_OPTIONS : List.of());
+            if (networkAdmin) {
+                String capabilities = "+net_admin,+net_raw" + (SysNice.ALLOWED ? ",+sys_nice" : "");
+                command.addAll(List.of("--inh-caps=" + capabilities, "--ambient-caps=" + capabilities));
+            } else if (SysNice.ALLOWED) {
+                command.addAll(SYS_NICE_OPTIONS);
+            }
             command.add("--");
         }
         command.addAll(arguments);

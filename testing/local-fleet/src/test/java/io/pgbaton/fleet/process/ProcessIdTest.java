@@ -56,6 +56,6 @@ class ProcessIdTest {
 
     private ProcessId start(String script) {
         return new DaemonCommand(List.of("sh", "-c", script), Map.of(), directory.resolve("log"))
-                .start(new OsUser("root", "root", false, "", List.of()));
+                .start(new OsUser("root", "root", false, "", List.of(), false));
     }
 }

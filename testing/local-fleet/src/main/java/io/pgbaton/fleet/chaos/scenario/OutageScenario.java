@@ -10,6 +10,8 @@ public record OutageScenario(String name, String title, Needs needs, Consumer<Ou
     enum Needs {
         NOTHING,
         MONITOR,
+        /// A new fleet whose agents run the virtual IP example.
+        VIRTUAL_IP,
         /// A new fleet that runs the distribution given by `--upgrade-from`.
         OLDER_VERSION
     }

@@ -41,7 +41,7 @@ public final class OutageSuite {
     /// Every scenario, in the order they run.
     public static List<OutageScenario> scenarios() {
         return Stream.of(
-                        List.of(RollingUpgrade.SCENARIO, RollingUpgrade.WITH_CRASHES),
+                        List.of(RollingUpgrade.SCENARIO, RollingUpgrade.WITH_CRASHES, VirtualIpScenario.SCENARIO),
                         ZoneScenarios.all(),
                         KafkaOutageScenarios.all(),
                         RecoveryScenarios.all())
@@ -68,13 +68,20 @@ public final class OutageSuite {
                                 0, scenario.name(), scenario.title(), "it requires --upgrade-from"));
                         continue;
                     }
-                    HostFleet.Shape shape = shape(monitor && !upgrade, upgrade ? olderVersion : Optional.empty());
+                    boolean virtualIp = scenario.needs() == OutageScenario.Needs.VIRTUAL_IP;
+                    if (upgrade || virtualIp) {
+                        closeFleet();
+                    }
+                    HostFleet.Shape shape = shape(
+                            monitor && !upgrade,
+                            upgrade ? olderVersion : Optional.empty(),
+                            virtualIp ? VirtualIpScenario.install(root) : "");
                     for (int seed : seeds.apply(scenario)) {
                         HostFleet hosts = fleet.orElseGet(
                                 () -> HostFleet.on(network, root.resolve("fleet"), shape, console.stderr()));
                         fleet = Optional.of(hosts);
                         runOnce(hosts, scenario, seed, listener);
-                        if (upgrade || !hosts.isUsable()) {
+                        if (upgrade || virtualIp || !hosts.isUsable()) {
                             closeFleet();
                         }
                     }
@@ -100,13 +107,13 @@ public final class OutageSuite {
         }
     }
 
-    private HostFleet.Shape shape(boolean monitor, Optional<Path> version) {
+    private HostFleet.Shape shape(boolean monitor, Optional<Path> version, String agentSettings) {
         return new HostFleet.Shape(
                 // older failover services often fail to take over their partitions on three brokers
                 version.isPresent() ? 1 : BROKERS,
                 FAILOVER_SERVICES,
                 Set.of(),
-                options.agentSettings(),
+                agentSettings + options.agentSettings(),
                 options.secured(),
                 new HostFleet.Extras(true, monitor, version));
     }
