@@ -5,7 +5,7 @@
   const SESSION = "/api/v1/session";
   const problem = document.getElementById("problem");
   const to = new URLSearchParams(location.search).get("to") ?? "";
-  const target = /^\/(clusters\/[a-z0-9_-]+|events|findings|notifications)?(\?[^#]*)?$/.test(to) ? to : "/";
+  const target = /^\/(clusters\/[a-z0-9_-]+|events|findings|operations|notifications)?(\?[^#]*)?$/.test(to) ? to : "/";
   const given = new URLSearchParams(location.hash.slice(1));
   const [code, token] = [given.get("code"), given.get("token")];
   // first of all out of the address, which the browser remembers

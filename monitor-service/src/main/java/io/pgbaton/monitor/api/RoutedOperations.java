@@ -1,5 +1,6 @@
 package io.pgbaton.monitor.api;
 
+import io.pgbaton.contracts.operation.Operation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -19,6 +20,11 @@ final class RoutedOperations {
             GET    /api/v1/clusters/{cluster}/what-if?node    whatIf              Failover  Simulate the failure of a node
             POST   /api/v1/clusters/{cluster}/requests        askFor              Failover  Submit a request such as a switchover or pause; dryRun only validates it
             GET    /api/v1/requests/{id}                      getRequest          Failover  Get the progress of a request
+            GET    /api/v1/operations                         listOperations      Failover  List operations, the active ones first
+            POST   /api/v1/operations                         startOperation      Failover  Start an operation on the selected clusters; dryRun only returns its plan
+            GET    /api/v1/operations/{id}                    getOperation        Failover  Get the progress of an operation
+            POST   /api/v1/operations/{id}/signals            signalOperation     Failover  Pause, resume, skip or cancel: {"signal":"pause"}
+            GET    /api/v1/parameters?name&labels&location&host listParameters    Failover  List the managed PostgreSQL parameters and their history
             GET    /api/v1/ownership                          getOwnership        Failover  Get the assignment of clusters to failover service instances
             GET    /api/v1/deliveries?limit&before&since&event&cluster&state&target listDeliveries Notifier List notification deliveries, newest first
             POST   /api/v1/deliveries/replay                  replayDeliveries    Notifier  Resend notifications

@@ -20,6 +20,7 @@ import io.pgbaton.monitor.diagnose.check.NoElectableStandby;
 import io.pgbaton.monitor.diagnose.check.NoPrimary;
 import io.pgbaton.monitor.diagnose.check.NodeSilent;
 import io.pgbaton.monitor.diagnose.check.NotRegistered;
+import io.pgbaton.monitor.diagnose.check.ParametersNotApplied;
 import io.pgbaton.monitor.diagnose.check.PoolerNotControlled;
 import io.pgbaton.monitor.diagnose.check.PreparedTransactionOld;
 import io.pgbaton.monitor.diagnose.check.PrimaryAgentSilent;
@@ -94,6 +95,7 @@ public record Diagnosis(List<ClusterFinding> findings) {
             new RewindImpossible(),
             new SettingsDiffer(),
             new RestartPending(),
+            new ParametersNotApplied(),
             new ClockSkew(),
             new AgentVersionsDiffer());
 

@@ -1,5 +1,6 @@
 package io.pgbaton.monitor.diagnose;
 
+import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.fleet.ClusterStatus;
 import io.pgbaton.contracts.fleet.NodeStatus;
@@ -8,6 +9,7 @@ import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.NodeProfile;
 import io.pgbaton.contracts.report.Role;
+import io.pgbaton.contracts.vitals.ServerVitals;
 import io.pgbaton.monitor.fleet.ClusterSnapshot;
 import io.pgbaton.monitor.fleet.MonitoredNode;
 import io.pgbaton.monitor.fleet.StatusText;
@@ -48,7 +50,21 @@ public final class StatusReport {
                 state.reportedRole().orElse(null),
                 lease(now, node),
                 position(now, node));
-        return new NodeStatus(node, profile(now, node), now.role(node), StatusText.of(now, node), reported);
+        return new NodeStatus(
+                node,
+                profile(now, node),
+                now.role(node),
+                StatusText.of(now, node),
+                reported,
+                now.vitals(node).map(ServerVitals::pendingRestart).orElse(List.of()),
+                exclusion(now.view(), node));
+    }
+
+    private static NodeStatus.@Nullable Exclusion exclusion(ClusterView view, NodeId node) {
+        if (view.isEvacuated(node)) {
+            return NodeStatus.Exclusion.EVACUATED;
+        }
+        return view.isAtStandbySite(node) ? NodeStatus.Exclusion.STANDBY_SITE : null;
     }
 
     /// Returns the node's profile, or a placeholder if the node has not sent one. The placeholder's agent version

@@ -41,6 +41,10 @@ final class FleetSeries {
             List.of("cluster", "node"));
     private final GaugeMetricFamily age = new GaugeMetricFamily(
             "pgbaton_heartbeat_age_seconds", "Time since the node's last heartbeat", List.of("cluster", "node"));
+    private final GaugeMetricFamily pendingRestart = new GaugeMetricFamily(
+            "pgbaton_node_pending_restart",
+            "Changed parameters of the node that take effect only after a restart",
+            List.of("cluster", "node"));
     private final Map<FamiliarMetric, GaugeMetricFamily> compatibleFamilies = new LinkedHashMap<>();
 
     /// Selects per-cluster series, per-node series, and the tools whose metric names are also exported.
@@ -74,7 +78,7 @@ final class FleetSeries {
             all.addAll(List.of(writers, failovers, labels));
         }
         if (detail.nodes()) {
-            all.addAll(List.of(lag, age));
+            all.addAll(List.of(lag, age, pendingRestart));
             all.addAll(compatibleFamilies.values());
         }
         return all;
@@ -95,6 +99,11 @@ final class FleetSeries {
         }
         for (NodeId node : cluster.nodes()) {
             OptionalLong lagBytes = cluster.lagBytes(node);
+            totals.pendingRestart += cluster.vitals(node)
+                            .filter(vitals -> !vitals.pendingRestart().isEmpty())
+                            .isPresent()
+                    ? 1
+                    : 0;
             totals.silent += cluster.isReporting(node) ? 0 : 1;
             totals.maxLagBytes = Math.max(totals.maxLagBytes, lagBytes.orElse(0));
             if (detail.nodes()) {
@@ -114,6 +123,9 @@ final class FleetSeries {
         List<String> labelValues =
                 List.of(cluster.state().cluster().name(), node.node().toString());
         lagBytes.ifPresent(bytes -> lag.addMetric(labelValues, (double) bytes));
+        cluster.vitals(node.node())
+                .ifPresent(vitals -> pendingRestart.addMetric(
+                        labelValues, vitals.pendingRestart().size()));
         long millis = node.ageMillis(cluster.asOf());
         if (millis >= 0) {
             age.addMetric(labelValues, millis / 1_000.0);
@@ -148,6 +160,7 @@ final class FleetSeries {
         private long withoutPrimary;
         private long nodes;
         private long silent;
+        private long pendingRestart;
         private long maxLagBytes;
 
         private double ifKnown(long total) {
@@ -164,6 +177,10 @@ final class FleetSeries {
                     new GaugeMetricFamily("pgbaton_fleet_nodes", "Nodes known to the monitor", nodes),
                     new GaugeMetricFamily(
                             "pgbaton_fleet_nodes_silent", "Nodes that are not sending heartbeats", ifKnown(silent)),
+                    new GaugeMetricFamily(
+                            "pgbaton_fleet_nodes_pending_restart",
+                            "Nodes with a changed parameter that takes effect only after a restart",
+                            ifKnown(pendingRestart)),
                     new GaugeMetricFamily(
                             "pgbaton_fleet_lag_max_bytes",
                             "Highest replication lag of any standby",

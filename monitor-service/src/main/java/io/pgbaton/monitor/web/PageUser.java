@@ -8,7 +8,13 @@ import io.pgbaton.service.access.Caller;
 /// empty if authentication is disabled. `seesAll`, `operates` and `administers` refer to all clusters. A user who
 /// authenticated with a certificate needs a token to reach the proxied services.
 public record PageUser(
-        String name, String rights, boolean seesAll, boolean operates, boolean administers, boolean byCertificate) {
+        String name,
+        String rights,
+        boolean seesAll,
+        boolean operates,
+        boolean operatesSome,
+        boolean administers,
+        boolean byCertificate) {
 
     public static PageUser of(Caller caller) {
         return new PageUser(
@@ -16,6 +22,7 @@ public record PageUser(
                 caller.rights(),
                 caller.sees(ClusterId.FLEET),
                 caller.may(AccessRole.OPERATOR, ClusterId.FLEET),
+                caller.hasRoleOnAnyCluster(AccessRole.OPERATOR),
                 caller.may(AccessRole.ADMIN, ClusterId.FLEET),
                 caller.certificate().isPresent());
     }

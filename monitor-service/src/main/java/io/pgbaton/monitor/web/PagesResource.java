@@ -89,6 +89,13 @@ public class PagesResource {
     }
 
     @GET
+    @Path("operations")
+    @Operation(hidden = true)
+    public TemplateInstance operations() {
+        return Templates.operations(assets, visitor());
+    }
+
+    @GET
     @Path("notifications")
     @Operation(hidden = true)
     public TemplateInstance notifications() {

@@ -27,6 +27,8 @@ final class Templates {
 
     static native TemplateInstance notifications(Assets assets, PageUser visitor);
 
+    static native TemplateInstance operations(Assets assets, PageUser visitor);
+
     static native TemplateInstance missing(String line, Assets assets, PageUser visitor);
 
     static native TemplateInstance login(boolean provider);

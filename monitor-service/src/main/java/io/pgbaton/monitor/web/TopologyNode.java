@@ -13,7 +13,8 @@ public record TopologyNode(String cluster, NodeBadge node, Facts facts, String l
 
     /// A node's details. `silent` describes missing heartbeats and is otherwise empty. `lag` is empty for the
     /// primary.
-    public record Facts(String lsn, String timeline, String lag, String lease, String silent, String location) {}
+    public record Facts(
+            String lsn, String timeline, String lag, String lease, String silent, String location, String notes) {}
 
     private static final long HEARTBEAT_TIMEOUT_MILLIS = 3_000;
 
@@ -55,7 +56,8 @@ public record TopologyNode(String cluster, NodeBadge node, Facts facts, String l
                         ? Optional.ofNullable(node.reported().lease()).orElse("none")
                         : "",
                 silence(age),
-                node.profile().election().location().toLowerCase(Locale.ROOT));
+                node.profile().election().location().toLowerCase(Locale.ROOT),
+                node.notes());
     }
 
     private static String silence(long age) {

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.json.JsonCodec;
+import io.pgbaton.contracts.vitals.ServerVitals;
 import io.pgbaton.fleet.access.MetricsReference;
 import io.pgbaton.fleet.access.PrometheusServer;
 import io.pgbaton.fleet.access.Promtool;
@@ -64,7 +65,11 @@ class ScrapedMonitorTest {
         publisher.publish(Views.steady("scraped-torn", 1, 2));
         await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(metrics())
-                        .contains("pgbaton_findings_open{", "pgbaton_node_lag_bytes{", "pgbaton_history_rows_total{"));
+                        .contains(
+                                "pgbaton_findings_open{",
+                                "pgbaton_node_lag_bytes{",
+                                "pgbaton_node_pending_restart{",
+                                "pgbaton_history_rows_total{"));
     }
 
     @AfterEach
@@ -75,6 +80,8 @@ class ScrapedMonitorTest {
     private void sendHeartbeats() {
         sequence++;
         publisher.publish(Node.of("scraped", 1).primary(sequence, 9_000));
+        ServerVitals vitals = new ServerVitals(List.of(), List.of(), null, new ServerVitals.Ages(1, 0), Map.of());
+        publisher.publish(Node.of("scraped", 1).described(vitals, Instant.now()));
         publisher.publish(Node.of("scraped", 2).standby(sequence, 1, 8_000, 7_000));
         publisher.publish(Node.of("scraped-torn", 1).primary(sequence, 9_000));
         publisher.publish(Node.of("scraped-torn", 2).primary(sequence, 9_000));

@@ -132,9 +132,9 @@ class FleetSeriesTest {
 
         assertThat(series(totals, fleet(50)).keySet())
                 .isEqualTo(series(totals, fleet(0)).keySet())
-                .hasSize(5);
+                .hasSize(6);
         assertThat(series(new FleetSeries.Detail(true, false, Set.of()), fleet(50)))
-                .hasSize(5 + 3 * 50);
+                .hasSize(6 + 3 * 50);
     }
 
     @ParameterizedTest

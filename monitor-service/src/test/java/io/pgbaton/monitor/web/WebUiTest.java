@@ -209,7 +209,7 @@ class WebUiTest {
 
     @Test
     void hasNoSeriousAccessibilityViolations() {
-        for (String path : List.of("/", "/?q=orders-1", "/events", "/findings", "/notifications")) {
+        for (String path : List.of("/", "/?q=orders-1", "/events", "/findings", "/operations", "/notifications")) {
             navigate(path);
             isVisible("[data-testid=live][data-state=live]");
             assertThat(HeadlessBrowser.seriousViolations(page)).as(path).isEqualTo(List.of());

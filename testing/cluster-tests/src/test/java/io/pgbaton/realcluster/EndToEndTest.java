@@ -236,7 +236,7 @@ class EndToEndTest {
         return sandbox.get(sandbox.monitorUrl("/api/v1/events?cluster=" + cluster + "&event=" + kind));
     }
 
-    private static BrowserType.LaunchOptions chromium() {
+    static BrowserType.LaunchOptions chromium() {
         String path = Optional.ofNullable(System.getenv("CHROMIUM")).orElse("/usr/bin/chromium");
         return new BrowserType.LaunchOptions()
                 .setExecutablePath(Path.of(path))

@@ -14,9 +14,7 @@ public final class RestartPending implements VitalsCheck {
                     "restart_pending",
                     Severity.NOTICE,
                     "a changed setting takes effect only after the server is restarted",
-                    "Run `pgbaton node service --action=restart` for each node. To raise `max_connections` or a similar"
-                            + " limit, restart the standbys first. To lower it, restart the primary first."
-                            + " See `docs/operations/restarting.md`.")
+                    "Run `pgbaton cluster restart --pending`. See `docs/operations/restarting.md`.")
             .withMinDuration(Duration.ofMinutes(1));
 
     @Override
