@@ -4,11 +4,13 @@ import io.pgbaton.cli.client.NotifierClient;
 import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Explanation;
+import io.pgbaton.contracts.fleet.ClusterConfiguration;
 import io.pgbaton.contracts.fleet.ClusterStatus;
 import io.pgbaton.contracts.fleet.HistorySample;
 import io.pgbaton.contracts.fleet.NodeStatus;
 import io.pgbaton.contracts.fleet.Topology;
 import io.pgbaton.contracts.fleet.WhatIf;
+import io.pgbaton.contracts.operation.OperationStatus;
 import io.pgbaton.contracts.request.RequestStatus;
 import java.util.Arrays;
 import java.util.List;
@@ -25,6 +27,20 @@ enum JsonKind {
             one(typeNamed("security.AuditVerifyCommand$Verified")),
             "Result of verifying the audit log",
             "audit verify"),
+    OPERATION(
+            one(OperationStatus.class),
+            "Plan or progress of an operation",
+            "operation show",
+            "cluster config",
+            "cluster restart",
+            "fleet restart",
+            "fleet evacuate",
+            "fleet restore",
+            "site set",
+            "site unset",
+            "site switchover"),
+    OPERATION_LIST(listOf(OperationStatus.class), "Recent operations", "operation list"),
+    CLUSTER_CONFIG(listOf(ClusterConfiguration.class), "Managed parameters and their history", "cluster config"),
     CLUSTER_SHOW(one(ClusterStatus.class), "Status of a cluster and its nodes", "cluster show"),
     FLEET_SHOW(listOf(ClusterStatus.class), "Status of several clusters and their nodes", "fleet show", "cluster show"),
     CLUSTER_TOPOLOGY(one(Topology.class), "Replication topology", "cluster topology"),

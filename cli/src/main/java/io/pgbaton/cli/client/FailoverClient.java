@@ -3,16 +3,28 @@ package io.pgbaton.cli.client;
 import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Explanation;
+import io.pgbaton.contracts.fleet.ClusterConfiguration;
+import io.pgbaton.contracts.fleet.FleetSelector;
+import io.pgbaton.contracts.fleet.OperationRequest;
 import io.pgbaton.contracts.fleet.WhatIf;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.RequestId;
+import io.pgbaton.contracts.operation.OperationControl;
+import io.pgbaton.contracts.operation.OperationStatus;
+import io.pgbaton.contracts.operation.Place;
 import io.pgbaton.contracts.request.Request;
 import io.pgbaton.contracts.request.RequestStatus;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// Client for the failover service: cluster views and operator requests.
 public final class FailoverClient {
@@ -43,6 +55,52 @@ public final class FailoverClient {
         return response.status() == 404
                 ? Optional.empty()
                 : Optional.of(response.orThrow().as(RequestStatus.class));
+    }
+
+    /// Starts an operation unless it is a dry run, and returns its plan.
+    public OperationStatus start(OperationRequest request) {
+        return service.post("/api/v1/operations", request).orThrow().as(OperationStatus.class);
+    }
+
+    /// Returns empty if the service does not know the operation, as just after its start.
+    public Optional<OperationStatus> operation(RequestId id) {
+        ServiceResponse response = service.get("/api/v1/operations/" + id);
+        return response.status() == 404
+                ? Optional.empty()
+                : Optional.of(response.orThrow().as(OperationStatus.class));
+    }
+
+    public List<OperationStatus> operations() {
+        return List.of(service.get("/api/v1/operations").orThrow().as(OperationStatus[].class));
+    }
+
+    public RequestStatus signal(RequestId operation, OperationControl.Signal signal, String by) {
+        return service.post(
+                        "/api/v1/operations/" + operation + "/signals",
+                        Map.of(
+                                "signal",
+                                signal.word(),
+                                "by",
+                                by,
+                                "id",
+                                UUID.randomUUID().toString()))
+                .orThrow()
+                .as(RequestStatus.class);
+    }
+
+    public List<ClusterConfiguration> parameters(FleetSelector selector) {
+        Place place = selector.place();
+        String labels =
+                selector.labels().entrySet().stream().map(Object::toString).collect(Collectors.joining(","));
+        String query = "?name=" + String.join(",", selector.patterns()) + parameter("labels", labels)
+                + (place == null ? "" : parameter("location", place.location()) + parameter("host", place.host()));
+        return List.of(service.get("/api/v1/parameters" + query).orThrow().as(ClusterConfiguration[].class));
+    }
+
+    private static String parameter(String name, @Nullable String value) {
+        return value == null || value.isEmpty()
+                ? ""
+                : "&" + name + "=" + URLEncoder.encode(value, StandardCharsets.UTF_8);
     }
 
     /// Kafka problems and safety warnings, one line each.

@@ -125,6 +125,12 @@ public final class ClusterShowCommand implements Verb {
     private void printTable(List<ClusterStatus> clusters) {
         Table table = ClusterRows.table(clusters, compact);
         table.print(out(), session.screen().terminal());
+        if (!session.isTerse()) {
+            clusters.forEach(status -> status.nodes().stream()
+                    .filter(node -> !node.notes().isEmpty())
+                    .forEach(node -> out().println("NOTE: " + status.cluster() + "/"
+                            + node.profile().name() + ": " + node.notes())));
+        }
     }
 
     private void printIssues(List<String> issues) {

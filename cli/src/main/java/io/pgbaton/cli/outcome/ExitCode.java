@@ -21,7 +21,9 @@ public enum ExitCode {
     ISSUES_FOUND(
             25,
             "Issues found: an unhealthy or unreadable cluster, node or event (cluster show, fleet show, node status, node check, service status, cluster event), a blocked recovery (what-if), a failed or unknown connection (matrix, crosscheck), a migration blocker (adopt), a failed check (doctor), an expired or expiring certificate (security status), or a modified or missing entry (audit)"),
-    AGENT_SERVICE(27, "Failed to start or stop the agent on this host");
+    AGENT_SERVICE(27, "Failed to start or stop the agent on this host"),
+    OPERATION_FAILED(30, "The operation stopped after a failure, or was cancelled"),
+    OPERATION_UNFINISHED(31, "The operation is paused, or was still running at the end of --wait");
 
     private final int code;
     private final String description;

@@ -132,7 +132,7 @@ public final class GlobalOptions {
             names = {"-h", "--host"},
             hidden = true,
             scope = ScopeType.INHERIT,
-            description = "Name or address of this host, for init and join")
+            description = "Name or address of a host, for init, join and the selector of an operation")
     List<String> hosts = new ArrayList<>();
 
     @Option(

@@ -62,9 +62,17 @@ public final class Session {
         return Optional.ofNullable(options.cluster).map(Session::parseCluster);
     }
 
+    /// Returns the cluster from `--cluster` or `-f`, ignoring the default configuration files.
+    public Optional<ClusterId> explicitCluster() {
+        return options.configFile == null ? namedCluster() : cluster();
+    }
+
     /// Returns the value of `--host`.
     public Optional<String> host() {
-        Optional<String> host = options.hosts.reversed().stream().findFirst();
+        if (options.hosts.stream().distinct().count() > 1) {
+            throw CommandFailed.badConfig("--host can be specified only once");
+        }
+        Optional<String> host = options.hosts.stream().findFirst();
         if (host.isPresent() && !CertificateHosts.isHost(host.get())) {
             throw CommandFailed.badConfig(
                     "--host \"" + PrintableText.of(host.get()) + "\" is not a valid host name or IP address");

@@ -3,7 +3,8 @@ package io.pgbaton.cli.session;
 import io.pgbaton.cli.outcome.ExitCode;
 import java.util.List;
 
-/// A command of the form `pgbaton OBJECT VERB`. Each implementation has its own file and an entry in `CommandTree`.
+/// A command of the form `pgbaton OBJECT VERB`. Each implementation has its own file and an entry in
+/// `CommandCatalog`.
 public interface Verb {
 
     /// Runs the command. Throws `CommandFailed` if it fails.

@@ -1,0 +1,43 @@
+package io.pgbaton.cli.operation;
+
+import io.pgbaton.cli.outcome.ExitCode;
+import io.pgbaton.cli.session.Session;
+import io.pgbaton.contracts.operation.OperationAction;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/// `pgbaton cluster restart`: restarts the servers of a cluster one by one.
+@Command(
+        name = "restart",
+        description = {
+            "Restarts the standbys, switches over, and restarts the former primary.",
+            "The primary is restarted in place if no standby can take over, or if a limit such as max_connections is lowered."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  pgbaton cluster restart orders --dry-run",
+            "  pgbaton cluster restart orders --pending --at 03:00"
+        })
+public final class ClusterRestartCommand extends OperationVerb {
+
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "CLUSTER",
+            description = "Cluster name (default: from the selector, --cluster or -f)")
+    private @Nullable String cluster;
+
+    @Option(names = "--pending", description = "Restart only the servers that have a pending restart")
+    private boolean pending;
+
+    public ClusterRestartCommand(Session session) {
+        super(session);
+    }
+
+    @Override
+    public ExitCode call() {
+        return run(selection.orLocalCluster(session, cluster), () -> new OperationAction.Restart(pending));
+    }
+}

@@ -1,0 +1,32 @@
+package io.pgbaton.cli.operation;
+
+import io.pgbaton.cli.outcome.ExitCode;
+import io.pgbaton.cli.session.Session;
+import io.pgbaton.contracts.operation.OperationAction;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/// `pgbaton fleet restart`: runs a rolling restart of many clusters.
+@Command(
+        name = "restart",
+        description = {"Runs `cluster restart` for the selected clusters, or for all. Stops at the first failure."},
+        footer = {
+            "",
+            "Examples:",
+            "  pgbaton fleet restart --pending --parallel 10",
+            "  pgbaton fleet restart --label tier=2 --dry-run"
+        })
+public final class FleetRestartCommand extends OperationVerb {
+
+    @Option(names = "--pending", description = "Restart only the servers that have a pending restart")
+    private boolean pending;
+
+    public FleetRestartCommand(Session session) {
+        super(session);
+    }
+
+    @Override
+    public ExitCode call() {
+        return run(selection.orAll(session), () -> new OperationAction.Restart(pending));
+    }
+}

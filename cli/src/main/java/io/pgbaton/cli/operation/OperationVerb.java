@@ -1,0 +1,83 @@
+package io.pgbaton.cli.operation;
+
+import io.pgbaton.cli.outcome.ExitCode;
+import io.pgbaton.cli.request.RequestOptions;
+import io.pgbaton.cli.session.NumberRange;
+import io.pgbaton.cli.session.PointInTime;
+import io.pgbaton.cli.session.Session;
+import io.pgbaton.cli.session.Verb;
+import io.pgbaton.contracts.fleet.FleetSelector;
+import io.pgbaton.contracts.fleet.OperationRequest;
+import io.pgbaton.contracts.id.RequestId;
+import io.pgbaton.contracts.operation.Operation;
+import io.pgbaton.contracts.operation.OperationAction;
+import io.pgbaton.contracts.operation.OperationStatus;
+import io.pgbaton.contracts.operation.OperationTask;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/// The options and the flow that all commands share which start an operation.
+abstract class OperationVerb implements Verb {
+
+    final Session session;
+
+    @Mixin
+    SelectorOptions selection = new SelectorOptions();
+
+    @Mixin
+    RequestOptions options = new RequestOptions();
+
+    @Option(names = "--parallel", paramLabel = "N", description = "Number of clusters to change at a time (default: 1)")
+    private int parallel = 1;
+
+    @Option(names = "--at", paramLabel = "TIME", description = "Start at this time, such as 03:00 or 2027-01-15T03:00")
+    private @Nullable String at;
+
+    OperationVerb(Session session) {
+        this.session = session;
+    }
+
+    @Override
+    public boolean usesHost() {
+        return true;
+    }
+
+    @Override
+    public List<ExitCode> exitCodes() {
+        return List.of(ExitCode.OPERATION_FAILED, ExitCode.OPERATION_UNFINISHED);
+    }
+
+    ExitCode run(FleetSelector selector, Supplier<OperationAction> action) {
+        RequestId id = new RequestId(UUID.randomUUID().toString().substring(0, 13));
+        OperationRequest request = new OperationRequest(
+                id,
+                session.operator(),
+                options.isDryRun(),
+                selector,
+                SelectorOptions.checked(action),
+                NumberRange.within("--parallel", parallel, 1, Operation.MAX_PARALLEL),
+                at == null ? null : PointInTime.parse("--at", at, Instant.now(), ZoneId.systemDefault()));
+        OperationStatus plan = session.failover().start(request);
+        OperationWatch watch = new OperationWatch(session, options.isJson());
+        if (options.isDryRun()) {
+            watch.print(plan);
+            session.progress("dry run: nothing was changed"
+                    + (request.action().changesParameters() ? ", and the nodes have not validated the values" : ""));
+            return plan.clusters().stream().anyMatch(each -> each.stage() == OperationTask.Stage.FAILED)
+                    ? ExitCode.BAD_CONFIG
+                    : ExitCode.SUCCESS;
+        }
+        if (!options.isJson() && request.action().changesParameters()) {
+            plan.clusters().forEach(each -> session.result(each.cluster() + ": " + each.message()));
+        }
+        session.progress("operation " + id + " continues if you interrupt this command; see `pgbaton operation show "
+                + id + "`");
+        return watch.follow(plan, options.timeout(OperationWatch.UNLIMITED));
+    }
+}

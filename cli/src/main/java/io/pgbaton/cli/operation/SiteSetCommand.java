@@ -1,0 +1,43 @@
+package io.pgbaton.cli.operation;
+
+import io.pgbaton.cli.outcome.ExitCode;
+import io.pgbaton.cli.session.Session;
+import io.pgbaton.contracts.operation.OperationAction;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/// `pgbaton site set`: makes the nodes at a second site a standby cluster.
+@Command(
+        name = "set",
+        description = {
+            "Makes the nodes at the given locations a standby cluster: one of them streams from the primary, the others stream from that leader, and none is promoted automatically."
+        },
+        footer = {"", "Examples:", "  pgbaton site set orders --standby west"})
+public final class SiteSetCommand extends OperationVerb {
+
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "CLUSTER",
+            description = "Cluster name (default: from the selector, --cluster or -f)")
+    private @Nullable String cluster;
+
+    @Option(
+            names = "--standby",
+            required = true,
+            split = ",",
+            paramLabel = "LOCATION",
+            description = "Locations of the standby site")
+    private List<String> locations = List.of();
+
+    public SiteSetCommand(Session session) {
+        super(session);
+    }
+
+    @Override
+    public ExitCode call() {
+        return run(selection.orLocalCluster(session, cluster), () -> new OperationAction.DefineSite(locations));
+    }
+}
