@@ -324,7 +324,13 @@ public enum Drill {
     }),
     SERVICE_OVERLOADED((cluster, _) -> new ControlPlaneDrills(cluster).serviceOverloaded()),
 
-    QUIET_HOST_LOST((cluster, _) -> new ControlPlaneDrills(cluster).quietHostLost());
+    QUIET_HOST_LOST((cluster, _) -> new ControlPlaneDrills(cluster).quietHostLost()),
+    RESTART_ACROSS_TAKEOVERS((cluster, _) -> new OperationDrills(cluster).restartAcrossTakeovers()),
+    FAULTS_DURING_OPERATIONS((cluster, _) -> new OperationDrills(cluster).faultsDuringOperations()),
+    LOST_AFTER_EVACUATION((cluster, _) -> new OperationDrills(cluster).lostAfterEvacuation()),
+    SITE_SWITCHED((cluster, _) -> new OperationDrills(cluster).siteSwitched()),
+    SITE_CUT_OFF((cluster, _) -> new OperationDrills(cluster).siteCutOff()),
+    SITE_LOST((cluster, _) -> new OperationDrills(cluster).siteLost());
 
     private final BiConsumer<SimulatedCluster, SeededRandom> scenario;
 

@@ -85,7 +85,7 @@ public enum Mutation {
     NO_TAIL,
     /// F5a: a candidate that cannot fetch a required WAL tail is promoted anyway.
     TAIL_OPTIONAL,
-    /// C1, C2: a silent primary counts as stopped without an operator's confirmation.
+    /// C1, C2, P6: a silent primary counts as stopped without an operator's confirmation.
     STOP_ASSUMED,
     /// C1: a server in a point-in-time recovery follows the primary.
     RESTORE_FOLLOWS,
@@ -93,6 +93,12 @@ public enum Mutation {
     RESTORE_VOTES,
     /// C1: a registration keeps the previous members electable.
     MEMBERS_KEPT,
+    /// P3: the view does not record that a step has begun.
+    STEP_NOT_STORED,
+    /// P4: an evacuation moves the primary, but excludes no node.
+    EVACUATION_IGNORED,
+    /// P5: the nodes of the standby site are ordinary standbys.
+    SITE_IGNORED,
     /// Not a rule, but a property that masks some missing rules. Freeze responses share a partition with
     /// heartbeats, so reading a response implies reading the earlier heartbeats. With this mutation, responses
     /// overtake heartbeats.

@@ -6,6 +6,8 @@ import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.Term;
+import io.pgbaton.contracts.operation.ManagedState;
+import io.pgbaton.contracts.operation.OperationTask;
 import io.pgbaton.contracts.report.FreezeAnswer;
 import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.Marker;
@@ -133,6 +135,10 @@ public final class Mutations {
         if (has(Mutation.STOP_ASSUMED) && inbound instanceof Inbound.RequestIn(int partition, Request request)) {
             return new Inbound.RequestIn(partition, confirmed(request));
         }
+        if (inbound instanceof Inbound.DecisionIn(int partition, Decision.ViewChanged changed, var at)
+                && changed.view().policy().managed() != null) {
+            return new Inbound.DecisionIn(partition, withoutOperationRules(changed), at);
+        }
         if (has(Mutation.MEMBERS_KEPT)
                 && inbound instanceof Inbound.DecisionIn(int partition, Decision.ViewChanged changed, var at)
                 && changed.reason() == Reason.PRIMARY_REGISTERED
@@ -168,12 +174,47 @@ public final class Mutations {
                 : inbound;
     }
 
+    private Decision withoutOperationRules(Decision.ViewChanged changed) {
+        ClusterView view = changed.view();
+        ManagedState state = view.policy().managedState();
+        OperationTask task = state.task();
+        if (has(Mutation.STEP_NOT_STORED) && task != null && task.work() != null) {
+            OperationTask.Work work = task.work();
+            task = new OperationTask(
+                    task.operation(),
+                    task.position(),
+                    task.stage(),
+                    task.attempt(),
+                    task.message(),
+                    new OperationTask.Work(work.steps(), work.primary(), work.term(), null));
+        }
+        ManagedState read = new ManagedState(
+                task,
+                state.control(),
+                state.parameters(),
+                has(Mutation.EVACUATION_IGNORED) ? List.of() : state.evacuated(),
+                has(Mutation.SITE_IGNORED) ? List.of() : state.secondSite());
+        return new Decision.ViewChanged(
+                new ClusterView(
+                        view.cluster(),
+                        view.version(),
+                        view.reign(),
+                        view.phase(),
+                        view.members(),
+                        view.policy().with(read)),
+                changed.basedOn(),
+                changed.reason(),
+                changed.explanation());
+    }
+
     private static Request confirmed(Request request) {
         Request.Wish wish = request.wish();
         if (wish instanceof Request.ReregisterPrimary again) {
             wish = new Request.ReregisterPrimary(again.node(), true);
         } else if (wish instanceof Request.RemoveCluster) {
             wish = new Request.RemoveCluster(true);
+        } else if (wish instanceof Request.AcceptLoss accept) {
+            wish = new Request.AcceptLoss(accept.to(), true);
         }
         return new Request(request.id(), request.cluster(), request.asked(), wish);
     }

@@ -6,6 +6,8 @@ import io.pgbaton.agent.decide.Reconciler;
 import io.pgbaton.agent.lease.NodeState;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.Term;
+import io.pgbaton.contracts.report.Role;
+import io.pgbaton.contracts.request.ServiceAction;
 import io.pgbaton.simulation.faults.Mutation;
 import io.pgbaton.simulation.postgres.SimulatedPostgres;
 import io.pgbaton.simulation.runtime.Program;
@@ -197,9 +199,14 @@ final class MoveExecutor {
                 server.stopCleanly();
                 agent.change(standing -> standing.withStopped(true), this::reportAndFinish);
             }
-            // irrelevant to the rules, because the server stays up
+
             case Move.Serve serve -> {
                 agent.served(serve.order());
+                if (serve.order().service().action() == ServiceAction.RESTART
+                        && agent.observed().runsAs(Role.STANDBY)) {
+                    // the next move starts it
+                    server.stopCleanly();
+                }
                 done();
             }
             case Move.Resume _ -> agent.change(standing -> standing.withStopped(false), this::reportAndFinish);

@@ -9,9 +9,11 @@ import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.id.Boot;
 import io.pgbaton.contracts.id.Term;
+import io.pgbaton.contracts.operation.ManagedState;
 import io.pgbaton.contracts.report.FreezeAnswer;
 import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.NodeDescribed;
+import io.pgbaton.contracts.report.ParameterReport;
 import io.pgbaton.contracts.report.PrimaryPosition;
 import io.pgbaton.contracts.report.Report;
 import io.pgbaton.contracts.report.Role;
@@ -19,6 +21,7 @@ import io.pgbaton.simulation.faults.Mutation;
 import io.pgbaton.simulation.kafka.KafkaLink;
 import io.pgbaton.simulation.kafka.TopicReader;
 import io.pgbaton.simulation.runtime.Program;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -68,6 +71,9 @@ public final class SimulatedAgent implements AgentEnvironment.Grantor {
         long described = Long.MIN_VALUE / 2;
         Heartbeat.@Nullable Wal wal;
         NodeDescribed.@Nullable Condition condition;
+
+        @Nullable
+        ParameterReport parameters;
 
         Run(
                 AgentPromises promises,
@@ -338,6 +344,9 @@ public final class SimulatedAgent implements AgentEnvironment.Grantor {
         if (changed && condition != null) {
             env.world().observer().step(env.self().node(), condition);
         }
+        ParameterReport parameters = parameterReport(current);
+        changed |= !Objects.equals(parameters, current.parameters);
+        current.parameters = parameters;
         if (changed || millis - current.described >= DESCRIBE_EVERY) {
             current.described = millis;
             report(
@@ -348,10 +357,31 @@ public final class SimulatedAgent implements AgentEnvironment.Grantor {
                             env.host().disk().configured,
                             null,
                             env.host().disk().busyPooler ? new NodeDescribed.Pooler(null) : null,
-                            condition),
+                            condition,
+                            null,
+                            parameters),
                     () -> {});
         }
         return heartbeat;
+    }
+
+    /// Simulated servers accept every parameter.
+    private @Nullable ParameterReport parameterReport(Run current) {
+        ManagedState managed = current.log.view().policy().managedState();
+        if (managed.task() == null
+                || !env.host().server().isUp()
+                || current.observed.differsFrom(ObservedServer.of(env.host().server(), false, false))) {
+            return current.parameters;
+        }
+        return new ParameterReport(
+                Integer.toString(env.host().server().program().incarnation()),
+                managed.parameters().revision(),
+                null,
+                managed.task().operation().id(),
+                null,
+                List.of(),
+                false,
+                false);
     }
 
     private void reportPosition(Heartbeat heartbeat) {
