@@ -70,6 +70,11 @@ class LoginMatrixTest {
                             get("/nothing", "LHHHHHH"),
                             get("/api/v1/ownership", "LAAAAAA"),
                             get("/api/v1/requests/x1", "LAAAAAA"),
+                            get("/api/v1/operations", "LAAAAAA"),
+                            get("/api/v1/operations/x1", "LAAAAAA"),
+                            get("/api/v1/parameters", "LAAAAAA"),
+                            post("/api/v1/operations", "LRAARAA"),
+                            post("/api/v1/operations/x1/signals", "LRAARAA"),
                             get("/api/v1/credentials/trust", "AAAAAAA"),
                             post("/api/v1/credentials/admit", "AAAAAAA"),
                             post("/api/v1/credentials/join", "AAAAAAA"),
@@ -217,7 +222,9 @@ class LoginMatrixTest {
     void matrixCoversEveryRouteAndRequestType() {
         assertThat(FAILOVER).map(Row::route).containsAll(Route.allOf("failover-service"));
         assertThat(NOTIFIER).map(Row::route).containsAll(Route.allOf("notifier-service"));
-        assertThat(Stream.of(OPERATOR_ACTIONS, ADMIN_ACTIONS, List.of(LABEL))
+        // these types have their own routes, whose roles FleetOperationsTest checks on a registered cluster
+        List<String> operations = List.of("'start-operation'", "'control-operation'");
+        assertThat(Stream.of(OPERATOR_ACTIONS, ADMIN_ACTIONS, List.of(LABEL), operations)
                         .flatMap(List::stream)
                         .map(action -> action.split(",", -1)[0])
                         .distinct())

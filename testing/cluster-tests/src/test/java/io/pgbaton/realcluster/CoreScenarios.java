@@ -117,6 +117,12 @@ abstract class CoreScenarios {
 
     @TestFactory
     @Order(6)
+    Stream<DynamicTest> rollingRestart() {
+        return onEveryMajor("parameters and rolling restart", ScenarioCluster::changesParametersWithRollingRestart);
+    }
+
+    @TestFactory
+    @Order(7)
     Stream<DynamicTest> synchronousMode() throws IOException {
         ServiceInstance service = ServiceInstance.first(ServiceKind.FAILOVER);
         Files.writeString(

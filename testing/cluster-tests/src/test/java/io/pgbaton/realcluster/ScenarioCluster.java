@@ -1,6 +1,7 @@
 package io.pgbaton.realcluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.PostgresVersion;
@@ -167,6 +168,29 @@ final class ScenarioCluster {
         });
 
         assertThat(rowsOfAllNodes().ids()).isNotEmpty().isEqualTo(before);
+    }
+
+    /// One limit is raised and one is lowered, which needs the longest sequence of restarts.
+    void changesParametersWithRollingRestart() throws IOException, InterruptedException {
+        Sandbox.Result invalid = sandbox.pgbaton("cluster", "config", "set", cluster.name(), "shared_buffers=7TB");
+        assertThat(invalid.errors()).contains("MB of shared memory", "nothing was changed");
+        WriteClient client = WriteClient.start(cluster, servers, ROWS_PER_SECOND);
+        try (client) {
+            Sandbox.Result set = sandbox.pgbaton(
+                    "cluster", "config", "set", cluster.name(), "max_connections=90", "max_worker_processes=9");
+            assertThat(set.output())
+                    .as(set.errors())
+                    .contains("restart pending for max_connections, max_worker_processes");
+            Sandbox.Result restart = sandbox.pgbaton("cluster", "restart", cluster.name(), "--pending");
+            assertThat(restart.status()).as(restart.output() + restart.errors()).isZero();
+            awaitMoreRows(client);
+        }
+
+        assertThat(rowsOfAllNodes().lost(client.log())).isEmpty();
+        for (NodePlan node : cluster.nodes()) {
+            assertThat(query(node, "SHOW max_connections")).as(node.label()).containsExactly("90");
+            assertThat(query(node, "SHOW max_worker_processes")).containsExactly("9");
+        }
     }
 
     /// Only one standby has the last rows, so the election must choose it.
