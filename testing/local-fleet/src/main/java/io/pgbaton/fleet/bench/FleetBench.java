@@ -48,7 +48,7 @@ final class FleetBench implements Runnable {
             split = ",",
             paramLabel = "CASE",
             description =
-                    "any of steady (the default), real, crash, storm, stall, overload, takeover, restart and zone")
+                    "any of steady (the default), real, crash, storm, stall, overload, takeover, restart and zone; or evacuate alone")
     private Set<LoadScenarios.Case> cases = EnumSet.of(LoadScenarios.Case.STEADY);
 
     @Option(
@@ -96,6 +96,9 @@ final class FleetBench implements Runnable {
                 services.contains(ServiceKind.MONITOR));
         if (!services.contains(ServiceKind.FAILOVER) && !cases.equals(Set.of(LoadScenarios.Case.STEADY))) {
             throw new FleetException("Only the steady case can run without the failover service");
+        }
+        if (cases.contains(LoadScenarios.Case.EVACUATE) && cases.size() > 1) {
+            throw new FleetException("The evacuate case moves every primary, so it must run alone");
         }
         try (Teardown teardown = Teardown.begin()) {
             Fleet fleet = teardown.register(launch(), FleetBench::remove);
@@ -145,7 +148,7 @@ final class FleetBench implements Runnable {
         return (what, value, unit) -> measurements.add(new Measurement(title + ": " + what, value, unit, ""));
     }
 
-    private static void remove(Fleet fleet) {
+    static void remove(Fleet fleet) {
         FleetShutdown.of(fleet.folder()).killAll();
         TestDirectories.delete(fleet.folder().broker(1).resolve("data"));
         fleet.copyLogs(Installation.repository().resolve("target/bench-fleet"));

@@ -20,6 +20,7 @@ import picocli.CommandLine.Command;
         subcommands = {
             FailoverBench.class,
             SwitchoverBench.class,
+            RestartBench.class,
             ChaosBench.class,
             AgentBench.class,
             HistoryLagBench.class,

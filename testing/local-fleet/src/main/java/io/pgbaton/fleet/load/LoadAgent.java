@@ -78,7 +78,7 @@ final class LoadAgent {
         this.profile = new NodeProfile(
                 "n" + node,
                 NodeProfile.Kind.SERVER,
-                new NodeProfile.Election(100, "default", true),
+                new NodeProfile.Election(100, "zone-" + node, true),
                 new NodeProfile.Address("host=" + host + " port=5432 user=repmgr dbname=repmgr", "https://" + host),
                 new NodeProfile.Software("0.1.0", 170_004, installation));
         String description = new String(
@@ -157,6 +157,14 @@ final class LoadAgent {
         fenced = term;
         heartbeat();
         emit(EventKind.SERVER_DOWN);
+        emit(EventKind.NODE_FENCED);
+    }
+
+    /// The server shuts down for a switchover.
+    void fence() {
+        state = ServerState.STOPPED;
+        fenced = term;
+        heartbeat();
         emit(EventKind.NODE_FENCED);
     }
 

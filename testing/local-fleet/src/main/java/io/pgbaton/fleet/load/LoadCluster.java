@@ -46,6 +46,7 @@ final class LoadCluster {
     private @Nullable Duration decidedAfter;
     private boolean wrongPromotion;
     private boolean needlessElection;
+    private int moves;
 
     LoadCluster(int number, LoadSigners signers, LoadProducer kafka) {
         ClusterId id = new ClusterId("load-%06d".formatted(number));
@@ -117,6 +118,7 @@ final class LoadCluster {
         }
         switch (decision) {
             case Decision.ViewChanged changed -> {
+                moves += changed.view().primary().equals(view.primary()) ? 0 : 1;
                 view = changed.view();
                 agents.forEach(agent -> agent.adopt(view.version()));
             }
@@ -131,6 +133,11 @@ final class LoadCluster {
             }
             case Decision.Follow follow -> agent(follow.node()).ifPresent(agent -> agent.follow(view.reign()));
             case Decision.Rejoin rejoin -> agent(rejoin.node()).ifPresent(agent -> agent.follow(view.reign()));
+            case Decision.Fence fence
+            when view.isEvacuated(fence.node()) -> {
+                failedAt = System.nanoTime();
+                agent(fence.node()).ifPresent(LoadAgent::fence);
+            }
             case Decision.Fence _, Decision.Clone _, Decision.Start _, Decision.Stop _, Decision.Serve _ ->
                 throw new FleetException("Unexpected command without an operator request: " + decision);
         }
@@ -200,8 +207,17 @@ final class LoadCluster {
         return view.phase() instanceof Phase.Steady
                 && hasWriter()
                 && view.members().stream()
-                        .allMatch(member ->
-                                member.electable() == agent(member.node()).isPresent());
+                        .allMatch(member -> member.electable()
+                                == (agent(member.node()).isPresent() && !view.isEvacuated(member.node())));
+    }
+
+    synchronized ClusterView view() {
+        return view;
+    }
+
+    /// How often the primary has changed.
+    synchronized int moves() {
+        return moves;
     }
 
     synchronized boolean hadWrongPromotion() {

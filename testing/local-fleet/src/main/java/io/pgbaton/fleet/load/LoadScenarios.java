@@ -42,7 +42,8 @@ public final class LoadScenarios implements AutoCloseable {
         OVERLOAD,
         TAKEOVER,
         RESTART,
-        ZONE
+        ZONE,
+        EVACUATE
     }
 
     /// `crashes` is the number of primaries in the storm.
@@ -99,10 +100,10 @@ public final class LoadScenarios implements AutoCloseable {
             case OVERLOAD -> overload(report);
             case TAKEOVER -> takeOver(report);
             case RESTART -> {
-                kill(service);
-                start(service);
+                restart();
                 reportDecisions(crash(SAMPLE_CRASHES), report);
             }
+            case EVACUATE -> new LoadEvacuation(fleet, load.clusters()).run(this::restart, report);
             case ZONE -> {
                 load.clusters().forEach(LoadCluster::loseZone);
                 reportDecisions(
@@ -209,6 +210,11 @@ public final class LoadScenarios implements AutoCloseable {
                 () -> probe.isReady() && !api.deciding().isEmpty());
         kill(first);
         reportDecisions(crash(SAMPLE_CRASHES), report);
+    }
+
+    private void restart() {
+        kill(service);
+        start(service);
     }
 
     private void start(ServiceInstance instance) {
