@@ -1,6 +1,10 @@
 package io.pgbaton.simulation.transcript;
 
+import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.contracts.id.RequestId;
+import io.pgbaton.contracts.operation.Operation;
+import io.pgbaton.contracts.operation.OperationAction;
 import io.pgbaton.contracts.request.Request;
 import io.pgbaton.contracts.request.ServiceAction;
 import io.pgbaton.contracts.text.Labels;
@@ -28,6 +32,11 @@ record RequestCommand(List<String> words, Instant now) {
             case "promote" -> new Request.PromoteStandby(node());
             case "stop", "start", "restart" ->
                 new Request.ServeNode(node(), ServiceAction.valueOf(words.get(1).toUpperCase(Locale.ROOT)));
+            case "rolling-restart" ->
+                new Request.StartOperation(
+                        new Operation(
+                                new RequestId("op1"), "alice", now, new OperationAction.Restart(null), 1, 1, null),
+                        List.of(new ClusterId(words.get(2))));
             case "cancel" -> new Request.CancelSwitchover();
             case "repeat-view" -> new Request.RepeatView(node());
             case "pause" -> new Request.Pause(rest(), null);
