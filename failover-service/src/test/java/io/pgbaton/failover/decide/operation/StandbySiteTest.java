@@ -3,6 +3,8 @@ package io.pgbaton.failover.decide.operation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.contracts.decision.ClusterView;
+import io.pgbaton.contracts.decision.Decision;
+import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.operation.OperationAction;
 import io.pgbaton.contracts.operation.OperationControl;
 import io.pgbaton.contracts.operation.OperationTask;
@@ -60,6 +62,30 @@ class StandbySiteTest {
         fleet.until(() -> fleet.stages().contains(OperationTask.Stage.RUNNING));
         fleet.signal(OperationControl.Signal.PAUSE);
         assertUpstreams("-1133");
+    }
+
+    @Test
+    void nodeWithOrderedUpstreamAtSiteIsNotLeader() {
+        world.get(3).silent = true;
+        fleet.run(45);
+        world.get(3).silent = false;
+        assertUpstreams("-1414");
+        world.submit(new Request.FollowUpstream(new NodeId(3), new NodeId(4)));
+        fleet.run(5);
+        world.get(1).crash();
+        assertUpstreams("2-424");
+    }
+
+    @Test
+    void confirmationIsNoReleaseWhileVoterRuns() {
+        world.submit(new Request.Pause("test", null));
+        fleet.run(1);
+        world.get(1).silent = true;
+        fleet.run(10);
+        world.submit(new Request.AcceptLoss(null, true));
+        fleet.run(1);
+
+        assertThat(world.logged(Decision.Freeze.class)).isNotEmpty().noneMatch(Decision.Freeze::released);
     }
 
     @Test
